@@ -15,6 +15,8 @@ export interface TestbedSpec {
   readonly directory: string;
   /** Includes the replicas of `services`. */
   readonly actors: readonly string[];
+  /** The ports that are fixed in the source of the only service. */
+  readonly fixedPorts?: readonly number[];
   readonly services?: Readonly<Record<string, ServiceSpec>>;
   /** Every command of the test, so that a forbidden one is refused before anything starts. */
   readonly commands: readonly ServiceCommand[];
@@ -32,6 +34,10 @@ export interface TestbedSpec {
 export interface ServiceSpec extends Pick<TestbedSpec, 'directory' | 'commands' | 'env' | 'stores'> {
   readonly replicas: readonly string[];
   readonly workers: readonly string[];
+  /** The ports that are fixed in its source. The first serves HTTP. */
+  readonly fixedPorts: readonly number[];
+  /** The host names by which others may call it. */
+  readonly hosts: readonly string[];
 }
 
 /** The exceptions to isolation that the test file lists. */

@@ -33,7 +33,11 @@ async function relay() {
 const trips = {
   '/book': async ({ id }) => {
     const decision = (await succeeds(call('/hold', { id }))) ? 'booked' : 'failed';
-    const [trip] = await sql('insert into trips values ($1, $2) on conflict (id) do update set status = trips.status returning status', id, decision);
+    const [trip] = await sql(
+      'insert into trips values ($1, $2) on conflict (id) do update set status = trips.status returning status',
+      id,
+      decision,
+    );
     if (trip.status === 'failed' && bug !== 'missing-compensation') await call('/release', { id });
     return trip;
   },
@@ -48,7 +52,11 @@ const trips = {
   },
   '/request': async ({ id }) => {
     const isDurable = bug !== 'volatile-step';
-    await sql("insert into trips (id, status, pending) values ($1, 'requested', $2) on conflict do nothing", id, isDurable);
+    await sql(
+      "insert into trips (id, status, pending) values ($1, 'requested', $2) on conflict do nothing",
+      id,
+      isDurable,
+    );
     if (!isDurable) void holdEventually(id);
     return 'accepted';
   },
@@ -64,11 +72,21 @@ const seats = {
     bug === 'late-request'
       ? sql('update holds set active = false where id = $1', id)
       : sql('insert into holds values ($1, false) on conflict (id) do update set active = false', id),
-  '/fee': ({ id }) => sql('insert into fees values ($1, 10) on conflict do nothing', bug === 'repeated-call' ? null : id),
+  '/fee': ({ id }) =>
+    sql('insert into fees values ($1, 10) on conflict do nothing', bug === 'repeated-call' ? null : id),
   '/seat': () => sql('select trip from seats'),
-  '/take': ({ id }) => sql(`update seats set trip = $1 ${bug === 'check-then-act' ? '' : 'where coalesce(trip, $1) = $1'} returning trip`, id),
+  '/take': ({ id }) =>
+    sql(
+      `update seats set trip = $1 ${bug === 'check-then-act' ? '' : 'where coalesce(trip, $1) = $1'} returning trip`,
+      id,
+    ),
   '/name': ({ id, name, version }) =>
-    sql(`update holds set name = $2, version = $3 where id = $1 ${bug === 'stale-update' ? '' : 'and version < $3'}`, id, name, version),
+    sql(
+      `update holds set name = $2, version = $3 where id = $1 ${bug === 'stale-update' ? '' : 'and version < $3'}`,
+      id,
+      name,
+      version,
+    ),
 };
 
 async function handle(request, response) {

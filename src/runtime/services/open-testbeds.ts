@@ -4,7 +4,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../kernel/testbed.ts';
-import { isAllowed, isFile } from '../files/find-program.ts';
+import { isAllowed, isDirectory, isFile } from '../files/find-program.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
 import { PRELOAD } from './host/clock/page-layout.ts';
@@ -16,12 +16,15 @@ import { ProcessTestbed } from './process-testbed.ts';
 import { Recorder } from './recorder.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
+import type { SharedMigrations } from './stores/store-sets.ts';
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {
   const env = programEnvironment(process.env);
-  const mapped = withFileVariables(env, spec, () => '');
-  for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, mapped);
-  for (const name of Object.keys(spec.stores)) requireSchemaFile(name, spec, host);
+  requireFiles(spec, host, env);
+  for (const [name, service] of Object.entries(spec.services ?? {})) {
+    requireFolder(name, service.directory, host);
+    requireFiles({ ...spec, ...service }, host, env);
+  }
   if (readProc(`${process.pid}/stat`) === '') failWithoutProc();
   requireFreeSpace(tmpdir());
   const readableFolder = (): string => {
@@ -36,7 +39,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   const isolation = await setUpIsolation(spec, STORES, folder);
   const testbeds: ProcessTestbed[] = [];
   let recorder: Recorder | undefined;
-  const migration = {};
+  const migrations: SharedMigrations = new Map();
   let isClosed = false;
   return {
     cores: Math.min(availableParallelism(), host.scope.simulator?.threadsMax ?? Infinity),
@@ -44,7 +47,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       if (isClosed) throw new Inconclusive('The test was stopped.');
       const testbed = new ProcessTestbed(host, spec, preload, readableFolder(), isolation);
       testbeds.push(testbed);
-      await testbed.open(migration).catch(explainFullDisk);
+      await testbed.open(migrations).catch(explainFullDisk);
       return testbed;
     },
     record: (command, handle) => {
@@ -62,6 +65,23 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   };
 }
 
+function requireFiles(spec: TestbedSpec, host: Host, env: NodeJS.ProcessEnv): void {
+  const mapped = withFileVariables(env, spec, () => '');
+  for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, mapped);
+  for (const name of Object.keys(spec.stores)) requireSchemaFile(name, spec, host);
+}
+
+function requireFolder(service: string, directory: string, { scope }: Host): void {
+  if (isDirectory(directory) && isAllowed(directory, scope)) return;
+  fail(scope.isConfined ? 'program/not_allowed' : 'file/unreadable', {
+    message: `there is no such folder${scope.isConfined ? ' in the directory that the operator allowed' : ''}`,
+    path: `field services.${service}.folder`,
+    received: renderReceived(directory),
+    expected: 'a path relative to the test file',
+    nextStep: `For example: folder: services/${service}`,
+  });
+}
+
 function requireSchemaFile(name: string, { stores, directory }: TestbedSpec, { scope }: Host): void {
   const schema = stores[name]?.schema;
   if (schema === undefined || !('file' in schema)) return;
@@ -71,7 +91,8 @@ function requireSchemaFile(name: string, { stores, directory }: TestbedSpec, { s
     message: `there is no such schema file${scope.isConfined ? ' in the directory that the operator allowed' : ''}`,
     path: `field ${name}`,
     received: renderReceived(schema.file),
-    expected: 'a path relative to the test file, a migration command, or true for an empty database',
+    expected:
+      'a path relative to the test file or to the folder of its service, a migration command, or true for an empty database',
     nextStep: `For example: ${name}: schema.sql`,
   });
 }

@@ -1,7 +1,7 @@
 /** Implements `Testbed` with real processes. */
 import { join } from 'node:path';
-import { urlVariableOf, variableText } from '../../kernel/expand-variables.ts';
-import { invariant } from '../../kernel/invariant.ts';
+import { variableText } from '../../kernel/expand-variables.ts';
+import { storeName } from '../../kernel/service-names.ts';
 import type {
   BrokerMessage,
   CallRow,
@@ -15,7 +15,7 @@ import type {
   Testbed,
   TestbedSpec,
 } from '../../kernel/testbed.ts';
-import { freePort } from '../processes/relay.ts';
+import { Endpoints } from './endpoints.ts';
 import { Activity } from './host/activity.ts';
 import { TimeController } from './host/clock/time-controller.ts';
 import { VirtualClock } from './host/clock/virtual-clock.ts';
@@ -24,20 +24,12 @@ import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
-import { LOOPBACK } from './proxy/link.ts';
-import type { CreateProtocol } from './proxy/protocol.ts';
 import { Proxies } from './proxy/proxies.ts';
-import { requireVirtualTime, type Store } from './stores/store.ts';
-import { type SharedMigration, StoreSet } from './stores/store-set.ts';
+import { requireVirtualTime } from './stores/store.ts';
+import { type SharedMigrations, StoreSets } from './stores/store-sets.ts';
 import { StubSet } from './stubs/stub-set.ts';
 
 const LOG_LINES_MAX = 1_000;
-
-interface Endpoint {
-  readonly variables: Variables;
-  readonly port: number;
-  host: string;
-}
 
 export class ProcessTestbed implements Testbed {
   readonly spec: TestbedSpec;
@@ -49,8 +41,8 @@ export class ProcessTestbed implements Testbed {
   private readonly clock: VirtualClock;
   private readonly sources: SourceTracer;
   private readonly time: TimeController;
-  private readonly endpoints = new Map<string, Endpoint>();
-  private readonly stores: StoreSet;
+  private readonly endpoints: Endpoints;
+  private readonly stores: StoreSets;
   private readonly stubs: StubSet;
   private lines: { readonly actor: string; readonly text: string }[] = [];
 
@@ -66,6 +58,7 @@ export class ProcessTestbed implements Testbed {
     );
     this.launcher = new Launcher(host, spec, this.activity, this.isolation);
     this.proxies = new Proxies(this.activity, () => this.wallMs());
+    this.endpoints = new Endpoints(this.launcher, this.proxies);
     this.sources = new SourceTracer(this.launcher);
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
     this.time = new TimeController({
@@ -75,7 +68,7 @@ export class ProcessTestbed implements Testbed {
       actors: spec.actors,
       stores: () => this.stores.all,
     });
-    this.stores = new StoreSet({
+    this.stores = new StoreSets({
       launcher: this.launcher,
       activity: this.activity,
       wallMs: () => this.wallMs(),
@@ -88,15 +81,14 @@ export class ProcessTestbed implements Testbed {
     });
   }
 
-  async open(shared: SharedMigration): Promise<void> {
+  async open(migrations: SharedMigrations): Promise<void> {
     const { spec } = this;
     await this.stubs.open();
-    await this.stores.open(shared, async () => {
-      const codecs = new Map<Store, CreateProtocol>();
-      for (const store of this.stores.all)
-        if (spec.stores[store.name]?.isExposed) codecs.set(store, await store.loadCodec());
-      for (const actor of spec.actors) this.endpoints.set(actor, await this.openEndpoint(actor, codecs));
-      return this.directVariables();
+    await this.endpoints.open(this.stubs);
+    await this.stores.open(migrations, async (service) => {
+      for (const store of this.stores.of(service))
+        if (spec.stores[storeName(service, store.name)]?.isExposed) await this.endpoints.expose(store, service);
+      return this.directVariables(service);
     });
     await requireVirtualTime(this.stores.all, this.clock);
   }
@@ -104,7 +96,7 @@ export class ProcessTestbed implements Testbed {
   async recreate(): Promise<void> {
     for (const actor of this.spec.actors) this.kill(actor);
     await this.activity.idle();
-    this.time.reset(this.stores.image.wallMs);
+    this.time.reset(this.stores.wallMs);
     this.isolation.files.state.onStartup();
     this.sources.setStarting(true);
     this.stubs.clear();
@@ -126,11 +118,14 @@ export class ProcessTestbed implements Testbed {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
 
-    return this.stores.restore(this.hasTransaction(), async () => {
-      if (!(await this.time.restore())) return `${this.time.scheduler} remembers the time of its next scheduled job`;
-      this.lines = [];
-      return this.stubs.restore();
-    });
+    return this.stores.restore(
+      (store) => this.hasTransaction(store),
+      async () => {
+        if (!(await this.time.restore())) return `${this.time.scheduler} remembers the time of its next scheduled job`;
+        this.lines = [];
+        return this.stubs.restore();
+      },
+    );
   }
 
   alignTimers(): Promise<void> {
@@ -138,7 +133,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   restoreObstacle(): string | undefined {
-    return this.stores.obstacle;
+    return this.stores.shared.obstacle;
   }
 
   staleScheduler(): string | undefined {
@@ -154,11 +149,11 @@ export class ProcessTestbed implements Testbed {
   }
 
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
-    const spec = this.launcher.userProcess(command, {
+    const spec = this.launcher.forService(this.endpoints.of(actor).service).userProcess(command, {
       ...Object.fromEntries(Object.entries(saved).map(([name, value]) => [name, variableText(value) ?? ''])),
       LD_PRELOAD: [this.preload, process.env.LD_PRELOAD].filter(Boolean).join(':'),
       // An embedded store extends LD_PRELOAD.
-      ...this.endpoint(actor).variables,
+      ...this.endpoints.of(actor).variables,
       VIRTUAL_CLOCK: this.clock.path,
     });
     const onLine = (text: string): void => {
@@ -174,12 +169,11 @@ export class ProcessTestbed implements Testbed {
   }
 
   urls(): Variables {
-    const names = Object.keys(this.spec.stubs).map(urlVariableOf);
-    return Object.fromEntries(Object.entries(this.directVariables()).filter(([name]) => names.includes(name)));
+    return this.endpoints.urls();
   }
 
   async isListening(actor: string): Promise<boolean> {
-    const endpoint = this.endpoint(actor);
+    const endpoint = this.endpoints.of(actor);
     const host = await findListener(endpoint.port);
     endpoint.host = host ?? endpoint.host;
     await this.activity.idle([actor]);
@@ -191,7 +185,7 @@ export class ProcessTestbed implements Testbed {
       this.stubs.send(request.stub, actor, request, onResponse);
       return;
     }
-    const { host, port } = this.endpoint(actor);
+    const { host, port } = this.endpoints.of(actor);
     void sendRequest({ host, port }, request, (socket) => this.activity.watch(socket, actor)).then(
       onResponse,
       (error: Error) => {
@@ -258,21 +252,20 @@ export class ProcessTestbed implements Testbed {
     return { ...(await this.stores.views(names)), ...this.stubs.views() };
   }
 
-  async isLocked(): Promise<boolean> {
-    return this.hasTransaction() && (await this.stores.database?.isLocked()) === true;
+  isLocked(): Promise<boolean> {
+    return this.stores.isLocked((store) => this.hasTransaction(store));
   }
 
-  async tables(names?: readonly string[]): ReturnType<Testbed['tables']> {
-    return (await this.stores.database?.tables(names)) ?? {};
+  tables(names?: readonly string[]): ReturnType<Testbed['tables']> {
+    return this.stores.tables(names);
   }
 
-  async changes(): ReturnType<Testbed['changes']> {
-    return (await this.stores.database?.changes()) ?? {};
+  changes(): ReturnType<Testbed['changes']> {
+    return this.stores.changes();
   }
 
   query(sql: string, observations: Observations): Promise<readonly Row[] | string> {
-    invariant(this.stores.database !== undefined, 'a test with SQL checks has a database');
-    return this.stores.database.query(sql, observations);
+    return this.stores.query(sql, observations);
   }
 
   runCheck(command: ServiceCommand, observations: Observations): Promise<Exit> {
@@ -305,37 +298,15 @@ export class ProcessTestbed implements Testbed {
     this.sources.close();
   }
 
-  private async openEndpoint(actor: string, codecs: ReadonlyMap<Store, CreateProtocol>): Promise<Endpoint> {
-    const { proxies } = this;
-    const port = await freePort();
-    const variables: Record<string, string> = {
-      ACTOR: actor,
-      PORT: String(port),
-      SERVICE_URL: `http://${LOOPBACK}:${port}`,
-    };
-    for (const [store, createProtocol] of codecs)
-      Object.assign(variables, store.variables(await proxies.openProxy(actor, store.name, store.port, createProtocol)));
-    Object.assign(variables, await this.stubs.listen(actor));
-    return { variables, port, host: LOOPBACK };
-  }
-
   /** The environment of migrations and checks, which use no proxy. */
-  private directVariables(): Variables {
-    const [first] = this.endpoints.values();
-    return Object.assign({}, first?.variables, ...this.stores.all.map((store) => store.variables(store.port)));
+  private directVariables(service?: string): Variables {
+    return { ...this.endpoints.commonVariables, ...this.stores.variables(service) };
   }
 
-  private endpoint(actor: string): Endpoint {
-    const endpoint = this.endpoints.get(actor);
-    invariant(endpoint !== undefined, 'every actor has an endpoint');
-    return endpoint;
-  }
-
-  private hasTransaction(): boolean {
+  private hasTransaction(store: string): boolean {
     return [...this.proxies.links].some(
       ({ options, unanswered }) =>
-        options.target === this.stores.database?.name &&
-        (options.protocol.isInTransaction || options.protocol.hasTableLocks || unanswered),
+        options.target === store && (options.protocol.isInTransaction || options.protocol.hasTableLocks || unanswered),
     );
   }
 }

@@ -35,6 +35,7 @@ static int install_filter(void) {
     LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ARCHITECTURE, 1, 0), RETURN(UNSUPPORTED),
     LOAD(nr),
     ON(connect, NOTIFY), ON(sendmsg, NOTIFY), ON(sendmmsg, NOTIFY), ON_ARGUMENT(sendto, 5, 0, ALLOW, NOTIFY),
+    ON(bind, files),
     /* io_uring operations bypass seccomp. Runtimes fall back to ordinary system calls. */
     ON(io_uring_setup, UNSUPPORTED),
     ON(openat, files), ON(openat2, files), ON(truncate, files), ON(unlinkat, files), ON(renameat, files),

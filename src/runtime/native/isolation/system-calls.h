@@ -117,6 +117,28 @@ static long on_address(const char *operation, uintptr_t pointer, socklen_t lengt
   return decision.action == 's' ? redirect_socket(descriptor, protocol, decision.number) : result;
 }
 
+/* Moves a TCP listener from a port that is fixed in the source. Both IP families have the port at the same offset. */
+static long on_bind(int descriptor, uintptr_t pointer, socklen_t length) {
+  struct sockaddr_in6 address = {0};
+  char protocol[32] = "";
+  length = MIN(length, sizeof address);
+  getxattr(descriptor_path("fd", descriptor), "system.sockprotoname", protocol, sizeof protocol - 1);
+  if (!strstr(protocol, "TCP") || read_memory(pointer, &address, length) < 0 || !address.sin6_port) return PROCEED;
+  long result = ask("bind", 0, &address, length, "", 0);
+  if (decision.action != 's') return result;
+  unsigned flags = read_proc_field(descriptor_path("fdinfo", descriptor), "flags: %o");
+  int original = duplicate_descriptor(descriptor);
+  int file = original >= 0 ? original : socket(address.sin6_family, SOCK_STREAM | (flags & O_NONBLOCK), 0);
+  setsockopt(file, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
+  /* A replacement lacks IPV6_V6ONLY, and must not collide with the IPv4 listener of the same process. */
+  if (original < 0) setsockopt(file, SOL_SOCKET, SO_REUSEPORT, &(int){1}, sizeof(int));
+  address.sin6_port = htons(decision.number);
+  result = bind(file, (struct sockaddr *)&address, length) < 0 ? -errno : 0;
+  if (original < 0) return inject(file, descriptor, flags) < 0 ? -EBADF : result;
+  close(file);
+  return result;
+}
+
 static long on_messages(uintptr_t messages, unsigned count) {
   long result = PROCEED;
   for (unsigned index = 0; index < count && result == PROCEED; index++) {
@@ -183,6 +205,7 @@ static long on_call(void) {
   uint64_t flags;
   switch (call.data.nr) {
     case __NR_connect: return on_address("connect", args[1], args[2], 0, 0);
+    case __NR_bind: return on_bind(args[0], args[1], args[2]);
     case __NR_sendto: return on_address("send", args[4], args[5], args[1], args[2]);
     case __NR_sendmsg: return on_messages(args[1], 1);
     case __NR_sendmmsg: return on_messages(args[1], args[2]);

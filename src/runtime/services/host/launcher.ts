@@ -69,6 +69,7 @@ export class Launcher {
   readonly isolation: Isolation;
   private readonly activity: Activity;
   private readonly running = new Set<RunningProgram>();
+  private readonly services = new Map<string, Launcher>();
   private readonly inherited: NodeJS.ProcessEnv;
 
   constructor(host: Host, spec: TestbedSpec, activity: Activity, isolation: Isolation) {
@@ -80,6 +81,16 @@ export class Launcher {
     const inherited = programEnvironment(process.env, { temporaryFolder: host.folder('tmp') });
     const direct = [inherited.no_proxy ?? inherited.NO_PROXY, '127.0.0.1'].filter(Boolean).join(',');
     this.inherited = { PYTHONUNBUFFERED: '1', ...isolation.environment(inherited), no_proxy: direct, NO_PROXY: direct };
+  }
+
+  /** The launcher with the folder, environment and stores of a service. */
+  forService(service: string | undefined): Launcher {
+    if (service === undefined) return this;
+    const { host, spec, activity, isolation } = this;
+    const launcher =
+      this.services.get(service) ?? new Launcher(host, { ...spec, ...spec.services?.[service] }, activity, isolation);
+    this.services.set(service, launcher);
+    return launcher;
   }
 
   /** The command gets the caller's environment, then `variables`, then the `env` of the test file. */
@@ -125,7 +136,7 @@ export class Launcher {
   }
 
   close(): void {
-    for (const program of this.running) program.kill();
+    for (const { running } of [this, ...this.services.values()]) for (const program of running) program.kill();
     this.isolation.close();
   }
 }

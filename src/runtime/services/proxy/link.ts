@@ -5,6 +5,7 @@
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { invariant } from '../../../kernel/invariant.ts';
+import { parseStoreName } from '../../../kernel/service-names.ts';
 import type { Fate, OnReply, Reply, RoundTrip, Statement, UnheldError } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
 import type { DeferredCommit, Protocol, Request, Result, ServerMessage } from './protocol.ts';
@@ -80,7 +81,7 @@ export class Link {
     const { activity, port, target, protocol } = options;
     this.options = options;
     this.client = client;
-    this.server = protocol.server ?? activity.watch(connect(port, LOOPBACK), target);
+    this.server = protocol.server ?? activity.watch(connect(port, LOOPBACK), parseStoreName(target).kind);
     client.on('data', (bytes: Buffer) => this.onClientData(bytes));
     client.on('close', () => {
       activity.incomplete.delete(this);

@@ -10,6 +10,7 @@ import { createStubServer } from '../stubs/stub-server.ts';
 import { isTlsHandshake, Link, LOOPBACK } from './link.ts';
 import { Outages } from './outages.ts';
 import type { CreateProtocol } from './protocol.ts';
+import { createServiceProxy } from './service-proxy.ts';
 
 export class Proxies {
   readonly links = new Set<Link>();
@@ -62,6 +63,21 @@ export class Proxies {
       }),
     );
     return this.listen(server);
+  }
+
+  /** Returns the port. */
+  openService(actor: string, service: string, connect: (replica: string) => Socket): Promise<number> {
+    const { activity, stubCalls: held } = this;
+    return this.listen(
+      createServiceProxy({
+        actor,
+        service,
+        activity,
+        held,
+        connect,
+        connectionOf: (socket) => this.connectionOf(socket),
+      }),
+    );
   }
 
   stubEndpoint(actor: string, stub: Stub): StubEndpoint {

@@ -52,7 +52,8 @@ export class StoreSet {
     const key = shared.image === undefined ? migrationKey(launcher, this.all) : undefined;
     if (key === undefined) await this.openFrom(await shared.image, connect);
     else {
-      const opening = this.openFrom(loadImage(key, launcher.host.dataFolder('image')), connect, key);
+      const cached = this.usesCache ? loadImage(key, launcher.host.dataFolder('image')) : undefined;
+      const opening = this.openFrom(cached, connect, key);
       shared.image = opening.catch(() => undefined);
       await opening;
     }
@@ -92,6 +93,11 @@ export class StoreSet {
     return Object.fromEntries(await Promise.all(entries));
   }
 
+  /** Several services share one clock, so seeded times would age in all but the newest of their images. */
+  private get usesCache(): boolean {
+    return Object.keys(this.context.launcher.spec.services ?? {}).length === 0;
+  }
+
   /** Migrates if there is no image. Returns the image if others may use it. */
   private async openFrom(image: Image | undefined, connect: Connect, key?: string): Promise<Image | undefined> {
     if (image === undefined) return this.createImage(connect, key);
@@ -117,7 +123,7 @@ export class StoreSet {
     await this.load(stores);
     // A schema file may have been edited while it loaded.
     if (key === undefined || inputs === undefined || key !== migrationKey(launcher, stores)) return undefined;
-    if (isWorthCaching) saveImage(key, image, inputs);
+    if (this.usesCache && isWorthCaching) saveImage(key, image, inputs);
     return image;
   }
 

@@ -29,11 +29,10 @@ export class StoreSets {
 
   /** The end of the last migration. */
   get wallMs(): number {
-    const migrated = this.sets.filter(([, set]) => set.database !== undefined);
-    return Math.max(...(migrated.length > 0 ? migrated : this.sets).map(([, set]) => set.image.wallMs));
+    return Math.max(...this.sets.map(([, set]) => set.image.wallMs));
   }
 
-  get databases(): (readonly [Service, Database])[] {
+  private get databases(): (readonly [Service, Database])[] {
     return this.sets.flatMap(([service, { database }]) => (database ? [[service, database] as const] : []));
   }
 
@@ -44,6 +43,14 @@ export class StoreSets {
   named(name: string): Store | undefined {
     const { service, kind } = parseStoreName(name);
     return this.of(service).find((store) => store.name === kind);
+  }
+
+  /** The stores' own addresses, as a command of the service `user` gets them. */
+  variables(user: Service): Variables {
+    const all = this.sets.flatMap(([owner, set]) =>
+      set.all.map((store) => scopeVariables(store.variables(store.port), owner, user)),
+    );
+    return Object.assign({}, ...all);
   }
 
   /** `connect` is called once the servers of a set run, and returns the environment of its migration. */
@@ -134,4 +141,11 @@ export class StoreSets {
     }
     return Object.fromEntries(tables);
   }
+}
+
+/** Outside its service, the variables of a store have a prefix, as in `ORDERS_DATABASE_URL`. */
+export function scopeVariables(variables: Variables, owner: Service, user: Service): Variables {
+  if (owner === undefined || owner === user) return variables;
+  const prefix = sqlName(owner).toUpperCase();
+  return Object.fromEntries(Object.entries(variables).map(([name, value]) => [`${prefix}_${name}`, value]));
 }

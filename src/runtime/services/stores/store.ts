@@ -57,6 +57,21 @@ export interface StoreTimer {
 
 export interface Database extends Store, Pick<Testbed, 'tables' | 'changes' | 'query' | 'isLocked'> {
   loadSchema(path: string): Promise<void>;
+  /** Describes the tables of a service's own database. */
+  exportTables?(): Promise<ExportedTable[]>;
+  /** Makes the tables of other databases readable in `query`, from the first snapshot on. */
+  importTables?(tables: readonly ForeignTable[]): void;
+}
+
+export interface ExportedTable {
+  readonly name: string;
+  /** The columns, with PostgreSQL's types. */
+  readonly columns: Readonly<Record<string, string>>;
+  readonly read: () => Promise<readonly Row[]>;
+}
+
+export interface ForeignTable extends ExportedTable {
+  readonly schema: string;
 }
 
 export interface StoreContext {

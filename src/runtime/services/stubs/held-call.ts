@@ -1,10 +1,10 @@
 /** Holds a call to a stub as a round trip, even after its sender has closed the connection, and applies its fate. */
-import type { Fate, HttpRequest, OnReply, Reply, RoundTrip } from '../../../kernel/testbed.ts';
+import type { Fate, HttpRequest, OnReply, Reply, RoundTrip, Statement } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
 import { errorResponse, type StubAnswer, type StubResponse } from './messages.ts';
 
-const UNAVAILABLE = errorResponse(503, 'injected by quorate');
-const BAD_GATEWAY = errorResponse(502, 'injected by quorate');
+export const UNAVAILABLE = errorResponse(503, 'injected by quorate');
+export const BAD_GATEWAY = errorResponse(502, 'injected by quorate');
 
 /** One stub, as one actor reaches it. */
 export interface StubEndpoint {
@@ -26,18 +26,9 @@ interface Sender {
 
 export function holdCall(endpoint: StubEndpoint, request: HttpRequest, sender: Sender): void {
   const { actor, stub, held } = endpoint;
-  const { method, path, headers, body } = request;
   const { socket, injectedError, isFromClient } = sender;
-  const key = headers['idempotency-key'];
-  const isRead = method === 'GET';
-  const template = `${method} ${path.replace(/\?.*/, '')}`.trim();
-  const common = {
-    actor,
-    target: stub,
-    connection: endpoint.connectionOf(socket),
-    reads: [stub],
-    isStubCall: true,
-  } as const;
+  const common = { ...describeCall(request, stub), actor, target: stub, connection: endpoint.connectionOf(socket) };
+  const { template, isRead } = common;
   const finish = (fate: Fate, response: StubResponse): void =>
     fate === 'lose-response' || fate === 'lose-request' ? socket.destroy() : sender.respond(response);
   const holdResponse = (response: StubResponse): void => {
@@ -66,11 +57,6 @@ export function holdCall(endpoint: StubEndpoint, request: HttpRequest, sender: S
   const call: RoundTrip = {
     ...common,
     ...(isFromClient && { isFromClient }),
-    template,
-    text: [method, path, key && `(key ${key})`, body].filter(Boolean).join(' '),
-    isRead,
-    writes: isRead ? [] : [stub],
-    canFail: true,
     release: (fate, onReply, caller = actor, _callee = undefined, outcome = undefined) => {
       held.delete(call);
       if (fate === 'lose-request') socket.destroy();
@@ -80,7 +66,22 @@ export function holdCall(endpoint: StubEndpoint, request: HttpRequest, sender: S
   held.add(call);
 }
 
-function replyOf({ status, body }: StubResponse, hasEffect: boolean): Reply {
+/** `resource` stands for the whole state of the recipient. */
+export function describeCall({ method, path, headers, body }: HttpRequest, resource: string): Statement {
+  const key = headers['idempotency-key'];
+  const isRead = method === 'GET';
+  return {
+    template: `${method} ${path.replace(/\?.*/, '')}`.trim(),
+    text: [method, path, key && `(key ${key})`, body].filter(Boolean).join(' '),
+    isRead,
+    reads: [resource],
+    writes: isRead ? [] : [resource],
+    isStubCall: true,
+    canFail: true,
+  };
+}
+
+export function replyOf({ status, body }: Pick<StubResponse, 'status' | 'body'>, hasEffect: boolean): Reply {
   return {
     text: `${status} ${body}`,
     isTransient: false,

@@ -53,13 +53,17 @@ export function awaitChunks(stream: Readable, { incomplete }: Activity): () => v
 }
 
 function requestOf({ method = '', url = '', headers }: IncomingMessage, body: Buffer): HttpRequest {
-  const encodings = headers['content-encoding']?.toLowerCase().split(/\s*,\s*/) ?? [];
   return {
     method,
     path: url,
     headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, String(value)])),
-    body: encodings.reduceRight(decode, body).toString(),
+    body: decodeBody({ headers }, body),
   };
+}
+
+export function decodeBody({ headers }: Pick<IncomingMessage, 'headers'>, body: Buffer): string {
+  const encodings = headers['content-encoding']?.toLowerCase().split(/\s*,\s*/) ?? [];
+  return encodings.reduceRight(decode, body).toString();
 }
 
 /** A body that cannot be decoded is recorded as it was sent. */

@@ -9,7 +9,7 @@ import { canonicalJson } from '../../../../src/kernel/canonical-json.ts';
 import { messageOf } from './load-message.ts';
 import { resolveStubRequest } from './load-stubs.ts';
 import { reject } from './reject-field.ts';
-import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
+import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile, serverNames } from './service-file-schema.ts';
 
 export function actionsOf(file: ServiceFile): Action[] {
   const { actions } = file;
@@ -64,18 +64,43 @@ function parseRequest(written: FileRequest, field: string, file: ServiceFile): C
   const [target] = targets;
   for (const [name, source] of Object.entries(save))
     if (typeof source === 'object') validateSource(source, `${field}.save.${name}`, file);
-  if (target !== undefined && file.service === undefined)
-    reject('service', 'an HTTP request needs a service', undefined, 'its command, e.g. service: node server.js');
-  if (run !== undefined && bodies === 0 && (target ?? headers ?? cookies ?? status ?? expect) === undefined)
+  if (
+    run !== undefined &&
+    bodies === 0 &&
+    (target ?? request.service ?? headers ?? cookies ?? status ?? expect) === undefined
+  )
     return { command: run, save };
   if (run === undefined && target !== undefined && targets.length === 1 && bodies <= 1)
-    return { ...target, stub: request.stub, headers: headers ?? {}, cookies, json, form, body, status, expect, save };
+    return {
+      ...target,
+      service: recipientOf(request, field, file),
+      stub: request.stub,
+      headers: headers ?? {},
+      cookies,
+      json,
+      form,
+      body,
+      status,
+      expect,
+      save,
+    };
   return reject(
     field,
     'this is neither one HTTP request nor one command',
     request,
     `one of ${METHODS.join(', ')} with at most one of json, form and body; or run`,
   );
+}
+
+/** Undefined in a test with one unnamed service. */
+function recipientOf({ service, stub }: FileRequest, field: string, file: ServiceFile): string | undefined {
+  if (stub !== undefined) return undefined;
+  const names = serverNames(file);
+  if (service !== undefined && !names.includes(service))
+    reject(`${field}.service`, 'there is no such service', service, names.join(', ') || 'a name under services');
+  if (file.service === undefined && names.length === 0)
+    reject('service', 'an HTTP request needs a service', undefined, 'its command, e.g. service: node server.js');
+  return service ?? names[0];
 }
 
 function validateSource(source: SaveSource, field: string, { stubs }: ServiceFile): void {

@@ -1,15 +1,12 @@
 /** Turns a service's test file into a plan, and rejects combinations of fields that could not work. */
 
 import { readsView } from '../../../../src/engines/harness/drivers/services/checks/check-inputs.ts';
-import {
-  type Check,
-  type ServicePlan,
-  WEBHOOK_REPLICA,
-} from '../../../../src/engines/harness/drivers/services/service-plan.ts';
-import type { ServiceCommand, TestbedServices } from '../../../../src/kernel/testbed.ts';
+import type { Check, ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import type { TestbedServices } from '../../../../src/kernel/testbed.ts';
 import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../../src/runtime/services/stores/catalog.ts';
 import { isolationOf } from './isolation.ts';
-import { actionsOf, numbered, requestOf } from './load-actions.ts';
+import { actionsOf, requestOf } from './load-actions.ts';
+import { processesOf, serviceSpecsOf, withServiceStores } from './load-services.ts';
 import { stubsOf } from './load-stubs.ts';
 import { reject } from './reject-field.ts';
 import type { ServiceFile } from './service-file-schema.ts';
@@ -19,21 +16,15 @@ const RESERVED_NAMES = [...STORE_NAMES, 'database', 'service', 'client', 'reques
 const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
 
 export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
-  const { service } = file;
   const { stubs, stubOptions } = stubsOf(file);
   const actions = actionsOf(file);
   const setup = file.setup.map((request, index) => requestOf(request, `setup[${index}]`, file));
-  const workers = Object.entries(file.workers).flatMap(([name, worker]) => {
-    const { run, times } = typeof worker === 'object' && 'run' in worker ? worker : { run: worker, times: 1 };
-    return numbered(name, times).map((each) => [each, run] as const);
-  });
-  const replicas =
-    service === undefined
-      ? []
-      : actions.slice(0, hasOneReplica(file) ? 1 : undefined).map(({ actor }) => [actor, service] as const);
-  if (service !== undefined && !hasOneReplica(file) && [...stubOptions.values()].some(({ webhook }) => webhook))
-    replicas.push([WEBHOOK_REPLICA, service]);
-  const processes = new Map<string, ServiceCommand>([...replicas, ...workers]);
+  const processes = processesOf(
+    file,
+    actions,
+    [...stubOptions.values()].flatMap(({ webhook }) => webhook ?? []),
+  );
+  const serviceSpecs = serviceSpecsOf(file, directory, processes);
   const checks = await checksOf(file, directory, services);
   const stores = storeSpecsOf(
     file,
@@ -49,20 +40,22 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
   const plan: ServicePlan = {
     testbed: {
       directory,
-      actors: [
-        ...actions.map(({ actor }) => actor),
-        ...[...replicas.slice(actions.length), ...workers].map(([name]) => name),
+      actors: [...new Set([...actions.map(({ actor }) => actor), ...processes.map(({ name }) => name)])],
+      services: serviceSpecs,
+      fixedPorts: [file.port ?? []].flat(),
+      commands: [
+        ...processes.flatMap(({ run, service }) => (service === undefined ? [run] : [])),
+        ...others.flatMap((each) => ('command' in each ? [each.command] : [])),
       ],
-      commands: [...processes.values(), ...others.flatMap((each) => ('command' in each ? [each.command] : []))],
       env: file.env,
-      stores,
+      stores: withServiceStores(stores, serviceSpecs),
       stubs,
       stubOptions,
       timeoutMs: 1_000 * file.timeout_seconds,
       isolation: isolationOf(file),
     },
-    processes,
-    workers: workers.map(([name]) => name),
+    processes: new Map(processes.map(({ name, run }) => [name, run])),
+    workers: processes.flatMap(({ name, isWorker }) => (isWorker ? name : [])),
     setup,
     secrets: Object.fromEntries(file.secrets.map((name) => [name, services.variable(name) ?? rejectUnset(name)])),
     actions,
@@ -72,7 +65,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     pauseMs: 1_000 * file.pause_seconds,
 
     outageMs: 1_000 * file.outage_seconds,
-    hasOneReplica: hasOneReplica(file) && service !== undefined,
+    hasOneReplica: hasOneReplica(file) && processes.some(({ isWorker }) => !isWorker),
     hasSeparateReplicas: file.replicas === 'separate',
   };
   validate(plan, file);
@@ -95,11 +88,18 @@ function checksOf(file: ServiceFile, directory: string, services: TestbedService
   return Promise.all(checks);
 }
 
-function validate({ testbed, actions, checks }: ServicePlan, { service }: ServiceFile): void {
+function validate({ testbed, actions, workers, checks }: ServicePlan, { service, services }: ServiceFile): void {
   const [database, second] = STORE_NAMES.filter((name) => testbed.stores[name]?.isSql);
   if (second !== undefined) reject(second, 'a test has one SQL database', `${database} and ${second}`, 'one of them');
   const stubs = Object.keys(testbed.stubs);
-  const names = [...RESERVED_NAMES, ...testbed.actors, ...stubs].map((name) => name.toLowerCase());
+  const servers = Object.values(services).filter(({ run }) => run !== undefined);
+  const names = [
+    ...RESERVED_NAMES,
+    ...actions.map(({ actor }) => actor),
+    ...workers,
+    ...stubs,
+    ...Object.keys(services),
+  ].map((name) => name.toLowerCase());
   const duplicate = names.find((name, index) => names.indexOf(name) < index);
   if (duplicate !== undefined)
     reject(
@@ -108,9 +108,9 @@ function validate({ testbed, actions, checks }: ServicePlan, { service }: Servic
       duplicate,
       `distinct names other than ${RESERVED_NAMES.join(', ')}`,
     );
-  if (actions.length === 0 && (service !== undefined || testbed.actors.length === 0))
+  if (actions.length === 0 && (service !== undefined || servers.length > 0 || testbed.actors.length === 0))
     reject('actions', 'the test has no actions', [], 'e.g. actions: [{ post: /pay, json: { amount: 50 }, times: 2 }]');
-  if (!Object.values(testbed.stores).some(({ isExposed }) => isExposed) && stubs.length === 0)
+  if (!Object.values(testbed.stores).some(({ isExposed }) => isExposed) && stubs.length === 0 && servers.length < 2)
     reject(
       DEFAULT_SQL_STORE,
       'the test has no store or stub whose round trips it could schedule',

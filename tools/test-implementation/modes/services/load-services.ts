@@ -1,12 +1,13 @@
 /** Reads the processes of a test file: the replicas of its services, and its workers. */
-import type { Action } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import { type Action, WEBHOOK_REPLICA } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import { replicaName, storeName, viewName } from '../../../../src/kernel/service-names.ts';
+import type { WebhookEndpoint } from '../../../../src/kernel/stubs.ts';
 import type { ServiceCommand, ServiceSpec, TestbedSpec } from '../../../../src/kernel/testbed.ts';
 import { DEFAULT_SQL_STORE } from '../../../../src/runtime/services/stores/catalog.ts';
 import { numbered } from './load-actions.ts';
 import { reject } from './reject-field.ts';
 import type { ServiceFile } from './service-file-schema.ts';
-import { storeSpecsOf } from './store-specs.ts';
+import { hasOneReplica, storeSpecsOf } from './store-specs.ts';
 
 export interface PlannedProcess {
   readonly name: string;
@@ -16,25 +17,39 @@ export interface PlannedProcess {
 }
 
 /** Each action has its own replica of each service. */
-export function processesOf(file: ServiceFile, actions: readonly Action[]): PlannedProcess[] {
+export function processesOf(
+  file: ServiceFile,
+  actions: readonly Action[],
+  webhooks: readonly WebhookEndpoint[],
+): PlannedProcess[] {
   const names = Object.keys(file.services);
   if (file.service !== undefined && names.length > 0)
     reject('service', 'a test has either service or services', file.service, 'one more entry under services');
   if (file.service === undefined && file.port !== undefined)
     reject('port', 'this port belongs to no service', file.port, 'port beside service, or in an entry of services');
-  const replicasOf = (run?: ServiceCommand, service?: string, count = file.replicas): PlannedProcess[] =>
-    actions
-      .slice(0, count === 1 ? 1 : undefined)
-      .flatMap(({ actor }) => (run === undefined ? [] : { name: replicaName(actor, service), run, service }));
+  const replicasOf = (run: ServiceCommand | undefined, isSingle: boolean, service?: string): PlannedProcess[] =>
+    [
+      ...actions.map(({ actor }) => actor),
+      ...(webhooks.some((each) => each.service === service) ? [WEBHOOK_REPLICA] : []),
+    ]
+      .slice(0, isSingle || hasOneReplica(file) ? 1 : undefined)
+      .flatMap((actor) => (run === undefined ? [] : { name: replicaName(actor, service), run, service }));
   const workers = Object.entries(file.workers).flatMap(([key, worker]) => {
     const { run, times, service } = typeof worker === 'object' && 'run' in worker ? worker : { run: worker };
     if (service !== undefined && !names.includes(service))
-      reject(`workers.${key}.service`, 'there is no such service', service, names.join(', ') || 'a name under services');
+      reject(
+        `workers.${key}.service`,
+        'there is no such service',
+        service,
+        names.join(', ') || 'a name under services',
+      );
     return numbered(key, times).map((name): PlannedProcess => ({ name, run, service, isWorker: true }));
   });
   return [
-    ...replicasOf(file.service),
-    ...Object.entries(file.services).flatMap(([name, { run, replicas }]) => replicasOf(run, name, replicas)),
+    ...replicasOf(file.service, false),
+    ...Object.entries(file.services).flatMap(([name, entry]) =>
+      replicasOf(entry.run, hasOneReplica({ replicas: file.replicas, ...entry }), name),
+    ),
     ...workers,
   ];
 }
@@ -48,9 +63,16 @@ export function serviceSpecsOf(
     const { run, folder, env, port = [], host = [] } = entry;
     const own = processes.filter((each) => each.service === service);
     if (run === undefined && own.length === 0)
-      reject(`services.${service}.run`, 'the service has no process', run, `its command, or a worker with service: ${service}`);
+      reject(
+        `services.${service}.run`,
+        'the service has no process',
+        run,
+        `its command, or a worker with service: ${service}`,
+      );
     const stores = storeSpecsOf(entry, false);
-    const migrations = Object.values(stores).flatMap(({ schema }) => (schema && 'command' in schema ? [schema.command] : []));
+    const migrations = Object.values(stores).flatMap(({ schema }) =>
+      schema && 'command' in schema ? [schema.command] : [],
+    );
     const spec = {
       directory: folder?.startsWith('/') ? folder : [directory, folder ?? []].flat().join('/'),
       commands: [...own.map((each) => each.run), ...migrations],
@@ -76,9 +98,19 @@ export function withServiceStores(
   for (const [service, { stores }] of Object.entries(services)) {
     const [first, second] = sqlStoresOf(stores);
     if (second !== undefined)
-      reject(`services.${service}.${second}`, 'a service has one SQL database', `${first} and ${second}`, 'one of them');
+      reject(
+        `services.${service}.${second}`,
+        'a service has one SQL database',
+        `${first} and ${second}`,
+        'one of them',
+      );
     if (first !== undefined && database !== DEFAULT_SQL_STORE)
-      reject(database, `checks cannot join this shared database with that of ${service}`, database, `${database} in an entry of services`);
+      reject(
+        database,
+        `checks cannot join this shared database with that of ${service}`,
+        database,
+        `${database} in an entry of services`,
+      );
     for (const [kind, store] of Object.entries(stores)) {
       const views = Object.entries(store.views).map(([view, spec]) => [viewName(service, view), spec]);
       all[storeName(service, kind)] = { ...store, schema: undefined, views: Object.fromEntries(views) };

@@ -3,7 +3,7 @@ import type { FixedHost, StubOptions, WebhookEndpoint } from '../../../../src/ke
 import type { StubSpec, TestbedSpec } from '../../../../src/kernel/testbed.ts';
 import { isLocalhost, matchesAddress } from '../../../../src/runtime/services/host/isolation/addresses.ts';
 import { reject } from './reject-field.ts';
-import { type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
+import { type FileRequest, METHODS, type ServiceFile, serverNames } from './service-file-schema.ts';
 import type { StubSettings } from './stub-schema.ts';
 
 const HOST = /^(?:(?:http|smtp)(s?):\/\/)?((?:\*\.)?[\w-]+(?:\.[\w-]+)*)(?::([1-9]\d{0,4}))?\/?$/;
@@ -113,7 +113,7 @@ function endpointOf(
   const { signature = type === 'stripe' ? 'stripe' : 'standard', header, prefix, algorithm, encoding } = settings;
   if (signature !== 'hmac' && (header ?? prefix ?? algorithm ?? encoding) !== undefined)
     reject(field, 'header, prefix, algorithm and encoding describe a plain HMAC', signature, 'signature: hmac');
-  const services: string[] = [];
+  const services = serverNames(file);
   const [, service = services.length === 1 ? services[0] : undefined, path] = WEBHOOK_TARGET.exec(to) ?? [];
   if (path === undefined || (service === undefined ? file.service === undefined : !services.includes(service)))
     reject(

@@ -1,7 +1,7 @@
 /** A web service or worker, with private stores and HTTP stubs. */
 import { type Argument, COMMON_ARGUMENTS, type TestMode } from '../test-mode.ts';
 
-const FILE_KEYS = ['service', 'actions', 'postgres', 'mysql', 'stubs', 'never', 'finally'];
+const FILE_KEYS = ['service', 'services', 'actions', 'postgres', 'mysql', 'stubs', 'never', 'finally'];
 
 /** These have no effect on a scenario. */
 export const SEARCH_ARGUMENTS: readonly Argument[] = [

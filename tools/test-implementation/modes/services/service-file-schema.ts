@@ -36,6 +36,7 @@ const saveSource = z.strictObject({
 });
 
 const request = z.strictObject({
+  service: name.optional().describe('The recipient among services; default the first.'),
   get: path,
   post: path,
   put: path,
@@ -118,11 +119,35 @@ const stores = Object.fromEntries(
     return [key, (isEmbedded ? embeddedDatabase : server).describe(description)];
   }),
 ) as Record<StoreName, typeof embeddedDatabase>;
+const env = z
+  .record(z.string(), scalar.nullable())
+  .default({})
+  .describe('Further variables, e.g. { DB_URL: $DATABASE_URL }; null removes one.');
+const portNumber = z.int().min(1).max(65_535);
+const port = z
+  .union([portNumber, z.array(portNumber)])
+  .optional()
+  .describe('A port that is fixed in the source. In a list, the first serves HTTP.');
+const hostName = z.string().regex(/^[A-Za-z][\w.-]*$/, 'a host name without a port, e.g. stock-service');
+const namedService = z.strictObject({
+  run: command.optional().describe('The command of the HTTP server.'),
+  folder: text.optional().describe('The folder of its commands and schema file.'),
+  port,
+  host: z
+    .union([hostName, z.array(hostName)])
+    .optional()
+    .describe('Host names by which others call it, besides its name.'),
+  replicas: z.literal(1).optional().describe('1 if only one process is deployed.'),
+  ...stores,
+  env,
+});
 
 export const serviceFileSchema = z.strictObject({
   $schema: z.string().optional(),
   description: z.string().optional(),
   service: command.optional().describe('The command of the HTTP service.'),
+  port,
+  services: z.record(name, namedService).default({}).describe('Several services, which call each other at NAME_URL.'),
   replicas: z
     .literal([1, 'separate'])
     .optional()
@@ -130,7 +155,18 @@ export const serviceFileSchema = z.strictObject({
       '1 if only one process of the service is deployed (the default with sqlite), or separate if actions never share one.',
     ),
   workers: z
-    .record(name, z.union([text, z.array(scalar).min(1), z.strictObject({ run: command, times })]))
+    .record(
+      name,
+      z.union([
+        text,
+        z.array(scalar).min(1),
+        z.strictObject({
+          run: command,
+          times,
+          service: name.optional().describe('Gives the worker the folder, env and stores of this service.'),
+        }),
+      ]),
+    )
     .default({})
     .describe('Background processes by name.'),
   ...stores,
@@ -149,10 +185,7 @@ export const serviceFileSchema = z.strictObject({
     ])
     .default([])
     .describe('The APIs that the service calls, at NAME_URL or at a fixed host.'),
-  env: z
-    .record(z.string(), scalar.nullable())
-    .default({})
-    .describe('Further variables, e.g. { DB_URL: $DATABASE_URL }; null removes one.'),
+  env,
   secrets: z
     .array(z.string().regex(/^[A-Za-z_]\w*$/))
     .default([])
@@ -208,3 +241,8 @@ export const serviceFileSchema = z.strictObject({
 
 export type ServiceFile = z.output<typeof serviceFileSchema>;
 export type FileRequest = z.output<typeof setupRequest>;
+
+/** The entries of `services` that can receive requests. */
+export function serverNames({ services }: ServiceFile): string[] {
+  return Object.keys(services).filter((key) => services[key]?.run !== undefined);
+}

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/runtime/services/stores/catalog.ts';
 import type { ServiceFile } from './service-file-schema.ts';
 
-export function storeSpecsOf(file: ServiceFile, hasSqlChecks: boolean): TestbedSpec['stores'] {
+export function storeSpecsOf(file: Pick<ServiceFile, StoreName>, hasSqlChecks: boolean): TestbedSpec['stores'] {
   const needsDefault = hasSqlChecks && !STORE_NAMES.some((name) => file[name] && STORES[name].isSql);
   const names = STORE_NAMES.filter((name) => file[name] || (needsDefault && name === DEFAULT_SQL_STORE));
   return Object.fromEntries(
@@ -20,7 +20,7 @@ export function storeSpecsOf(file: ServiceFile, hasSqlChecks: boolean): TestbedS
 }
 
 /** A service with an embedded store has one process by default. */
-export function hasOneReplica(file: ServiceFile): boolean {
+export function hasOneReplica(file: Pick<ServiceFile, StoreName | 'replicas'>): boolean {
   return file.replicas === undefined
     ? STORE_NAMES.some((name) => file[name] && STORES[name].isEmbedded)
     : file.replicas === 1;

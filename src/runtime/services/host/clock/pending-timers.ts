@@ -1,5 +1,6 @@
 /** Lists the timers of the actors and the stores in one form, each with the way to fire it. */
 
+import { parseStoreName } from '../../../../kernel/service-names.ts';
 import type { Deadline } from '../../../../kernel/testbed.ts';
 import type { Link } from '../../proxy/link.ts';
 import type { Proxies } from '../../proxy/proxies.ts';
@@ -127,8 +128,8 @@ export class PendingTimers {
     this.context.activity.signal(timer.thread, timer.kind === 'ALARM' ? 'SIGALRM' : 'SIGURG');
   }
 
-  private async checkTimeouts({ options: { target, protocol } }: Link): Promise<void> {
-    const store = this.context.stores().find(({ name }) => name === target);
+  private async checkTimeouts({ options: { target, port, protocol } }: Link): Promise<void> {
+    const store = this.context.stores().find((each) => each.port === port && each.name === parseStoreName(target).kind);
     await store?.checkTimeouts?.(protocol);
   }
 }
@@ -138,5 +139,12 @@ function idOf({ thread, kind }: PublishedTimer): number {
 }
 
 function storeTimer(id: number, { options }: Link, remainingMs: number, fire: Timer['fire']): Timer {
-  return { id, owner: options.target, remainingMs, kind: 'store', isBrief: remainingMs <= BRIEF_MS, fire };
+  return {
+    id,
+    owner: parseStoreName(options.target).kind,
+    remainingMs,
+    kind: 'store',
+    isBrief: remainingMs <= BRIEF_MS,
+    fire,
+  };
 }

@@ -5,7 +5,7 @@ import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Activity } from '../activity.ts';
 import { readProcLink } from '../proc-files.ts';
-import { parseAddress } from './addresses.ts';
+import { decodeAddress, parseAddress } from './addresses.ts';
 import { FilePolicy } from './file-policy.ts';
 import { NetworkPolicy } from './network-policy.ts';
 import { Redirects } from './redirects.ts';
@@ -63,7 +63,8 @@ export class Isolation {
     const { supervisor } = this.setup;
     if (supervisor === undefined) return spec;
     const launch = { owner, isActor: this.spec.actors.includes(owner), env: spec.env };
-    const scope = spec.onFile ? 'trace' : spec.directory === this.spec.directory ? 'files' : 'network';
+    const projects = [this.spec, ...Object.values(this.spec.services ?? {})].map(({ directory }) => directory);
+    const scope = spec.onFile ? 'trace' : projects.includes(spec.directory) ? 'files' : 'network';
     return {
       ...spec,
       command: [supervisor, scope, this.files.watchedNames, ...spec.command],
@@ -93,6 +94,10 @@ export class Isolation {
   private decide(call: SystemCall, launch: Launch): Decision | Promise<Decision> {
     const { operation, thread, first } = call;
     if (operation === 'examine') return 'proceed';
+    if (operation === 'bind') {
+      const sinkPort = this.redirects.listenerPortFor(launch.owner, decodeAddress(first, thread));
+      return sinkPort === undefined ? 'proceed' : { sinkPort };
+    }
     const caller = {
       launch,
       process: `${launch.owner} (${basename(readProcLink(`${thread}/exe`)) || 'unknown program'})`,
@@ -113,7 +118,7 @@ function reportFiles(
 ): void {
   const program = readProcLink(`${thread}/exe`);
   if (program !== '') onFile(program, false, false);
-  if (operation === 'connect' || operation === 'send') return;
+  if (operation === 'connect' || operation === 'send' || operation === 'bind') return;
   const isWrite = operation === 'open' ? (number & WRITE_FLAGS) !== 0 : operation !== 'examine';
   for (const path of [first, second])
     if (path.length > 0) onFile(absolutePath(path), isWrite, operation === 'open' || (!isWrite && number === 1));

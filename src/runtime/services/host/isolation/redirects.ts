@@ -13,9 +13,19 @@ interface Rule {
 export class Redirects {
   private readonly rules: Rule[] = [];
   private readonly names: string[] = [];
+  private readonly listeners = new Map<string, number>();
 
   add(owner: string, pattern: Address, localPort: Rule['localPort']): void {
     this.rules.push({ owner, pattern, localPort });
+  }
+
+  /** The owner binds `localPort` instead of `port`. Zero is any free port. */
+  addListener(owner: string, port: number, localPort: number): void {
+    this.listeners.set(`${owner} ${port}`, localPort);
+  }
+
+  listenerPortFor(owner: string, { port }: Address): number | undefined {
+    return this.listeners.get(`${owner} ${port}`);
   }
 
   /** Returns the IP address of a redirected name. */

@@ -41,7 +41,7 @@ export async function setUpIsolation(
     supervisor: isSwitchedOff() ? undefined : await buildSupervisor(folder).catch(failWithoutIsolation),
     external: await resolveExternal(spec),
     created: new Set(),
-    envFiles: new Set(envFilesIn(spec.directory)),
+    envFiles: new Set([spec, ...Object.values(spec.services ?? {})].flatMap(({ directory }) => envFilesIn(directory))),
   };
 }
 

@@ -10,6 +10,7 @@ import type { Escape } from '../../../../kernel/testbed.ts';
 export interface SystemCall {
   readonly operation:
     | 'connect'
+    | 'bind'
     | 'send'
     | 'open'
     | 'examine'

@@ -11,6 +11,7 @@ import type { Protocol } from '../../proxy/protocol.ts';
 import { DiskServer } from '../disk-server.ts';
 import {
   type Database,
+  type ExportedTable,
   installedProgram,
   OBSTACLES,
   programVersion,
@@ -20,6 +21,7 @@ import {
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
+import { exportTables } from './export-tables.ts';
 import { loadMysqlCodec } from './protocol.ts';
 import { type Baseline, copyMigratedTables, Rewinder, readMigrated } from './rewind.ts';
 import { NAME, quote, type Run } from './schema.ts';
@@ -192,6 +194,10 @@ class MariaDb implements Database {
 
   changes(): ReturnType<Database['changes']> {
     return this.rewinder.changes();
+  }
+
+  async exportTables(): Promise<ExportedTable[]> {
+    return exportTables(await this.rewinder.schema(), this.run);
   }
 
   async query(sql: string, observations: Observations): Promise<Row[] | string> {

@@ -19,7 +19,9 @@ const EXACT_TYPE = /^(?:bigint|numeric)/;
 export async function exportTables(cluster: Cluster): Promise<ExportedTable[]> {
   const relations = await cluster.queryJson<Omit<ExportedTable, 'read'> & { source: string }>(DATABASE, RELATIONS);
   return relations.map(({ name, source, columns }) => {
-    const list = Object.entries(columns).map(([column, type]) => identifier(column) + (EXACT_TYPE.test(type) ? '::text' : ''));
+    const list = Object.entries(columns).map(
+      ([column, type]) => identifier(column) + (EXACT_TYPE.test(type) ? '::text' : ''),
+    );
     const sql = `select to_json(t.*) from (select ${list.join(', ')} from ${source}) t`;
     return { name, columns, read: () => cluster.queryJson<Row>(DATABASE, sql) };
   });
@@ -35,7 +37,10 @@ export function createForeignViews(tables: readonly ForeignTable[]): string {
 
 /** Reads the tables that the query mentions, by the name of their setting. */
 export async function readForeignTables(tables: readonly ForeignTable[], sql: string): Promise<Views> {
-  const text = sql.toLowerCase().replaceAll('"', '').replaceAll(/\s*\.\s*/g, '.');
+  const text = sql
+    .toLowerCase()
+    .replaceAll('"', '')
+    .replaceAll(/\s*\.\s*/g, '.');
   const settings: Record<string, readonly Row[]> = {};
   for (const [index, { schema, name, read }] of tables.entries())
     if (text.includes(`${schema}.${name.toLowerCase()}`)) settings[settingOf(index)] = await read();

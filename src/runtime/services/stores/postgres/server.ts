@@ -10,6 +10,8 @@ import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import {
   type Database,
+  type ExportedTable,
+  type ForeignTable,
   programVersion,
   readSchema,
   SCHEMA_REMEDY,
@@ -19,6 +21,7 @@ import {
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { adaptDump } from './dump.ts';
+import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { loadPostgresCodec } from './protocol.ts';
 import { Rewinder } from './rewind.ts';
 import {
@@ -34,6 +37,8 @@ import {
 import { COPY_PREFIX, createViews, literal, SEEDED_TABLES, setHintBits, TABLE_LOCKS } from './sql.ts';
 import { describeSchema, type Schema, TableReader } from './tables.ts';
 
+const UNDEFINED_TABLE = '42P01';
+
 export async function startPostgres(context: StoreContext): Promise<Database> {
   return new Postgres(context, await freePort());
 }
@@ -47,6 +52,7 @@ class Postgres implements Database {
   private migrated: Schema | undefined;
   private loaded: { readonly rewinder: Rewinder; readonly reader: TableReader } | undefined;
   private hasRowSecurity = false;
+  private foreign: readonly ForeignTable[] = [];
 
   constructor(context: StoreContext, port: number) {
     this.context = context;
@@ -147,7 +153,7 @@ class Postgres implements Database {
     const { cluster } = this;
     const { rewinder } = this.running;
     if (rewinder.snapshots > 0) return rewinder.snapshot();
-    await this.run(createViews(viewColumns(this.context.launcher.spec)));
+    await this.run(createViews(viewColumns(this.context.launcher.spec)) + createForeignViews(this.foreign));
     for (const { name } of await cluster.databases())
       this.hasRowSecurity ||= (await cluster.query(name, FORCED_POLICIES)).length > 0;
     if (this.hasRowSecurity) await cluster.admin(dropSuperuser(cluster.server.password));
@@ -174,8 +180,16 @@ class Postgres implements Database {
     return this.running.reader.changes();
   }
 
+  exportTables(): Promise<ExportedTable[]> {
+    return exportTables(this.cluster);
+  }
+
+  importTables(tables: readonly ForeignTable[]): void {
+    if (this.running.rewinder.snapshots === 0) this.foreign = tables;
+  }
+
   async query(sql: string, observations: Observations): Promise<Row[] | string> {
-    const settings = Object.entries(observations).map(
+    const settings = Object.entries({ ...observations, ...(await readForeignTables(this.foreign, sql)) }).map(
       ([name, rows]) => `set local quorate.${name} = ${literal(toJsonb(rows))};`,
     );
     try {
@@ -185,7 +199,9 @@ class Postgres implements Database {
       return rows.map((row) => JSON.parse(row) as Row);
     } catch (error) {
       if (!(error instanceof DatabaseError)) throw error;
-      return [error.message, error.hint].filter(Boolean).join('. ');
+      const names = this.foreign.map(({ schema, name }) => `${schema}.${name}`).join(', ');
+      const hint = names && error.code === UNDEFINED_TABLE ? `The services have ${names.slice(0, 500)}` : error.hint;
+      return [error.message, hint].filter(Boolean).join('. ');
     }
   }
 

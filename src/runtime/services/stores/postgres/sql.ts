@@ -4,12 +4,12 @@ import type { ViewColumns } from '../views.ts';
 
 /** The views read settings of the session, so a check writes nothing that the application could see. */
 export function createViews(views: ViewColumns): string {
-  return `create schema quorate; ${views.map(createView).join('')}`;
+  return `create schema quorate; ${views.map(([name, columns]) => createView(`quorate.${name}`, name, columns)).join('')}`;
 }
 
-function createView([name, columns]: ViewColumns[number]): string {
-  const definitions = Object.entries(columns).map((column) => column.join(' '));
-  return `create view quorate.${name} as select * from jsonb_to_recordset(current_setting('quorate.${name}')::jsonb) as r(${definitions.join(', ')});`;
+export function createView(name: string, setting: string, columns: ViewColumns[number][1]): string {
+  const definitions = Object.entries(columns).map(([column, type]) => `${identifier(column)} ${type}`);
+  return `create view ${name} as select * from jsonb_to_recordset(current_setting('quorate.${setting}')::jsonb) as r(${definitions.join(', ')});`;
 }
 
 /** Excludes the tables of the system, of extensions and of the snapshot. */

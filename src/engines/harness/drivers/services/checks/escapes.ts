@@ -43,7 +43,7 @@ function explain({ kind, process, target, peer, source, replacement, allowance }
     case 'actor-call':
       return {
         missing: `${process} called ${peer} at ${target}, and calls between actors are neither scheduled nor given faults`,
-        remedy: `replace ${peer} with a stub, or add \`${allowance}\` to leave these calls untested`,
+        remedy: `list ${peer} under services with its port, replace it with a stub, or add \`${allowance}\` to leave these calls untested`,
       };
     case 'uninspectable':
       return {

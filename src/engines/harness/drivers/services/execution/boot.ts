@@ -42,7 +42,9 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
         supervisor,
         actor,
         `ended at startup with ${reason}`,
-        'It must keep running. A command that ends belongs under actions, as { run: COMMAND }.',
+        /EADDRINUSE|already in use/i.test(logOf(testbed, actor))
+          ? 'If its port is fixed in the source, declare it, as in port: 3000.'
+          : 'It must keep running. A command that ends belongs under actions, as { run: COMMAND }.',
       );
     if (isLazy || scheduler.runnable().length === 0) await supervisor.probe();
     const [starting] = supervisor.starting;
@@ -64,7 +66,7 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
         supervisor,
         starting,
         'never listened on its port',
-        'Listen on 127.0.0.1 at the port in PORT. Pass it as --port $PORT, or map it with env: { HTTP_PORT: $PORT }.',
+        'Listen on 127.0.0.1 at the port in PORT. Pass it as --port $PORT, or map it with env: { HTTP_PORT: $PORT }. If the port is fixed in the source, declare it, as in port: 3000.',
       );
     if (starting !== undefined && scheduler.nowMs > REAL_WAIT.afterMs) await sleep(REAL_WAIT.ms);
     await scheduler.advance(

@@ -1,0 +1,143 @@
+/** The addresses of each process of a testbed: its own port, its proxies, and the fixed addresses that lead to them. */
+import { connect } from 'node:net';
+import { urlVariableOf } from '../../kernel/expand-variables.ts';
+import { fail } from '../../kernel/failure.ts';
+import { invariant } from '../../kernel/invariant.ts';
+import { parseReplicaName, storeName } from '../../kernel/service-names.ts';
+import { freePort } from '../processes/relay.ts';
+import type { Launcher, Variables } from './host/launcher.ts';
+import { LOOPBACK } from './proxy/link.ts';
+import type { Proxies } from './proxy/proxies.ts';
+import type { Store } from './stores/store.ts';
+import { scopeVariables } from './stores/store-sets.ts';
+import type { StubSet } from './stubs/stub-set.ts';
+
+interface Endpoint {
+  /** The service whose folder, environment and stores the process has. */
+  readonly service: string | undefined;
+  readonly variables: Record<string, string>;
+  readonly port: number;
+  host: string;
+}
+
+export class Endpoints {
+  private readonly byActor = new Map<string, Endpoint>();
+  private readonly launcher: Launcher;
+  private readonly proxies: Proxies;
+
+  constructor(launcher: Launcher, proxies: Proxies) {
+    this.launcher = launcher;
+    this.proxies = proxies;
+  }
+
+  /** The variables of the first actor, which migrations, checks and requests share. */
+  get commonVariables(): Variables {
+    const [first] = this.byActor.values();
+    return first?.variables ?? {};
+  }
+
+  of(actor: string): Endpoint {
+    const endpoint = this.byActor.get(actor);
+    invariant(endpoint !== undefined, 'every actor has an endpoint');
+    return endpoint;
+  }
+
+  urls(): Variables {
+    const { stubs, services } = this.launcher.spec;
+    const names = Object.keys({ ...stubs, ...services }).map(urlVariableOf);
+    return Object.fromEntries(Object.entries(this.commonVariables).filter(([name]) => names.includes(name)));
+  }
+
+  async open(stubs: StubSet): Promise<void> {
+    const { actors, services = {} } = this.launcher.spec;
+    for (const actor of actors) {
+      const [service] =
+        Object.entries(services).find(([, { replicas, workers }]) => [...replicas, ...workers].includes(actor)) ?? [];
+      const port = await this.unusedPort();
+      const own = { ACTOR: parseReplicaName(actor).actor, PORT: String(port), SERVICE_URL: urlOf(port) };
+      this.byActor.set(actor, { service, variables: { ...own, ...(await stubs.listen(actor)) }, port, host: LOOPBACK });
+      this.moveFixedPorts(actor);
+      await this.openServiceProxies(actor);
+      this.redirectCommonUrls(actor);
+    }
+  }
+
+  /** Opens a proxy for each process that may use the store. */
+  async expose(store: Store, owner: string | undefined): Promise<void> {
+    const createProtocol = await store.loadCodec();
+    for (const [actor, { service, variables }] of this.byActor) {
+      if (owner !== undefined && (service ?? owner) !== owner) continue;
+      const port = await this.proxies.openProxy(actor, storeName(owner, store.name), store.port, createProtocol);
+      Object.assign(variables, scopeVariables(store.variables(port), owner, service));
+    }
+  }
+
+  /** No process listens yet, so a free port may already belong to another. */
+  private async unusedPort(): Promise<number> {
+    const port = await freePort();
+    return [...this.byActor.values()].some((each) => each.port === port) ? this.unusedPort() : port;
+  }
+
+  /** A replica that binds or calls its fixed port gets its own. */
+  private moveFixedPorts(actor: string): void {
+    const { service, port } = this.of(actor);
+    const { isolation, spec } = this.launcher.forService(service);
+    const [main, ...others] = spec.fixedPorts ?? [];
+    if (main === undefined) return;
+    if (!isolation.isOn) failWithoutIsolation(main);
+    isolation.redirects.addListener(actor, main, port);
+    for (const other of others) isolation.redirects.addListener(actor, other, 0);
+    if (service === undefined || parseReplicaName(actor).service !== undefined)
+      isolation.redirects.add(actor, { host: LOOPBACK, port: main }, () => port);
+  }
+
+  private async openServiceProxies(actor: string): Promise<void> {
+    const { spec, isolation } = this.launcher;
+    const { service, variables } = this.of(actor);
+    const servers = Object.entries(spec.services ?? {}).filter(([, { replicas }]) => replicas.length > 0);
+    for (const [
+      index,
+      [
+        name,
+        {
+          hosts,
+          fixedPorts: [fixed],
+        },
+      ],
+    ] of servers.entries()) {
+      const port = await this.proxies.openService(actor, name, (replica) => connect(this.of(replica)));
+      variables[urlVariableOf(name)] = urlOf(port);
+      if (service === undefined && index === 0) variables.SERVICE_URL = urlOf(port);
+      for (const host of hosts) isolation.redirects.add(actor, { host }, () => port);
+      // Services with the same port can be told apart only by their hosts.
+      if (fixed !== undefined && servers.filter(([, { fixedPorts }]) => fixedPorts[0] === fixed).length === 1)
+        isolation.redirects.add(actor, { host: LOOPBACK, port: fixed }, () => port);
+    }
+  }
+
+  /** A service may store a URL that it got in a request. Whoever calls it must reach its own proxy, which names the sender. */
+  private redirectCommonUrls(actor: string): void {
+    for (const [name, url] of Object.entries(this.urls())) {
+      const own = this.of(actor).variables[name] ?? url;
+      if (own !== url)
+        this.launcher.isolation.redirects.add(actor, { host: LOOPBACK, port: portOf(url) }, () => portOf(own));
+    }
+  }
+}
+
+function urlOf(port: number): string {
+  return `http://${LOOPBACK}:${port}`;
+}
+
+function portOf(url: string): number {
+  return Number(new URL(url).port);
+}
+
+function failWithoutIsolation(port: number): never {
+  return fail('input/conflict', {
+    message: 'without isolation, a fixed port cannot be moved',
+    path: 'field port',
+    received: `${port} with QUORATE_ISOLATION=off`,
+    nextStep: 'Unset QUORATE_ISOLATION. Or remove port, and listen on the port in PORT.',
+  });
+}
