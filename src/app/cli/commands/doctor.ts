@@ -30,6 +30,7 @@ export function addDoctorCommand(program: Command, cli: CommandContext): void {
     summary: 'check that this machine can run quorate',
     description:
       'Checks Node, the state directory, the worker threads (with real calls), optional programs, ' +
+      'the compiler, isolation and stores of service tests, ' +
       'the MCP hosts configured by `quorate setup`, and with --server a running HTTP server.\n\n' +
       'Exit code 0 if nothing is wrong, else 2.',
     examples: [
@@ -50,10 +51,12 @@ export function addDoctorCommand(program: Command, cli: CommandContext): void {
 
 async function runChecks(cli: CliContext, { server }: DoctorFlags): Promise<CheckResult[]> {
   const { nodeVersion, stateDirectory, registry, createPooledExecutor, terminal, installation } = cli;
+  const { checkServiceTests } = await import('../doctor/services.ts');
   return [
     checkNode(nodeVersion),
     await checkStateDirectory(stateDirectory),
     await checkWorkers(registry, createPooledExecutor),
+    ...(await checkServiceTests(terminal.environment.PATH ?? '')),
     checkProgram('claude', 'Claude Code, for the plugin', terminal.environment),
     ...checkHosts({ ...installation, environment: terminal.environment }),
     ...(server === undefined ? [] : [await checkServer(server)]),
