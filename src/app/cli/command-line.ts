@@ -18,6 +18,7 @@ import { addCompletionCommand } from './commands/completion.ts';
 import { addDoctorCommand } from './commands/doctor.ts';
 import { addEvalCommand } from './commands/eval.ts';
 import { addExampleCommand } from './commands/example.ts';
+import { addInitCommand } from './commands/init.ts';
 import { addLogsCommand } from './commands/logs.ts';
 import { addMaelstromCommand } from './commands/maelstrom.ts';
 import { addScanCommand } from './commands/scan.ts';
@@ -67,7 +68,9 @@ export async function runCommandLine(args: readonly string[], cli: CliContext): 
 export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => void): Command {
   const { terminal, version } = cli;
   const program: Command = new Command('quorate')
-    .description('A distributed-systems engineer: quorums, protocols and designs, computed with evidence.')
+    .description(
+      'A distributed-systems engineer: tests code for races and crashes, checks designs and diagnoses clusters.',
+    )
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
     .configureHelp({ showGlobalOptions: false, optionDescription })
@@ -86,6 +89,7 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addSetupCommand(program, cli);
   addDoctorCommand(program, session);
   program.commandsGroup('Test your code:');
+  addInitCommand(program, cli);
   addTestCommand(program, session);
   addScanCommand(program, session);
   addCheckCommand(program, session);

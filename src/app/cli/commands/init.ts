@@ -1,0 +1,41 @@
+/** `quorate init`: drafts the test file of a service. */
+import { lstatSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
+import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
+import type { CliContext } from '../context.ts';
+import { addCommand } from '../help.ts';
+
+export function addInitCommand(program: Command, { terminal }: CliContext): void {
+  addCommand(program, 'init', {
+    summary: 'draft the test file of a web service',
+    description:
+      'Writes quorate.yaml with the command, stores and variables that the manifests, the compose file and .env.example suggest. ' +
+      'It marks each guess, runs nothing and overwrites nothing.',
+    examples: [['quorate init examples/payments --print', 'show the draft for a folder']],
+  })
+    .argument('[folder]', 'the folder of the service', '.')
+    .option('--print', 'print the draft instead of writing it')
+    .action(async (folder: string, flags: { readonly print?: true }) => {
+      const draft = (await import('../init/draft.ts')).draftTestFile(folder);
+      if (flags.print === true) return terminal.out.write(draft);
+      const path = join(folder, 'quorate.yaml');
+      if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) failOnExistingFile(path, folder);
+      withWriteErrors(path, () => writeFileSync(path, draft, { flag: 'wx' }));
+      terminal.out.write(
+        `Created ${path}:\n\n${draft}\nReview the guesses, install and build the project, and check that it starts:\n  quorate test ${shellQuote(path)}\n` +
+          'Expect the verdict unknown until the actions use a store.\n',
+      );
+    });
+}
+
+function failOnExistingFile(path: string, folder: string): never {
+  return fail('input/invalid', {
+    message: 'the test file already exists, and was not changed',
+    received: renderReceived(path),
+    expected: 'a folder without quorate.yaml',
+    nextStep: `To compare it with a draft: quorate init ${shellQuote(folder)} --print`,
+  });
+}

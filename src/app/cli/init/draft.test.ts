@@ -1,0 +1,101 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { Command } from 'commander';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { serviceFileSchema } from '../../../../tools/test-implementation/modes/services/service-file-schema.ts';
+import { addInitCommand } from '../commands/init.ts';
+import type { CliContext } from '../context.ts';
+import { draftTestFile } from './draft.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const NODE = { 'package.json': '{"scripts":{"start":"nodemon app.js"},"dependencies":{"pg":"8"}}' };
+
+function projectWith(files: Files): string {
+  const root = mkdtempSync(join(tmpdir(), 'quorate-init-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text);
+  }
+  return root;
+}
+
+const draftOf = (files: Files) => serviceFileSchema.parse(parse(draftTestFile(projectWith(files))));
+
+test.each<[string, Files, object]>([
+  ['Express', { ...NODE, 'db/schema.sql': '' }, { service: 'node app.js', postgres: 'db/schema.sql', depth: 'quick' }],
+  [
+    'FastAPI',
+    {
+      'pyproject.toml': 'dependencies = ["fastapi", "stripe"] # not redis',
+      '.venv/bin/python': '',
+      'alembic.ini': '',
+      'shop/main.py': 'api = FastAPI()',
+      '.env.example': 'DATABASE_URL=postgresql+asyncpg://a:b@db/shop\r\n',
+    },
+    {
+      service: '.venv/bin/python -m uvicorn shop.main:api --port $PORT',
+      postgres: '.venv/bin/python -m alembic upgrade head',
+      redis: false,
+      stubs: { stripe: { type: 'stripe' } },
+      env: { DATABASE_URL: 'postgresql+asyncpg://$PGUSER:$PGPASSWORD@$PGHOST:$PGPORT/$PGDATABASE' },
+    },
+  ],
+  [
+    'Django on SQLite',
+    { 'manage.py': 'import django', 'site/settings.py': "'django.db.backends.sqlite3', BASE_DIR / 'db.sqlite3'" },
+    { sqlite: { path: 'db.sqlite3', schema: 'python3 manage.py migrate' } },
+  ],
+  [
+    'Spring',
+    { 'pom.xml': 'spring-boot postgresql' },
+    { postgres: true, env: { SPRING_DATASOURCE_URL: '$JDBC_DATABASE_URL' } },
+  ],
+  [
+    'Go, whose compose file outranks its manifest',
+    {
+      'go.mod': 'require github.com/lib/pq v1',
+      'cmd/api/main.go': 'func main() {}',
+      'compose.yaml': 'services: { db: { image: mariadb }, api: { build: ., environment: [DB_HOST=db, APP_PORT=80] } }',
+    },
+    { service: 'go run ./cmd/api', mysql: true, postgres: false, env: { DB_HOST: '$MYSQL_HOST', APP_PORT: '$PORT' } },
+  ],
+])('drafts %s', (_, files, expected) => {
+  expect(draftOf(files)).toMatchObject(expected);
+});
+
+test('the addresses in .env are replaced, and none of its values is copied', () => {
+  const env = 'DIRECT_URL=postgres://ann:private@db/shop\nAPI_KEY=private\n';
+  expect(draftOf({ ...NODE, '.env': env, '.env.example': 'API_KEY=example' }).env).toEqual({
+    DIRECT_URL: '$DATABASE_URL',
+  });
+});
+
+test('the value of an example stays text', () => {
+  const { env } = draftOf({ ...NODE, '.env.example': 'A="x\nredis: true"\nB=\'$HOME: #1\'\nC=007\n' });
+  expect(env).toEqual({ A: 'x\nredis: true', B: '$$HOME: #1', C: '007' });
+});
+
+test('a malformed file is named', () => {
+  expect(draftTestFile(projectWith({ ...NODE, 'compose.yaml': 'services: [' }))).toContain('compose.yaml is malformed');
+  expect(() => draftOf({ 'package.json': '{' })).toThrow('package.json is malformed');
+});
+
+test('the command writes the file once, and never overwrites it', async () => {
+  const root = projectWith(NODE);
+  const program = new Command();
+  addInitCommand(program, { terminal: { out: { write: () => {} } } } as unknown as CliContext);
+  await program.parseAsync(['init', root], { from: 'user' });
+  writeFileSync(join(root, 'package.json'), '{"scripts":{"start":"node other.js"}}');
+  await expect(program.parseAsync(['init', root], { from: 'user' })).rejects.toThrow('already exists');
+  expect(readFileSync(join(root, 'quorate.yaml'), 'utf8')).toContain('node app.js # guessed from package.json');
+});
+
+test('the recipes in the manual are valid test files', () => {
+  const page = readFileSync(new URL('../../../../docs/test/service-recipes.md', import.meta.url), 'utf8');
+  const recipes = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => parse(text));
+  expect(recipes.map((recipe) => serviceFileSchema.safeParse(recipe).error)).toEqual(new Array(7).fill(undefined));
+});

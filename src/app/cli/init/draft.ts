@@ -1,0 +1,65 @@
+/** Renders the draft of a service's test file, with the source of each guess as a comment. */
+import { stringify } from 'yaml';
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { STORE_NAMES, STORES, type StoreName } from '../../../runtime/services/stores/catalog.ts';
+import { guessMigration, guessService, guessWorker } from './commands.ts';
+import { guessDatabaseFile, guessStores, guessStubs, guessVariables } from './environment.ts';
+import { Project } from './project.ts';
+
+const TEST_TEMPLATE = `depth: quick
+
+# Replace this placeholder with two requests for the same data, or let quorate scan find them.
+actions:
+  - { get: / }
+#  - { post: /orders, json: { item: 1 }, times: 2 }
+# never:
+#   oversold: select * from items where stock < 0
+`;
+
+export function draftTestFile(directory: string): string {
+  const project = new Project(directory);
+  const [service, stubs, worker] = [guessService(project), guessStubs(project), guessWorker(project)];
+  const stores = guessStores(project);
+  if (service === undefined && stores.size === 0) failOnUnknownProject(directory, project);
+  const variables = guessVariables(project, [...stores.keys()]);
+  return [
+    ...project.malformedFiles.map((path) => `# TODO: ${path} is malformed, and was not used.`),
+    service ? line('service', service.value, service.source) : '# TODO: add service, a command that listens on $PORT.',
+    // A worker multiplies the schedules, so the user opts in.
+    ...(worker ? ['# workers:', `#   ${line('worker', worker.value, worker.source)}`] : []),
+    ...[...stores].map(([name, source]) => storeLine(project, name, source)),
+    ...(stubs.size > 0 ? ['stubs:'] : []),
+    ...[...stubs].map(([name, { value, source }]) => `  ${line(name, { type: value }, source)}`),
+    ...(stores.size === 0 ? [`# TODO: add a store (${STORE_NAMES.join(', ')}) or stubs.`] : []),
+    ...(variables.size > 0 ? ['env:'] : []),
+    ...[...variables]
+      .sort(([a], [b]) => a.localeCompare(b, 'en'))
+      .map(([name, { value, source }]) => `  ${line(name, value, source)}`),
+    TEST_TEMPLATE,
+  ].join('\n');
+}
+
+function storeLine(project: Project, name: StoreName, source: string): string {
+  if (!STORES[name].isSql) return line(name, true, source);
+  const migration = guessMigration(project);
+  const file = STORES[name].isEmbedded ? guessDatabaseFile(project) : undefined;
+  const sources = new Set([source, migration?.source, file?.source].filter(Boolean));
+  const value = file ? { path: file.value, schema: migration?.value } : (migration?.value ?? true);
+  const todo = migration ? '' : '; TODO: name a migration, unless the service creates its tables';
+  return line(name, value, [...sources].join(', ')) + todo;
+}
+
+function line(key: string, value: unknown, source: string): string {
+  const plain = stringify(value, { lineWidth: 0, collectionStyle: 'flow' }).trimEnd();
+  return `${key}: ${plain.includes('\n') ? JSON.stringify(value) : plain} # guessed from ${source.replaceAll(/\s/g, ' ')}`;
+}
+
+function failOnUnknownProject(directory: string, { malformedFiles }: Project): never {
+  return fail('input/invalid', {
+    message: `no service or store was recognized${malformedFiles.map((path) => `, and ${path} is malformed`).join('')}`,
+    received: renderReceived(directory),
+    expected:
+      'the folder of a backend, with a manifest such as package.json, pyproject.toml, go.mod, pom.xml or Gemfile',
+    nextStep: 'Name that folder, as in quorate init backend, or adapt the test file of quorate example payments.',
+  });
+}

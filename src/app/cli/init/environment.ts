@@ -1,0 +1,138 @@
+/** Guesses the stores of a project, and maps its variables to those that a service test sets. */
+import { parseEnv } from 'node:util';
+import { STORE_NAMES, STORES, type StoreName } from '../../../runtime/services/stores/catalog.ts';
+import type { Guess, Project } from './project.ts';
+
+/** Client libraries whose names do not match the address pattern of their store. */
+const CLIENTS: Partial<Record<StoreName, RegExp>> = {
+  postgres: /\b(?:pgx?|psycopg2?|asyncpg|lib\/pq)\b/,
+  redis: /\b(?:bull(?:mq)?|sidekiq|asynq)\b/,
+};
+const SETTINGS_FILE =
+  /(?:config|settings|env|database|db|knexfile|application)[\w./-]*\.(?:[cm]?[jt]s|py|go|rb|ya?ml|properties)$/;
+const SQL_STEM = /(?:^|_)(?:DB|DATABASE|SQL|DATASOURCE|PG)(?:_|$)/;
+/** The suffixes of an application's variables, by the suffix of the store's variable. */
+const SUFFIXES = {
+  URL: /_(?:UR[LI]|DSN|CONNECTION_STRING)$/,
+  HOST: /_(?:HOST(?:NAME)?|SERVER)$/,
+  PORT: /_PORT$/,
+  USER: /_USER(?:NAME)?$/,
+  PASSWORD: /_PASS(?:WORD)?$/,
+  DATABASE: /_(?:NAME|DB|DATABASE)$/,
+};
+const DIALECT = /^(?:DB|DATABASE)_(?:CLIENT|DIALECT|ENGINE|TYPE|CONNECTION)$/;
+const DATABASE_FILE = /["'](?:sqlite[\w+]*:\/{3}|file:)?((?:[\w.-]+\/)*[\w-]+\.(?:db|sqlite3?))["']/;
+const FILE_VARIABLE = /(?:^|_)(?:DB|DATABASE|SQLITE)_(?:UR[LI]|PATH|FILE(?:NAME)?)$/;
+const SMTP_ADDRESS = /^(?:SMTP|E?MAIL)_(?:HOST|SERVER|PORT)$/;
+const LISTEN_PORT = /^(?:APP|API|HTTP|SERVER)_PORT$/;
+/** Many libraries require a secret of at least 32 characters. */
+const PLACEHOLDER_SECRET = 'placeholder-secret-for-tests-only';
+
+/** Returns the file that suggested each store. Of several SQL databases, the one with the best evidence wins. */
+export function guessStores(project: Project): Map<StoreName, string> {
+  const schemes = [...project.variables].map(([name, { value, source }]) => ({
+    value: DIALECT.test(name) ? value : schemeOf(value),
+    source,
+  }));
+  const file = guessDatabaseFile(project);
+  const embedded = file === undefined ? [] : [{ ...file, value: 'sqlite' }];
+  const stores = new Map<StoreName, string>();
+  for (const { value, source } of [...project.images, ...schemes, ...project.manifests, ...embedded]) {
+    for (const name of STORE_NAMES.filter((each) => mentions(value, each))) {
+      const hasRival = STORES[name].isSql && [...stores.keys()].some((other) => STORES[other].isSql);
+      if (!hasRival && !stores.has(name)) stores.set(name, source);
+    }
+  }
+  return stores;
+}
+
+/** Returns the type of each stub, by its name. */
+export function guessStubs(project: Project): Map<string, Guess> {
+  const stubs = new Map<string, Guess>();
+  const stripe = project.dependsOn(/\bstripe\b/);
+  if (stripe !== undefined) stubs.set('stripe', { value: 'stripe', source: stripe });
+  for (const [name, { source }] of project.variables)
+    if (SMTP_ADDRESS.test(name)) stubs.set('mail', { value: 'smtp', source });
+  return stubs;
+}
+
+/** The path of a SQLite file that the settings name. */
+export function guessDatabaseFile(project: Project): Guess | undefined {
+  const source = project.find(SETTINGS_FILE, DATABASE_FILE);
+  const value = DATABASE_FILE.exec(project.read(source ?? ''))?.[1];
+  return source && value ? { value, source } : undefined;
+}
+
+/** The values of `.env` may be real secrets, so the draft copies only those of the examples. */
+export function guessVariables(project: Project, stores: readonly StoreName[]): Map<string, Guess> {
+  const local = parseEnv(project.read('.env'));
+  const candidates = new Map<string, Guess>([
+    ...settingNames(project),
+    ...Object.entries(local).map(([name, value = '']) => [name, { value, source: '.env' }] as const),
+    ...project.variables,
+  ]);
+  const hasMail = guessStubs(project).has('mail');
+  const variables = new Map<string, Guess>();
+  for (const [name, { value: example, source }] of candidates) {
+    const isCopied = project.variables.has(name) && !(name in local);
+    const copy = example.replaceAll('$', '$$$$') || (/SECRET(?:_KEY)?$/.test(name) ? PLACEHOLDER_SECRET : undefined);
+    const mail = hasMail && SMTP_ADDRESS.test(name) ? `$MAIL_${name.endsWith('PORT') ? 'PORT' : 'HOST'}` : undefined;
+    const value = mail ?? referenceFor(name, example, stores) ?? (isCopied ? copy : undefined);
+    if (value !== undefined && value !== `$${name}`) variables.set(name, { value, source });
+  }
+  return variables;
+}
+
+function settingNames(project: Project): (readonly [string, Guess])[] {
+  const spring = project.dependsOn(/spring-boot/);
+  const implied = ['DATASOURCE_URL', 'DATASOURCE_USERNAME', 'DATASOURCE_PASSWORD', 'DATA_REDIS_URL'].flatMap((name) =>
+    spring === undefined ? [] : [[`SPRING_${name}`, { value: '', source: spring }] as const],
+  );
+  const found = project.files
+    .filter((path) => SETTINGS_FILE.test(path))
+    .flatMap((source) => {
+      const text = project.read(source);
+      // Pydantic reads each field from the variable of the same name, in any case.
+      const names = (text.includes('BaseSettings') ? text.toUpperCase() : text).match(/\b[A-Z]+(?:_[A-Z]+)+\b/g) ?? [];
+      return names.map((name) => [name, { value: '', source }] as const);
+    });
+  return [...found, ...implied];
+}
+
+function referenceFor(name: string, example: string, stores: readonly StoreName[]): string | undefined {
+  if (name === 'PORT' || LISTEN_PORT.test(name)) return '$PORT';
+  const scheme = schemeOf(example);
+  const embedded = stores.find((store) => STORES[store].isEmbedded);
+  if (embedded !== undefined && FILE_VARIABLE.test(name) && example !== '')
+    return `${/^(?:sqlite[\w+]*:\/{3}|file:)/.exec(example)?.[0] ?? ''}$${STORES[embedded].urlVariable}`;
+  const byScheme = stores.find((store) => store !== embedded && mentions(scheme, store));
+  if (byScheme !== undefined) return urlReference(byScheme, scheme);
+  const [part, suffix] = Object.entries(SUFFIXES).find(([, pattern]) => pattern.test(name)) ?? [];
+  if (suffix === undefined || scheme.startsWith('http')) return /^PG[A-Z]+$/.test(name) ? `$${name}` : undefined;
+  const stem = name.replace(suffix, '');
+  const store =
+    STORE_NAMES.find((each) => mentions(stem, each)) ??
+    stores.find((each) => STORES[each].isSql && SQL_STEM.test(stem));
+  if (store === undefined || !stores.includes(store) || store === embedded) return undefined;
+  const { isSql, address } = STORES[store];
+  if (part === 'URL') return urlReference(store, stem.endsWith('DATASOURCE') ? 'jdbc:' : '');
+  if (isSql || part === 'HOST' || part === 'PORT') return `$${address.prefix}${part}`;
+  // The other stores need no credentials.
+  return part === 'PASSWORD' && example !== '' ? '' : undefined;
+}
+
+/** SQLAlchemy selects its driver by the scheme, as in `postgresql+asyncpg`. */
+function urlReference(store: StoreName, scheme: string): string {
+  const { urlVariable, isSql, address } = STORES[store];
+  if (scheme.startsWith('jdbc:')) return `$JDBC_${urlVariable}`;
+  if (!isSql || !scheme.includes('+')) return `$${urlVariable}`;
+  return `${scheme}://${'USER:PASSWORD@HOST:PORT/DATABASE'.replaceAll(/\w+/g, (part) => `$${address.prefix}${part}`)}`;
+}
+
+function mentions(text: string, store: StoreName): boolean {
+  return STORES[store].address.pattern.test(text) || CLIENTS[store]?.test(text) === true;
+}
+
+function schemeOf(url: string): string {
+  return /^([\w+:]+):\/\//.exec(url)?.[1] ?? '';
+}

@@ -1,0 +1,117 @@
+/** Reads the files from which `quorate init` drafts a test. It runs none of the project's code. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { parseEnv } from 'node:util';
+import { parse as parseYaml } from 'yaml';
+import * as z from 'zod';
+import { readText } from '../../../runtime/services/host/isolation/paths.ts';
+
+export interface Guess {
+  readonly value: string;
+  /** The file that suggested the value. */
+  readonly source: string;
+}
+
+const MANIFEST =
+  /(?:^|\/)(?:requirements[\w./-]*\.txt|pyproject\.toml|Pipfile|Gemfile|go\.mod|pom\.xml|build\.gradle(?:\.kts)?|schema\.prisma)$/;
+const COMPOSE_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
+const ENV_EXAMPLE = /^\.?(?:env[.-](?:example|sample|template|dist)|(?:example|sample)\.env)$/;
+const SKIPPED_FOLDER = /^(?:\..*|node_modules|venv|vendor|dist|build|target|tests?|docs|examples?|__pycache__)$/;
+const DEPTH_MAX = 4;
+
+const strings = z.record(z.string(), z.string()).default({});
+const packageSchema = z.object({ scripts: strings, dependencies: strings, devDependencies: strings });
+const containerSchema = z.object({
+  image: z.string().default(''),
+  build: z.unknown().optional(),
+  environment: z.union([z.array(z.string()), z.record(z.string(), z.coerce.string().nullable())]).nullish(),
+});
+const composeSchema = z.object({ services: z.record(z.string(), containerSchema).default({}) });
+
+export class Project {
+  /** Relative paths, the shallowest first. */
+  readonly files: readonly string[];
+  readonly malformedFiles: string[] = [];
+  readonly scripts: Readonly<Record<string, string>>;
+  /** The text of each manifest, without comments. */
+  readonly manifests: readonly Guess[];
+  readonly images: readonly Guess[];
+  /** The variables of the example file, and those of the application's containers. */
+  readonly variables = new Map<string, Guess>();
+  private readonly directory: string;
+
+  constructor(directory: string) {
+    this.directory = directory;
+    this.files = this.list('.', DEPTH_MAX).sort((a, b) => a.split('/').length - b.split('/').length);
+    const { scripts, dependencies, devDependencies } = this.parse('package.json', packageSchema, JSON.parse);
+    this.scripts = scripts;
+    this.manifests = [
+      { value: Object.keys({ ...dependencies, ...devDependencies }).join('\n'), source: 'package.json' },
+      ...this.files
+        .filter((path) => MANIFEST.test(path))
+        .map((source) => ({ value: this.read(source).replaceAll(/#.*|^.*\/\/ indirect/gm, ''), source })),
+    ];
+    const source = COMPOSE_FILES.find((name) => this.has(name));
+    const { services } = this.parse(source, composeSchema, (text) =>
+      parseYaml(text, { merge: true, logLevel: 'error' }),
+    );
+    this.images = Object.values(services).map(({ image }) => ({ value: image, source: source ?? '' }));
+    for (const { build, environment } of Object.values(services))
+      if (build !== undefined)
+        this.addVariables(Array.isArray(environment) ? parseEnv(environment.join('\n')) : environment, source);
+    for (const path of this.files.filter((each) => ENV_EXAMPLE.test(each)))
+      this.addVariables(parseEnv(this.read(path)), path);
+  }
+
+  has(path: string): boolean {
+    return existsSync(join(this.directory, path));
+  }
+
+  /** A missing file is empty. */
+  read(path: string): string {
+    return readText(join(this.directory, path)).replace(/^\uFEFF/, '');
+  }
+
+  find(name: RegExp, content?: RegExp): string | undefined {
+    return this.files.find((path) => name.test(path) && (content?.test(this.read(path)) ?? true));
+  }
+
+  /** Returns the manifest that names the package. */
+  dependsOn(pattern: RegExp): string | undefined {
+    return this.manifests.find(({ value }) => pattern.test(value))?.source;
+  }
+
+  private list(folder: string, depth: number): string[] {
+    try {
+      return readdirSync(join(this.directory, folder), { withFileTypes: true }).flatMap((entry) => {
+        const path = posix.join(folder, entry.name);
+        if (!entry.isDirectory()) return path;
+        const isSkipped = depth === 1 || SKIPPED_FOLDER.test(entry.name) || this.has(`${path}/pyvenv.cfg`);
+        return isSkipped ? [] : this.list(path, depth - 1);
+      });
+    } catch {
+      // A container's data volume often belongs to another user.
+      return [];
+    }
+  }
+
+  private parse<T>(path: string | undefined, schema: z.ZodType<T>, parseText: (text: string) => unknown): T {
+    if (path === undefined || !this.has(path)) return schema.parse({});
+    try {
+      return schema.parse(parseText(this.read(path)));
+    } catch {
+      this.malformedFiles.push(path);
+      return schema.parse({});
+    }
+  }
+
+  private addVariables(variables: NodeJS.Dict<string | null> | null | undefined, source = ''): void {
+    for (const [name, text] of Object.entries(variables ?? {})) {
+      const value = (text ?? '').replaceAll(
+        /\$\{(\w+)(?::?-([^}]*)|[^}]*)\}/g,
+        (_, other: string, fallback = '') => variables?.[other]?.replace(/.*\$\{.*/s, '') || fallback,
+      );
+      if (/^[A-Za-z_]\w*$/.test(name)) this.variables.set(name, { value, source });
+    }
+  }
+}
