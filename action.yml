@@ -1,5 +1,5 @@
 name: quorate
-description: Tests distributed code in deterministic simulation, model checks TLA+, and checks histories for linearizability.
+description: Tests services and distributed code for races and crashes, model checks TLA+, and checks histories.
 branding:
   icon: check-circle
   color: blue
@@ -15,6 +15,9 @@ inputs:
     default: .
   node-version:
     description: A version of Node.js to install first. By default the action uses the job's, which must be 20.19 or newer.
+    default: ''
+  stores:
+    description: The stores to install for a service test on an Ubuntu runner, such as "postgres redis".
     default: ''
 
 outputs:
@@ -41,6 +44,13 @@ runs:
         npm_config_prefix=$prefix npm link --ignore-scripts --no-audit --no-fund --loglevel=error
         # npm puts commands into bin, except on Windows.
         printf '%s\n' "$prefix/bin" "$prefix" >>"$GITHUB_PATH"
+
+    - name: Install the stores
+      if: inputs.stores != ''
+      shell: bash
+      env:
+        INPUT_STORES: ${{ inputs.stores }}
+      run: tr , ' ' <<<"$INPUT_STORES" | xargs sh "$GITHUB_ACTION_PATH/scripts/install-service-tools.sh"
 
     - name: Run quorate
       id: run

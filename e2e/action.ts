@@ -5,6 +5,8 @@ import { parse } from 'yaml';
 import { expectThat } from './check.ts';
 import { type ProgramOptions, runToSuccess } from './run-program.ts';
 
+const XARGS_COMMAND_FAILED = 123;
+
 interface Action {
   readonly runs: { readonly steps: readonly { readonly run?: string }[] };
 }
@@ -12,7 +14,7 @@ interface Action {
 /** `clone` has not been built. */
 export async function testAction(clone: string, workspace: ProgramOptions): Promise<string> {
   const { runs } = parse(readFileSync(join(clone, 'action.yml'), 'utf8')) as Action;
-  const [install = '', run = ''] = runs.steps.flatMap((step) => step.run ?? []);
+  const [install = '', installStores = '', run = ''] = runs.steps.flatMap((step) => step.run ?? []);
   const file = (name: string): string => join(workspace.cwd, name);
   const read = (name: string): string => readFileSync(file(name), 'utf8');
   const runStep = (script: string, variables: Readonly<Record<string, string>>, exitCode: number) => {
@@ -31,5 +33,13 @@ export async function testAction(clone: string, workspace: ProgramOptions): Prom
   expectThat(read('output') === 'exit-code=0\nexit-code=1\n', read('output'));
   expectThat(/^ {4}.*Not linearizable/m.test(read('summary')), read('summary'));
   expectThat(read('junit.xml').includes('<failure'), read('junit.xml'));
-  return 'exit codes, job summary and JUnit report';
+
+  // A known store would change this machine's packages.
+  const { stderr } = await runStep(installStores, { INPUT_STORES: 'postgres, oracle' }, XARGS_COMMAND_FAILED);
+  expectThat(stderr.includes('Cannot install "oracle"'), stderr);
+  await runStep(run, { PATH, INPUT_ARGS: 'example payments' }, 0);
+  await runToSuccess('npm', ['install', '--no-audit', '--no-fund'], { ...workspace, cwd: file('payments') });
+  await runStep(run, { PATH, INPUT_ARGS: 'test payments/quorate.yaml --quick' }, 1);
+  expectThat(read('summary').includes('charged twice'), read('summary'));
+  return 'exit codes, job summary, JUnit report and a service test';
 }
