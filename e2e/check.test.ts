@@ -53,7 +53,7 @@ test.each<[string, object]>([
 });
 
 test('the model stub calls the tool once and stops after the result', async () => {
-  const stub = await startModelStub(['tool_of_a_plugin', { n: 1 }]);
+  const stub = await startModelStub([['tool_of_a_plugin', { n: 1 }]]);
   const ask = async (body: object): Promise<string> =>
     (await fetch(`${stub.url}/v1/messages?beta=true`, { method: 'POST', body: JSON.stringify(body) })).text();
   const question = { role: 'user', content: 'go' };

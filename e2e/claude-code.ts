@@ -2,10 +2,10 @@
  * Claude Code installs the plugin from an unbuilt clone and uses it, with a stub in place of the model. It needs no
  * account, and contacts only the stub and the npm registry.
  */
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Check, type CheckContext, expectThat } from './check.ts';
-import { startModelStub, type ToolCall } from './model-stub.ts';
+import { SUBAGENT_PROMPT, startModelStub, type ToolCall } from './model-stub.ts';
 import { type ProgramResult, runToSuccess } from './run-program.ts';
 
 const PREFIX = 'mcp__plugin_quorate_quorate__';
@@ -25,7 +25,24 @@ const SCENARIO = {
 const TEST_CALL: ToolCall = [`${PREFIX}test_implementation`, { program: ['./register.mjs'], scenario: SCENARIO }];
 const VIOLATION = /not linearizable/i;
 /** The first session waits for the plugin to install its dependencies and build. */
-const TIMEOUT_MS = 300_000;
+const TIMEOUT_MS = 600_000;
+
+const SEARCH_SECONDS = 180;
+/** The schedules with two preemptions of these 30 calls outlast the budget. */
+const SERVICE = `require('node:http').createServer(async (request, response) => {
+  for (let item = 0; item < 10; item++)
+    await (await fetch(process.env.PROVIDER_URL + request.url + '/' + item, { method: 'POST' })).text();
+  response.end();
+}).listen(process.env.PORT);`;
+const CHECK = 'export default ({ calls }) => calls.slice(30);';
+const TEST_FILE = `service: npm start
+replicas: separate
+stubs: [provider]
+actions: [{ post: /a }, { post: /b }, { post: /c }]
+finally: { too many calls: check.mjs }
+faults: []
+depth: quick
+`;
 
 export function claudeCodeChecks(context: CheckContext): readonly Check[] {
   const claude = claudeIn(context);
@@ -42,9 +59,7 @@ export function claudeCodeChecks(context: CheckContext): readonly Check[] {
     {
       name: 'claude code: the plugin installs from a fresh clone, and works without settings',
       run: async () => {
-        const clone = join(context.scratch, 'clone');
-        await runToSuccess('git', ['clone', '--quiet', context.root, clone], runOptions(context));
-        await claude(['plugin', 'marketplace', 'add', clone]);
+        await addMarketplace(claude, context);
         await claude(['plugin', 'install', 'quorate@quorate']);
         copyFileSync(join(context.root, EXAMPLE_NODE), join(runOptions(context).cwd, 'register.mjs'));
         writeFileSync(join(runOptions(context).cwd, 'scenario.json'), JSON.stringify(SCENARIO));
@@ -61,7 +76,23 @@ export function claudeCodeChecks(context: CheckContext): readonly Check[] {
         return useWithSettings(claude, logsCall, readQueries(context.root));
       },
     },
+    {
+      name: "claude code: the plugin's agent writes a service test, and gets the verdict of a three-minute search",
+      isOptIn: true,
+      run: async () => {
+        await addMarketplace(claude, context);
+        await claude(['plugin', 'install', 'quorate@quorate', '--config', 'run_folder=.']);
+        return testServiceInSubagent(claude, runOptions(context).cwd);
+      },
+    },
   ];
+}
+
+async function addMarketplace(claude: Claude, context: CheckContext): Promise<void> {
+  const clone = join(context.scratch, 'clone');
+  if (existsSync(clone)) return;
+  await runToSuccess('git', ['clone', '--quiet', context.root, clone], runOptions(context));
+  await claude(['plugin', 'marketplace', 'add', clone]);
 }
 
 type Claude = (args: readonly string[], env?: Readonly<Record<string, string>>) => Promise<ProgramResult>;
@@ -117,6 +148,26 @@ async function useWithSettings(claude: Claude, logsCall: ToolCall, queries: read
   return `test_implementation finds the bug in the example node; ${queries.length} queries find a fitting tool`;
 }
 
+async function testServiceInSubagent(claude: Claude, project: string): Promise<string> {
+  const files = { 'app.cjs': SERVICE, 'check.mjs': CHECK, 'package.json': '{"scripts":{"start":"node app.cjs"}}' };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
+  const path = join(project, 'quorate.yaml');
+  const agent = { subagent_type: 'quorate:distributed-systems-engineer', description: 'Test', prompt: SUBAGENT_PROMPT };
+  const { results, subagentRequest } = await converse(claude, [['Agent', agent]], {}, [
+    ['Write', { file_path: path, content: TEST_FILE }],
+    ['Edit', { file_path: path, old_string: 'quick', new_string: 'full' }],
+    [`${PREFIX}test_service`, { seconds: SEARCH_SECONDS, threads: 1 }],
+    ['Bash', { command: 'quorate test --help' }],
+  ]);
+  const [search = '', help] = results.slice(-2);
+  expectThat(subagentRequest.includes('# Testing distributed code'), 'the testing skill was not preloaded');
+  expectResult(help, /--quick/);
+  // Only the budget or the call limit ends a search within its second level.
+  expectResult(search, /No check failed in all .* nor in \d+ of those/);
+  expectThat(!search.includes('call_seconds'), `the call was shortened: ${search}`);
+  return /No check failed[^.]*/.exec(search)?.[0] ?? '';
+}
+
 function readQueries(root: string): Query[] {
   const [, ...rows] = readFileSync(join(root, 'e2e/tool-search.tsv'), 'utf8').trimEnd().split('\n');
   return rows.map((row) => {
@@ -130,10 +181,12 @@ async function converse(
   claude: Claude,
   calls: readonly ToolCall[],
   env: Readonly<Record<string, string>> = {},
-): Promise<{ readonly stdout: string; readonly results: readonly string[] }> {
-  const stub = await startModelStub(...calls);
+  subagentCalls: readonly ToolCall[] = [],
+): Promise<{ readonly stdout: string; readonly results: readonly string[]; readonly subagentRequest: string }> {
+  const stub = await startModelStub(calls, subagentCalls);
+  const all = [...calls, ...subagentCalls];
   try {
-    const allowed = new Set(calls.map(([tool]) => (tool === 'Bash' ? 'Bash(quorate test:*)' : tool)));
+    const allowed = new Set(all.map(([tool]) => (tool === 'Bash' ? 'Bash(quorate test:*)' : tool)));
     const output = ['--output-format', 'stream-json', '--verbose', '--no-session-persistence'];
     const { stdout } = await claude(['-p', 'go', '--allowedTools', ...allowed, ...output], {
       ANTHROPIC_BASE_URL: stub.url,
@@ -142,10 +195,10 @@ async function converse(
     });
     const results = stub.toolResults();
     expectThat(
-      results.length === calls.length,
+      results.length === all.length,
       `the model saw ${results.length} tool results:\n${stdout.slice(0, 2_000)}`,
     );
-    return { stdout, results };
+    return { stdout, results, subagentRequest: stub.subagentRequest() };
   } finally {
     stub.close();
   }

@@ -1,19 +1,24 @@
 /**
  * A loopback stub of the Messages API for Claude Code. It makes the given tool calls in one turn, records the results and
- * ends the conversation. It implements only streamed responses.
+ * ends the conversation. A subagent makes its calls one per turn. It implements only streamed responses.
  */
+import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { z } from 'zod';
 
 export interface ModelStub {
   readonly url: string;
-  /** The tool results that the host sent back, in the order of the calls. */
+  /** The tool results that the host sent back, in the order of the calls; the subagent's come last. */
   readonly toolResults: () => readonly string[];
+  /** The body of the subagent's first request. */
+  readonly subagentRequest: () => string;
   readonly close: () => void;
 }
 
 const ID_PREFIX = 'toolu_';
+/** A conversation that starts with this prompt is the subagent's. */
+export const SUBAGENT_PROMPT = 'Make the scripted calls of the subagent.';
 
 const requestBody = z.object({
   tools: z.array(z.unknown()).optional(),
@@ -22,8 +27,12 @@ const requestBody = z.object({
 
 export type ToolCall = readonly [tool: string, input: unknown];
 
-export async function startModelStub(...calls: readonly ToolCall[]): Promise<ModelStub> {
+export async function startModelStub(
+  calls: readonly ToolCall[],
+  subagentCalls: readonly ToolCall[] = [],
+): Promise<ModelStub> {
   const toolResults: string[] = [];
+  let subagentRequest = '';
   const server = createServer((request, response) => void handle(request, response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   // A TCP server's address is never a pipe name.
@@ -35,17 +44,22 @@ export async function startModelStub(...calls: readonly ToolCall[]): Promise<Mod
       response.writeHead(request.method === 'HEAD' ? 200 : 404).end();
       return;
     }
-    const { tools = [], messages } = requestBody.parse(JSON.parse(Buffer.concat(chunks).toString('utf8')));
+    const body = Buffer.concat(chunks).toString('utf8');
+    const { tools = [], messages } = requestBody.parse(JSON.parse(body));
+    const isSubagent = JSON.stringify(messages[0]).includes(SUBAGENT_PROMPT);
+    if (isSubagent) subagentRequest ||= body;
     const results = messages.flatMap(({ content }) =>
       typeof content === 'string' ? [] : content.filter(({ type }) => type === 'tool_result'),
     );
     // Requests without tools come from the host itself, e.g. to generate a title.
     for (const { tool_use_id: id, content } of results)
       toolResults[Number(String(id).slice(ID_PREFIX.length))] = JSON.stringify(content);
-    const callTool = results.length === 0 && tools.length > 0;
+    const turn = isSubagent ? subagentCalls.slice(results.length, results.length + 1) : calls.slice(results.length);
+    const firstId = results.length + (isSubagent ? calls.length : 0);
+    const callTool = turn.length > 0 && tools.length > 0;
     const blocks = callTool
-      ? calls.map(([name, input], index) => ({
-          content: { type: 'tool_use', id: `${ID_PREFIX}${index}`, name, input: {} },
+      ? turn.map(([name, input], index) => ({
+          content: { type: 'tool_use', id: `${ID_PREFIX}${firstId + index}`, name, input: {} },
           delta: { type: 'input_json_delta', partial_json: JSON.stringify(input) },
         }))
       : [{ content: { type: 'text', text: '' }, delta: { type: 'text_delta', text: 'The tool has answered.' } }];
@@ -56,6 +70,7 @@ export async function startModelStub(...calls: readonly ToolCall[]): Promise<Mod
   return {
     url: `http://127.0.0.1:${port}`,
     toolResults: () => toolResults,
+    subagentRequest: () => subagentRequest,
     close: () => {
       server.closeAllConnections();
       server.close();
@@ -67,7 +82,7 @@ export async function startModelStub(...calls: readonly ToolCall[]): Promise<Mod
 function eventsOf(blocks: readonly { content: object; delta: object }[], stopReason: string): string {
   const usage = { input_tokens: 1, output_tokens: 1 };
   const message = {
-    id: 'msg_1',
+    id: `msg_${randomUUID()}`,
     type: 'message',
     role: 'assistant',
     model: 'stub',
