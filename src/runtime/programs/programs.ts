@@ -264,9 +264,14 @@ function createSimulators(
       const { openSimulator } = await import('../processes/open-simulator.ts');
       const pool = await openSimulator(request, scope, createScratchDirectory);
       pools.push(pool);
+      const onAbort = (): void => void pool.close();
       if (isClosed || request.signal?.aborted === true) await pool.close();
-      else request.signal?.addEventListener('abort', () => void pool.close(), { once: true });
-      return pool;
+      else request.signal?.addEventListener('abort', onAbort, { once: true });
+      // Many calls may share one signal.
+      return {
+        ...pool,
+        close: () => pool.close().finally(() => request.signal?.removeEventListener('abort', onAbort)),
+      };
     },
     closeAll: () => {
       isClosed = true;
