@@ -52,7 +52,7 @@ export function readHar(
       recording.unused.push(
         `${entry.number}. ${method} to ${url.origin}: the scan took ${recorded[0]} as the service; set scan.origin`,
       );
-    else recording.ignore(`requests to ${url.host || url.protocol}`);
+    else recording.ignore(`requests to ${url.host || 'no host'}`);
   }
   return recording;
 }

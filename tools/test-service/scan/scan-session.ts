@@ -114,8 +114,8 @@ export class ScanSession {
       housekeeping,
       resume: settings.saved?.resume,
       onProgress: (progress, current) => this.onProgress(progress, current),
-      describe: (cause, evidence) => {
-        context.notice?.(`Found ${cause.id}.`);
+      describe: (cause, evidence, current) => {
+        context.notice?.(`Found ${cause.id} in ${current}.`);
         return saveFinding(cause, evidence, { ...settings, mask: this.mask });
       },
     });

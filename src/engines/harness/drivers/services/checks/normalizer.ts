@@ -17,6 +17,8 @@ const DAY_MS = 86_400_000;
 const TIME_WINDOW_MS = { past: 7 * DAY_MS, future: 400 * DAY_MS };
 const UNITS_PER_MS = [0.001, 1, 1_000, 1_000_000];
 const DATE_TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+/g;
+/** Each replica has its own port, whereas in production they share one address. */
+const REPLICA_PORT = /(?<=127\.0\.0\.1:)\d+/g;
 const UUID = /^[\da-f]{8}(?:-?[\da-f]{4}){3}-?[\da-f]{12}$/i;
 /** Queue libraries append a counter to the random token of a worker. */
 const LONG_WORD = /[\w-]{16,}(?::\d+)?/g;
@@ -160,6 +162,7 @@ export class Normalizer {
     if (isUnixTime(Number(raw), outcome.wallMs)) this.unixTimes.add(path);
     const masked = raw
       .replace(DATE_TIME, '?')
+      .replace(REPLICA_PORT, '?')
       .replace(LONG_WORD, (word) => (isToken(word) && !this.requests.includes(word) ? '?' : word))
       .replaceAll(/(\d+(?:\.\d+)?)(?:-\d+$)?/g, (all, number) =>
         isUnixTime(Number(number), outcome.wallMs) ? '?' : all,

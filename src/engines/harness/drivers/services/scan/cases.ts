@@ -4,7 +4,7 @@
  */
 import { Counter } from '../counter.ts';
 import { affects } from '../search/conflicts.ts';
-import { credentialsOf, effectsOf, isWriting, routeOf, type Step, shapeOf, variablesOf } from './step.ts';
+import { credentialsOf, effectsOf, isGet, isWriting, routeOf, type Step, shapeOf, variablesOf } from './step.ts';
 
 export interface ScanCase {
   /** The case starts from the state before this request. */
@@ -17,26 +17,29 @@ export interface ScanCase {
 
 /**
  * Each pass walks the recording forward on the same processes, and the likely bugs are in the first. A request races
- * with the next conflicting request of each route, by the same user and by another.
+ * with the next conflicting request of each route, by the same user and by another. It gets faults if it changes
+ * something at one of `faultyStubs`.
  */
-export function planCases(steps: readonly Step[]): ScanCase[] {
+export function planCases(steps: readonly Step[], faultyStubs: readonly string[]): ScanCase[] {
   const requests = steps.filter(({ request }) => 'method' in request && request.stub === undefined);
+  const incidental = incidentalReads(requests);
   const shapes = new Counter();
   const cases = requests.filter(isWriting).flatMap((first) => {
     const kinds = new Counter();
     const rivals = requests
-      .filter((second) => second.number > first.number && conflicts(first, second))
+      .filter((second) => second.number > first.number && !isSameRequest(first, second) && conflicts(first, second))
       .flatMap((second) => {
         const prelude = preludeOf(first, second, steps);
         return prelude !== undefined && kinds.add(kindOf(first, second)) === 1 ? { first, second, prelude } : [];
       });
-    const hasOutsideEffect = effectsOf(first.work).some(({ isStubCall }) => isStubCall);
+    const hasOutsideEffect = effectsOf(first.work).some(({ target }) => faultyStubs.includes(target));
     const own = [first, ...(hasOutsideEffect ? [undefined] : [])].map((second) => ({ first, second, prelude: [] }));
     return [...own, ...rivals];
   });
   const passOf = ({ first, second }: ScanCase): number => {
     const route = routeOf(first.request);
     const isRepeated = shapes.add(`${route} ${shapeOf(first)} ${second && kindOf(first, second)}`) > 1;
+    if (incidental.has(first) || (second && incidental.has(second))) return 2;
     if (second === undefined || routeOf(second.request) === route) return Number(isRepeated);
     return isWriting(second) && !isRepeated ? 1 : 2;
   };
@@ -50,6 +53,17 @@ export function describeCase({ first, second }: ScanCase): string {
   const route = routeOf(first.request);
   if (second === undefined) return `${route} with a fault`;
   return second === first ? `${route} twice` : `${route} and ${routeOf(second.request)}`;
+}
+
+/** The GET requests that write nothing new, as when each request renews its session. */
+function incidentalReads(steps: readonly Step[]): Set<Step> {
+  const seen = new Counter();
+  const countNewWrites = ({ work }: Step): number => effectsOf(work).filter(({ name }) => seen.add(name) === 1).length;
+  return new Set(steps.filter((step) => countNewWrites(step) === 0 && isGet(step) && !step.setsCookie));
+}
+
+function isSameRequest(first: Step, second: Step): boolean {
+  return JSON.stringify(first.request) === JSON.stringify(second.request);
 }
 
 function kindOf(first: Step, second: Step): string {
@@ -78,7 +92,7 @@ function preludeOf(first: Step, second: Step, steps: readonly Step[]): Step[] | 
     const isPreparation = isOtherUser
       ? credentialsOf(step) === user
       : variablesOf(step.request).some((name) => needed.has(name) && !known.has(name));
-    const isSafe = 'method' in step.request && step.request.method === 'GET' && !isWriting(step);
+    const isSafe = isGet(step) && !isWriting(step);
     if (!provides(step) && (!isPreparation || isSafe)) continue;
     prelude.unshift(step);
     for (const name of variablesOf(step.request)) needed.add(name);

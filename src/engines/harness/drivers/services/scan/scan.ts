@@ -9,7 +9,7 @@ import { describeCase, planCases, type ScanCase } from './cases.ts';
 import type { Cause } from './cause.ts';
 import { searchEffects } from './effects.ts';
 import { searchRaces } from './races.ts';
-import { isWriting, type Step } from './step.ts';
+import { isGet, isWriting, type Step } from './step.ts';
 
 /** The state of a scan as plain JSON, from which a later call resumes it. */
 export interface ScanProgress<Finding> {
@@ -31,7 +31,7 @@ export interface ScanOptions<Finding> extends Pick<CaseContext, 'explorer' | 'ho
   readonly faults: readonly DeviationKind[];
   readonly accepted: readonly string[];
   readonly resume: ScanProgress<Finding> | undefined;
-  readonly describe: (cause: Cause, evidence: Evidence) => Finding;
+  readonly describe: (cause: Cause, evidence: Evidence, current: string) => Finding;
   /** Throws `Inconclusive` to stop the scan. */
   readonly onProgress: (progress: ScanProgress<Finding>, current?: string) => void;
 }
@@ -43,7 +43,7 @@ export async function scanSteps<Finding>(
   options: ScanOptions<Finding>,
 ): Promise<void> {
   const { resume, faults, onProgress } = options;
-  const cases = planCases(steps).filter(({ second }) => second !== undefined || faults.length > 0);
+  const cases = planCases(steps, faults.length === 0 ? [] : Object.keys(base.testbed.stubs));
   const planDigest = fingerprint(cases.map((each) => [each.first.number, describeCase(each)]));
   const counts = { cases: cases.length, finished: 0, inapplicable: 0, schedules: 0 };
   const progress =
@@ -84,8 +84,7 @@ function planOf(base: ServicePlan, steps: readonly Step[], { first, second = fir
 
 function isPlainRead(step: Step): boolean {
   const { request, setsCookie } = step;
-  const isGet = 'method' in request && request.method === 'GET';
-  return isGet && !isWriting(step) && !setsCookie && Object.keys(request.save).length === 0;
+  return isGet(step) && !isWriting(step) && !setsCookie && Object.keys(request.save).length === 0;
 }
 
 /** A form that redirects on success shows its errors with status 200. A request that was refused may win the race. */
@@ -107,7 +106,7 @@ function contextOf<Finding>(name: string, progress: ScanProgress<Finding>, optio
     },
     isKnown: ({ id }) => id in progress.causes || accepted.includes(id),
     report: (cause, evidence) => {
-      if (evidence !== undefined) progress.findings.push(describe(cause, evidence));
+      if (evidence !== undefined) progress.findings.push(describe(cause, evidence, name));
       progress.causes[cause.id] = [...new Set([...(progress.causes[cause.id] ?? []), name])];
     },
   };

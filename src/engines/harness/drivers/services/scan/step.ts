@@ -34,6 +34,10 @@ export function isWriting({ work }: Step): boolean {
   return effectsOf(work).length > 0;
 }
 
+export function isGet({ request }: Step): boolean {
+  return 'method' in request && request.method === 'GET';
+}
+
 /** Equal for two requests that took the same path through the service. */
 export function shapeOf({ status, work }: Step): string {
   return JSON.stringify([status, [...new Set(effectsOf(work).map(labelOf))].sort()]);

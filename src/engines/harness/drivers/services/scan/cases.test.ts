@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import type { Exchange } from '../schedule.ts';
+import { planCases } from './cases.ts';
+
+/** Each request is a user, a path, the table that it writes, and the variable that it saves. */
+function pairsOf(...requests: readonly string[]): string[] {
+  const steps = requests.map((line, index) => {
+    const [authorization = '', path = '', table = '', saved] = line.split(' ');
+    const write: Partial<Exchange> = { target: 'store', name: table, hasEffect: true, writes: [table] };
+    const request = { method: 'POST', path, headers: { authorization }, save: saved ? { [saved]: 'id' } : {} };
+    return { number: index + 1, request, status: 200, setsCookie: false, work: [write as Exchange] };
+  });
+  return planCases(steps, [])
+    .filter(({ first, second }) => first !== second)
+    .map(
+      ({ first, second, prelude }) =>
+        `${first.number}|${second?.number} after [${prelude.map(({ number }) => number).join()}]`,
+    );
+}
+
+test('only requests on the same table race, and not if one needs the response to the other', () => {
+  expect(
+    pairsOf(
+      'ann /orders orders id',
+      'ann /profile users',
+      'ann /orders/$id/pay orders',
+      'ann /orders/$id/cancel orders',
+    ),
+  ).toEqual(['3|4 after []']);
+});
+
+test('a second user is first brought to the same point', () => {
+  expect(
+    pairsOf(
+      'ann /checkout stock',
+      'guest /login sessions bob',
+      'ann /review reviews',
+      '$bob /cart carts',
+      '$bob /checkout stock',
+    ),
+  ).toEqual(['1|5 after [2,4]']);
+});

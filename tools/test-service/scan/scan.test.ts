@@ -1,0 +1,124 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
+import { createPrograms } from '../../../src/runtime/programs/programs.ts';
+import { projectWith } from '../../test-implementation/modes/services/testdata/project.ts';
+import { type ToolCaller, toolCaller } from '../../testdata/tool-caller.ts';
+import type { ScanReport } from './report.ts';
+import type { ScanFinding } from './schema.ts';
+
+const FILES = {
+  'service.cjs': readFileSync(new URL('testdata/bank.cjs', import.meta.url), 'utf8'),
+  'schema.sql':
+    'create table users (name text primary key, hash text, sid text); create table accounts (id uuid primary key, balance int);',
+  'client.mjs': `
+    const post = (path, body, headers) => fetch(process.env.SERVICE_URL + path, { method: 'POST', body: JSON.stringify(body), headers });
+    const signUp = await post('/users', { name: 'ann', password: 'recorded-password' });
+    const { id } = await (await post('/accounts', {}, { cookie: signUp.headers.get('set-cookie').split(';')[0] })).json();
+    for (const amount of [5, 7]) await post('/accounts/' + id + '/deposits', { amount }, { 'x-api-key': 'key-of-the-teller' });
+    process.exitCode = Number(process.argv[2] ?? 0);`,
+};
+const BANK = { postgres: 'schema.sql', scan: { recording: 'node client.mjs' } };
+const PAYMENTS = {
+  stubs: ['provider'],
+  faults: ['loss'],
+  scan: {
+    recording: [
+      { post: '/charges', headers: { 'Idempotency-Key': 'k1' } },
+      { post: '/plain/charges' },
+      { post: '/receipts' },
+    ],
+  },
+};
+
+function callerIn(directory: string, isConfined = false): ToolCaller<ScanReport> {
+  const programs = createPrograms({ directory, isConfined, path: process.env.PATH ?? '' });
+  onTestFinished(() => programs.close());
+  return toolCaller('test_service', { programs: { ...programs, nowMs: () => 0 } });
+}
+
+function scan(directory: string, input: object = {}): Promise<ScanReport> {
+  return callerIn(directory).resultOf({ scan: true, ...input });
+}
+
+async function replay(directory: string, finding: ScanFinding): Promise<string> {
+  const { file, steps } = parse(readFileSync(join(directory, finding.scenario_file!), 'utf8'));
+  return (await callerIn(directory).resultOf({ file, scenario: { steps } })).verdict;
+}
+
+test('the races of a command are grouped, ranked, saved without secrets, and can be accepted', async () => {
+  const directory = projectWith(BANK, FILES);
+  const { findings, ...rest } = (await scan(directory)).scan;
+  expect(findings.map(({ kind, requests }) => [kind, requests.length])).toEqual([
+    ['race', 2],
+    ['error', 1],
+  ]);
+  expect(Object.values(rest).flat()).toEqual([]);
+  const race = findings[0]!;
+  expect(race).toMatchObject({ rows: ['accounts: balance is "5" instead of "10"'], secrets: ['SECRET_X_API_KEY_1'] });
+  const saved = readFileSync(join(directory, race.test_file!), 'utf8');
+  expect(saved + JSON.stringify(findings)).not.toMatch(/recorded-password|key-of-the-teller/);
+  await expect(replay(directory, race)).rejects.toThrow('a secret is not set');
+  vi.stubEnv('SECRET_X_API_KEY_1', 'key-of-the-teller');
+  expect(await replay(directory, race)).toBe('violated');
+
+  const accepted = findings.map(({ id }) => id);
+  const again = await scan(projectWith({ ...BANK, scan: { ...BANK.scan, accepted } }, FILES));
+  expect(again).toMatchObject({ verdict: 'holds', scan: { accepted } });
+});
+
+test('a correct service has no finding, but a command that fails withholds holds', async () => {
+  const result = await scan(projectWith({ ...BANK, env: { FIXED: 1 } }, FILES), { scan: 'node client.mjs 7' });
+  expect(result).toMatchObject({
+    verdict: 'unknown',
+    exercised: { writing_requests: 4 },
+    scan: { findings: [], undecided: [] },
+  });
+  expect(result.scan.not_replayed).toEqual(['The command failed with exit code 7 after 4 requests: no output']);
+});
+
+test('a fault duplicates or loses an effect only if the request promised otherwise', async () => {
+  const directory = projectWith(PAYMENTS, FILES);
+  const { findings } = (await scan(directory)).scan;
+  expect(findings.map(({ kind, requests }) => [kind, ...requests])).toEqual([
+    ['duplicate-effect', 'POST /charges with a fault'],
+    ['lost-effect', 'POST /receipts with a fault'],
+  ]);
+  for (const finding of IS_FULL_SIZE ? findings : []) expect(await replay(directory, finding)).toBe('violated');
+  expect((await scan(projectWith({ ...PAYMENTS, env: { FIXED: 1 } }, FILES))).verdict).toBe('holds');
+});
+
+test('a recording without a write gives no verdict, and names the request that failed', async () => {
+  const entries = [
+    ['GET', '/', 200],
+    ['POST', '/accounts', 201],
+  ].map(([method, path, status]) => ({
+    request: { method, url: `https://bank.test${path}` },
+    response: { status },
+  }));
+  const directory = projectWith(
+    { stubs: ['provider'], faults: [] },
+    {
+      'service.cjs':
+        "require('http').createServer((_, response) => response.end()).listen(process.env.PORT, '127.0.0.1')",
+    },
+  );
+  writeFileSync(join(directory, 'session.har'), `\ufeff${JSON.stringify({ log: { entries } })}`);
+  expect(await scan(directory, { scan: 'session.har' })).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining('No replayed request wrote'),
+    scan: { not_replayed: ['2. POST /accounts: recorded 201, but got 200'] },
+  });
+});
+
+test.each([
+  ['cut.har', '{"log":{"entries":[', 'cannot be read as JSON'],
+  ['other.json', '{"item":[]}', 'neither log.entries nor a list'],
+  ['empty.har', '{"log":{"entries":[null]}}', 'no request that can be replayed'],
+  ['list.yaml', '- { post: /a, get: /b }', 'neither one HTTP request nor one command'],
+  ['node client.mjs', '', 'a command must be in the test file'],
+])('%s is rejected', async (name, text, message) => {
+  await expect(callerIn(projectWith(BANK, { [name]: text }), true).resultOf({ scan: name })).rejects.toThrow(message);
+});
