@@ -50,7 +50,7 @@ export const applications: Topic = {
 };
 
 /** Returns the members of `known` that the option lists, by default all. */
-function select<Value extends string>(options: Options, name: string, known: readonly Value[]): Value[] {
+export function select<Value extends string>(options: Options, name: string, known: readonly Value[]): Value[] {
   const values: readonly string[] = options.get(name)?.split(',') ?? known;
   const unknown = values.find((value) => !known.includes(value as Value));
   if (unknown !== undefined)

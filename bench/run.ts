@@ -8,6 +8,7 @@
  *   [--sets=raft,tuning,held-out,correct] [--protocols=NAME,NAME…] [--bugs=BUG,BUG…]
  * npm run bench -- test-apis [--seed=SEED] [--schedules=COUNT] [--rows=BUG,SYSTEM…]
  * npm run bench -- services [--rows=ROW,ROW…] [--stress-seconds=SECONDS] [--baseline=OTHER/dist/quorate.mjs]
+ * npm run bench -- scan [--cases=CASE…]
  * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]
  *   [--baseline=OTHER/dist/quorate.mjs] [--cache=cold,warm] [--seconds=SECONDS]
  *
@@ -29,6 +30,7 @@ import { modelChecking } from './model-checking.ts';
 import { partitioning } from './partitioning.ts';
 import { quorum } from './quorum.ts';
 import { retry } from './retry.ts';
+import { scan } from './scan.ts';
 import { services } from './services.ts';
 import { simulation } from './simulation.ts';
 import { specifications } from './specifications.ts';
@@ -52,6 +54,7 @@ const TOPICS: readonly Topic[] = [
   services,
   storeReset,
   applications,
+  scan,
   crash,
   knownBugs,
   knownBugChecks,

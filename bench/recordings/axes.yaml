@@ -1,0 +1,22 @@
+# Seven people mistype their passwords, until their address is locked out.
+- { post: /login, form: { username: ann, password: mistyped } }
+- { post: /login, form: { username: bob, password: mistyped } }
+- { post: /login, form: { username: cy, password: mistyped } }
+- { post: /login, form: { username: dee, password: mistyped } }
+- { post: /login, form: { username: eve, password: mistyped } }
+- { post: /login, form: { username: fay, password: mistyped } }
+- { post: /login, form: { username: gus, password: mistyped } }
+- { post: /login, form: { username: ann, password: mistyped } }
+- { post: /login, form: { username: bob, password: mistyped } }
+- { post: /login, form: { username: cy, password: mistyped }, status: 403 }
+- { post: /login, form: { username: dee, password: mistyped }, status: 403 }
+- { post: /login, form: { username: eve, password: mistyped }, status: 403 }
+- { post: /login, form: { username: fay, password: mistyped }, status: 403 }
+- { post: /login, form: { username: gus, password: mistyped }, status: 403 }
+- { post: /login, form: { username: ann, password: mistyped }, status: 403 }
+- { post: /login, form: { username: bob, password: mistyped }, status: 403 }
+- { post: /login, form: { username: cy, password: mistyped }, status: 403 }
+- { post: /login, form: { username: dee, password: mistyped }, status: 403 }
+- { post: /login, form: { username: eve, password: mistyped }, status: 403 }
+- { post: /login, form: { username: fay, password: mistyped }, status: 403 }
+- { post: /login, form: { username: gus, password: mistyped }, status: 403 }

@@ -1,0 +1,21 @@
+# A user signs up, edits her profile, and returns through a magic link.
+- { get: /api/auth/ok }
+- { get: /api/auth/get-session }
+- { post: /api/auth/sign-up/email, headers: &origin { Origin: "http://app.test" }, json: { name: Ann, email: ann@example.com, password: long-enough-1 } }
+- { post: /api/auth/sign-in/email, headers: *origin, json: { email: ann@example.com, password: long-enough-1 } }
+- { get: /api/auth/get-session }
+- { get: /api/auth/list-accounts }
+- { post: /api/auth/update-user, headers: *origin, json: { name: Anna } }
+- { get: /api/auth/get-session }
+- { get: /api/auth/list-sessions }
+- { post: /api/auth/sign-out, headers: *origin, json: {} }
+- { get: /api/auth/get-session }
+- { post: /api/auth/sign-in/magic-link, headers: *origin, json: { email: ann@example.com }, save: { token: { stub: mail, field: body.token } } }
+- { get: '/api/auth/magic-link/verify?token=$token' }
+- { get: /api/auth/get-session }
+- { get: /api/auth/list-sessions }
+- { post: /api/auth/revoke-other-sessions, headers: *origin, json: {} }
+- { get: /api/auth/list-sessions }
+- { get: /api/auth/list-accounts }
+- { post: /api/auth/sign-out, headers: *origin, json: {} }
+- { get: /api/auth/get-session }

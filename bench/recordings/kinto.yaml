@@ -1,0 +1,21 @@
+# An author creates a blog, edits its posts, and deletes some.
+- { get: /v1/, headers: &ann { Authorization: Basic YW5uOnRlc3Q= } }
+- { put: /v1/buckets/blog, headers: *ann, json: {} }
+- { get: /v1/buckets, headers: *ann }
+- { put: /v1/buckets/blog/collections/posts, headers: *ann, json: {} }
+- { get: /v1/buckets/blog/collections, headers: *ann }
+- { get: /v1/buckets/blog/collections/posts/records, headers: *ann }
+- { post: /v1/buckets/blog/collections/posts/records, headers: *ann, json: { data: { title: Hello } }, save: { first: data.id } }
+- { get: /v1/buckets/blog/collections/posts/records/$first, headers: *ann }
+- { post: /v1/buckets/blog/collections/posts/records, headers: *ann, json: { data: { title: Draft } }, save: { second: data.id } }
+- { get: /v1/buckets/blog/collections/posts/records, headers: *ann }
+- { patch: /v1/buckets/blog/collections/posts/records/$first, headers: *ann, json: { data: { published: true } } }
+- { get: '/v1/buckets/blog/collections/posts/records?published=true', headers: *ann }
+- { put: /v1/buckets/blog/collections/posts/records/$second, headers: *ann, json: { data: { title: News } } }
+- { get: /v1/buckets/blog/collections/posts/records/$second, headers: *ann }
+- { put: /v1/buckets/blog/groups/editors, headers: *ann, json: { data: { members: [bob] } } }
+- { get: /v1/buckets/blog/groups, headers: *ann }
+- { delete: /v1/buckets/blog/collections/posts/records/$second, headers: *ann }
+- { get: /v1/buckets/blog/collections/posts/records, headers: *ann }
+- { delete: /v1/buckets/blog/groups/editors, headers: *ann }
+- { get: /v1/buckets/blog, headers: *ann }

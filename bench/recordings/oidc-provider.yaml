@@ -1,0 +1,22 @@
+# A client redeems a code, and then uses and refreshes its tokens.
+- { get: /.well-known/openid-configuration }
+- { post: /token, form: { grant_type: authorization_code, code: c1, client_id: shop, client_secret: test, redirect_uri: "http://shop.test/" }, save: { access: access_token, refresh: refresh_token } }
+- { get: /userinfo, headers: &bearer { Authorization: Bearer $access } }
+- { get: /jwks }
+- { get: /userinfo, headers: *bearer }
+- { post: /token, form: { grant_type: refresh_token, refresh_token: $refresh, client_id: shop, client_secret: test }, save: { access: access_token, refresh: refresh_token } }
+- { get: /userinfo, headers: *bearer }
+- { get: /jwks }
+- { get: /userinfo, headers: *bearer }
+- { post: /token, form: { grant_type: refresh_token, refresh_token: $refresh, client_id: shop, client_secret: test }, save: { access: access_token, refresh: refresh_token } }
+- { get: /userinfo, headers: *bearer }
+- { get: /jwks }
+- { get: /userinfo, headers: *bearer }
+- { post: /token, form: { grant_type: refresh_token, refresh_token: $refresh, client_id: shop, client_secret: test }, save: { access: access_token, refresh: refresh_token } }
+- { get: /userinfo, headers: *bearer }
+- { get: /jwks }
+- { get: /userinfo, headers: *bearer }
+- { post: /token, form: { grant_type: refresh_token, refresh_token: $refresh, client_id: shop, client_secret: test }, save: { access: access_token, refresh: refresh_token } }
+- { get: /userinfo, headers: *bearer }
+- { get: /jwks }
+- { get: /userinfo, headers: *bearer }

@@ -1,0 +1,21 @@
+# Two customers check out, one after the other.
+- { get: /accounts/profile/, headers: &ann { Cookie: sessionid=sessionann; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
+- { get: /basket/, headers: *ann }
+- { post: /basket/add/1/, headers: *ann, form: { quantity: 1 }, status: 302 }
+- { get: /checkout/, headers: *ann }
+- { get: /checkout/shipping-method/, headers: *ann }
+- { get: /checkout/payment-details/, headers: *ann }
+- { get: /checkout/preview/, headers: *ann }
+- { post: /checkout/preview/, headers: *ann, form: { action: place_order }, status: 302 }
+- { get: /checkout/thank-you/, headers: *ann }
+- { get: /accounts/orders/, headers: *ann }
+- { get: /accounts/profile/, headers: &bob { Cookie: sessionid=sessionbob; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
+- { get: /basket/, headers: *bob }
+- { post: /basket/add/1/, headers: *bob, form: { quantity: 1 }, status: 302 }
+- { get: /checkout/, headers: *bob }
+- { get: /checkout/shipping-method/, headers: *bob }
+- { get: /checkout/payment-details/, headers: *bob }
+- { get: /checkout/preview/, headers: *bob }
+- { post: /checkout/preview/, headers: *bob, form: { action: place_order }, status: 302 }
+- { get: /checkout/thank-you/, headers: *bob }
+- { get: /accounts/orders/, headers: *bob }

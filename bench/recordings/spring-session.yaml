@@ -1,0 +1,21 @@
+# A visitor sets and changes session attributes.
+- { post: /session/user/ann }
+- { post: /session/theme/dark }
+- { post: /session/language/en }
+- { post: /session/cart/mug }
+- { post: /session/cart/lamp }
+- { post: /session/step/address }
+- { post: /session/city/graz }
+- { post: /session/step/shipping }
+- { post: /session/shipping/post }
+- { post: /session/step/payment }
+- { post: /session/payment/card }
+- { post: /session/coupon/once }
+- { post: /session/step/review }
+- { post: /session/shipping/express }
+- { post: /session/step/done }
+- { post: /session/cart/empty }
+- { post: /session/order/first }
+- { post: /session/theme/light }
+- { post: /session/language/de }
+- { post: /session/user/guest }

@@ -1,0 +1,21 @@
+# An editor publishes two pages, and then edits, locks, unpublishes and deletes.
+- { get: /admin/, headers: &ann { Cookie: sessionid=sessionann; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
+- { get: /admin/pages/2/, headers: *ann }
+- { get: /admin/pages/add/wagtailcore/page/2/, headers: *ann }
+- { post: /admin/pages/add/wagtailcore/page/2/, headers: *ann, form: { title: About, slug: about, action-publish: "1", comments-TOTAL_FORMS: "0", comments-INITIAL_FORMS: "0" }, status: 302 }
+- { get: /admin/pages/2/, headers: *ann }
+- { get: /admin/pages/add/wagtailcore/page/2/, headers: *ann }
+- { post: /admin/pages/add/wagtailcore/page/2/, headers: *ann, form: { title: News, slug: news, action-publish: "1", comments-TOTAL_FORMS: "0", comments-INITIAL_FORMS: "0" }, status: 302 }
+- { get: /admin/pages/2/, headers: *ann }
+- { get: /admin/pages/3/, headers: *ann }
+- { post: /admin/pages/3/edit/, headers: *ann, form: { title: About us, slug: about, action-publish: "1", comments-TOTAL_FORMS: "0", comments-INITIAL_FORMS: "0" }, status: 302 }
+- { get: /admin/pages/3/history/, headers: *ann }
+- { post: /admin/pages/3/lock/, headers: *ann, status: 302 }
+- { get: /admin/reports/locked/, headers: *ann }
+- { post: /admin/pages/3/unlock/, headers: *ann, status: 302 }
+- { get: /admin/pages/4/unpublish/, headers: *ann }
+- { post: /admin/pages/4/unpublish/, headers: *ann, status: 302 }
+- { get: /admin/pages/4/delete/, headers: *ann }
+- { post: /admin/pages/4/delete/, headers: *ann, status: 302 }
+- { get: /admin/pages/2/, headers: *ann }
+- { get: /admin/, headers: *ann }
