@@ -1,6 +1,7 @@
 /** Runs a SQL check on a scratch copy of the database, with the views in the attached schema `quorate`. */
 import { createContext, Script } from 'node:vm';
 import type { Database, JSValue } from 'node-sqlite3-wasm';
+import { jsonOrText } from '../../../../kernel/json-or-text.ts';
 import type { Observations, Row, TestbedSpec } from '../../../../kernel/testbed.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { toRow } from './tables.ts';
@@ -24,13 +25,18 @@ export function runQuery(
   // The library takes 'now' from Date.now. The query is synchronous, so no other code sees the replacement.
   Date.now = () => wallMs;
   try {
-    runner.context.run = () => database.all(`select * from (${toSqlite(sql)}\n) limit ${ROWS_MAX}`).map(toRow);
+    runner.context.run = () => database.all(`select * from (${toSqlite(sql)}\n) limit ${ROWS_MAX}`).map(toRow).map(withParsedJson);
     return runner.script.runInContext(runner.context, { timeout: Math.ceil(spec.timeoutMs) }) as Row[];
   } catch (error) {
     return `${(error as Error).message} (in SQLite's dialect)`;
   } finally {
     Date.now = now;
   }
+}
+
+/** SQLite returns JSON as text, which a report would show with escaped quotes. */
+function withParsedJson(row: Row): Row {
+  return Object.fromEntries(Object.entries(row).map(([name, value]) => [name, typeof value === 'string' && /^[[{]/.test(value) ? jsonOrText(value) : value]));
 }
 
 function loadViews(database: Database, sql: string, observations: Observations, spec: TestbedSpec): void {
