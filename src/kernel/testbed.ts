@@ -67,7 +67,7 @@ export interface ViewSpec {
   /** The columns that a report shows. */
   readonly shown: readonly string[];
   /** The columns by which two states are compared. The `ttl` of an entry that never expires is null. */
-  readonly entry: { readonly key: string; readonly value: string; readonly ttl: string };
+  readonly entry: { readonly key: string; readonly value: string; readonly ttl?: string };
 }
 
 export interface StoreSpec extends StoreTraits {

@@ -222,6 +222,7 @@ export class Link {
   /** One write keeps a pipeline together. */
   private forward(entries: readonly Forwarded[]): void {
     this.server.write(Buffer.concat(entries.map(({ request }) => request.bytes)));
+    for (const { request } of entries) request.onForward?.();
     for (const entry of entries) if (entry.request.expectsReply) this.forwarded.push(entry);
   }
 
@@ -261,7 +262,7 @@ export class Link {
     while (this.fromServer.length > 0) {
       const message = this.options.protocol.readMessage(this.fromServer, this.unanswered);
       if (message === undefined) break;
-      const bytes = this.fromServer.subarray(0, message.length);
+      const bytes = message.replacement ?? this.fromServer.subarray(0, message.length);
       this.fromServer = this.fromServer.subarray(message.length);
       const waits = message.statement !== undefined || (this.incoming.length > 0 && !message.overtakes);
       if (waits) this.incoming.push({ ...message, bytes });

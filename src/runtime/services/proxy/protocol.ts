@@ -11,6 +11,8 @@ export interface Request {
   readonly description?: string | undefined;
   /** Replaces the protocol's `failing` for this request. */
   readonly failing?: Request;
+  /** Called when the request passes to the server. */
+  readonly onForward?: () => void;
   /** A commit or a rollback. */
   readonly endsTransaction?: boolean;
   /** The request blocks without a timeout, so its sender does not expect an empty reply. */
@@ -32,6 +34,8 @@ export interface Result {
 
 export interface ServerMessage {
   readonly length: number;
+  /** The client gets these bytes instead. */
+  readonly replacement?: Buffer | undefined;
   /** Present if the message ends a reply. */
   readonly result?: Result | undefined;
   /** The message must reach the client even if the reply is lost. */

@@ -11,6 +11,8 @@ interface StoreDefinition extends StoreTraits {
   readonly messageFields?: readonly string[];
   /** A store without SQL accepts a seed command in place of `true`. */
   readonly hasSeed?: true;
+  /** Replaces `DEFAULT_SQL_STORE` in a test with this store. */
+  readonly checkStore?: string;
   readonly start: (context: StoreContext) => Promise<Store>;
 }
 
@@ -42,6 +44,23 @@ const DEFINITIONS = {
     canEvict: false,
     views: {},
     start: async (context) => (await import('./sqlite/server.ts')).startSqlite(context),
+  },
+  mongodb: {
+    description: 'A seed command, or true for an empty MongoDB replica set.',
+    urlVariable: 'MONGODB_URL',
+    address: { pattern: /mongo|:27017$/i, prefix: 'MONGODB_' },
+    isSql: false,
+    hasSeed: true,
+    checkStore: 'sqlite',
+    canEvict: false,
+    views: {
+      mongodb: {
+        columns: { db: 'text', collection: 'text', document: 'jsonb' },
+        shown: ['collection', 'document'],
+        entry: { key: 'collection', value: 'document' },
+      },
+    },
+    start: async (context) => (await import('./mongodb/server.ts')).startMongoDb(context),
   },
   redis: {
     description: 'Starts Redis or Valkey.',

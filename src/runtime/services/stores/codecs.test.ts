@@ -98,6 +98,21 @@ describe.each([
       'GET k => 1 | r(k) w() isRead',
     ],
   ],
+  ['pymongo', CODECS.mongodb, [
+'insert t {"documents":[{"_id":1,"name":"Zoë"}]} => 1 changed | r(t) w(t) hasEffect',
+'insert t {"documents":[{"_id":1}]} => error: E11000 duplicate key error collection: app.t index: _id_ dup key: { _id: 1 } | r(t) w(t) isError',
+'update t {"updates":[{"q":{"_id":9},"u":{"$set":{"n":1}},"multi":false,"upsert":false}]} => 0 changed | r(t) w(t)',
+'update t {"updates":[{"q":{"_id":2},"u":{"$set":{"n":1}},"multi":false,"upsert":true}]} => 1 changed | r(t) w(t) hasEffect',
+'find t {"filter":{},"limit":2} => 1 found {"_id":1,"name":"Zoë"} | r(t) w() isRead',
+'getMore t {"collection":"t"} => 1 found {"_id":2,"n":1} | r(t) w() isRead',
+'findAndModify t {"query":{"_id":2},"new":false,"update":{"$inc":{"n":1}},"upsert":false} => {"_id":2,"n":1} | r(t) w(t) hasEffect',
+'commit => ok | r() w(t) isCommit hasEffect']],
+  ['mongodb', CODECS.mongodb, [
+'aggregate t {"pipeline":[{"$unionWith":"u"},{"$count":"n"}]} => 1 found {"n":2} | r(t,u) w() isRead',
+'aggregate t {"pipeline":[{"$out":"u"}]} => 0 found | unknown hasEffect',
+'bulkWrite u {"errorsOnly":true,"ops":[{"delete":0,"multi":false,"filter":{"_id":1}}],"nsInfo":[{"ns":"app.u"}]} => 1 changed | r(u) w(u) hasEffect',
+'delete t {"deletes":[{"q":{},"limit":0}]} => 2 changed | r(t) w(t) hasEffect',
+'abort => ok | r() w(t)']],
   [
     'redis-py',
     CODECS.redis,

@@ -10,7 +10,8 @@ import type { ServiceFile } from './service-file-schema.ts';
 
 export function storeSpecsOf(file: Pick<ServiceFile, StoreName>, hasSqlChecks: boolean): TestbedSpec['stores'] {
   const needsDefault = hasSqlChecks && !STORE_NAMES.some((name) => file[name] && STORES[name].isSql);
-  const names = STORE_NAMES.filter((name) => file[name] || (needsDefault && name === DEFAULT_SQL_STORE));
+  const [checkStore = DEFAULT_SQL_STORE] = STORE_NAMES.flatMap((name) => (file[name] && STORES[name].checkStore) || []);
+  const names = STORE_NAMES.filter((name) => file[name] || (needsDefault && name === checkStore));
   return Object.fromEntries(
     names.map((name) => {
       const { description: _description, start: _start, ...traits } = STORES[name];

@@ -8,6 +8,7 @@ import pg from 'pg';
 import type { Exit, StoreSpec, Testbed, Testbeds } from '../../../../kernel/testbed.ts';
 import { createPrograms } from '../../../programs/programs.ts';
 import { STORES, type StoreName } from '../catalog.ts';
+import { connectMongoDb } from '../mongodb/testdata/contract.ts';
 import { type Client, type Connect, scriptClient } from './script-client.ts';
 
 export type { Client };
@@ -25,6 +26,7 @@ export const CLIENTS: Record<StoreName, Connect> = {
     return { run: async (sql) => (await client.query(sql))[0], close: () => client.destroy() };
   },
   sqlite: scriptClient(process.execPath, new URL('../sqlite/testdata/client.cjs', import.meta.url)),
+  mongodb: connectMongoDb,
   redis: async (url) => {
     const client = new Redis(url, { lazyConnect: true, retryStrategy: null }).on('error', () => {});
     await client.connect();

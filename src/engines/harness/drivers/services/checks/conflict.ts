@@ -12,7 +12,7 @@ const WINDOW = 600;
 const INSERT = /^\s*insert\b/i;
 const OVERWRITE = /^\s*(?:update|h?set|setex)\b/i;
 /** An assignment such as `n = n + 1` loses nothing. */
-const RELATIVE = /(\w+)["`]?\s*=\s*\(?[\w"`.]*?\b\1["`]?\s*[-+|]/;
+const RELATIVE = /(\w+)["`]?\s*=\s*\(?[\w"`.]*?\b\1["`]?\s*[-+|]|"\$(?:inc|push)"/;
 const PREDICATE_READ = /\b(?:count|sum|max|min|exists)\s*\(/i;
 
 export const ANOMALIES = ['lost update', 'check then insert', 'write skew', 'deadlock', 'duplicate effect'] as const;
@@ -182,7 +182,7 @@ function anomalyOf({ resource, read, missed, next }: StaleRead, steps: readonly 
       .map((row) => JSON.stringify(row));
   const replaces = (a: Step, b: Step): boolean => rowsOf(a, 'removed').some((row) => rowsOf(b, 'added').includes(row));
   if (first.text === second.text || replaces(next, missed) || replaces(missed, next))
-    return OVERWRITE.test(second.template) && !RELATIVE.test(second.template) ? 'lost update' : undefined;
+    return OVERWRITE.test(second.template) && !RELATIVE.test(second.text) ? 'lost update' : undefined;
   const isMutual = steps
     .slice(0, missed.index + 1)
     .some(({ exchange }) => exchange.actor === first.actor && exchange.name === read.exchange.name);

@@ -27,7 +27,7 @@ export async function readEntries(testbed: Testbed): Promise<Entry[]> {
       view: `quorate.${name}`,
       key: row[entry.key] as string,
       value: row[entry.value] ?? null,
-      expires: row[entry.ttl] !== null,
+      expires: entry.ttl !== undefined && row[entry.ttl] !== null,
     })),
   );
 }

@@ -148,7 +148,7 @@ export class Likelihood {
     if (isStubCall) return { ...common, ...FAULT_TIERS[isRead ? 'lookup' : 'call'] };
     if (context.isFirstWriteOfTransaction && !isRoutine) return { ...common, ...FAULT_TIERS.transaction };
     return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll))
-      ? { ...common, ...FAULT_TIERS.write, outage: 4 }
+      ? { ...common, ...FAULT_TIERS.write, outage: 4, ...(isCommit && { error: 2 }) }
       : common;
   }
 

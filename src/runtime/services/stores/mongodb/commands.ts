@@ -1,0 +1,93 @@
+/** Classifies MongoDB's commands, and summarizes their replies. An unknown command is held, and may access anything. */
+import type { Document } from 'bson';
+import type { Statement } from '../../../../kernel/testbed.ts';
+import type { Result } from '../../proxy/protocol.ts';
+import { ROWS_SHOWN, walkTree } from '../sql-statement.ts';
+
+const TEXT_LENGTH_MAX = 600;
+const UNHELD =
+  /^(?:hello|isMaster|ping|buildInfo|sasl\w+|\w+Sessions?|killCursors|list\w+|getParameter|getLog|serverStatus|connectionStatus)$/i;
+const READ = /^(?:find|getMore|aggregate|count|distinct)$/;
+const WRITE = /^(?:insert|update|delete|findAndModify|bulkWrite)$/i;
+const DDL = /^(?:create|createIndexes|drop|dropIndexes|collMod)$/;
+/** Drivers add these fields to any command. */
+const ENVELOPE = /^(?:\$\w+|lsid|txnNumber|autocommit|startTransaction|\w+Concern|maxTimeMS|ordered|cursor|singleBatch|batchSize|api\w+)$/;
+const SERVER_TIME = /(?<!\\)"(\$currentDate|\$\$NOW|\$\$CLUSTER_TIME)"/;
+
+export function nameOf(command: Document): string {
+  return Object.keys(command)[0] ?? '';
+}
+
+export function statementOf(command: Document): Statement | undefined {
+  const name = nameOf(command);
+  if (UNHELD.test(name)) return undefined;
+  const reads = collectionsOf(command);
+  const hasOutput = listOf(command.pipeline).some((stage) => stage?.$out ?? stage?.$merge);
+  const isRead = READ.test(name) && !hasOutput;
+  const filter = command.filter ?? command.query ?? (command.updates ?? command.deletes)?.[0]?.q;
+  const fields = Object.fromEntries(Object.entries(command).filter(([key]) => key !== name && !ENVELOPE.test(key)));
+  const head = `${name} ${reads[0] ?? ''}`.trim();
+  const keys = Object.keys(filter ?? {}).join(', ');
+  return {
+    template: keys === '' ? head : `${head} by ${keys}`,
+    text: `${head} ${toJson(fields).slice(0, TEXT_LENGTH_MAX)}`,
+    isRead,
+    canFail: true,
+    ...((isRead || WRITE.test(name) || DDL.test(name)) && { reads, writes: isRead ? [] : reads }),
+  };
+}
+
+/** Names a feature of the command that the test cannot control. `expiring` has the collections with a TTL index. */
+export function unsupportedFeature(command: Document, expiring: ReadonlySet<string>): string | undefined {
+  const name = nameOf(command);
+  if (/^(?:setParameter|configureFailPoint|(?:create|update|drop)(?:User|Role))$/.test(name)) return `${name}, which is not reset`;
+  if (!READ.test(name) && !WRITE.test(name)) return undefined;
+  if (command.pipeline?.[0]?.$changeStream) return 'a change stream, which is not scheduled';
+  if (command.tailable) return 'a tailable cursor, which is not scheduled';
+  const collection = collectionsOf(command).find((each) => expiring.has(each));
+  const timed = collection ? `a TTL index on ${collection}` : SERVER_TIME.exec(toJson({ ...command, documents: [] }))?.[1];
+  return timed && `${timed}, which does not follow the virtual clock`;
+}
+
+export function resultOf(command: Document, { isRead }: Statement, reply: Document): Result {
+  const name = nameOf(command);
+  const batch: Document[] | undefined = reply.cursor?.firstBatch ?? reply.cursor?.nextBatch;
+  const error = reply.ok ? (reply.writeErrors?.[0] ?? reply.writeConcernError ?? (reply.nErrors ? batch?.[0] : undefined)) : reply;
+  const { n, nModified, nInserted = 0, nDeleted = 0, nUpserted = reply.upserted?.length ?? 0 } = reply;
+  const changed = (nModified ?? n ?? reply.lastErrorObject?.n ?? 0) + nInserted + nDeleted + nUpserted;
+  // The server answers a repeated retryable write from its history.
+  const isReplayed = (reply.retriedStmtIds ?? reply.retriedStmtId) !== undefined;
+  const hasEffect = Boolean(reply.ok) && !isRead && !isReplayed && (changed > 0 || !WRITE.test(name));
+  const describe = (): string => {
+    if (reply.writeConcernError) return `applied, but the result is unknown to the client: ${error.errmsg}`;
+    if (error) return `${error.codeName ?? 'error'}: ${error.errmsg}`;
+    if (isReplayed) return 'already applied';
+    if ('value' in reply) return toJson(reply.value);
+    if (WRITE.test(name)) return `${changed} changed`;
+    if (batch) return [`${batch.length} found`, ...batch.slice(0, ROWS_SHOWN).map(toJson)].join(' ');
+    return isRead ? toJson(reply.values ?? n) : 'ok';
+  };
+  return { text: describe().slice(0, TEXT_LENGTH_MAX), isError: error !== undefined, hasEffect };
+}
+
+/** ObjectIds, dates and integers beyond 2^53 become text, and decimals become numbers. */
+export function toJson(value: unknown): string {
+  return JSON.stringify(value ?? null, (_, each) => {
+    if (each?._bsontype === 'Long') return String(each);
+    return each?.$numberDecimal === undefined ? each : Number(each.$numberDecimal);
+  });
+}
+
+function collectionsOf(command: Document): string[] {
+  const names: unknown[] = [command.collection ?? command[nameOf(command)]];
+  for (const info of listOf(command.nsInfo)) names.push(String(info?.ns).replace(/^[^.]*\./, ''));
+  walkTree(command.pipeline, ({ $lookup, $graphLookup, $unionWith }: Document) =>
+    names.push(($lookup ?? $graphLookup)?.from ?? $unionWith?.coll ?? $unionWith),
+  );
+  return [...new Set(names.filter((name) => typeof name === 'string'))];
+}
+
+/** The server, not the proxy, rejects a field of the wrong type. */
+function listOf(field: unknown): readonly (Document | null)[] {
+  return Array.isArray(field) ? field : [];
+}

@@ -1,0 +1,151 @@
+/** The codec of a connection to MongoDB. A transaction belongs to a session, so it may move between connections. */
+import type { Duplex } from 'node:stream';
+import { type Document, Long } from 'bson';
+import type { Statement } from '../../../../kernel/testbed.ts';
+import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
+import { NO_ACCESS } from '../../proxy/statements.ts';
+import { nameOf, resultOf, statementOf, toJson, unsupportedFeature } from './commands.ts';
+import { decode, editReply, encodeCommand, type Message } from './wire.ts';
+
+const MAX_TIME_EXPIRED = 50;
+const ERRORS = {
+  transaction: { ok: 0, code: 112, codeName: 'WriteConflict', errmsg: 'write conflict', errorLabels: ['TransientTransactionError'] },
+  retryable: { ok: 0, code: 262, codeName: 'ExceededTimeLimit', errmsg: 'operation exceeded time limit' },
+  /** Drivers label it UnknownTransactionCommitResult. They would hide a single lost response by retrying the commit. */
+  commit: {
+    writeConcernError: { code: 64, codeName: 'WriteConcernFailed', errmsg: 'waiting for replication timed out', errInfo: { wtimeout: true } },
+  },
+};
+
+export interface Transaction {
+  readonly lsid: Document;
+  readonly number: number;
+  readonly startMs: number;
+  readonly writes: Set<string>;
+}
+
+/** The state that the connections to one server share. */
+export interface CodecContext {
+  /** The open transactions by session. */
+  readonly transactions: Map<string, Transaction>;
+  /** The collections with a TTL index. */
+  readonly expiring: Set<string>;
+  wallMs(): number;
+  onUnsupported(feature: string): void;
+  onSent(connection: Protocol, command: Document): void;
+  onAnswered(connection: Protocol): void;
+}
+
+interface Command extends Request {
+  readonly body: Document;
+  /** The fields that replace those of the reply. */
+  readonly injected?: Document;
+}
+
+export class MongoProtocol implements Protocol<Command> {
+  server?: Duplex;
+  backend: number | undefined;
+  isInTransaction = false;
+  private readonly context: CodecContext;
+  private readonly address: string;
+
+  /** `address` is that of the proxy. */
+  constructor(context: CodecContext, address: string) {
+    this.context = context;
+    this.address = address;
+  }
+
+  readRequest(bytes: Buffer): Command | undefined {
+    const message = this.decode(bytes);
+    if (message === undefined) return undefined;
+    const { context } = this;
+    const { body, expectsReply } = message;
+    const statement = endsTransaction(body) ? this.endStatement(body) : statementOf(body);
+    const feature = statement && !expectsReply ? 'an unacknowledged write (w: 0), which is not scheduled' : unsupportedFeature(body, context.expiring);
+    if (feature !== undefined) context.onUnsupported(feature);
+    if (statement?.writes && hasTtl(toJson(body.indexes ?? body.index))) for (const name of statement.writes) context.expiring.add(name);
+    const command = { ...message, statement, ...(expectsReply && { onForward: () => context.onSent(this, body) }) };
+    return statement ? { ...command, failing: { ...command, ...failureOf(message) } } : command;
+  }
+
+  readMessage(bytes: Buffer, command: Command | undefined): ServerMessage | undefined {
+    const message = this.decode(bytes);
+    if (message === undefined) return undefined;
+    const { length } = message.bytes;
+    if (!message.expectsReply) this.context.onUnsupported('an exhaust cursor, which is not scheduled');
+    if (command === undefined) return { length };
+    const reply = { ...message.body, ...command.injected };
+    const edit = command.injected ?? this.editHello(reply);
+    if ((reply.writeErrors?.[0] ?? reply).code === MAX_TIME_EXPIRED) this.context.onUnsupported(REAL_TIME_LIMIT);
+    const result = command.statement
+      ? this.trackTransaction(command, resultOf(command.body, command.statement, reply))
+      : { text: '', isError: false, hasEffect: false };
+    this.context.onAnswered(this);
+    return { length, result, replacement: edit && editReply(message.bytes, edit) };
+  }
+
+  private decode(bytes: Buffer): Message | undefined {
+    try {
+      return decode(bytes);
+    } catch (error) {
+      this.context.onUnsupported(`a message that could not be decoded (${(error as Error).message})`);
+      return undefined;
+    }
+  }
+
+  /** A driver follows the hosts of the replica set, and with a `topologyVersion` it would await changes in real time. */
+  private editHello(reply: Document): Document | undefined {
+    const { address } = this;
+    if (reply.maxWireVersion === undefined) return undefined;
+    this.backend = reply.connectionId;
+    return { topologyVersion: undefined, hosts: [address], primary: address, me: address };
+  }
+
+  /** A driver also aborts a transaction that an error has already ended, which affects nobody. */
+  private endStatement(body: Document): Statement | undefined {
+    const transaction = this.transactionOf(body);
+    const common = { ...NO_ACCESS, writes: [...(transaction?.writes ?? [])], isRead: false, canFail: false };
+    if (nameOf(body) === 'abortTransaction') return transaction && { ...common, template: 'abort', text: 'abort' };
+    return { ...common, template: 'commit', text: 'commit', isCommit: true, canFail: true };
+  }
+
+  /** Any error aborts a transaction, and so does a later transaction or retryable write of its session. */
+  private trackTransaction({ body, statement }: Command, result: Result): Result {
+    const { transactions } = this.context;
+    const { lsid, txnNumber: number } = body;
+    const session = toJson(lsid);
+    if (number > (transactions.get(session)?.number ?? Infinity)) transactions.delete(session);
+    if (body.startTransaction && !result.isError) transactions.set(session, { lsid, number, startMs: this.context.wallMs(), writes: new Set() });
+    const transaction = this.transactionOf(body);
+    if (result.hasEffect) for (const name of statement?.writes ?? []) transaction?.writes.add(name);
+    if (transaction && (result.isError || endsTransaction(body))) transactions.delete(session);
+    this.isInTransaction = this.transactionOf(body) !== undefined;
+    if (body.autocommit !== false || this.isInTransaction) return result;
+    return { ...result, hasEffect: result.hasEffect && statement?.isCommit === true && Boolean(transaction?.writes.size) };
+  }
+
+  private transactionOf({ lsid, txnNumber }: Document): Transaction | undefined {
+    const transaction = this.context.transactions.get(toJson(lsid));
+    return transaction?.number === txnNumber ? transaction : undefined;
+  }
+}
+
+export const REAL_TIME_LIMIT = 'a time limit (maxTimeMS), which does not follow the virtual clock';
+
+export function hasTtl(definition: string): boolean {
+  return definition.includes('"expireAfterSeconds":');
+}
+
+function endsTransaction(body: Document): boolean {
+  return /^(?:commit|abort)Transaction$/.test(nameOf(body));
+}
+
+/** A commit fails after its effect. Any other command is replaced by one that has the effect of its failure. */
+function failureOf({ body, requestId, bytes }: Message): Pick<Command, 'bytes' | 'injected'> {
+  const { lsid, txnNumber, autocommit, apiVersion, apiStrict, apiDeprecationErrors } = body;
+  if (endsTransaction(body)) return { bytes, injected: ERRORS.commit };
+  const encode = (command: Document): Buffer => encodeCommand({ ...command, apiVersion, apiStrict, apiDeprecationErrors, $db: 'admin' }, requestId);
+  if (autocommit === false)
+    return { bytes: encode({ abortTransaction: 1, lsid, txnNumber: Long.fromNumber(Number(txnNumber)), autocommit }), injected: ERRORS.transaction };
+  return { bytes: encode({ ping: 1 }), injected: { ...ERRORS.retryable, errorLabels: txnNumber === undefined ? [] : ['RetryableWriteError'] } };
+}

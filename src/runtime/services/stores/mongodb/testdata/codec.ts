@@ -1,0 +1,6 @@
+/** A codec without a server. */
+import { MongoProtocol } from '../protocol.ts';
+
+export function createMongoCodec(onUnsupported: (feature: string) => void = () => {}): MongoProtocol {
+  return new MongoProtocol({ transactions: new Map(), expiring: new Set(), wallMs: () => 0, onUnsupported, onSent: () => {}, onAnswered: () => {} }, 'proxy:1');
+}
