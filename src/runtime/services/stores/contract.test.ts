@@ -82,7 +82,9 @@ describe.each(SUITES)('%s', (_, suite) => {
     const before = await testbed.views();
     expect([await testbed.evict(name), await testbed.evict(name)]).toEqual([STORES[name].canEvict, false]);
     for (const [view, { entry }] of Object.entries(STORES[name].views))
-      expect((await testbed.views())[view]).toEqual(before[view]?.filter((row) => !entry.ttl || row[entry.ttl] === null));
+      expect((await testbed.views())[view]).toEqual(
+        before[view]?.filter((row) => !entry.ttl || row[entry.ttl] === null),
+      );
     await expectRestore();
   });
 

@@ -12,7 +12,7 @@ import { reject } from './reject-field.ts';
 import type { ServiceFile } from './service-file-schema.ts';
 import { hasOneReplica, storeSpecsOf } from './store-specs.ts';
 
-const RESERVED_NAMES = [...STORE_NAMES, 'database', 'service', 'client', 'request', 'response'];
+const RESERVED_NAMES = ['database', 'service', 'client', 'request', 'response'];
 const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
 
 export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
@@ -95,6 +95,7 @@ function validate({ testbed, actions, workers, checks }: ServicePlan, { service,
   const servers = Object.values(services).filter(({ run }) => run !== undefined);
   const names = [
     ...RESERVED_NAMES,
+    ...Object.keys(testbed.stores),
     ...actions.map(({ actor }) => actor),
     ...workers,
     ...stubs,
@@ -106,7 +107,7 @@ function validate({ testbed, actions, workers, checks }: ServicePlan, { service,
       'actions, workers or stubs',
       'a name is used twice',
       duplicate,
-      `distinct names other than ${RESERVED_NAMES.join(', ')}`,
+      `distinct names other than those of the stores, ${RESERVED_NAMES.join(', ')}`,
     );
   if (actions.length === 0 && (service !== undefined || servers.length > 0 || testbed.actors.length === 0))
     reject('actions', 'the test has no actions', [], 'e.g. actions: [{ post: /pay, json: { amount: 50 }, times: 2 }]');

@@ -8,10 +8,11 @@ import {
 } from '../../../../src/runtime/services/stores/catalog.ts';
 import type { ServiceFile } from './service-file-schema.ts';
 
-export function storeSpecsOf(file: Pick<ServiceFile, StoreName>, hasSqlChecks: boolean): TestbedSpec['stores'] {
+type StoreKeys = Pick<ServiceFile, StoreName> & Partial<Pick<ServiceFile, 'services'>>;
+
+export function storeSpecsOf(file: StoreKeys, hasSqlChecks: boolean): TestbedSpec['stores'] {
   const needsDefault = hasSqlChecks && !STORE_NAMES.some((name) => file[name] && STORES[name].isSql);
-  const [checkStore = DEFAULT_SQL_STORE] = STORE_NAMES.flatMap((name) => (file[name] && STORES[name].checkStore) || []);
-  const names = STORE_NAMES.filter((name) => file[name] || (needsDefault && name === checkStore));
+  const names = STORE_NAMES.filter((name) => file[name] || (needsDefault && name === checkStoreOf(file)));
   return Object.fromEntries(
     names.map((name) => {
       const { description: _description, start: _start, ...traits } = STORES[name];
@@ -25,6 +26,14 @@ export function hasOneReplica(file: Pick<ServiceFile, StoreName | 'replicas'>): 
   return file.replicas === undefined
     ? STORE_NAMES.some((name) => file[name] && STORES[name].isEmbedded)
     : file.replicas === 1;
+}
+
+/** Only the default store can join the SQL databases of several services. */
+function checkStoreOf(file: StoreKeys): string {
+  const owners = [file, ...Object.values(file.services ?? {})];
+  const used = STORE_NAMES.filter((name) => owners.some((owner) => owner[name])).map((name) => STORES[name]);
+  const preferred = used.find(({ checkStore }) => checkStore)?.checkStore;
+  return preferred === undefined || used.some(({ isSql }) => isSql) ? DEFAULT_SQL_STORE : preferred;
 }
 
 function contentOf(

@@ -69,7 +69,11 @@ export class Collections {
 
   private async list(): Promise<[string, Collection][]> {
     const { client } = this;
-    const { databases } = await client.run('admin', { listDatabases: 1, nameOnly: true, filter: { name: { $nin: SYSTEM_DATABASES } } });
+    const { databases } = await client.run('admin', {
+      listDatabases: 1,
+      nameOnly: true,
+      filter: { name: { $nin: SYSTEM_DATABASES } },
+    });
     const entries: [string, Collection][] = [];
     for (const { name: database } of databases) {
       for (const info of await client.readAll(database, { listCollections: 1 })) {
@@ -86,13 +90,21 @@ export class Collections {
   private async create({ database, name, info, indexes }: Collection): Promise<void> {
     await this.client.run(database, { create: name, ...parseDocument(info, LOSSLESS).options });
     if (indexes.length > 0)
-      await this.client.run(database, { createIndexes: name, indexes: indexes.map((index) => parseDocument(index, LOSSLESS)) });
+      await this.client.run(database, {
+        createIndexes: name,
+        indexes: indexes.map((index) => parseDocument(index, LOSSLESS)),
+      });
   }
 
   /** Everything after the first difference is inserted again, which preserves the natural order. */
-  private async replaceDocuments({ database, name, documents }: Collection, current: readonly Uint8Array[]): Promise<void> {
+  private async replaceDocuments(
+    { database, name, documents }: Collection,
+    current: readonly Uint8Array[],
+  ): Promise<void> {
     if (current === documents) return;
-    const difference = current.findIndex((bytes, index) => Buffer.compare(bytes, documents[index] ?? Buffer.of()) !== 0);
+    const difference = current.findIndex(
+      (bytes, index) => Buffer.compare(bytes, documents[index] ?? Buffer.of()) !== 0,
+    );
     const kept = difference < 0 ? current.length : difference;
     for (const batch of batchesOf(current.slice(kept))) {
       const ids = batch.map((bytes) => parseDocument(bytes, LOSSLESS)._id);

@@ -11,7 +11,8 @@ const READ = /^(?:find|getMore|aggregate|count|distinct)$/;
 const WRITE = /^(?:insert|update|delete|findAndModify|bulkWrite)$/i;
 const DDL = /^(?:create|createIndexes|drop|dropIndexes|collMod)$/;
 /** Drivers add these fields to any command. */
-const ENVELOPE = /^(?:\$\w+|lsid|txnNumber|autocommit|startTransaction|\w+Concern|maxTimeMS|ordered|cursor|singleBatch|batchSize|api\w+)$/;
+const ENVELOPE =
+  /^(?:\$\w+|lsid|txnNumber|autocommit|startTransaction|\w+Concern|maxTimeMS|ordered|cursor|singleBatch|batchSize|api\w+)$/;
 const SERVER_TIME = /(?<!\\)"(\$currentDate|\$\$NOW|\$\$CLUSTER_TIME)"/;
 
 export function nameOf(command: Document): string {
@@ -40,19 +41,24 @@ export function statementOf(command: Document): Statement | undefined {
 /** Names a feature of the command that the test cannot control. `expiring` has the collections with a TTL index. */
 export function unsupportedFeature(command: Document, expiring: ReadonlySet<string>): string | undefined {
   const name = nameOf(command);
-  if (/^(?:setParameter|configureFailPoint|(?:create|update|drop)(?:User|Role))$/.test(name)) return `${name}, which is not reset`;
+  if (/^(?:setParameter|configureFailPoint|(?:create|update|drop)(?:User|Role))$/.test(name))
+    return `${name}, which is not reset`;
   if (!READ.test(name) && !WRITE.test(name)) return undefined;
   if (command.pipeline?.[0]?.$changeStream) return 'a change stream, which is not scheduled';
   if (command.tailable) return 'a tailable cursor, which is not scheduled';
   const collection = collectionsOf(command).find((each) => expiring.has(each));
-  const timed = collection ? `a TTL index on ${collection}` : SERVER_TIME.exec(toJson({ ...command, documents: [] }))?.[1];
+  const timed = collection
+    ? `a TTL index on ${collection}`
+    : SERVER_TIME.exec(toJson({ ...command, documents: [] }))?.[1];
   return timed && `${timed}, which does not follow the virtual clock`;
 }
 
 export function resultOf(command: Document, { isRead }: Statement, reply: Document): Result {
   const name = nameOf(command);
   const batch: Document[] | undefined = reply.cursor?.firstBatch ?? reply.cursor?.nextBatch;
-  const error = reply.ok ? (reply.writeErrors?.[0] ?? reply.writeConcernError ?? (reply.nErrors ? batch?.[0] : undefined)) : reply;
+  const error = reply.ok
+    ? (reply.writeErrors?.[0] ?? reply.writeConcernError ?? (reply.nErrors ? batch?.[0] : undefined))
+    : reply;
   const { n, nModified, nInserted = 0, nDeleted = 0, nUpserted = reply.upserted?.length ?? 0 } = reply;
   const changed = (nModified ?? n ?? reply.lastErrorObject?.n ?? 0) + nInserted + nDeleted + nUpserted;
   // The server answers a repeated retryable write from its history.

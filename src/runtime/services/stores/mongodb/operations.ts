@@ -84,7 +84,10 @@ export class Operations implements CodecContext {
       await setTimeout(POLL_MS);
       if (!isCurrent()) return;
       const { inprog } = await this.client.run('admin', { currentOp: 1, connectionId: connection.backend, type: 'op' });
-      const { writeConflicts = 0, waitingForLock = false } = (inprog[0] ?? {}) as { writeConflicts?: number; waitingForLock?: boolean };
+      const { writeConflicts = 0, waitingForLock = false } = (inprog[0] ?? {}) as {
+        writeConflicts?: number;
+        waitingForLock?: boolean;
+      };
       operation.conflicts ??= writeConflicts;
       if (isCurrent() && (waitingForLock || writeConflicts >= operation.conflicts + CONFLICTS_MIN)) {
         if (operation.command.maxTimeMS) this.onUnsupported(REAL_TIME_LIMIT);

@@ -27,6 +27,7 @@ test.each([
 ])('the codec reports "%s"', (feature, bytes) => {
   const features: string[] = [];
   const codec = createMongoCodec((each) => features.push(each));
-  for (const each of [TTL_INDEX, encodeCommand({ insert: 't', documents: [{ text: '$$NOW' }] }), bytes]) codec.readRequest(each);
+  for (const each of [TTL_INDEX, encodeCommand({ insert: 't', documents: [{ text: '$$NOW' }] }), bytes])
+    codec.readRequest(each);
   expect(features).toEqual([expect.stringContaining(feature)]);
 });

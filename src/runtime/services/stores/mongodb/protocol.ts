@@ -9,11 +9,22 @@ import { decode, editReply, encodeCommand, type Message } from './wire.ts';
 
 const MAX_TIME_EXPIRED = 50;
 const ERRORS = {
-  transaction: { ok: 0, code: 112, codeName: 'WriteConflict', errmsg: 'write conflict', errorLabels: ['TransientTransactionError'] },
+  transaction: {
+    ok: 0,
+    code: 112,
+    codeName: 'WriteConflict',
+    errmsg: 'write conflict',
+    errorLabels: ['TransientTransactionError'],
+  },
   retryable: { ok: 0, code: 262, codeName: 'ExceededTimeLimit', errmsg: 'operation exceeded time limit' },
   /** Drivers label it UnknownTransactionCommitResult. They would hide a single lost response by retrying the commit. */
   commit: {
-    writeConcernError: { code: 64, codeName: 'WriteConcernFailed', errmsg: 'waiting for replication timed out', errInfo: { wtimeout: true } },
+    writeConcernError: {
+      code: 64,
+      codeName: 'WriteConcernFailed',
+      errmsg: 'waiting for replication timed out',
+      errInfo: { wtimeout: true },
+    },
   },
 };
 
@@ -61,9 +72,13 @@ export class MongoProtocol implements Protocol<Command> {
     const { context } = this;
     const { body, expectsReply } = message;
     const statement = endsTransaction(body) ? this.endStatement(body) : statementOf(body);
-    const feature = statement && !expectsReply ? 'an unacknowledged write (w: 0), which is not scheduled' : unsupportedFeature(body, context.expiring);
+    const feature =
+      statement && !expectsReply
+        ? 'an unacknowledged write (w: 0), which is not scheduled'
+        : unsupportedFeature(body, context.expiring);
     if (feature !== undefined) context.onUnsupported(feature);
-    if (statement?.writes && hasTtl(toJson(body.indexes ?? body.index))) for (const name of statement.writes) context.expiring.add(name);
+    if (statement?.writes && hasTtl(toJson(body.indexes ?? body.index)))
+      for (const name of statement.writes) context.expiring.add(name);
     const command = { ...message, statement, ...(expectsReply && { onForward: () => context.onSent(this, body) }) };
     return statement ? { ...command, failing: { ...command, ...failureOf(message) } } : command;
   }
@@ -115,13 +130,17 @@ export class MongoProtocol implements Protocol<Command> {
     const { lsid, txnNumber: number } = body;
     const session = toJson(lsid);
     if (number > (transactions.get(session)?.number ?? Infinity)) transactions.delete(session);
-    if (body.startTransaction && !result.isError) transactions.set(session, { lsid, number, startMs: this.context.wallMs(), writes: new Set() });
+    if (body.startTransaction && !result.isError)
+      transactions.set(session, { lsid, number, startMs: this.context.wallMs(), writes: new Set() });
     const transaction = this.transactionOf(body);
     if (result.hasEffect) for (const name of statement?.writes ?? []) transaction?.writes.add(name);
     if (transaction && (result.isError || endsTransaction(body))) transactions.delete(session);
     this.isInTransaction = this.transactionOf(body) !== undefined;
     if (body.autocommit !== false || this.isInTransaction) return result;
-    return { ...result, hasEffect: result.hasEffect && statement?.isCommit === true && Boolean(transaction?.writes.size) };
+    return {
+      ...result,
+      hasEffect: result.hasEffect && statement?.isCommit === true && Boolean(transaction?.writes.size),
+    };
   }
 
   private transactionOf({ lsid, txnNumber }: Document): Transaction | undefined {
@@ -144,8 +163,15 @@ function endsTransaction(body: Document): boolean {
 function failureOf({ body, requestId, bytes }: Message): Pick<Command, 'bytes' | 'injected'> {
   const { lsid, txnNumber, autocommit, apiVersion, apiStrict, apiDeprecationErrors } = body;
   if (endsTransaction(body)) return { bytes, injected: ERRORS.commit };
-  const encode = (command: Document): Buffer => encodeCommand({ ...command, apiVersion, apiStrict, apiDeprecationErrors, $db: 'admin' }, requestId);
+  const encode = (command: Document): Buffer =>
+    encodeCommand({ ...command, apiVersion, apiStrict, apiDeprecationErrors, $db: 'admin' }, requestId);
   if (autocommit === false)
-    return { bytes: encode({ abortTransaction: 1, lsid, txnNumber: Long.fromNumber(Number(txnNumber)), autocommit }), injected: ERRORS.transaction };
-  return { bytes: encode({ ping: 1 }), injected: { ...ERRORS.retryable, errorLabels: txnNumber === undefined ? [] : ['RetryableWriteError'] } };
+    return {
+      bytes: encode({ abortTransaction: 1, lsid, txnNumber: Long.fromNumber(Number(txnNumber)), autocommit }),
+      injected: ERRORS.transaction,
+    };
+  return {
+    bytes: encode({ ping: 1 }),
+    injected: { ...ERRORS.retryable, errorLabels: txnNumber === undefined ? [] : ['RetryableWriteError'] },
+  };
 }

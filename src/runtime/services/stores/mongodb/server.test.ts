@@ -14,7 +14,9 @@ describe.runIf(IS_FULL_SIZE)('MongoDB', () => {
   beforeAll(async () => {
     const project = new StoreProject();
     testbed = await project.open('mongodb', undefined);
-    client = await (await import('mongodb')).MongoClient.connect(`${await proxiedUrl(testbed, 'mongodb')}?replicaSet=rs0`);
+    client = await (await import('mongodb')).MongoClient.connect(
+      `${await proxiedUrl(testbed, 'mongodb')}?replicaSet=rs0`,
+    );
     counters = client.db().collection('counters');
     await run(counters.insertOne({ n: 0 }));
     await testbed.snapshot();
@@ -22,13 +24,16 @@ describe.runIf(IS_FULL_SIZE)('MongoDB', () => {
   });
   beforeEach(async () => expect(await testbed.restore()).toBe(true));
 
-  test.each(['lose-response', 'lose-request', 'error'] as const)('a retryable write is applied once after %s', async (fate) => {
-    const write = increment();
-    await step(fate);
-    expect(await step()).toMatchObject([{ hasEffect: fate !== 'lose-response' }]);
-    await write;
-    await expectCount(1);
-  });
+  test.each(['lose-response', 'lose-request', 'error'] as const)(
+    'a retryable write is applied once after %s',
+    async (fate) => {
+      const write = increment();
+      await step(fate);
+      expect(await step()).toMatchObject([{ hasEffect: fate !== 'lose-response' }]);
+      await write;
+      await expectCount(1);
+    },
+  );
 
   test('an error aborts a transaction, and at its commit leaves the result unknown', async () => {
     const session = client.startSession();

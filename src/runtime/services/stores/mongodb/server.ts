@@ -8,7 +8,15 @@ import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { CreateProtocol } from '../../proxy/protocol.ts';
-import { installedProgram, programVersion, type Store, type StoreContext, type StoreTimer, startServer, withArguments } from '../store.ts';
+import {
+  installedProgram,
+  programVersion,
+  type Store,
+  type StoreContext,
+  type StoreTimer,
+  startServer,
+  withArguments,
+} from '../store.ts';
 import { MongoClient } from './client.ts';
 import { type Collection, Collections, definitionOf, type State } from './collections.ts';
 import { toJson } from './commands.ts';
@@ -60,7 +68,9 @@ export async function startMongoDb(context: StoreContext): Promise<Store> {
 }
 
 async function initiate(client: MongoClient, port: number): Promise<void> {
-  await client.run('admin', { replSetInitiate: { _id: REPLICA_SET, members: [{ _id: 0, host: `${LOOPBACK}:${port}` }] } });
+  await client.run('admin', {
+    replSetInitiate: { _id: REPLICA_SET, members: [{ _id: 0, host: `${LOOPBACK}:${port}` }] },
+  });
   while (!(await client.run('admin', { hello: 1 })).isWritablePrimary) await setTimeout(ELECTION_POLL_MS);
 }
 
@@ -121,7 +131,8 @@ class MongoDb implements Store {
     // The codec has not seen a transaction whose first reply was cut off.
     await this.client.run('admin', { killAllSessions: [] });
     const state = deserialize(readFileSync(image)) as State;
-    for (const collection of state.values()) if (hasTtl(definitionOf(collection))) this.operations.expiring.add(collection.name);
+    for (const collection of state.values())
+      if (hasTtl(definitionOf(collection))) this.operations.expiring.add(collection.name);
     await this.load(state);
   }
 
@@ -157,5 +168,9 @@ class MongoDb implements Store {
 }
 
 function rowsOf({ database, name, documents }: Collection): Row[] {
-  return documents.map((bytes) => ({ db: database, collection: name, document: JSON.parse(toJson(parseDocument(bytes))) as Row }));
+  return documents.map((bytes) => ({
+    db: database,
+    collection: name,
+    document: JSON.parse(toJson(parseDocument(bytes))) as Row,
+  }));
 }

@@ -34,7 +34,11 @@ export function decode(buffered: Buffer, options: DeserializeOptions = {}): Mess
   if (opcode === OP_QUERY) return { ...message, body: documentAt(bytes.indexOf(0, OFFSET.sections) + 9) };
   const flags = bytes.readUInt32LE(OFFSET.flags);
   const [body, sequences]: [Document, Document] = [{}, {}];
-  for (let offset = OFFSET.sections; offset < bytes.length - 4 * (flags & CHECKSUM_PRESENT); offset = endOf(offset + 1)) {
+  for (
+    let offset = OFFSET.sections;
+    offset < bytes.length - 4 * (flags & CHECKSUM_PRESENT);
+    offset = endOf(offset + 1)
+  ) {
     if (bytes[offset] === 0) {
       Object.assign(body, documentAt(offset + 1));
       continue;

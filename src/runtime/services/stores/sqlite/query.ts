@@ -25,7 +25,11 @@ export function runQuery(
   // The library takes 'now' from Date.now. The query is synchronous, so no other code sees the replacement.
   Date.now = () => wallMs;
   try {
-    runner.context.run = () => database.all(`select * from (${toSqlite(sql)}\n) limit ${ROWS_MAX}`).map(toRow).map(withParsedJson);
+    runner.context.run = () =>
+      database
+        .all(`select * from (${toSqlite(sql)}\n) limit ${ROWS_MAX}`)
+        .map(toRow)
+        .map(withParsedJson);
     return runner.script.runInContext(runner.context, { timeout: Math.ceil(spec.timeoutMs) }) as Row[];
   } catch (error) {
     return `${(error as Error).message} (in SQLite's dialect)`;
@@ -36,7 +40,12 @@ export function runQuery(
 
 /** SQLite returns JSON as text, which a report would show with escaped quotes. */
 function withParsedJson(row: Row): Row {
-  return Object.fromEntries(Object.entries(row).map(([name, value]) => [name, typeof value === 'string' && /^[[{]/.test(value) ? jsonOrText(value) : value]));
+  return Object.fromEntries(
+    Object.entries(row).map(([name, value]) => [
+      name,
+      typeof value === 'string' && /^[[{]/.test(value) ? jsonOrText(value) : value,
+    ]),
+  );
 }
 
 function loadViews(database: Database, sql: string, observations: Observations, spec: TestbedSpec): void {

@@ -56,7 +56,9 @@ describe.each(['delete', 'wal'])('in journal mode %s', (mode) => {
   });
 
   test('a transaction that has spilled its cache is invisible, also after SIGKILL', async () => {
-    await start('db.executescript("pragma cache_size = 1; begin; update t set n = 5; insert into t values (6, randomblob(500000)); commit")');
+    await start(
+      'db.executescript("pragma cache_size = 1; begin; update t set n = 5; insert into t values (6, randomblob(500000)); commit")',
+    );
     await testbed.snapshot();
     await step();
     expect(await testbed.restore()).toBe(false);
@@ -76,7 +78,10 @@ describe.each(['delete', 'wal'])('in journal mode %s', (mode) => {
 describe('checks', () => {
   beforeAll(async () => {
     project = new StoreProject();
-    testbed = await project.open('sqlite', 'create table a (id integer primary key); create table b (a references a, at datetime); insert into a values (1), (2)');
+    testbed = await project.open(
+      'sqlite',
+      'create table a (id integer primary key); create table b (a references a, at datetime); insert into a values (1), (2)',
+    );
     return () => project.close();
   });
 
@@ -93,7 +98,9 @@ describe('checks', () => {
 
   test('a check sees the virtual time, and cannot write', async () => {
     await testbed.advance(86_400_000, []);
-    expect(await testbed.query('select unixepoch() as now', NO_OBSERVATIONS)).toEqual([{ now: Math.floor(testbed.wallMs() / 1_000) }]);
+    expect(await testbed.query('select unixepoch() as now', NO_OBSERVATIONS)).toEqual([
+      { now: Math.floor(testbed.wallMs() / 1_000) },
+    ]);
     expect(await testbed.query('delete from a', NO_OBSERVATIONS)).toContain('syntax error');
   });
 
@@ -112,7 +119,10 @@ describe('bad input', () => {
   afterAll(() => project.close());
 
   test.each([
-    ["without SQLite's C library", [process.execPath, '-e', `new (require(${wasmDriver}).Database)('data/app.db').exec('create table t (n)')`]],
+    [
+      "without SQLite's C library",
+      [process.execPath, '-e', `new (require(${wasmDriver}).Database)('data/app.db').exec('create table t (n)')`],
+    ],
     ['locking_mode', [PYTHON, '-c', `${PRELUDE}db.execute("pragma locking_mode = exclusive")`]],
   ])('the verdict is unknown, and mentions "%s"', async (reason, command) => {
     testbed = await (await project.startRun('sqlite', undefined, 'data/app.db')).open();

@@ -33,12 +33,12 @@ function explain({ kind, process, target, peer, source, replacement, allowance }
     case 'protected-file':
       return {
         missing: `${process} tried to change ${target}, which existed before the test, and was refused`,
-        remedy: `keep that state in a store of the test. Only if it is disposable, like a log or build output, add \`${allowance}\``,
+        remedy: `${keepInStore(target)}. Only if it is disposable, like a log or build output, add \`${allowance}\``,
       };
     case 'file-state':
       return {
         missing: `${process} keeps state in the file ${target}, which the test neither schedules nor resets`,
-        remedy: `keep that state in a store of the test. Only if it is disposable and affects no check, add \`${allowance}\``,
+        remedy: `${keepInStore(target)}. Only if it is disposable and affects no check, add \`${allowance}\``,
       };
     case 'actor-call':
       return {
@@ -51,4 +51,9 @@ function explain({ kind, process, target, peer, source, replacement, allowance }
         remedy: 'run it as the user who runs the test, without file capabilities',
       };
   }
+}
+
+function keepInStore(path: string): string {
+  const example = /\.(?:db3?|sqlite3?)$/.test(path) ? `, as with \`sqlite: { path: ${JSON.stringify(path)} }\`` : '';
+  return `keep that state in a store of the test${example}`;
 }
