@@ -2,12 +2,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, test } from 'vitest';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
 import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
 import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
 import { registry } from '../../../tools/index.ts';
 import { createTextFiles } from '../../runtime/files/text-files.ts';
+import { createPrograms } from '../../runtime/programs/programs.ts';
 import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
 import { createMemoryRunStore } from '../../runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
@@ -18,7 +20,6 @@ import { readCases } from './cases/read-cases.ts';
 import { gradeAnswer } from './grading/grade-answer.ts';
 import { openResultStore } from './result-store.ts';
 import { runEvals } from './run-evals.ts';
-import { withSimulatedPrograms } from './testdata/simulated-programs.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-keys-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -27,13 +28,16 @@ const allCases = readCases(fileURLToPath(new URL('../../../evals/cases', import.
 
 const ADVICE_TOOL = /^(?:analyze|audit|generate|interpret|plan|resolve|review|solve|tune)_/;
 const SUMMARY_WORDS_MAX = 100;
+/** The search for another program's bug can need a thousand schedules. */
+const CHEAPEST_PROGRAM = 'program-node-3';
 
 /** Keeps every written case and every third generated case of each family, or all cases with `FULL_TESTS=1`. */
 function sampleOf(cases: readonly EvalCase[]): EvalCase[] {
   const familyOf = ({ source }: EvalCase): string | undefined => /^generated: ([\w-]+),/.exec(source)?.[1];
   return cases.filter((each) => {
     const family = cases.filter((other) => familyOf(other) === familyOf(each));
-    return IS_FULL_SIZE || familyOf(each) === undefined || family.indexOf(each) % 3 === 0;
+    const isSampled = each.topic === 'programs' ? each.id === CHEAPEST_PROGRAM : family.indexOf(each) % 3 === 0;
+    return IS_FULL_SIZE || familyOf(each) === undefined || isSampled;
   });
 }
 
@@ -47,9 +51,10 @@ describe.each([...new Set(allCases.map(({ topic }) => topic))])('%s', (topic) =>
     const nowMs = (): number => 0;
     const files = createTextFiles([directory]);
     const runs = createMemoryRunStore();
-    const executor = withSimulatedPrograms((programs) =>
-      createInProcessExecutor({ registry, runs, files, nowMs, programs }),
-    );
+    const simulator = { script: pathToFileURL(join(await builtProgram(), 'quorate.mjs')).href, threadsMax: 1 };
+    const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '', simulator });
+    onTestFinished(() => programs.close());
+    const executor = createInProcessExecutor({ registry, runs, files, nowMs, programs });
     const summaries: string[] = [];
     const call: typeof executor.call = async (tool, ...rest) => {
       const outcome = await executor.call(tool, ...rest);

@@ -127,7 +127,7 @@ export function submissionArm(
       if (isEmpty) return { steps: [], notCovered: 'no answer was submitted', ...usage };
       const answer = Object.entries(normalizeAnswer(submitted, expected)).map(([field, value]) => {
         const rule = grading[field];
-        const isFile = typeof rule === 'object' && ('behaves_in' in rule || 'exposes' in rule);
+        const isFile = typeof rule === 'object' && ('behaves_in' in rule || 'exposes' in rule || 'detects' in rule);
         return [field, isFile ? contentOf(value, [folder, join(folder, id)]) : value];
       });
       return { steps: [], answer: Object.fromEntries(answer), ...usage };

@@ -7,8 +7,10 @@ import { renderFailure } from '../../../kernel/failure.ts';
 import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import type { DirectCall, Selector } from '../cases/case-schema.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
+import { writeCaseFile } from '../cases/write-case-file.ts';
 import type { RecordedCall } from '../grading/grade-trajectory.ts';
 import { selectValue } from '../grading/selector.ts';
+import { lacksPrerequisite } from '../services/check-service-test.ts';
 import type { Arm, ArmAnswer, ArmContext } from './arm.ts';
 
 /** `version` is the version of the tools, since another version may give different results. */
@@ -29,15 +31,20 @@ async function answerByCalls(
   if (notCovered !== undefined) return { notCovered, steps: [] };
   const toolCalls: RecordedCall[] = [];
   const answer: Record<string, unknown> = {};
+  const callFiles = calls.flatMap((call) => Object.entries(call.files ?? {}));
+  for (const [name, text] of callFiles) writeCaseFile(join(directory, name), text);
+  const names = [...Object.keys(files), ...callFiles.map(([name]) => name)];
   // Test runs of programs mostly wait, so the calls run concurrently, up to the executor's limit.
   const outcomes = await Promise.all(
-    calls.map((call) => executor.call(call.tool, withPaths(call.input, Object.keys(files), directory), { signal })),
+    calls.map((call) => executor.call(call.tool, withPaths(call.input, names, directory), { signal })),
   );
   for (const [index, outcome] of outcomes.entries()) {
     const call = calls[index] as DirectCall;
     // A failure can be the expected answer, so selectors apply to it too.
     const output = outcome.ok ? outcome.value : { failure: outcome.failure };
     toolCalls.push({ tool: call.tool, input: call.input, output });
+    if (!outcome.ok && call.tool === 'test_service' && lacksPrerequisite(outcome.failure))
+      return { notCovered: outcome.failure.message, steps: toolCalls };
     if (!outcome.ok && !expectsFailure(call)) return { failure: renderFailure(outcome.failure), steps: toolCalls };
     for (const [field, selector] of Object.entries(call.finds))
       answer[field] = merge(answer[field], find(output, selector));
@@ -48,9 +55,10 @@ async function answerByCalls(
 /** Replaces the names of files in the question by their paths. */
 function withPaths(input: DirectCall['input'], files: readonly string[], directory: string): DirectCall['input'] {
   const locate = (value: unknown): unknown => (files.includes(String(value)) ? join(directory, String(value)) : value);
-  const { path, paths, program } = input;
+  const { file, path, paths, program } = input;
   return {
     ...input,
+    ...(file === undefined ? {} : { file: locate(file) as string }),
     ...(path === undefined ? {} : { path: locate(path) as string }),
     ...(Array.isArray(paths) ? { paths: paths.map(locate) as string[] } : {}),
     ...(Array.isArray(program) ? { program: program.map(locate) as string[] } : {}),

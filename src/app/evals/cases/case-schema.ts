@@ -7,6 +7,7 @@ import * as z from 'zod';
 import { PARSER_NAMES } from '../grading/real-parsers.ts';
 import { outageSchema } from '../recovery/check-recovery.ts';
 import { exposureSchema } from '../scenarios/check-scenario.ts';
+import { detectionSchema } from '../services/check-service-test.ts';
 import { PROGRAM_NAMES } from '../settings/check-settings.ts';
 import { requirementSchema } from '../settings/requirement.ts';
 
@@ -40,10 +41,17 @@ const behaviorSchema = z.strictObject({ behaves_in: z.enum(PROGRAM_NAMES), wishe
 const recoverySchema = z.strictObject({ recovers: z.literal('etcd'), outage: outageSchema });
 
 const gradingSchema = z.union(
-  [leafGradingSchema, z.strictObject({ map: leafGradingSchema }), behaviorSchema, recoverySchema, exposureSchema],
+  [
+    leafGradingSchema,
+    z.strictObject({ map: leafGradingSchema }),
+    behaviorSchema,
+    recoverySchema,
+    exposureSchema,
+    detectionSchema,
+  ],
   {
     error:
-      'expected exact, set, verdict, {abs}, {rel}, {any_of}, {mentions, never}, {in_order, never}, {accepted_by, has}, {map: one of these}, {behaves_in, wishes}, {recovers, outage} or {exposes, steps_max}',
+      'expected exact, set, verdict, {abs}, {rel}, {any_of}, {mentions, never}, {in_order, never}, {accepted_by, has}, {map: one of these}, {behaves_in, wishes}, {recovers, outage}, {exposes, steps_max} or {detects}',
   },
 );
 
@@ -53,6 +61,8 @@ const selectorSchema = z.union([z.string().min(1), z.record(z.string(), z.string
 const toolCallSchema = z.strictObject({
   tool: z.string().min(1),
   input: z.record(z.string(), jsonSchema),
+  /** Files that only the offline arm gets, because they contain the answer. */
+  files: z.record(z.string().regex(/^\w[\w.-]*$/), z.string()).optional(),
   finds: z.record(z.string().min(1), selectorSchema),
 });
 

@@ -22,6 +22,7 @@ import { raftScenario } from './raft-scenario/raft-scenario.ts';
 import { raftVotes } from './raft-votes.ts';
 import { registerHistory } from './register-history.ts';
 import { registerTransactions } from './register-transactions.ts';
+import { serviceTest } from './service-test.ts';
 import { transactionHistory } from './transaction-history.ts';
 import { weightedVotes } from './weighted-votes.ts';
 
@@ -46,6 +47,7 @@ export const FAMILIES: readonly Family[] = [
   programSettings,
   etcdRecovery,
   raftScenario,
+  serviceTest,
 ];
 
 export interface InstanceRequest {

@@ -9,6 +9,7 @@ import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import type { AnswerFields, Grading } from '../cases/case-schema.ts';
 import { checkRecovery } from '../recovery/check-recovery.ts';
 import { checkScenario, type Exposure } from '../scenarios/check-scenario.ts';
+import { checkServiceTest, type Detection } from '../services/check-service-test.ts';
 import { checkSettings } from '../settings/check-settings.ts';
 import { parseWith } from './real-parsers.ts';
 import { selectValue } from './selector.ts';
@@ -29,7 +30,7 @@ export interface AnswerKey {
   readonly grading: Readonly<Record<string, Grading>>;
 }
 
-/** `simulator` runs the scenarios among the answers. Without it, they remain unchecked. */
+/** `simulator` runs the scenarios and service tests among the answers. Without it, they remain unchecked. */
 export function gradeAnswer(
   actual: Readonly<Record<string, unknown>>,
   { answer, grading }: AnswerKey,
@@ -47,7 +48,7 @@ type Grade = Omit<FieldGrade, 'field'>;
 type BehaviorGrading = Extract<Grading, { behaves_in: unknown }>;
 type ParserGrading = Extract<Grading, { accepted_by: unknown }>;
 type RecoveryGrading = Extract<Grading, { recovers: unknown }>;
-type Comparison = Exclude<Grading, BehaviorGrading | RecoveryGrading | Exposure>;
+type Comparison = Exclude<Grading, BehaviorGrading | RecoveryGrading | Exposure | Detection>;
 
 async function gradeField(
   actual: unknown,
@@ -55,7 +56,7 @@ async function gradeField(
   grading: Grading,
   simulator?: ToolExecutor,
 ): Promise<Grade> {
-  if (isExposure(grading)) return gradeScenario(actual, grading, simulator);
+  if (isTestGrading(grading)) return gradeTest(actual, grading, simulator);
   if (isBehaviorGrading(grading)) return gradeSettings(actual, grading);
   if (isRecoveryGrading(grading)) return gradeRecovery(actual, grading);
   const why = mismatchOf(actual, expected, grading);
@@ -72,13 +73,15 @@ function isRecoveryGrading(grading: Grading): grading is RecoveryGrading {
   return typeof grading === 'object' && 'recovers' in grading;
 }
 
-function isExposure(grading: Grading): grading is Exposure {
-  return typeof grading === 'object' && 'exposes' in grading;
+function isTestGrading(grading: Grading): grading is Exposure | Detection {
+  return typeof grading === 'object' && ('exposes' in grading || 'detects' in grading);
 }
 
-async function gradeScenario(actual: unknown, exposure: Exposure, simulator?: ToolExecutor): Promise<Grade> {
+async function gradeTest(actual: unknown, grading: Exposure | Detection, simulator?: ToolExecutor): Promise<Grade> {
   if (actual === undefined || actual === null || actual === '') return { passed: false, why: 'no answer' };
-  const { problem, missing, ignored } = await checkScenario(textOf(actual), exposure, simulator);
+  const { problem, missing, ignored } = await ('exposes' in grading
+    ? checkScenario(textOf(actual), grading, simulator)
+    : checkServiceTest(textOf(actual), grading, simulator));
   const rest = ignored.length === 0 ? {} : { ignored };
   if (problem !== undefined) return { passed: false, why: problem, ...rest };
   return missing === undefined ? { passed: true, ...rest } : { passed: false, unchecked: true, why: missing, ...rest };

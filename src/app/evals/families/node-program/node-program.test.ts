@@ -9,7 +9,6 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { runSimulated } from '../../../../../tools/test-implementation/testdata/run-simulated.ts';
 import type { NodeProgram } from '../../../../engines/harness/testdata/simulated-programs.ts';
-import { withSerializedDisk } from '../../testdata/simulated-programs.ts';
 import { testCallFor } from './node-program.ts';
 import { programText } from './program-text.ts';
 import { FAULTS, type Fault, SEEDED_BUGS, SERVICES, type SeededBugName, type Service } from './seeded-bugs.ts';
@@ -25,7 +24,9 @@ async function violatingFaults(service: Service, bug?: SeededBugName): Promise<F
   const violating: Fault[] = [];
   for (const fault of FAULTS) {
     for (const seed of [1, 2, 3]) {
-      const { input } = testCallFor(service, fault);
+      const { input } = testCallFor(service, fault, {
+        seconds: service === 'broadcast' && fault === 'restart' ? 6 : 4,
+      });
       const { verdict } = await runSimulated(
         { ...input, program: ['node'], seed },
         { node: withSerializedDisk(createNode) },
@@ -48,3 +49,18 @@ test.each(Object.entries(SEEDED_BUGS))(
     expect(faults).toEqual(expect.arrayContaining(violating));
   },
 );
+
+/** Serializes the disk, so that unsaved changes to the state object are lost on restart. */
+function withSerializedDisk(create: NodeProgram): NodeProgram {
+  return ({ disk, ...environment }) =>
+    create({
+      ...environment,
+      disk: {
+        load: () => {
+          const text = disk.load();
+          return text === undefined ? undefined : JSON.parse(text as string);
+        },
+        save: (state) => disk.save(JSON.stringify(state)),
+      },
+    });
+}

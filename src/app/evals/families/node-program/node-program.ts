@@ -12,6 +12,9 @@ export const nodeProgram: Family = { name: 'node-program', unit: 'services', siz
 
 /** One in this many programs has no bug. */
 const CORRECT_ONE_IN = 5;
+/** A search stops at its first violation, so only the searches that pass need a small budget. */
+const SCHEDULES_WITH_BUG = 10_000;
+const SCHEDULES_WITHOUT_BUG = 30;
 
 function generate(size: number, rng: Prng): Instance {
   const names = Object.keys(SEEDED_BUGS) as SeededBugName[];
@@ -20,11 +23,15 @@ function generate(size: number, rng: Prng): Instance {
   const chosen = new Set<Service>(bug === undefined ? [] : [bug.service]);
   while (chosen.size < size) chosen.add(pick(SERVICES, rng));
   const services = SERVICES.filter((each) => chosen.has(each));
+  const budgetOf = (service: Service, fault: Fault): number =>
+    service === bug?.service && fault === bug.faults[0] ? SCHEDULES_WITH_BUG : SCHEDULES_WITHOUT_BUG;
   return {
     question: questionText(services),
     answer: { promise: bug?.service ?? 'none', fault: bug?.faults[0] ?? 'none' },
     grading: { fault: { any_of: [...(bug?.faults ?? ['none'])] } },
-    calls: services.flatMap((service) => FAULTS.map((fault) => testCallFor(service, fault))).map(withDefault),
+    calls: services
+      .flatMap((service) => FAULTS.map((fault) => testCallFor(service, fault, { schedules: budgetOf(service, fault) })))
+      .map(withDefault),
     files: { 'node.mjs': programText(services, bugName), 'run.mjs': RUN_TEXT },
   };
 }
@@ -71,10 +78,10 @@ const WORKLOADS: Readonly<Record<Service, string>> = {
 };
 
 /** At a low request rate, data stays unsaved for longer, so a restart is more likely to lose it. */
-const LOW_RATE = { rate: 10, seconds: 6 };
-const HIGH_RATE = { rate: 100, seconds: 4 };
+const LOW_RATE = 10;
+const HIGH_RATE = 100;
 
-export function testCallFor(service: Service, fault: Fault): DirectCall {
+export function testCallFor(service: Service, fault: Fault, budget: DirectCall['input']): DirectCall {
   const isLowRate = service === 'broadcast' && fault === 'restart';
   const ifViolated = (word: string): string => `verdict | has /violated/ | then "${word}"`;
   return {
@@ -83,7 +90,8 @@ export function testCallFor(service: Service, fault: Fault): DirectCall {
       program: ['run.mjs'],
       workload: WORKLOADS[service],
       faults: [fault === 'restart' ? 'kill' : fault],
-      ...(isLowRate ? LOW_RATE : HIGH_RATE),
+      rate: isLowRate ? LOW_RATE : HIGH_RATE,
+      ...budget,
       latency_ms: 2,
       latency_distribution: 'exponential',
       // Ids are generated without any message between the nodes.
