@@ -166,7 +166,10 @@ async function updateReadme(outcomes: readonly Outcome[]): Promise<void> {
   const topicIndex = (row: string): number => TOPICS.findIndex(({ name }) => row.startsWith(`| ${name} |`));
   rows.sort((a, b) => topicIndex(a) - topicIndex(b));
   const lines = ['| topic | target | measured | date |', '|---|---|---|---|', ...rows];
-  await writeFile(README, `${text}${MEASURED}\nLast run on ${machine()}.\n\n${lines.join('\n')}\n`);
+  await writeFile(
+    README,
+    `${text}${MEASURED}\nEach row has its own date and background load. The latest run used ${machine()}.\n\n${lines.join('\n')}\n`,
+  );
 }
 
 function formatMs(ms: number): string {

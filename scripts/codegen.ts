@@ -16,8 +16,8 @@ import { generateFirstAnswers } from './codegen/first-answers.ts';
 import type { GeneratedFile } from './codegen/generated-file.ts';
 import { generateManifestVersions } from './codegen/manifest-versions.ts';
 import { generateModelReference } from './codegen/model-reference.ts';
+import { generateRaftPicture } from './codegen/raft-picture.ts';
 import { sourceReader } from './codegen/read-source.ts';
-import { generateReadmePicture } from './codegen/readme-picture.ts';
 import { generateTestFileSchema } from './codegen/test-file-schema.ts';
 import { generateAgentTools } from './codegen/tool-mentions.ts';
 import { generateToolReference } from './codegen/tool-reference.ts';
@@ -46,7 +46,7 @@ emit(generateExplorations());
 emit(generateModelReference());
 emit(generateTestFileSchema());
 emit(generateAgentTools(registry, read));
-emit(await generateReadmePicture(executor));
+emit(await generateRaftPicture(executor));
 emit(await generateToolReference(executor, registry, read));
 emit(
   await generateFirstAnswers(

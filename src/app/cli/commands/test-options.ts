@@ -42,7 +42,7 @@ function addGeneralOptions(command: Command): void {
     .option('--faults <kinds>', `none, or a list of ${FAULT_LIST}; each must take effect`)
     .option(
       '--seconds <count>',
-      'search budget, or in real time the workload duration; default 7, or as long as real --faults require',
+      'search budget, or in real time the workload duration; default 7, or as long as real --faults require; a service has no default limit',
     )
     .option('--threads <count>', 'simulation threads, or copies of a service; default one per core')
     .option(
