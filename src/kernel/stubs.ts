@@ -30,6 +30,7 @@ export interface WebhookEndpoint {
   readonly events?: readonly string[] | undefined;
   readonly signature: 'stripe' | 'standard' | 'hmac';
   readonly secret?: string | undefined;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
   /** The remaining fields describe a plain HMAC. */
   readonly header?: string | undefined;
   readonly prefix?: string | undefined;

@@ -135,6 +135,7 @@ export class Stub {
       const body = JSON.stringify(json);
       const sign: Webhook['sign'] = () => ({
         'content-type': 'application/json',
+        ...endpoint.headers,
         ...headers,
         ...signatureHeaders(endpoint, { id, body }, log.wallMs()),
       });

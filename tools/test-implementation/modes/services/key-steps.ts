@@ -1,6 +1,8 @@
 /** Selects the steps that explain a run. */
 import type { Conflict } from '../../../../src/engines/harness/drivers/services/checks/conflict.ts';
 import type { Exchange, ServiceEvent } from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import { isWebhook } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import { groupBy } from '../../../../src/kernel/group-by.ts';
 import { actorOf, type Step } from './describe-run.ts';
 
 /** A run with at most `whole` steps is not folded. */
@@ -38,7 +40,9 @@ export function keySteps(all: readonly Step[], { conflict, checked, needsAllActo
       isCause(event) || event.kind !== 'exchange' || event.hasEffect || isError(event) ? [actorOf(event)] : [],
     ),
   );
-  const steps = all.filter(({ event }) => needsAllActors || conflict === undefined || needed.has(actorOf(event)));
+  const steps = withoutIgnoredWebhooks(all).filter(
+    ({ event }) => needsAllActors || conflict === undefined || needed.has(actorOf(event)),
+  );
   if (steps.length <= STEPS_MAX.whole) return steps;
   const anchors = steps.filter(({ event }) => isCause(event));
   const context = new Set([
@@ -64,6 +68,13 @@ export function keySteps(all: readonly Step[], { conflict, checked, needsAllActo
     .slice(0, Math.max(STEPS_MAX.folded, anchors.length))
     .map(({ step }) => step)
     .sort((a, b) => a.number - b.number);
+}
+
+/** The delivery of an event that the service ignores has only a request and a response. */
+function withoutIgnoredWebhooks(steps: readonly Step[]): Step[] {
+  const byActor = groupBy(steps, ({ event }) => actorOf(event) ?? '');
+  const ignored = [...byActor].flatMap(([actor, own]) => (isWebhook(actor) && own.length === 2 ? own : []));
+  return steps.filter((step) => step === steps.at(-1) || !ignored.includes(step));
 }
 
 function requestOf(step: Step, steps: readonly Step[]): Step | undefined {

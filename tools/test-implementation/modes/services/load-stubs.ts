@@ -1,4 +1,5 @@
 /** Reads the stubs of a service's test file. A stub with only routes is a plain one, whatever its name. */
+import { isPlainObject } from '../../../../src/kernel/javascript-values.ts';
 import type { FixedHost, StubOptions, WebhookEndpoint } from '../../../../src/kernel/stubs.ts';
 import type { StubSpec, TestbedSpec } from '../../../../src/kernel/testbed.ts';
 import { isLocalhost, matchesAddress } from '../../../../src/runtime/services/host/isolation/addresses.ts';
@@ -42,7 +43,7 @@ export function resolveStubRequest({ pay, ...request }: FileRequest, field: stri
   const { stubs, stubOptions } = stubsOf(file);
   const types = pay === undefined ? ['http', 'stripe'] : ['stripe'];
   const names = Object.keys(stubs).filter((name) => types.includes(stubOptions.get(name)?.type ?? 'http'));
-  const { stub = names[0] ?? 'stripe', json, body, form } = request;
+  const { stub = names[0] ?? 'stripe', json = {}, body, form } = request;
   if (!names.includes(stub))
     reject(
       field,
@@ -51,14 +52,14 @@ export function resolveStubRequest({ pay, ...request }: FileRequest, field: stri
       names.join(', ') || 'e.g. stubs: { stripe: { webhook: /webhooks/stripe } }',
     );
   const hasMethod = METHODS.some((method) => method in request);
-  if (pay === undefined ? !hasMethod : hasMethod || (json ?? body) !== undefined)
+  if (pay === undefined ? !hasMethod : hasMethod || (form ?? body) !== undefined || !isPlainObject(json))
     reject(
       field,
       'this is no request to a stub',
       request,
-      'e.g. { stub: carrier, post: /deliveries }, or { pay: $id } with an optional form',
+      'e.g. { stub: carrier, post: /deliveries }, or { pay: $id } with an optional json object',
     );
-  return pay === undefined ? request : { ...request, stub, post: '/test/pay', form: { id: pay, ...form } };
+  return pay === undefined ? request : { ...request, stub, post: '/test/pay', json: { id: pay, ...(json as object) } };
 }
 
 function isRoutes(stub: object): stub is StubSpec {

@@ -3,6 +3,8 @@ import * as z from 'zod';
 import type { Json } from '../../../../src/kernel/canonical-json.ts';
 
 const text = z.string().trim().min(1);
+const headerName = z.string().regex(/^[\w-]+$/);
+const headerText = z.string().regex(/^[\x20-\x7e]*$/);
 
 const webhook = z.strictObject({
   to: text.describe('/PATH, or SERVICE/PATH.'),
@@ -12,16 +14,9 @@ const webhook = z.strictObject({
     .optional()
     .describe('Default stripe for Stripe, and otherwise standard.'),
   secret: text.optional().describe('Replaces the test value of NAME_WEBHOOK_SECRET.'),
-  header: z
-    .string()
-    .regex(/^[\w-]+$/)
-    .optional()
-    .describe('For hmac; default X-Signature.'),
-  prefix: z
-    .string()
-    .regex(/^[\x20-\x7e]*$/)
-    .optional()
-    .describe('For hmac, e.g. sha256=.'),
+  headers: z.record(headerName, headerText).optional().describe('Further headers, e.g. { Host: shop.example }.'),
+  header: headerName.optional().describe('For hmac; default X-Signature.'),
+  prefix: headerText.optional().describe('For hmac, e.g. sha256=.'),
   algorithm: z.enum(['sha1', 'sha256', 'sha512']).optional().describe('For hmac; default sha256.'),
   encoding: z.enum(['hex', 'base64']).optional().describe('For hmac; default hex.'),
 });

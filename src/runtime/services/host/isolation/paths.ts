@@ -14,7 +14,7 @@ const CACHE = new RegExp(
   `/(?:${[
     String.raw`__pycache__|\.[\w-]*cache|[\w-]*compile-cache[\w-]*|(?:tmp|var|bootstrap)/cache|framework/views|node_modules/\.[\w-]+`,
     String.raw`\.(?:next|nuxt|output|svelte-kit|turbo|vite|nx|swc|npm|yarn|bun|m2|gradle|cargo|venv|dotnet|nuget|nyc_output)`,
-    String.raw`go-build\d*|pkg/mod|go/telemetry|hsperfdata_[^/]*|tsx-\w+|jiti`,
+    String.raw`go-build\d*|pkg/mod|go/telemetry|stripe/telemetry_id|hsperfdata_[^/]*|tsx-\w+|jiti`,
   ].join('|')})(?:/|$)|\\.(?:pid|pyc|class|o|tsbuildinfo)$`,
 );
 const LOG_FOLDER = /\/logs?\//;

@@ -141,9 +141,9 @@ function expire(account: Account, session: StripeObject): StripeObject {
 }
 
 /** A second payment of the same object succeeds without a charge, as in a second browser tab. */
-function pay(account: Account, params: Fields): StripeObject {
-  const id = PAYABLE_ID.exec(textOf(params.id))?.[0] ?? textOf(params.id);
-  const card = { payment_method: params.payment_method ?? 'pm_card_visa' };
+function pay(account: Account, { id: reference, ...entered }: Fields): StripeObject {
+  const id = PAYABLE_ID.exec(textOf(reference))?.[0] ?? textOf(reference);
+  const card = { payment_method: 'pm_card_visa', ...entered };
   if (!id.startsWith('pi_')) return paySession(account, account.get('checkout.session', id), card);
   const intent = account.get('payment_intent', id);
   return intent.status === 'succeeded' || intent.status === 'requires_capture'
@@ -162,6 +162,7 @@ function paySession(account: Account, session: StripeObject, card: Fields): Stri
     name: known?.name ?? 'Test Customer',
     address: null,
     phone: null,
+    ...fieldsOf(card.billing_details),
   };
   if (session.customer_creation === 'always') session.customer ??= createCustomer(account, details).id;
   const data = fieldsOf(account.hidden.get(session.id)?.payment_intent_data);
@@ -176,6 +177,9 @@ function paySession(account: Account, session: StripeObject, card: Fields): Stri
     status: 'complete',
     payment_status: status === 'succeeded' ? 'paid' : 'unpaid',
     customer_details: details,
+    // The API version decides which of these two fields Stripe sends.
+    shipping_details: card.shipping ?? null,
+    collected_information: { shipping_details: card.shipping ?? null },
     url: null,
   });
   return account.emit('checkout.session.completed', session);

@@ -5,6 +5,7 @@ import {
   type Endpoints,
   echo,
   type Fields,
+  fieldsOf,
   integer,
   isTrue,
   required,
@@ -14,6 +15,7 @@ import {
   update,
 } from './account.ts';
 
+const FIRST_VERSION_WITHOUT_CHARGES = '2022-11-15';
 const UNCONFIRMED = ['requires_payment_method', 'requires_confirmation'];
 const DECLINE = {
   type: 'card_error',
@@ -84,6 +86,9 @@ export function createIntent(account: Account, params: Fields): StripeObject {
     last_payment_error: null,
     latest_charge: null,
     next_action: null,
+    ...((account.apiVersion ?? '') < FIRST_VERSION_WITHOUT_CHARGES && {
+      charges: { object: 'list', data: [], has_more: false },
+    }),
   });
   intent.client_secret = `${intent.id}_secret_test`;
   return account.emit('payment_intent.created', intent);
@@ -98,7 +103,13 @@ export function confirmIntent(account: Account, intent: StripeObject, params: Fi
     throw new ApiError('payment_intent_unexpected_state', 'The PaymentIntent is missing a payment method.');
   if (/threeDSecure|authenticationRequired/.test(method)) unsupported('3D Secure');
   const isPaid = !/declined/i.test(method) && account.context.choose('approved', 'declined') === 'approved';
-  const charge = createCharge(account, Object.assign(intent, { payment_method: method }), isPaid);
+  const charge = createCharge(
+    account,
+    update(intent, { ...params, amount: Number(intent.amount), currency: textOf(intent.currency) }),
+    isPaid,
+    fieldsOf(params.billing_details),
+  );
+  if (intent.charges) intent.charges = { object: 'list', data: [charge], has_more: false };
   Object.assign(intent, { latest_charge: charge.id, last_payment_error: isPaid ? null : DECLINE });
   if (!isPaid) {
     account.emit(
@@ -122,7 +133,7 @@ export function cancelIntent(
   return account.emit('payment_intent.canceled', intent);
 }
 
-function createCharge(account: Account, intent: StripeObject, paid: boolean): StripeObject {
+function createCharge(account: Account, intent: StripeObject, paid: boolean, billing: Fields): StripeObject {
   const status = paid ? 'succeeded' : 'failed';
   const captured = paid && intent.capture_method !== 'manual';
   const charge = account.create('charge', {
@@ -136,7 +147,7 @@ function createCharge(account: Account, intent: StripeObject, paid: boolean): St
     refunded: false,
     failure_code: paid ? null : DECLINE.code,
     failure_message: paid ? null : DECLINE.message,
-    billing_details: { address: null, email: intent.receipt_email ?? null, name: null, phone: null },
+    billing_details: { address: null, email: intent.receipt_email ?? null, name: null, phone: null, ...billing },
     payment_method_details: { type: 'card', card: { brand: 'visa', last4: '4242' } },
     receipt_url: null,
   });
