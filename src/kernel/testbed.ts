@@ -283,7 +283,7 @@ export interface Testbed {
   /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */
   alignTimers(): Promise<void>;
 
-  /** Whether the round trips of processes that start from now on get a `source`. */
+  /** Whether the round trips of processes that start from now on get a `source`. Off applies to running ones too. */
   traceSources(isOn: boolean): void;
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, variables?: Row): void;
   kill(actor: string): void;

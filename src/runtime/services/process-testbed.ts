@@ -145,7 +145,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   traceSources(isOn: boolean): void {
-    this.sources.isOn = isOn;
+    this.sources.setOn(isOn);
   }
 
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {

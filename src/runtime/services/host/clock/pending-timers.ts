@@ -75,11 +75,14 @@ export class PendingTimers {
   private backendTimer(timer: PublishedTimer, links: readonly Link[]): Timer | undefined {
     const link = links.find(({ options }) => options.protocol.backend === timer.thread);
     if (link === undefined) return undefined;
-    return storeTimer(idOf(timer), link, timer.remainingMs, () => {
+    const timeout = storeTimer(idOf(timer), link, timer.remainingMs, () => {
       if (timer.kind === 'ALARM') return this.signal(timer);
       timer.disarm();
       return this.checkTimeouts(link);
     });
+    // An idle session has a timer that flushes statistics. A stop for it would follow every stop for a poll.
+    const isIdle = link.unanswered === undefined && !link.options.protocol.isInTransaction;
+    return isIdle ? { ...timeout, kind: 'runtime', isBrief: false } : timeout;
   }
 
   private blockingRead(link: Link): Timer | undefined {

@@ -19,9 +19,9 @@ const ENTRY = z.object({
 });
 
 export class SourceTracer {
-  isOn = false;
+  private isOn = false;
   private readonly launcher: Launcher;
-  private readonly logs = new Map<string, { readonly file: number; readonly calls: PendingCalls }>();
+  private readonly logs = new Map<string, { readonly path: string; readonly file: number; readonly calls: PendingCalls }>();
   private readonly annotated = new WeakSet<RoundTrip>();
   private folder: string | undefined;
 
@@ -29,12 +29,20 @@ export class SourceTracer {
     this.launcher = launcher;
   }
 
+  /** The Node.js hook stops when its log is gone. */
+  setOn(isOn: boolean): void {
+    this.isOn = isOn;
+    if (isOn) return;
+    for (const { path } of this.logs.values()) rmSync(path, { force: true });
+    this.close();
+  }
+
   /** Adds the hooks to a process that is about to start, and keeps the user's own options. */
   instrument(actor: string, spec: ProcessSpec): ProcessSpec {
     if (!this.isOn) return spec;
     this.folder ??= this.writeHooks();
     const path = join(this.folder, `sources-${this.launcher.spec.actors.indexOf(actor)}.log`);
-    if (!this.logs.has(actor)) this.logs.set(actor, { file: openSync(path, 'w+'), calls: new PendingCalls() });
+    if (!this.logs.has(actor)) this.logs.set(actor, { path, file: openSync(path, 'w+'), calls: new PendingCalls() });
     const env = {
       ...spec.env,
       SOURCE_TRACE_LOG: path,

@@ -242,7 +242,10 @@ export class Execution {
     // A long job makes no progress, but renews its lease.
     const isAtRest =
       options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
-    const isBrief = isAtRest && this.completion.isPassing && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
+    const isPastSuspect = isAtRest && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
+    const isBrief = isPastSuspect && this.completion.isPassing;
+    // Tracing would double the cost of the thousands of polls that follow.
+    if (isPastSuspect && this.completion.failingCheck !== undefined) testbed.traceSources(false);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
     const stepMs = clock.limit(ms, deadlines, now, BUDGETS[isBrief ? 'brief' : 'full']);

@@ -28,6 +28,9 @@ const TOTAL_PERIODS_FACTOR = 4;
 const FAST_POLLER = { pollsMin: 300, periodMsMax: 10_000 };
 /** A wakeup counts as one poll per round trip, up to this many, which bounds the cost of a job queue's maintenance. */
 const POLLS_PER_WAKEUP_MAX = 3;
+/** A prefork server replaces the workers whose heartbeats a step has skipped, so each further step costs a startup. */
+const RESPAWNS_MAX = 3;
+const HOUR_MS = 60 * MINUTE_MS;
 
 export class Pacing {
   /** The actors that have reached their limit of polls, so that the current step may skip some. */
@@ -37,6 +40,10 @@ export class Pacing {
   private readonly polls = new Counter();
   private readonly pollsOfWakeup = new Counter();
   private readonly fastPollers = new Set<string>();
+  /** The threads that took the place of skipped ones, and get no budget of their own. */
+  private readonly replacements = new Set<number>();
+  private lastSkip: { readonly all: readonly Deadline[]; readonly skipped: readonly Deadline[] } | undefined;
+  private respawns = 0;
   private total = 0;
   private due: readonly Deadline[] = [];
 
@@ -47,6 +54,7 @@ export class Pacing {
     { wallMs, quietMs }: { readonly wallMs: number; readonly quietMs: number },
     budget: Budget,
   ): number {
+    this.noticeRespawn(deadlines);
     const passed = deadlines.filter(({ remainingMs }) => remainingMs < ms);
     this.skipped.clear();
     const followed = passed.filter((deadline) => this.isFollowed(deadline, budget));
@@ -63,6 +71,8 @@ export class Pacing {
     }
     const stepMs = Math.min(ms, ...stops);
     this.due = followed.filter(({ remainingMs }) => remainingMs <= stepMs);
+    const skipped = passed.filter((each) => each.remainingMs < stepMs && !followed.includes(each));
+    this.lastSkip = skipped.length > 0 ? { all: deadlines, skipped } : undefined;
     return stepMs;
   }
 
@@ -81,9 +91,21 @@ export class Pacing {
     if (this.pollsOfWakeup.add(process) <= POLLS_PER_WAKEUP_MAX) this.polls.add(process);
   }
 
+  private noticeRespawn(deadlines: readonly Deadline[]): void {
+    if (this.lastSkip === undefined) return;
+    const missingFrom = (list: readonly Deadline[]) => (deadline: Deadline) => !list.some(({ id }) => id === deadline.id);
+    const owners = this.lastSkip.skipped.filter(missingFrom(deadlines)).map(({ owner }) => owner);
+    const added = deadlines
+      .filter(missingFrom(this.lastSkip.all))
+      .filter(({ owner, remainingMs }) => owners.includes(owner) && remainingMs <= MINUTE_MS);
+    for (const { id } of added) this.replacements.add(id);
+    if (added.length > 0) this.respawns += 1;
+  }
+
   private isFollowed({ id, owner }: Deadline, { periods, silentPeriods }: Budget): boolean {
     const limit = this.polls.of(owner) < periods ? periods : periods * OWN_PERIODS_SHARE;
     return (
+      !this.replacements.has(id) &&
       this.total < TOTAL_PERIODS_FACTOR * periods &&
       this.wakeups.of(id) < limit &&
       this.silentWakeups.of(id) < silentPeriods
@@ -91,8 +113,10 @@ export class Pacing {
   }
 
   private gridMs(quietMs: number, budget: Budget): number {
-    if (budget === BUDGETS.brief) return quietMs < 60 * MINUTE_MS ? 5 * MINUTE_MS : 60 * MINUTE_MS;
-    if (this.skipped.size > 0) return 15 * MINUTE_MS;
+    const isBrief = budget === BUDGETS.brief;
+    if (this.respawns >= RESPAWNS_MAX) return isBrief ? 6 * HOUR_MS : HOUR_MS;
+    if (isBrief) return quietMs < HOUR_MS ? 5 * MINUTE_MS : HOUR_MS;
+    if (this.skipped.size > 0) return quietMs < HOUR_MS ? MINUTE_MS : 15 * MINUTE_MS;
     return quietMs < 2 * MINUTE_MS ? 1_000 : MINUTE_MS;
   }
 }

@@ -4,7 +4,7 @@
  * growing steps.
  */
 import { Counter } from '../counter.ts';
-import { maskTimes, maskTimesAndTokens } from '../masks.ts';
+import { maskTimes, maskTimesAndTokens, maskValues } from '../masks.ts';
 import { type Exchange, labelOf, type Message } from '../schedule.ts';
 import type { Housekeeping } from './housekeeping.ts';
 
@@ -37,7 +37,7 @@ export class Progress {
   /** The longest quiet period after which an actor changed data. */
   longestDelayMs = 0;
   private readonly housekeeping: Housekeeping;
-  private readonly lastReplies = new Map<string, string>();
+  private readonly lastReplies = new Map<string, { readonly reply: string; readonly keys: string }>();
   private readonly recurrences = new Counter();
   private readonly restarts = new Counter();
   /** The repetitions of each statement since the last progress or jump, by actor. */
@@ -85,8 +85,13 @@ export class Progress {
     const { actor, target, text, task } = exchange;
     const statement = `${actor} ${target} ${maskTimesAndTokens(text)}`;
     const reply = maskTimes(rawReply);
-    const hasChanged = this.lastReplies.get(statement) !== reply;
-    this.lastReplies.set(statement, reply);
+    const keys = exchange.writes?.join() ?? '';
+    const last = this.lastReplies.get(statement);
+    // A periodic counter with the date in its key starts again each day.
+    const isRollover =
+      exchange.isPoll && last !== undefined && last.keys !== keys && maskValues(last.reply) === maskValues(reply);
+    const hasChanged = last?.reply !== reply && !isRollover;
+    this.lastReplies.set(statement, { reply, keys });
     exchange.isRoutine = this.housekeeping.isRoutine(exchange, rawReply);
     // The task was waiting for its next job, so it has finished the previous one.
     if (exchange.isRoutine && exchange.wasBlocked) this.workingTasks.delete(task);

@@ -39,11 +39,12 @@ const seen = new WeakSet();
 let currentOrigin;
 let logFile;
 let isStarting = true;
+let stopTracing;
 
 if (process.env.SOURCE_TRACE_LOG && !process.versions.bun) install();
 
 function install() {
-  promiseHooks.createHook({
+  stopTracing = promiseHooks.createHook({
     init: onPromise,
     before: (promise) => {
       currentOrigin = origins.get(promise);
@@ -93,12 +94,22 @@ function logRequest({ method, path }) {
 }
 
 function logCall(call) {
+  if (!isTracing()) return;
   const sites = callSites();
   if (call && !POOL.test(sites.find((site) => site.getFileName() !== __filename)?.getFileName()))
     log(call, originOf(sites));
 }
 
+function isTracing() {
+  if (stopTracing && !existsSync(process.env.SOURCE_TRACE_LOG)) {
+    stopTracing();
+    stopTracing = undefined;
+  }
+  return stopTracing !== undefined;
+}
+
 function log(call, site) {
+  if (!isTracing()) return;
   logFile ??= openSync(process.env.SOURCE_TRACE_LOG, 'a');
   writeSync(logFile, `${JSON.stringify({ call, ...(site && locate(site)) })}\n`);
 }
