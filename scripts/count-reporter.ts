@@ -1,5 +1,5 @@
 /**
- * Ends a test run with the tests that passed only on a retry, which may hide a race, and then with the pass and fail
+ * Ends a test run with the tests that failed or passed only on a retry, which may hide a race, and then with the
  * counts. `.ci/run` collects the retried tests by their prefix.
  */
 import type { Reporter, TestModule } from 'vitest/node';
@@ -14,6 +14,7 @@ export class CountReporter implements Reporter {
     for (const test of tests) {
       const { flaky = false, retryCount = 0 } = test.diagnostic() ?? {};
       const name = `${test.module.relativeModuleId} > ${test.fullName}`;
+      if (test.result().state === 'failed') process.stdout.write(`\nfailed: ${name}`);
       if (flaky) process.stdout.write(`\npassed only on a retry: ${name} (attempt ${retryCount + 1})`);
     }
     const skipped = count('skipped') === 0 ? '' : `\n${count('skipped')} skipped`;
