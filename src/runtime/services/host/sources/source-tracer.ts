@@ -21,7 +21,10 @@ const ENTRY = z.object({
 export class SourceTracer {
   private isOn = false;
   private readonly launcher: Launcher;
-  private readonly logs = new Map<string, { readonly path: string; readonly file: number; readonly calls: PendingCalls }>();
+  private readonly logs = new Map<
+    string,
+    { readonly path: string; readonly file: number; readonly calls: PendingCalls }
+  >();
   private readonly annotated = new WeakSet<RoundTrip>();
   private folder: string | undefined;
 

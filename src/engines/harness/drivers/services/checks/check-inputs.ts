@@ -35,9 +35,12 @@ export function tablesOf(sql: string, tables: readonly string[]): string[] | und
   return /\bfrom\b/.test(own) && sources.every((name) => known.includes(name)) ? read : undefined;
 }
 
-/** Omits `LIKE` patterns, which match no value exactly. */
+/** Omits `LIKE` patterns and the parts of a concatenation, which match no value exactly. */
 export function literalsOf(check: Check): Literal[] {
-  return [...('sql' in check ? check.sql : '').matchAll(LITERAL_OR_COMMENT)].flatMap(([, arrow, quoted = '']) => {
+  return [...('sql' in check ? check.sql : '').matchAll(LITERAL_OR_COMMENT)].flatMap((match) => {
+    const [whole, arrow, quoted = ''] = match;
+    const [before, after] = [match.input.slice(0, match.index), match.input.slice(match.index + whole.length)];
+    if (arrow === undefined && (/(?:\|\|\s*|concat\([^)]*)$/i.test(before) || /^\s*\|\|/.test(after))) return [];
     const isPath = /^\$(?:\.\w+)+$/.test(quoted);
     const text = isPath ? quoted.slice(quoted.lastIndexOf('.') + 1) : quoted.replaceAll("''", "'");
     return text === '' || text.includes('%') ? [] : { text, isField: isPath || arrow !== undefined };

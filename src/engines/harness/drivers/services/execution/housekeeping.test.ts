@@ -101,3 +101,13 @@ test.each([
 ])('the progress, work, longest delay and repetitions of %s', (_, replies, text, jumpMs, expected) => {
   expect(progressOf(replies, text, jumpMs)).toEqual(expected);
 });
+
+test.each([
+  ['jobs:2030-01-01', 2],
+  ['jobs:2030-01-02', 1],
+])('a periodic counter that changes in %s makes %i steps of progress', (key, version) => {
+  const progress = new Progress(new Housekeeping(every(1, 'incr', { reply: '0' })));
+  progress.onReply(sent('incr', { isPoll: true, writes: ['jobs:2030-01-01'] }), '5');
+  progress.onReply(sent('incr', { isPoll: true, writes: [key] }), '1');
+  expect(progress.version).toBe(version);
+});

@@ -17,14 +17,14 @@ function follow(roundTrips: number, budget: Budget = BUDGETS.full, hasNewThreads
     periods,
     skipped: [...pacing.skipped],
     stepsMs: [119_999, 120_000, HOUR].map((ms) => 100 + limit(ms)),
-    limit,
+    pacing,
   };
 }
 
 test.each([
   [0, 300, [], [1_000, 60_000, 60_000]],
-  [1, 3_000, ['w'], [900_000, 900_000, 900_000]],
-  [9, 1_000, ['w'], [900_000, 900_000, 900_000]],
+  [1, 3_000, ['w'], [1_000, 60_000, 900_000]],
+  [9, 1_000, ['w'], [1_000, 60_000, 900_000]],
 ])('a timer with %i round trips fires on time for %i periods', (roundTrips, periods, skipped, stepsMs) => {
   expect(follow(roundTrips)).toMatchObject({ periods, skipped, stepsMs });
 });
@@ -35,7 +35,8 @@ test('a brief budget, and a new thread for each period, end too', () => {
 });
 
 test('a fast poller does not hide the other timers of its actor', () => {
-  expect(follow(1).limit(0, 99)).toBe(7);
+  const deadlines = [0, 99].map((id) => ({ id, owner: 'w', remainingMs: 7 + id }));
+  expect(follow(1).pacing.limit(HOUR, deadlines, { wallMs: 0, quietMs: 0 }, BUDGETS.full)).toBe(106);
 });
 
 test.each([
@@ -49,7 +50,7 @@ test.each([
 });
 
 test.each([
-  [1_500_000, 900_000],
+  [HOUR, 900_000],
   [5 * HOUR, 60_000],
 ])('after 1,500 polls in 3,000 wakeups and %i ms, a step is %i ms', (quietMs, stepMs) => {
   const pacing = new Pacing();
@@ -59,4 +60,15 @@ test.each([
     if (wakeups % 2 === 0) pacing.onRoundTrip('w');
   }
   expect(limit()).toBe(stepMs);
+});
+
+test('workers that are replaced after each skip get no new budget, and the steps grow', () => {
+  const pacing = new Pacing();
+  const stepsMs: number[] = [];
+  for (let id = 0; id < 5; pacing.onWake([])) {
+    const now = { wallMs: 0, quietMs: HOUR };
+    stepsMs.push(pacing.limit(2 * HOUR, [{ id, owner: 'w', remainingMs: 7 }], now, BUDGETS.full));
+    if (stepsMs.at(-1) !== 7) id += 1;
+  }
+  expect(stepsMs.slice(299)).toEqual([7, 60_000, 60_000, 60_000, HOUR, HOUR]);
 });

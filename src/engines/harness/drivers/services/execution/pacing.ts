@@ -93,7 +93,8 @@ export class Pacing {
 
   private noticeRespawn(deadlines: readonly Deadline[]): void {
     if (this.lastSkip === undefined) return;
-    const missingFrom = (list: readonly Deadline[]) => (deadline: Deadline) => !list.some(({ id }) => id === deadline.id);
+    const missingFrom = (list: readonly Deadline[]) => (deadline: Deadline) =>
+      !list.some(({ id }) => id === deadline.id);
     const owners = this.lastSkip.skipped.filter(missingFrom(deadlines)).map(({ owner }) => owner);
     const added = deadlines
       .filter(missingFrom(this.lastSkip.all))
@@ -116,7 +117,7 @@ export class Pacing {
     const isBrief = budget === BUDGETS.brief;
     if (this.respawns >= RESPAWNS_MAX) return isBrief ? 6 * HOUR_MS : HOUR_MS;
     if (isBrief) return quietMs < HOUR_MS ? 5 * MINUTE_MS : HOUR_MS;
-    if (this.skipped.size > 0) return quietMs < HOUR_MS ? MINUTE_MS : 15 * MINUTE_MS;
+    if (this.skipped.size > 0 && quietMs >= HOUR_MS) return 15 * MINUTE_MS;
     return quietMs < 2 * MINUTE_MS ? 1_000 : MINUTE_MS;
   }
 }
