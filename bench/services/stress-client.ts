@@ -10,6 +10,8 @@ export interface Step extends Partial<Record<(typeof METHODS)[number], string>> 
   readonly json?: unknown;
   readonly form?: Readonly<Record<string, string>>;
   readonly status?: number;
+  /** Only in `setup`. */
+  readonly save?: Readonly<Record<string, { readonly cookie: string }>>;
 }
 
 export interface Client {

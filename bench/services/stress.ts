@@ -165,6 +165,8 @@ async function runSetup({ file, replicas, runCommand }: Deployment): Promise<Cli
     else {
       const response = await send(client, step);
       if (!response.ok) throw new Error(`setup failed: ${JSON.stringify(response)}`);
+      for (const [name, { cookie }] of Object.entries(step.save ?? {}))
+        variables[name] = client.cookies.get(cookie).slice(cookie.length + 1);
     }
   }
   return client;
