@@ -8,8 +8,16 @@ import { compileC } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';
 import type { Launcher, Variables } from '../../host/launcher.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
-import { type Database, OBSTACLES, readSchema, SCHEMA_REMEDY, type StoreContext } from '../store.ts';
+import {
+  type Database,
+  type ExportedTable,
+  OBSTACLES,
+  readSchema,
+  SCHEMA_REMEDY,
+  type StoreContext,
+} from '../store.ts';
 import { layoutOf, overwriteDatabase, readCommitted, replaceDatabase } from './database-file.ts';
+import { exportTables } from './export-tables.ts';
 import { type CodecContext, SqliteProtocol } from './protocol.ts';
 import { runQuery } from './query.ts';
 import { SHIM_SOURCES } from './shim-sources.generated.ts';
@@ -140,6 +148,12 @@ class Sqlite implements Database, CodecContext {
 
   async changes(): ReturnType<Database['changes']> {
     return compareVersions(this.migrated, this.committed());
+  }
+
+  async exportTables(): Promise<ExportedTable[]> {
+    return withDatabase(this.files.scratch, this.committed().content, (database) =>
+      exportTables(database, () => this.committed()),
+    );
   }
 
   async query(sql: string, observations: Observations): Promise<Row[] | string> {
