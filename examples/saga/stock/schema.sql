@@ -1,0 +1,1 @@
+create table reservations (order_id text primary key, item int, active boolean not null);
