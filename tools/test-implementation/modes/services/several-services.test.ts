@@ -26,8 +26,12 @@ const CHAIN = {
   actions: [{ post: '/charge' }],
   never: { 'charged twice': 'twice.ts' },
 };
-const runChain = (file: object, ...steps: object[]) =>
-  run({ ...CHAIN, ...file }, { scenario: { steps: [{ do: 'start', nodes: ['A'] }, ...steps] } }, FILES);
+const runChain = (file: { readonly workers?: object; readonly [key: string]: unknown }, ...steps: object[]) =>
+  run(
+    { ...CHAIN, ...file },
+    { scenario: { steps: [{ do: 'start', nodes: [...Object.keys(file.workers ?? {}), 'A'] }, ...steps] } },
+    FILES,
+  );
 
 const FAULTS = [
   [{ do: 'crash', node: 'A', at: 'provider POST' }, 'charged twice: A.back was killed'],
