@@ -77,6 +77,36 @@ const DEFINITIONS = {
     },
     start: async (context) => (await import('./redis/server.ts')).Redis.start(context),
   },
+  rabbitmq: {
+    description: 'true, or a command that declares queues and exchanges.',
+    hasSeed: true,
+    urlVariable: 'AMQP_URL',
+    address: { pattern: /rabbit|amqp|pika|:5672$/i, prefix: 'AMQP_' },
+    isSql: false,
+    canEvict: false,
+    messageFields: ['routing_key', 'exchange', 'message_id', 'correlation_id', 'reply_to', 'type', 'content_type'],
+    views: {
+      messages: {
+        columns: {
+          seq: 'int',
+          actor: 'text',
+          exchange: 'text',
+          routing_key: 'text',
+          queue: 'text',
+          state: 'text',
+          consumer: 'text',
+          deliveries: 'int',
+          ttl_ms: 'bigint',
+          headers: 'jsonb',
+          properties: 'jsonb',
+          body: 'jsonb',
+        },
+        shown: ['seq', 'queue', 'state', 'deliveries', 'body'],
+        entry: { key: 'location', value: 'body', ttl: 'ttl_ms' },
+      },
+    },
+    start: async (context) => (await import('./rabbitmq/server.ts')).RabbitMq.start(context),
+  },
 } satisfies Record<string, StoreDefinition>;
 
 export type StoreName = keyof typeof DEFINITIONS;

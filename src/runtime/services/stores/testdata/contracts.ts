@@ -2,6 +2,7 @@
 import type { StoreName } from '../catalog.ts';
 import { MONGODB_CONTRACT } from '../mongodb/testdata/contract.ts';
 import { type Connect, scriptClient } from './script-client.ts';
+import { RABBITMQ_CONTRACT } from '../rabbitmq/testdata/contract.ts';
 
 interface Contract {
   /** The server is not installed in CI, so the contract runs only with FULL_TESTS=1. */
@@ -111,6 +112,7 @@ export const CONTRACTS: Record<StoreName, Contract> = {
     unrestorable: ['create table added (n int)', 'drop table keyless'],
   },
   mongodb: MONGODB_CONTRACT,
+  rabbitmq: RABBITMQ_CONTRACT,
   redis: {
     setup: 'SET a 1; SET cached 1 EX 100; RPUSH list x y; XADD jobs 1-1 n 1; XGROUP CREATE jobs g 0; SELECT 1; SET a other; SELECT 0',
     reads: ['MGET a b cached é; TTL a; TTL cached; LRANGE list 0 -1', 'XPENDING jobs g', 'SELECT 1; GET a; SELECT 0'],

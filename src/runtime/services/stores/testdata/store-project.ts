@@ -10,6 +10,7 @@ import { createPrograms } from '../../../programs/programs.ts';
 import { STORES, type StoreName } from '../catalog.ts';
 import { connectMongoDb } from '../mongodb/testdata/contract.ts';
 import { type Client, type Connect, scriptClient } from './script-client.ts';
+import { connectRabbitMq } from '../rabbitmq/testdata/contract.ts';
 
 export type { Client };
 
@@ -27,6 +28,7 @@ export const CLIENTS: Record<StoreName, Connect> = {
   },
   sqlite: scriptClient(process.execPath, new URL('../sqlite/testdata/client.cjs', import.meta.url)),
   mongodb: connectMongoDb,
+  rabbitmq: connectRabbitMq,
   redis: async (url) => {
     const client = new Redis(url, { lazyConnect: true, retryStrategy: null }).on('error', () => {});
     await client.connect();
