@@ -73,14 +73,14 @@ function readSettings(options: Options): Settings {
 }
 
 async function* runArms(
-  { recoverySeconds }: Application,
+  { recoverySeconds, set }: Application,
   file: string,
   { arms, caches, seconds, baseline }: Settings,
   scratch: string,
 ): AsyncGenerator<Omit<Trial, 'application' | 'version'>> {
   for (const arm of arms) {
     if (arm === 'stress') {
-      yield { arm, ...(await runStress(file, seconds, recoverySeconds).catch(errorOutcome)) };
+      if (set !== 'stores') yield { arm, ...(await runStress(file, seconds, recoverySeconds).catch(errorOutcome)) };
       continue;
     }
     const cacheFolder = await mkdtemp(join(scratch, 'cache-'));

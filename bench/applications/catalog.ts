@@ -7,8 +7,8 @@ export type Version = (typeof VERSIONS)[number];
 export interface Application {
   /** The name of its folder. */
   readonly name: string;
-  /** `tuning` and `held-out` are reported bugs. A `jobs` case has one version, and only counts for its own target. */
-  readonly set: 'tuning' | 'held-out' | 'jobs';
+  /** `tuning` and `held-out` are reported bugs. A `jobs` case has one version, and only counts for its own target. A `stores` case repeats a bug on another store. */
+  readonly set: 'tuning' | 'held-out' | 'jobs' | 'stores';
   readonly releases: Readonly<Partial<Record<Version, string>>>;
   readonly installCommand: (release: string) => string;
   /** The real time that the stress test gives the package to recover a job, since it cannot move the clock. */
@@ -108,6 +108,18 @@ export const APPLICATIONS: readonly Application[] = [
     set: 'held-out',
     releases: { buggy: '0.8.0', fixed: '0.8.2' },
     installCommand: (release) => pipInstall(`${DJANGO_3} django-oidc-provider==${release}`),
+  },
+  {
+    name: 'better-auth-sqlite',
+    set: 'stores',
+    releases: { buggy: '1.6.10', fixed: '1.6.11' },
+    installCommand: (release) => npmInstall(`better-auth@${release} libsql@0.5.29`),
+  },
+  {
+    name: 'better-auth-mongodb',
+    set: 'stores',
+    releases: { buggy: '1.6.10', fixed: '1.6.11' },
+    installCommand: (release) => npmInstall(`better-auth@${release} mongodb@7.10.1`),
   },
   {
     name: 'bullmq',

@@ -40,7 +40,9 @@ const LIMITS: Readonly<Record<string, readonly [number, 'seconds' | 'schedules']
 export function checkTargets(trials: readonly Trial[]): Check[] {
   const ours = trials.filter(({ arm }) => arm === 'quorate');
   const timed = ours.filter(({ cache }) => cache === ours.at(-1)?.cache);
-  const bugs = trials.filter(({ application, version }) => version === 'buggy' && application.set !== 'jobs');
+  const bugs = trials.filter(
+    ({ application, version }) => version === 'buggy' && ['tuning', 'held-out'].includes(application.set),
+  );
   const errors = trials.filter(({ verdict }) => verdict === 'error');
   return [
     ...bugChecks('bugs', bugs, timed),

@@ -1,0 +1,12 @@
+service: node server.mjs
+mongodb: true
+stubs: [mail]
+setup:
+  - { post: /api/auth/sign-up/email, headers: &origin { Origin: "http://app.test" }, json: { name: Ann, email: ann@example.com, password: long-enough-1 } }
+  - { post: /api/auth/sign-in/magic-link, headers: *origin, json: { email: ann@example.com }, save: { token: { stub: mail, field: body.token } } }
+actions:
+  - { get: '/api/auth/magic-link/verify?token=$token', times: 2 }
+never:
+  one link gave two sessions: select count(*) from quorate.mongodb where collection = 'session' having count(*) > 1
+# The fixed version does not retry a transaction that loses the race.
+allow_errors: [500]
