@@ -113,7 +113,7 @@ export interface Statement {
   readonly isStubCall?: true;
   /** The client of an action calls the stub, as a customer who pays does. */
   readonly isFromClient?: true;
-  /** The step runs inside the actor, so it has no network faults. Only a commit reveals what a transaction changed. */
+  /** The step runs inside one process, so it has no network faults. Only a commit reveals what a transaction changed. */
   readonly isLocal?: true;
   /** Whether the proxy can answer with an error instead of executing it. */
   readonly canFail: boolean;

@@ -185,7 +185,7 @@ export class Link {
     const executed: Buffer[] = [];
     this.queue.unshift({
       ...deferred.commit,
-      statement: IMPLICIT_COMMIT,
+      statement: { ...IMPLICIT_COMMIT, ...(deferred.isLocal && { isLocal: true }) },
       endsTransaction: true,
       rewrite: (committed) => deferred.merge(executed, committed),
     });

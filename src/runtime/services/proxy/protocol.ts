@@ -57,6 +57,8 @@ export interface DeferredCommit<Own extends Request = Request> {
   readonly execute: Own;
   /** Also ends the transaction after a failed execution. */
   readonly commit: Own;
+  /** The commit gets no network faults, because the server would not recognize a retry of the statement. */
+  readonly isLocal?: true;
   /** Turns the messages of both replies into those that autocommit would have sent. */
   merge(executed: readonly Buffer[], committed: readonly Buffer[]): readonly Buffer[];
 }

@@ -7,7 +7,8 @@ import type { Document } from 'bson';
 import type { Protocol } from '../../proxy/protocol.ts';
 import type { StoreContext, StoreTimer } from '../store.ts';
 import type { MongoClient } from './client.ts';
-import { type CodecContext, REAL_TIME_LIMIT, type Transaction } from './protocol.ts';
+import { toJson } from './commands.ts';
+import { type CodecContext, type MongoProtocol, REAL_TIME_LIMIT, type Transaction } from './protocol.ts';
 
 const POLL_MS = 5;
 /** The server's default of `transactionLifetimeLimitSeconds`. */
@@ -53,6 +54,14 @@ export class Operations implements CodecContext {
     this.unanswered.delete(connection);
     this.activity.incomplete.delete(connection);
     this.resumeBlocked();
+  }
+
+  /** A deferred upsert ends with its connection. */
+  onClosed(connection: MongoProtocol): void {
+    this.activity.incomplete.add(connection);
+    void this.abort([toJson(connection.lsid)])
+      .catch((error: Error) => this.activity.abort(error.message))
+      .then(() => this.onAnswered(connection));
   }
 
   /** A transaction outlives its connection and its process, until the server aborts it. */

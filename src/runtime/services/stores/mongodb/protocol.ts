@@ -1,11 +1,11 @@
 /** The codec of a connection to MongoDB. A transaction belongs to a session, so it may move between connections. */
 import type { Duplex } from 'node:stream';
-import { type Document, Long } from 'bson';
+import { type Document, Long, UUID } from 'bson';
 import type { Statement } from '../../../../kernel/testbed.ts';
-import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
+import type { DeferredCommit, Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { NO_ACCESS } from '../../proxy/statements.ts';
 import { nameOf, resultOf, statementOf, toJson, unsupportedFeature } from './commands.ts';
-import { decode, editReply, encodeCommand, type Message } from './wire.ts';
+import { decode, editReply, encodeCommand, LOSSLESS, type Message } from './wire.ts';
 
 const MAX_TIME_EXPIRED = 50;
 const ERRORS = {
@@ -31,6 +31,7 @@ const ERRORS = {
 export interface Transaction {
   readonly lsid: Document;
   readonly number: number;
+  /** Infinity if the transaction never expires. */
   readonly startMs: number;
   readonly writes: Set<string>;
 }
@@ -49,6 +50,7 @@ export interface CodecContext {
 
 interface Command extends Request {
   readonly body: Document;
+  readonly requestId: number;
   /** The fields that replace those of the reply. */
   readonly injected?: Document;
 }
@@ -57,6 +59,9 @@ export class MongoProtocol implements Protocol<Command> {
   server?: Duplex;
   backend: number | undefined;
   isInTransaction = false;
+  /** The session of the transactions in which this connection's upserts are deferred. */
+  readonly lsid = { id: new UUID() };
+  private deferrals = 0;
   private readonly context: CodecContext;
   private readonly address: string;
 
@@ -68,19 +73,7 @@ export class MongoProtocol implements Protocol<Command> {
 
   readRequest(bytes: Buffer): Command | undefined {
     const message = this.decode(bytes);
-    if (message === undefined) return undefined;
-    const { context } = this;
-    const { body, expectsReply } = message;
-    const statement = endsTransaction(body) ? this.endStatement(body) : statementOf(body);
-    const feature =
-      statement && !expectsReply
-        ? 'an unacknowledged write (w: 0), which is not scheduled'
-        : unsupportedFeature(body, context.expiring);
-    if (feature !== undefined) context.onUnsupported(feature);
-    if (statement?.writes && hasTtl(toJson(body.indexes ?? body.index)))
-      for (const name of statement.writes) context.expiring.add(name);
-    const command = { ...message, statement, ...(expectsReply && { onForward: () => context.onSent(this, body) }) };
-    return statement ? { ...command, failing: { ...command, ...failureOf(message) } } : command;
+    return message && this.commandOf(message);
   }
 
   readMessage(bytes: Buffer, command: Command | undefined): ServerMessage | undefined {
@@ -95,8 +88,46 @@ export class MongoProtocol implements Protocol<Command> {
     const result = command.statement
       ? this.trackTransaction(command, resultOf(command.body, command.statement, reply))
       : { text: '', isError: false, hasEffect: false };
-    this.context.onAnswered(this);
+    if (command.onForward) this.context.onAnswered(this);
     return { length, result, replacement: edit && editReply(message.bytes, edit) };
+  }
+
+  /** Without a unique index, two upserts can both find nothing and insert. A transaction holds that window open. */
+  deferCommit(command: Command): DeferredCommit<Command> | undefined {
+    const { body, bytes, requestId } = command;
+    const isUpsert = body.updates?.length === 1 ? body.updates[0]?.upsert : body.upsert;
+    if (!isUpsert || body.autocommit === false) return undefined;
+    const { transactions } = this.context;
+    const session = { lsid: this.lsid, txnNumber: Long.fromNumber(++this.deferrals), autocommit: false };
+    const build = (fields: Document): Command => this.commandOf(decode(encodeCommand(fields, requestId)) as Message);
+    const { writeConcern: _, ...upsert } = decode(bytes, LOSSLESS)?.body ?? {};
+    const create = { create: body[nameOf(body)], $db: body.$db };
+    return {
+      // Two transactions cannot both create the collection.
+      begin: { bytes: encodeCommand(create), body: create, requestId, expectsReply: true },
+      // In a transaction, the upsert would fail instead of waiting for another one.
+      get execute() {
+        return transactions.size > 0 ? command : build({ ...upsert, ...session, startTransaction: true });
+      },
+      commit: build({ commitTransaction: 1, ...session, ...apiFieldsOf(body), $db: 'admin' }),
+      isLocal: true,
+      merge: (executed) => executed,
+    };
+  }
+
+  private commandOf(message: Message): Command {
+    const { context } = this;
+    const { body, expectsReply } = message;
+    const statement = endsTransaction(body) ? this.endStatement(body) : statementOf(body);
+    const feature =
+      statement && !expectsReply
+        ? 'an unacknowledged write (w: 0), which is not scheduled'
+        : unsupportedFeature(body, context.expiring);
+    if (feature !== undefined) context.onUnsupported(feature);
+    if (statement?.writes && hasTtl(toJson(body.indexes ?? body.index)))
+      for (const name of statement.writes) context.expiring.add(name);
+    const command = { ...message, statement, ...(expectsReply && { onForward: () => context.onSent(this, body) }) };
+    return statement ? { ...command, failing: { ...command, ...failureOf(message) } } : command;
   }
 
   private decode(bytes: Buffer): Message | undefined {
@@ -131,7 +162,12 @@ export class MongoProtocol implements Protocol<Command> {
     const session = toJson(lsid);
     if (number > (transactions.get(session)?.number ?? Infinity)) transactions.delete(session);
     if (body.startTransaction && !result.isError)
-      transactions.set(session, { lsid, number, startMs: this.context.wallMs(), writes: new Set() });
+      transactions.set(session, {
+        lsid,
+        number,
+        startMs: session === toJson(this.lsid) ? Infinity : this.context.wallMs(),
+        writes: new Set(),
+      });
     const transaction = this.transactionOf(body);
     if (result.hasEffect) for (const name of statement?.writes ?? []) transaction?.writes.add(name);
     if (transaction && (result.isError || endsTransaction(body))) transactions.delete(session);
@@ -161,10 +197,10 @@ function endsTransaction(body: Document): boolean {
 
 /** A commit fails after its effect. Any other command is replaced by one that has the effect of its failure. */
 function failureOf({ body, requestId, bytes }: Message): Pick<Command, 'bytes' | 'injected'> {
-  const { lsid, txnNumber, autocommit, apiVersion, apiStrict, apiDeprecationErrors } = body;
+  const { lsid, txnNumber, autocommit } = body;
   if (endsTransaction(body)) return { bytes, injected: ERRORS.commit };
   const encode = (command: Document): Buffer =>
-    encodeCommand({ ...command, apiVersion, apiStrict, apiDeprecationErrors, $db: 'admin' }, requestId);
+    encodeCommand({ ...command, ...apiFieldsOf(body), $db: 'admin' }, requestId);
   if (autocommit === false)
     return {
       bytes: encode({ abortTransaction: 1, lsid, txnNumber: Long.fromNumber(Number(txnNumber)), autocommit }),
@@ -174,4 +210,9 @@ function failureOf({ body, requestId, bytes }: Message): Pick<Command, 'bytes' |
     bytes: encode({ ping: 1 }),
     injected: { ...ERRORS.retryable, errorLabels: txnNumber === undefined ? [] : ['RetryableWriteError'] },
   };
+}
+
+/** All commands of a transaction must agree on these. */
+function apiFieldsOf({ apiVersion, apiStrict, apiDeprecationErrors }: Document): Document {
+  return { apiVersion, apiStrict, apiDeprecationErrors };
 }

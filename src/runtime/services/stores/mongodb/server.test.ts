@@ -46,6 +46,28 @@ describe.runIf(IS_FULL_SIZE)('MongoDB', () => {
     await expectCount(2);
   });
 
+  test.each([
+    ['name', 2],
+    ['_id', 1],
+  ])('two overlapping upserts by %s insert %i documents', async (field, count) => {
+    const upsert = (): Promise<unknown> =>
+      client
+        .db()
+        .collection('users')
+        .updateOne({ [field]: 'ann' }, { $inc: { n: 1 } }, { upsert: true });
+    const first = upsert();
+    await step('defer-commit');
+    const second = upsert();
+    await expect.poll(() => testbed.held()).toHaveLength(2);
+    testbed
+      .held()
+      .find(({ isCommit }) => !isCommit)
+      ?.release('deliver', () => {});
+    await testbed.settle();
+    await run(Promise.all([first, second]));
+    expect((await testbed.views()).mongodb?.filter(({ collection }) => collection === 'users')).toHaveLength(count);
+  });
+
   test('an abandoned transaction blocks a write for a virtual minute', async () => {
     const session = client.startSession();
     session.startTransaction();

@@ -107,7 +107,7 @@ class MongoDb implements Store {
       // Replies end a step, so the socket has no owner whose threads would have to be idle.
       protocol.server = this.context.activity
         .watch(connect(this.port, LOOPBACK), '')
-        .on('close', () => this.operations.onAnswered(protocol));
+        .on('close', () => this.operations.onClosed(protocol));
       return protocol;
     };
   }
