@@ -32,7 +32,8 @@ export const LENGTHS = {
   conflict: { statement: 105, reply: 45 },
   page: { statement: 600, reply: 200 },
 };
-const SQL = /^(?:select|insert|update|delete|with)\b/i;
+/** MongoDB's commands have the same verbs, followed by a collection and JSON. */
+const SQL = /^(?:select|insert|update|delete|with)\b(?! \S+ \{)/i;
 /** ORMs quote, qualify and list every column. Each rule applies to a statement above its share of the length limit. */
 const ABBREVIATIONS = [
   [/(?:["`]\w+["`]\.)?["`](\w+)["`](?![:\]}])/g, '$1', 0.5],

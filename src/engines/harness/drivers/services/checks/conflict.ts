@@ -136,7 +136,10 @@ function* staleReads(steps: readonly Step[]): Generator<StaleRead> {
   const committed = steps.filter(isCommittedWrite);
   const attempted = steps.filter((step) => isCommittedWrite(step) || step.exchange.isError);
   for (const read of steps.filter(({ exchange }) => exchange.isRead || /\bselect\b/i.test(exchange.template))) {
-    const { actor, target, reads = [] } = read.exchange;
+    const { actor, target, isLocal, template } = read.exchange;
+    // An embedded store also lists the tables that its transaction may read.
+    const reads =
+      read.exchange.reads?.filter((name) => !isLocal || template.toLowerCase().includes(baseName(name))) ?? [];
     const own = attempted.filter(({ exchange, index }) => exchange.actor === actor && index >= read.index);
     for (const missed of committed) {
       const { exchange } = missed;
