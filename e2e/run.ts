@@ -32,6 +32,7 @@ import { runToSuccess } from './run-program.ts';
 import { serverChecks } from './server.ts';
 import { serviceOracleChecks } from './service-oracle.ts';
 import { serviceTimerChecks } from './service-timers.ts';
+import { serviceVendorChecks } from './service-vendors.ts';
 import { shutdownChecks } from './shutdown.ts';
 import { storeBugChecks } from './store-bugs.ts';
 import { storeChecks } from './stores.ts';
@@ -48,6 +49,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   'service-oracle': serviceOracleChecks,
   'service-timers': serviceTimerChecks,
   'store-bugs': storeBugChecks,
+  'service-vendors': serviceVendorChecks,
   outbox: outboxChecks,
   'two-phase-commit': twoPhaseCommitChecks,
   temporal: temporalChecks,
