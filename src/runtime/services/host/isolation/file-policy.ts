@@ -91,7 +91,7 @@ export class FilePolicy {
     return this.create(entry);
   }
 
-  /** A process that reads any file with this base name gets `path` instead. */
+  /** A process that reads or appends to any file with this base name gets `path` instead. */
   substitute(name: string, path: string): void {
     this.substitutes.set(name, path);
     this.watch(name);
@@ -116,10 +116,17 @@ export class FilePolicy {
     }
     const stats = statOf(path);
     if (stats === undefined ? !(flags & O_CREAT || this.copies.has(path)) : !stats.isFile()) return 'proceed';
+    const substitute = this.substitutes.get(basename(entry));
+    if (
+      substitute !== undefined &&
+      !this.copies.has(path) &&
+      (flags & O_APPEND || !(flags & (O_WRONLY | O_RDWR | O_TRUNC)))
+    )
+      return { openInstead: substitute };
     const isRejected = stats !== undefined && flags & O_CREAT && flags & O_EXCL;
     if (isRejected || (stats !== undefined && !(flags & (O_WRONLY | O_RDWR | O_TRUNC)))) {
       this.state.onUse(path, caller);
-      const copy = this.copies.get(path) ?? this.substitutes.get(basename(entry));
+      const copy = this.copies.get(path);
       return copy === undefined || isRejected ? 'proceed' : { openInstead: copy };
     }
     if (entry !== path) this.watch(entry);
