@@ -29,6 +29,11 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
     command: 'npm install && quorate test',
   },
   {
+    name: 'checkout',
+    description: 'a shop with Stripe Checkout and a race in its webhook handler',
+    command: 'npm install && quorate test',
+  },
+  {
     name: 'register',
     description: 'a leaderless register with a bug, in JavaScript',
     command: 'quorate test ./register.mjs',
