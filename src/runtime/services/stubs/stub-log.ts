@@ -23,6 +23,7 @@ export class StubLog {
   /** The events since the snapshot. */
   events: readonly Row[] = [];
   private snapshotLength = 0;
+  private setupEvents = 0;
   /** Every schedule begins at the time of the snapshot. */
   private snapshotMs = 0;
 
@@ -39,8 +40,10 @@ export class StubLog {
     this.entries.push({ row: { ...this.positionAfter(this.entries.length - this.snapshotLength), ...row }, saved });
   }
 
-  addEvent(row: Row): void {
+  /** Returns the number of the event, counting those of the setup. */
+  addEvent(row: Row): number {
     this.events = [...this.events, { ...this.positionAfter(this.events.length), ...row }];
+    return this.setupEvents + this.events.length;
   }
 
   savedResult(scope: string): SavedResult | undefined {
@@ -50,6 +53,7 @@ export class StubLog {
   snapshot(): void {
     this.snapshotLength = this.entries.length;
     this.snapshotMs = this.wallMs();
+    this.setupEvents += this.events.length;
     this.events = [];
   }
 
@@ -61,6 +65,7 @@ export class StubLog {
   clear(): void {
     this.entries.length = 0;
     this.snapshot();
+    this.setupEvents = 0;
   }
 
   private positionAfter(count: number): Row {

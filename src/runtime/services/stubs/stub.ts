@@ -1,6 +1,5 @@
 /** Answers the calls to one stub from its routes, its modules or its mock server, and replays a repeated `Idempotency-Key`. */
 import { isDeepStrictEqual } from 'node:util';
-import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { StubOptions, Webhook } from '../../../kernel/stubs.ts';
@@ -129,9 +128,8 @@ export class Stub {
     } = this;
     const { length } = outbox;
     for (const { type, json, headers } of events) {
-      log.addEvent({ stub, type, body: json });
+      const id = `msg_quorate${log.addEvent({ stub, type, body: json })}`;
       if (endpoint === undefined || endpoint.events?.some((pattern) => matches(pattern, type)) === false) continue;
-      const id = `msg_${fingerprint([log.entries.length, log.events.length])}`;
       const body = JSON.stringify(json);
       const sign: Webhook['sign'] = () => ({
         'content-type': 'application/json',

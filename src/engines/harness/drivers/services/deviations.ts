@@ -1,7 +1,7 @@
 /** The ways in which a schedule can deviate from the default, and the faults that enable them. */
 
 import { type FaultTable, NEEDS_SIMULATED_DISK } from '../../faults/fault-table.ts';
-import type { DeviationKind, Message } from './schedule.ts';
+import type { Deviation, DeviationKind, Message } from './schedule.ts';
 import { isWebhook } from './service-plan.ts';
 
 const isRoundTrip = ({ role }: Message): boolean => role === 'round-trip';
@@ -9,6 +9,10 @@ const isRemote = (message: Message): boolean => isRoundTrip(message) && !message
 
 export function isWebhookRequest({ role, actor }: Message): boolean {
   return role === 'request' && isWebhook(actor);
+}
+
+export function movesWebhook({ kind, actor, first = [] }: Deviation): boolean {
+  return kind === 'early-webhook' || [actor, ...first].some(isWebhook);
 }
 
 /** The points at which each kind can happen. */

@@ -59,7 +59,16 @@ export class Webhooks {
 
   /** A clause, if the service accepted no attempt of some webhook. */
   rejection(): string | undefined {
-    return [...this.deliveries.values()].find(({ rejection }) => rejection !== undefined)?.rejection;
+    const all = [...this.deliveries.values()];
+    const rejected = all.find(({ rejection }) => rejection !== undefined);
+    if (rejected === undefined) return undefined;
+    const { stub, type, service = '', path } = rejected.webhook;
+    const accepted = all.flatMap(({ webhook, rejection }) => (webhook.stub === stub && !rejection ? webhook.type : []));
+    const remedy =
+      accepted.length === 0
+        ? `check the path, the signature, the secret in ${urlVariableOf(stub).replace(/URL$/, 'WEBHOOK_SECRET')} and the types in webhook.events`
+        : `correct the handler, or list the subscribed types, as in \`webhook: { to: ${service}${path}, events: [${[...new Set(accepted)].join(', ')}] }\``;
+    return `POST ${path} rejected all ${rejected.attempts} attempts of the webhook ${type} (${rejected.rejection}); ${remedy}`;
   }
 
   add(webhook: Webhook): Delivery {
@@ -91,8 +100,9 @@ class Delivery implements Sender {
   state: Sender['state'] = 'sending';
   attempts = 0;
   readyMs = 0;
+  /** The last response, if every attempt failed. */
   rejection: string | undefined;
-  private readonly webhook: Webhook;
+  readonly webhook: Webhook;
   private readonly webhooks: Webhooks;
   private next: Point | undefined;
   private hasTimedOut = false;
@@ -155,12 +165,10 @@ class Delivery implements Sender {
 
   /** Providers follow no redirect, so only a 2xx status is a success. */
   private receive(response: HttpResponse | undefined): void {
-    const { type, path, stub } = this.webhook;
     const backoffMs = BACKOFF_MS[this.attempts - 1];
     this.state = 'done';
     if (this.hasTimedOut || (response !== undefined && response.status < 300)) return;
-    if (backoffMs === undefined)
-      this.rejection = `POST ${path} rejected all ${this.attempts} attempts of the webhook ${type} (${textOf(response)}); check the path, the signature and the secret in ${urlVariableOf(stub).replace(/URL$/, 'WEBHOOK_SECRET')}, or list the subscribed types in webhook.events`;
+    if (backoffMs === undefined) this.rejection = textOf(response);
     else {
       this.readyMs = this.webhooks.context.nowMs + backoffMs;
       this.prepare();

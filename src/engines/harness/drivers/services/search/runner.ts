@@ -5,6 +5,7 @@
 import { Inconclusive } from '../../../../../kernel/testbed.ts';
 import { findEscapeObstacle } from '../checks/escapes.ts';
 import { RaceErrors } from '../checks/race-errors.ts';
+import { movesWebhook } from '../deviations.ts';
 import type { RunOptions } from '../execution/execution.ts';
 import type { ExploredRun, Explorer } from '../execution/explorer.ts';
 import { Housekeeping } from '../execution/housekeeping.ts';
@@ -62,7 +63,14 @@ export class Runner {
     }
     if (run.restartReason !== undefined) record.restarts.add(run.restartReason);
     if (schedule.deviations.length === 0 && !schedule.requestCounts) this.raceErrors.learn(run);
-    const violation = run.violation ?? this.raceErrors.judge(run) ?? (await this.compareWithSerial(explorer, run));
+    const failure = run.violation ?? this.raceErrors.judge(run);
+    const violation = failure ?? (await this.compareWithSerial(explorer, run));
+    // The serial orders deliver each webhook at once, so they lack the states that another timing rightly gives.
+    if (violation !== failure && run.unanswered === undefined && schedule.deviations.some(movesWebhook))
+      return {
+        ...run,
+        pending: `the final state depended on the timing of a webhook (${violation?.rows[0]}); add a check that says which states are right`,
+      };
     return violation === undefined ? run : { ...run, violation, pending: undefined };
   }
 
