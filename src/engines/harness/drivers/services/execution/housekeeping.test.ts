@@ -111,3 +111,19 @@ test.each([
   progress.onReply(sent('incr', { isPoll: true, writes: [key] }), '1');
   expect(progress.version).toBe(version);
 });
+
+test.each([
+  [true, '2', 7_200_000, true],
+  [true, '3', 7_200_000, false],
+  [true, '2', 1_000, false],
+  [false, '2', 7_200_000, false],
+])(
+  'a cleanup that always writes (%s), with the reply %s after %i ms, is routine: %s',
+  (hasEffect, reply, quietMs, isRoutine) => {
+    const idle = [
+      ...every(1, 'trim', { reply: '0', hasEffect }),
+      sent('trim', { reply: '2', hasEffect: true, atMs: 7_200_000 }),
+    ];
+    expect(new Housekeeping(idle).isRoutine(sent('trim'), reply, quietMs)).toBe(isRoutine);
+  },
+);

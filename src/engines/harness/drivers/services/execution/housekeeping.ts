@@ -10,11 +10,14 @@ export const IDLE_JUMPS_MS = [POLL_WAIT_MS, 60_000, 600_000].flatMap((ms) => [ms
 /** Further jumps for hourly maintenance, and for that at every tenth poll. */
 export const LONG_IDLE_JUMPS_MS = Array.from({ length: 27 }, (_, index) => (index < 4 ? 7_200_000 : 60_000));
 const RECURRENCES_MIN = 3;
+const CLEANUP_DELAY_MS_MIN = 3_600_000;
 
 interface Pattern {
   readonly replies: ReadonlySet<string>;
   /** The replies without their numbers, if the statement counts or measures something. */
   readonly shapes: ReadonlySet<string>;
+  /** The late replies of a statement that always writes, as when it removes what the startup has left. */
+  readonly cleanups: ReadonlySet<string>;
   /** The recurring arguments, which tell apart the loops that share one statement or script. */
   readonly variants: ReadonlySet<string>;
 }
@@ -34,8 +37,17 @@ export class Housekeeping {
       const isCounter = hasActions && replies.size === 0;
       const shapes = recurring(isCounter ? exchanges : [], ({ reply = '' }) => maskValues(reply));
       const isWaiting = exchanges.some(({ reply, wasBlocked }) => wasBlocked && reply === undefined);
+      const late = exchanges.every(({ hasEffect }) => hasEffect)
+        ? exchanges.filter(({ atMs }) => atMs >= CLEANUP_DELAY_MS_MIN)
+        : [];
+      const cleanups = new Set(hasActions ? late.map(({ reply = '' }) => reply) : []);
       if (isWaiting || replies.size + shapes.size > 0)
-        this.patterns.set(key, { replies, shapes, variants: recurring(exchanges, ({ text }) => maskValues(text)) });
+        this.patterns.set(key, {
+          replies,
+          shapes,
+          cleanups,
+          variants: recurring(exchanges, ({ text }) => maskValues(text)),
+        });
     }
     const early = idle.filter(({ atMs, wasBlocked }) => atMs <= RECURRENCES_MIN * POLL_WAIT_MS && !wasBlocked);
     const frequent = recurring(early, keyOf);
@@ -62,8 +74,9 @@ export class Housekeeping {
   }
 
   /** Whether the idle period had this reply to this statement. */
-  isRoutine(message: Message, reply: string): boolean {
+  isRoutine(message: Message, reply: string, quietMs = 0): boolean {
     const pattern = this.patterns.get(keyOf(message));
+    if (quietMs >= CLEANUP_DELAY_MS_MIN && pattern?.cleanups.has(reply)) return true;
     return (
       pattern !== undefined && (pattern.replies.has(maskTimesAndTokens(reply)) || pattern.shapes.has(maskValues(reply)))
     );

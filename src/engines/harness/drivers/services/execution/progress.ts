@@ -92,7 +92,7 @@ export class Progress {
       exchange.isPoll && last !== undefined && last.keys !== keys && maskValues(last.reply) === maskValues(reply);
     const hasChanged = last?.reply !== reply && !isRollover;
     this.lastReplies.set(statement, { reply, keys });
-    exchange.isRoutine = this.housekeeping.isRoutine(exchange, rawReply);
+    exchange.isRoutine = this.housekeeping.isRoutine(exchange, rawReply, this.quietMs);
     // The task was waiting for its next job, so it has finished the previous one.
     if (exchange.isRoutine && exchange.wasBlocked) this.workingTasks.delete(task);
     const isNew = !exchange.isRoutine && hasChanged && this.recurrences.add(`${statement} ${reply}`) <= RECURRENCES_MAX;

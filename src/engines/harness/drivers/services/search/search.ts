@@ -18,7 +18,7 @@ import { type Candidate, STAGE, scheduleKey } from './frontier.ts';
 import { Planner } from './planner.ts';
 import { isPassed, Runner } from './runner.ts';
 import { type SearchCheckpoint, SearchRecord } from './search-record.ts';
-import { warmUp } from './warm-up.ts';
+import { hasFirstUseWork, warmUp } from './warm-up.ts';
 
 const COST_MAX = 2;
 /** Most failures come early, and starting more testbeds would only delay them. */
@@ -142,7 +142,8 @@ class Search {
     const runs: ServiceRun[] = [];
     for (const [index, order] of this.orders.entries()) {
       if (index > 0 && !options.hasBudget(0, this.started)) return undefined;
-      const run = index === 0 ? warm : await resolve({ ...order, ...clock });
+      let run = index === 0 ? warm : await resolve({ ...order, ...clock });
+      if (isPassed(run) && hasFirstUseWork(run, cold, warm)) run = await resolve(run.schedule);
       record.add(run, 0, this.started++);
       options.onProgress(record);
       if (record.failure !== undefined) return undefined;

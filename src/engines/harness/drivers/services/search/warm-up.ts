@@ -24,6 +24,13 @@ export async function warmUp(
   }
 }
 
+/** Another serial order may reach a process that the warm-up has left cold. */
+export function hasFirstUseWork(run: ServiceRun, cold: ServiceRun, warm: ServiceRun): boolean {
+  const firstUse = new Set(workOf(cold).map(labelOf));
+  for (const exchange of workOf(warm)) firstUse.delete(labelOf(exchange));
+  return workOf(run).some((exchange) => firstUse.has(labelOf(exchange)));
+}
+
 function differenceOf(plan: ServicePlan, cold: ServiceRun, warm: ServiceRun): string | undefined {
   const endOf = ({ responses, violation, pending }: ServiceRun): string =>
     JSON.stringify([responses.map(({ status }) => status), violation?.check, pending]);
