@@ -9,7 +9,7 @@ import { addInitCommand } from '../commands/init.ts';
 import type { CliContext } from '../context.ts';
 import { draftTestFile } from './draft.ts';
 
-type Files = Readonly<Record<string, string>>;
+type Files = Readonly<Record<string, string | Buffer>>;
 
 const NODE = { 'package.json': '{"scripts":{"start":"nodemon app.js"},"dependencies":{"pg":"8"}}' };
 
@@ -49,6 +49,7 @@ test.each<[string, Files, object]>([
     { 'manage.py': 'import django', 'site/settings.py': "'django.db.backends.sqlite3', BASE_DIR / 'db.sqlite3'" },
     { sqlite: { path: 'db.sqlite3', schema: 'python3 manage.py migrate' } },
   ],
+  ['requirements in UTF-16', { 'requirements.txt': Buffer.from('\uFEFFredis==5', 'utf16le') }, { redis: true }],
   [
     'Spring',
     { 'pom.xml': 'spring-boot postgresql' },
@@ -74,14 +75,23 @@ test('the addresses in .env are replaced, and none of its values is copied', () 
   });
 });
 
+test("the stubs' values replace those of the example", () => {
+  const example = 'STRIPE_WEBHOOK_SECRET=a\nSTRIPE_SECRET_KEY=\nSTRIPE_SIGNING_SECRET=b\nSTRIPE_API_KEY=c\nSMTP_HOST=d';
+  expect(draftOf({ ...NODE, 'requirements.txt': 'stripe', '.env.example': example }).env).toEqual({
+    STRIPE_SIGNING_SECRET: '$STRIPE_WEBHOOK_SECRET',
+    STRIPE_API_KEY: '$STRIPE_SECRET_KEY',
+    SMTP_HOST: '$MAIL_HOST',
+  });
+});
+
 test('the value of an example stays text', () => {
   const { env } = draftOf({ ...NODE, '.env.example': 'A="x\nredis: true"\nB=\'$HOME: #1\'\nC=007\n' });
   expect(env).toEqual({ A: 'x\nredis: true', B: '$$HOME: #1', C: '007' });
 });
 
 test('a malformed file is named', () => {
-  expect(draftTestFile(projectWith({ ...NODE, 'compose.yaml': 'services: [' }))).toContain('compose.yaml is malformed');
-  expect(() => draftOf({ 'package.json': '{' })).toThrow('package.json is malformed');
+  expect(draftTestFile(projectWith({ ...NODE, 'compose.yaml': 'services: [' }))).toContain('"compose.yaml" could not');
+  expect(() => draftOf({ 'package.json': '{' })).toThrow('package.json could not be parsed');
 });
 
 test('the command writes the file once, and never overwrites it', async () => {

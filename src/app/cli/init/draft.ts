@@ -23,13 +23,16 @@ export function draftTestFile(directory: string): string {
   if (service === undefined && stores.size === 0) failOnUnknownProject(directory, project);
   const variables = guessVariables(project, [...stores.keys()]);
   return [
-    ...project.malformedFiles.map((path) => `# TODO: ${path} is malformed, and was not used.`),
+    ...[...project.unreadableFiles].map(
+      (path) => `# TODO: ${JSON.stringify(path)} could not be parsed, and was not used.`,
+    ),
     service ? line('service', service.value, service.source) : '# TODO: add service, a command that listens on $PORT.',
     // A worker multiplies the schedules, so the user opts in.
     ...(worker ? ['# workers:', `#   ${line('worker', worker.value, worker.source)}`] : []),
     ...[...stores].map(([name, source]) => storeLine(project, name, source)),
     ...(stubs.size > 0 ? ['stubs:'] : []),
     ...[...stubs].map(([name, { value, source }]) => `  ${line(name, { type: value }, source)}`),
+    ...(stubs.has('stripe') ? ['  # TODO: if the service receives events, add webhook: /ITS/PATH to stripe.'] : []),
     ...(stores.size === 0 ? [`# TODO: add a store (${STORE_NAMES.join(', ')}) or stubs.`] : []),
     ...(variables.size > 0 ? ['env:'] : []),
     ...[...variables]
@@ -54,9 +57,9 @@ function line(key: string, value: unknown, source: string): string {
   return `${key}: ${plain.includes('\n') ? JSON.stringify(value) : plain} # guessed from ${source.replaceAll(/\s/g, ' ')}`;
 }
 
-function failOnUnknownProject(directory: string, { malformedFiles }: Project): never {
+function failOnUnknownProject(directory: string, { unreadableFiles }: Project): never {
   return fail('input/invalid', {
-    message: `no service or store was recognized${malformedFiles.map((path) => `, and ${path} is malformed`).join('')}`,
+    message: `no service or store was recognized${[...unreadableFiles].map((path) => `, and ${path} could not be parsed`).join('')}`,
     received: renderReceived(directory),
     expected:
       'the folder of a backend, with a manifest such as package.json, pyproject.toml, go.mod, pom.xml or Gemfile',

@@ -23,7 +23,15 @@ const SUFFIXES = {
 const DIALECT = /^(?:DB|DATABASE)_(?:CLIENT|DIALECT|ENGINE|TYPE|CONNECTION)$/;
 const DATABASE_FILE = /["'](?:sqlite[\w+]*:\/{3}|file:)?((?:[\w.-]+\/)*[\w-]+\.(?:db|sqlite3?))["']/;
 const FILE_VARIABLE = /(?:^|_)(?:DB|DATABASE|SQLITE)_(?:UR[LI]|PATH|FILE(?:NAME)?)$/;
-const SMTP_ADDRESS = /^(?:SMTP|E?MAIL)_(?:HOST|SERVER|PORT)$/;
+const SMTP_HOST = /^(?:SMTP|E?MAIL)_(?:HOST|SERVER)$/;
+/** The stub, the application's variable and its value. The first match wins. */
+const STUB_VARIABLES = [
+  ['mail', SMTP_HOST, '$MAIL_HOST'],
+  ['mail', /^(?:SMTP|E?MAIL)_PORT$/, '$MAIL_PORT'],
+  ['stripe', /STRIPE.*_(?:WEBHOOK|WH|ENDPOINT|SIGNING).*_(?:SECRET|KEY)/, '$STRIPE_WEBHOOK_SECRET'],
+  ['stripe', /PUBLI.*STRIPE.*_KEY|STRIPE.*_PUBLI.*_KEY/, '$STRIPE_PUBLISHABLE_KEY'],
+  ['stripe', /STRIPE.*_(?:SECRET|KEY)$/, '$STRIPE_SECRET_KEY'],
+] as const;
 const LISTEN_PORT = /^(?:APP|API|HTTP|SERVER)_PORT$/;
 /** Many libraries require a secret of at least 32 characters. */
 const PLACEHOLDER_SECRET = 'placeholder-secret-for-tests-only';
@@ -52,7 +60,7 @@ export function guessStubs(project: Project): Map<string, Guess> {
   const stripe = project.dependsOn(/\bstripe\b/);
   if (stripe !== undefined) stubs.set('stripe', { value: 'stripe', source: stripe });
   for (const [name, { source }] of project.variables)
-    if (SMTP_ADDRESS.test(name)) stubs.set('mail', { value: 'smtp', source });
+    if (SMTP_HOST.test(name)) stubs.set('mail', { value: 'smtp', source });
   return stubs;
 }
 
@@ -71,13 +79,14 @@ export function guessVariables(project: Project, stores: readonly StoreName[]): 
     ...Object.entries(local).map(([name, value = '']) => [name, { value, source: '.env' }] as const),
     ...project.variables,
   ]);
-  const hasMail = guessStubs(project).has('mail');
+  const stubs = guessStubs(project);
+  const stubVariables = STUB_VARIABLES.filter(([stub]) => stubs.has(stub));
   const variables = new Map<string, Guess>();
   for (const [name, { value: example, source }] of candidates) {
     const isCopied = project.variables.has(name) && !(name in local);
     const copy = example.replaceAll('$', '$$$$') || (/SECRET(?:_KEY)?$/.test(name) ? PLACEHOLDER_SECRET : undefined);
-    const mail = hasMail && SMTP_ADDRESS.test(name) ? `$MAIL_${name.endsWith('PORT') ? 'PORT' : 'HOST'}` : undefined;
-    const value = mail ?? referenceFor(name, example, stores) ?? (isCopied ? copy : undefined);
+    const fromStub = stubVariables.find(([, pattern]) => pattern.test(name))?.[2];
+    const value = fromStub ?? referenceFor(name, example, stores) ?? (isCopied ? copy : undefined);
     if (value !== undefined && value !== `$${name}`) variables.set(name, { value, source });
   }
   return variables;
@@ -116,7 +125,8 @@ function referenceFor(name: string, example: string, stores: readonly StoreName[
   if (store === undefined || !stores.includes(store) || store === embedded) return undefined;
   const { isSql, address } = STORES[store];
   if (part === 'URL') return urlReference(store, stem.endsWith('DATASOURCE') ? 'jdbc:' : '');
-  if (isSql || part === 'HOST' || part === 'PORT') return `$${address.prefix}${part}`;
+  const hasCredentials = store === 'rabbitmq' && part !== 'DATABASE';
+  if (isSql || hasCredentials || part === 'HOST' || part === 'PORT') return `$${address.prefix}${part}`;
   // The other stores need no credentials.
   return part === 'PASSWORD' && example !== '' ? '' : undefined;
 }

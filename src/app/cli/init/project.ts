@@ -1,10 +1,10 @@
 /** Reads the files from which `quorate init` drafts a test. It runs none of the project's code. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parseEnv } from 'node:util';
 import { parse as parseYaml } from 'yaml';
 import * as z from 'zod';
-import { readText } from '../../../runtime/services/host/isolation/paths.ts';
+import { isFile } from '../../../runtime/files/find-program.ts';
 
 export interface Guess {
   readonly value: string;
@@ -31,7 +31,7 @@ const composeSchema = z.object({ services: z.record(z.string(), containerSchema)
 export class Project {
   /** Relative paths, the shallowest first. */
   readonly files: readonly string[];
-  readonly malformedFiles: string[] = [];
+  readonly unreadableFiles = new Set<string>();
   readonly scripts: Readonly<Record<string, string>>;
   /** The text of each manifest, without comments. */
   readonly manifests: readonly Guess[];
@@ -67,9 +67,16 @@ export class Project {
     return existsSync(join(this.directory, path));
   }
 
-  /** A missing file is empty. */
+  /** A missing file is empty. PowerShell writes UTF-16, as in `pip freeze > requirements.txt`. */
   read(path: string): string {
-    return readText(join(this.directory, path)).replace(/^\uFEFF/, '');
+    const file = join(this.directory, path);
+    try {
+      const bytes = isFile(file) ? readFileSync(file) : Buffer.alloc(0);
+      return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes).replaceAll(/\r\n?/g, '\n');
+    } catch {
+      this.unreadableFiles.add(path);
+      return '';
+    }
   }
 
   find(name: RegExp, content?: RegExp): string | undefined {
@@ -100,7 +107,7 @@ export class Project {
     try {
       return schema.parse(parseText(this.read(path)));
     } catch {
-      this.malformedFiles.push(path);
+      this.unreadableFiles.add(path);
       return schema.parse({});
     }
   }
