@@ -10,7 +10,12 @@ for store; do
     postgres) packages="$packages postgresql" ;;
     mysql) packages="$packages mariadb-server" ;;
     redis) packages="$packages redis-server" ;;
-    sqlite | rabbitmq) ;; # These need no server package.
+    rabbitmq) packages="$packages rabbitmq-server" ;;
+    sqlite) ;; # It needs no server.
+    mongodb | kafka)
+      echo "Debian has no package for $store: install it as docs/start/container.md describes, and omit it here." >&2
+      exit 2
+      ;;
     *)
       echo "Cannot install \"$store\": expected postgres, mysql, redis, sqlite or rabbitmq. For example: $0 postgres redis" >&2
       exit 2
