@@ -24,6 +24,7 @@ const ASSUMPTIONS = [
 ];
 
 export interface ScanResult {
+  readonly hasOneReplica: boolean;
   steps: readonly Step[];
   notReplayed: string[];
   ignored: string[];
@@ -36,7 +37,7 @@ export type ScanReport = Verdict &
   Pick<TestReport, 'evidence' | 'assumptions' | 'references' | 'next_steps'> & { scan: ScanDetails };
 
 export function reportScan(result: ScanResult, accepted: readonly string[], escapes: readonly Escape[]): ScanReport {
-  const { findings = [], causes = {}, undecided = [] } = result.progress ?? {};
+  const { findings = [], causes = {}, undecided = [], ignored = [] } = result.progress ?? {};
   const scan = {
     findings: findings
       .map((finding) => ({ ...finding, requests: causes[finding.id] ?? [] }))
@@ -47,7 +48,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
     accepted: accepted.filter((id) => Object.hasOwn(causes, id)),
     not_replayed: result.notReplayed,
     undecided: [...new Set(undecided)],
-    ignored: result.ignored,
+    ignored: [...result.ignored, ...ignored],
   };
   const stale = result.obstacle === undefined ? accepted.filter((id) => !scan.accepted.includes(id)) : [];
   const notes = [
@@ -69,7 +70,8 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
   };
 }
 
-function verdictOf({ steps, progress, obstacle }: ScanResult, scan: ScanDetails, escapes: readonly Escape[]): Verdict {
+function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[]): Verdict {
+  const { steps, progress, obstacle } = result;
   const { cases = 0, finished = 0, inapplicable = 0, schedules = 0 } = progress ?? {};
   const writes = steps.filter(isWriting).length;
   const exercised = { requests: steps.length, writing_requests: writes, cases: finished - inapplicable, schedules };
@@ -100,7 +102,7 @@ function verdictOf({ steps, progress, obstacle }: ScanResult, scan: ScanDetails,
     missing: 'No replayed request wrote to a store or stub',
     remedy: 'record a session that changes data',
   };
-  const summary = 'No new finding in the likely schedules.';
+  const summary = `No new finding in a quick search: two requests at a time on ${result.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption or fault.`;
   return withNotes(
     holdsIfExercised({ ...evidence, summary, requires: [hasWrite, ...escapeRequirements(escapes)], unused }),
     [extent],

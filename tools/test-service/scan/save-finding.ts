@@ -90,9 +90,9 @@ function fileRequestOf({ save, waitMs, ...request }: ClientRequest): object {
     const { message, ...content } = request;
     return { publish: message.fields, headers: message.headers, ...content, ...common };
   }
-  const { method, service = '', path, headers, ...rest } = request;
+  const { method, path, headers, ...rest } = request;
   return {
-    [method.toLowerCase()]: service + path,
+    [method.toLowerCase()]: path,
     ...(Object.keys(headers).length > 0 && { headers }),
     ...rest,
     ...common,

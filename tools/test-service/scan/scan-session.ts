@@ -38,7 +38,7 @@ export class ScanSession {
   private readonly settings: Settings;
   private readonly testbeds: IsolatedTestbeds;
   private readonly context: TestContext;
-  private readonly result: ScanResult = { steps: [], notReplayed: [], ignored: [] };
+  private readonly result: ScanResult;
   private readonly startMs: number;
   private savedMs: number;
   private mask = createSecretMask([]);
@@ -47,6 +47,7 @@ export class ScanSession {
     this.settings = settings;
     this.testbeds = testbeds;
     this.context = context;
+    this.result = { hasOneReplica: settings.plan.hasOneReplica, steps: [], notReplayed: [], ignored: [] };
     this.startMs = context.programs.nowMs();
     this.savedMs = this.startMs;
   }

@@ -61,6 +61,7 @@ test('the races of a command are grouped, ranked, saved without secrets, and can
   const saved = readFileSync(join(directory, race.test_file!), 'utf8');
   expect(saved + JSON.stringify(findings)).not.toMatch(/recorded-password|key-of-the-teller/);
   await expect(replay(directory, race)).rejects.toThrow('a secret is not set');
+  onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv('SECRET_X_API_KEY_1', 'key-of-the-teller');
   expect(await replay(directory, race)).toBe('violated');
 
@@ -88,6 +89,15 @@ test('a fault duplicates or loses an effect only if the request promised otherwi
   ]);
   for (const finding of IS_FULL_SIZE ? findings : []) expect(await replay(directory, finding)).toBe('violated');
   expect((await scan(projectWith({ ...PAYMENTS, env: { FIXED: 1 } }, FILES))).verdict).toBe('holds');
+});
+
+test.each([
+  [{ post: '/reveal' }, ['both-succeed'], []],
+  [{ delete: '/reveal' }, [], ['DELETE /reveal twice: both requests can succeed, which is idempotent']],
+])('a row that two requests both consume is reported or listed: %o', async (request, kinds, ignored) => {
+  const files = { ...FILES, 'schema.sql': "create table notes as select 'read once' as text" };
+  const result = await scan(projectWith({ ...BANK, scan: { recording: [request] } }, files));
+  expect(result.scan).toMatchObject({ findings: kinds.map((kind) => ({ kind })), ignored });
 });
 
 test('a recording without a write gives no verdict, and names the request that failed', async () => {

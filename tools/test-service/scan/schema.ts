@@ -23,7 +23,7 @@ export const scanSchema = z.object({
   accepted: lines.describe('The accepted findings that occurred.'),
   not_replayed: lines.describe('The requests that did not behave as recorded.'),
   undecided: lines.describe('The cases without a result.'),
-  ignored: lines.describe('The parts of the recording that cannot affect the verdict.'),
+  ignored: lines.describe('The skipped requests and cases, and the outcomes that count as harmless.'),
 });
 
 export type ScanFinding = z.output<typeof finding>;

@@ -1,4 +1,4 @@
-// A service with sessions and accounts. With FIXED=1 it has none of its four bugs.
+// A service with sessions and accounts. With FIXED=1 it has none of its bugs.
 const { randomUUID } = require('node:crypto');
 const { json } = require('node:stream/consumers');
 const { FIXED, PORT, PROVIDER_URL } = process.env;
@@ -21,6 +21,11 @@ const routes = {
     const { balance } = await row('select balance from accounts where id = $1', id);
     await row(`update accounts set balance = ${FIXED ? 'balance' : balance} + $2 where id = $1`, id, amount);
     return [200];
+  },
+  async reveal() {
+    const note = await row(FIXED ? 'delete from notes returning *' : 'select * from notes');
+    await row('delete from notes');
+    return note ? [200, note] : [404];
   },
   async charges(_, { headers: { 'idempotency-key': key } }) {
     const { ok } = await fetch(`${PROVIDER_URL}/charges`, { method: 'POST', headers: FIXED && key ? { 'idempotency-key': key } : {} });

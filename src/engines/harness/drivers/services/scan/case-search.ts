@@ -31,12 +31,14 @@ export interface CaseContext {
   readonly beforeSchedule: () => void;
   /** A known cause needs no confirmation. */
   readonly isKnown: (cause: Cause) => boolean;
+  /** Lists, as a clause, something that the case skipped or did not count as a finding. */
+  readonly ignore: (reason: string) => void;
   readonly report: (cause: Cause, evidence?: Evidence) => void;
 }
 
 export interface Oracle {
-  /** Undefined if the violation is harmless. */
-  readonly causeOf: (run: ServiceRun) => Cause | undefined;
+  /** A string is the reason why the violation is no finding. */
+  readonly causeOf: (run: ServiceRun) => Cause | string;
   /** Repeats the run on fresh processes. */
   readonly confirm: (suspect: ExploredRun) => Promise<ServiceRun>;
 }
@@ -97,14 +99,18 @@ export class CaseSearch {
   private async investigate(suspect: ExploredRun, { causeOf, confirm }: Oracle): Promise<string | undefined> {
     const { plan, context, symptoms } = this;
     const cause = causeOf(suspect);
-    if (cause === undefined || cause.symptoms.some((symptom) => symptoms.has(symptom))) return undefined;
+    if (typeof cause === 'string') context.ignore(cause);
+    if (typeof cause === 'string' || cause.symptoms.some((symptom) => symptoms.has(symptom))) return undefined;
     if (context.isKnown(cause)) context.report(cause);
     else {
       const run = await confirm(suspect);
-      if (run.violation === undefined || causeOf(run)?.kind !== cause.kind) {
+      const confirmed = run.violation && causeOf(run);
+      if (typeof confirmed !== 'object' || confirmed.kind !== cause.kind) {
         const problem = 'a violation did not repeat on fresh processes';
         if (++this.dismissals >= DISMISSALS_MAX) throw new Undecided(problem);
-        return isPassed(run) ? undefined : problem;
+        if (!isPassed(run)) return problem;
+        context.ignore(problem);
+        return undefined;
       }
       context.report(cause, { plan, run, needsTwoReplicas: await this.runner.needsTwoReplicas(context.explorer, run) });
     }

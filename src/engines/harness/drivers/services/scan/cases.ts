@@ -21,7 +21,7 @@ export interface ScanCase {
  * something at one of `faultyStubs`.
  */
 export function planCases(steps: readonly Step[], faultyStubs: readonly string[]): ScanCase[] {
-  const requests = steps.filter(({ request }) => 'method' in request && request.stub === undefined);
+  const requests = steps.filter(({ request }) => 'method' in request);
   const incidental = incidentalReads(requests);
   const shapes = new Counter();
   const cases = requests.filter(isWriting).flatMap((first) => {
@@ -70,10 +70,9 @@ function kindOf(first: Step, second: Step): string {
   return second === first ? 'copy' : `${routeOf(second.request)} ${credentialsOf(first) === credentialsOf(second)}`;
 }
 
-/** A stub keeps no state on which two requests could race. */
 function conflicts(first: Step, second: Step): boolean {
   const changes = (writer: Step, other: Step): boolean =>
-    effectsOf(writer.work).some((write) => !write.isStubCall && other.work.some((each) => affects(write, each)));
+    effectsOf(writer.work).some((write) => other.work.some((each) => affects(write, each)));
   return changes(first, second) || changes(second, first);
 }
 

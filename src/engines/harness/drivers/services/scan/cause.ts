@@ -3,9 +3,9 @@ import { fingerprint } from '../../../../../kernel/canonical-json.ts';
 import { slugify } from '../../../../../kernel/slugify.ts';
 import { checkedResources, findConflict } from '../checks/conflict.ts';
 import { maskValues } from '../masks.ts';
-import { exchangesOf, type ServiceRun } from '../schedule.ts';
+import { type Exchange, exchangesOf, type ServiceRun } from '../schedule.ts';
 import type { ServicePlan } from '../service-plan.ts';
-import { effectsOf, routeOf } from './step.ts';
+import { routeOf } from './step.ts';
 
 /** From the most severe to the least. */
 export const FINDING_KINDS = [
@@ -20,6 +20,8 @@ export const FINDING_KINDS = [
 export type FindingKind = (typeof FINDING_KINDS)[number];
 
 const SUBJECT_LENGTH_MAX = 40;
+const LOGOUT = /(?:log|sign)[_-]?out/i;
+const PRECONDITION = /"(?:if-[\w-]+|\w*version)":/i;
 const DIFFERING_TABLE = /^only in [^:]+: (?!successful request)(?:removal of )?(\S+)/;
 
 export interface Cause {
@@ -34,33 +36,32 @@ export function createCause(kind: FindingKind, subject: string, details: unknown
   return { id, kind, symptoms };
 }
 
-/** The cause is the write that followed a stale read, or else the routes. Undefined if the violation is harmless. */
-export function causeOfRace(run: ServiceRun, plan: ServicePlan): Cause | undefined {
+/** The cause is the write that failed or followed a stale read, or else the routes. */
+export function causeOfRace(run: ServiceRun, plan: ServicePlan): Cause | string {
   const { rows = [], errors } = run.violation ?? {};
   const tables = [...new Set(rows.flatMap((row) => DIFFERING_TABLE.exec(row)?.[1] ?? []))].sort();
   let kind: FindingKind = tables.length > 0 ? 'race' : 'both-succeed';
   if (errors !== undefined) kind = errors.includes('deadlock') ? 'deadlock' : 'error';
   else if (run.unanswered !== undefined) kind = 'hang';
-  if (kind === 'both-succeed' && isIdempotent(run, plan)) return undefined;
-  const conflict = findConflict(run, checkedResources(run, []));
-  const failed = errors && exchangesOf(run.events).find(({ isError }) => isError);
-  const write = failed ?? conflict?.staleRead?.next ?? conflict?.statements[1];
-  const resource = (failed ? undefined : conflict?.staleRead?.resource) ?? write?.writes?.[0];
   const routes = [...new Set(plan.actions.flatMap(({ requests }) => requests.map(routeOf)))].sort();
-  const details = resource === undefined ? routes : write?.name;
-  return createCause(
-    kind,
-    maskValues(resource ?? tables[0] ?? routes.join()),
-    details,
-    kind === 'race' ? tables : [kind],
-  );
+  if (kind === 'both-succeed' && isIdempotent(plan, routes)) return 'both requests can succeed, which is idempotent';
+  const write = culpritOf(run);
+  const resource = write?.writes?.[0];
+  const subject = maskValues(resource ?? tables[0] ?? routes.join());
+  return createCause(kind, subject, resource === undefined ? routes : write?.name, kind === 'race' ? tables : [kind]);
+}
+
+/** A conflict on unrelated data, such as a session that every request renews, would merge different bugs. */
+function culpritOf(run: ServiceRun): Exchange | undefined {
+  if (run.violation?.errors !== undefined) return exchangesOf(run.events).find(({ isError }) => isError);
+  const checked = checkedResources(run, []);
+  const { resource = '', next } = findConflict(run, checked)?.staleRead ?? {};
+  return [resource, ...(next?.writes ?? [])].some((name) => checked.has(name)) ? next : undefined;
 }
 
 /** Two requests that set or delete the same thing may both succeed, since each client gets the state that it asked for. */
-function isIdempotent({ events, responses }: ServiceRun, { actions: [first, second] }: ServicePlan): boolean {
-  if (responses.some(({ method }) => method === 'GET') && first?.identity !== second?.identity) return true;
-  if (responses.every(({ method }) => method === 'DELETE')) return true;
-  const writes = effectsOf(exchangesOf(events)).filter(({ isSignificant, isCommit }) => isSignificant && !isCommit);
-  const onlyDeletes = writes.length > 0 && writes.every(({ template }) => /^\s*del(?:ete)?\b/i.test(template));
-  return first?.identity === second?.identity && (onlyDeletes || responses.every(({ method }) => method === 'PUT'));
+function isIdempotent({ actions }: ServicePlan, routes: readonly string[]): boolean {
+  if (routes.every((route) => route.startsWith('DELETE ') || LOGOUT.test(route))) return true;
+  const [first = '', second] = actions.map(({ identity }) => identity);
+  return first === second && routes.every((route) => route.startsWith('PUT ')) && !PRECONDITION.test(first);
 }

@@ -30,20 +30,24 @@ export async function searchEffects(
   const twice = await probe.attempt({ ...ONCE, isSpaced: true }, { horizonMs: QUIET_MS_MAX });
   const effects = groupBy(outsideEffects(once), endpointOf);
   if (once.calls.length === 0) throw new Undecided('the request did not repeat its outside calls');
+  for (const call of once.calls.filter((each) => each.method === 'POST' && !effects.has(endpointOf(each))))
+    context.ignore(`${endpointOf(call)} was refused or taken for a lookup, and not checked`);
   if (effects.size === 0) return false;
   const actions = plan.actions.slice(0, 1);
   const isIdempotent =
     outsideEffects(twice).length === outsideEffects(once).length || IDEMPOTENCY_KEY.test(JSON.stringify(actions));
+  if (!isIdempotent) context.ignore('the request promises no idempotency, so its client did not retry');
   const checks = [...effects].flatMap(([endpoint, calls]) => checksOf(endpoint, calls.length));
   const search = new CaseSearch({ ...plan, actions, checks, ...(isIdempotent && { retry }) }, context);
   search.record.horizonMs = once.longestDelayMs;
   const serial = await search.attempt(ONCE);
   if (!isPassed(serial)) throw new Undecided('the outside calls of the request vary without any fault');
-  const causeOf = (run: ServiceRun): Cause | undefined => {
+  const causeOf = (run: ServiceRun): Cause | string => {
     const { check = '', when } = run.violation ?? {};
-    // Another call may be a refund or a fallback, and another response may report the failure.
-    if (outsideEffects(run).some((call) => !effects.has(endpointOf(call)))) return undefined;
-    if (when === 'finally' && responseOf(run) !== responseOf(once)) return undefined;
+    if (outsideEffects(run).some((call) => !effects.has(endpointOf(call))))
+      return `${check}, but another call may compensate for that`;
+    if (when === 'finally' && responseOf(run) !== responseOf(once))
+      return `${check}, but its response differs and may say so`;
     const details = [check, actions.flatMap(({ requests }) => requests.map(routeOf))];
     return createCause(when === 'never' ? 'duplicate-effect' : 'lost-effect', check.replace(/ .*/, ''), details, [
       check,
@@ -58,7 +62,8 @@ export async function searchEffects(
 
 function outsideEffects({ calls }: ServiceRun): CallRow[] {
   return calls.filter(
-    ({ replayed, method, path }) => !replayed && !/^(?:GET|HEAD)$/.test(method) && !LOOKUP.test(path),
+    ({ replayed, status, method, path }) =>
+      !replayed && Number(status) < 400 && !/^(?:GET|HEAD)$/.test(method) && !LOOKUP.test(path),
   );
 }
 
@@ -71,7 +76,7 @@ function checksOf(endpoint: string, count: number): Check[] {
   const [stub, method = '', path = ''] = endpoint.split(' ');
   const pattern = path.replaceAll('*', '%').replaceAll(/['\\]/g, '_');
   const deeper = path.includes('*') ? ` and path not like '${pattern}/%'` : '';
-  const calls = `select calls from (select count(*) as calls from quorate.calls where stub = '${stub}' and method = '${method}' and path like '${pattern}'${deeper} and not replayed) as effect`;
+  const calls = `select calls from (select count(*) as calls from quorate.calls where stub = '${stub}' and method = '${method}' and path like '${pattern}'${deeper} and status < 400 and not replayed) as effect`;
   const lost: Check = {
     name: `${endpoint} is lost although the request succeeded`,
     when: 'finally',

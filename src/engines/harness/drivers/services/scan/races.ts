@@ -22,8 +22,9 @@ export async function searchRaces(plan: ServicePlan, context: CaseContext): Prom
   const isCopy = plan.actions[0]?.identity === plan.actions[1]?.identity;
   const { first, repeated } = await runSerialOrders(search, isCopy);
   if (!first.some((run) => hasSucceeded(run, 'B'))) {
-    if (!isCopy) return false;
-    throw new Undecided('the request failed on a second process; if only one is deployed, set replicas: 1');
+    if (isCopy) throw new Undecided('the request failed on a second process; if only one is deployed, set replicas: 1');
+    context.ignore('the second request succeeded in no order');
+    return false;
   }
   const spaced = repeated.some(hasBackgroundWork) ? await runAll(search, SPACED_ORDERS) : [];
   const outcomes = outcomesOf([...first, ...spaced]);
@@ -32,6 +33,7 @@ export async function searchRaces(plan: ServicePlan, context: CaseContext): Prom
     causeOf: (run) => causeOfRace(run, plan),
     confirm: (suspect) => confirm(search, suspect, outcomes),
   });
+  if (record.serial.skipped > 0) context.ignore('an interleaving with a refusal had no serial order to compare with');
   const [key] = record.serial.doubtfulKeys;
   if (key !== undefined) throw new Undecided(`the expiring key ${key} had a value that no serial order gives it`);
   const [[statement] = []] = record.coverage.find('indivisible');

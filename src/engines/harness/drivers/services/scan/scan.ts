@@ -25,6 +25,7 @@ export interface ScanProgress<Finding> {
   /** The cases in which each cause appeared, by its id. */
   readonly causes: Record<string, string[]>;
   readonly undecided: string[];
+  readonly ignored: string[];
 }
 
 export interface ScanOptions<Finding> extends Pick<CaseContext, 'explorer' | 'housekeeping'> {
@@ -49,7 +50,7 @@ export async function scanSteps<Finding>(
   const progress =
     resume?.planDigest === planDigest
       ? resume
-      : { planDigest, ...counts, covered: [], findings: [], causes: {}, undecided: [] };
+      : { planDigest, ...counts, covered: [], findings: [], causes: {}, undecided: [], ignored: [] };
   for (const each of cases.slice(progress.finished)) {
     const name = describeCase(each);
     onProgress(progress, name);
@@ -60,8 +61,10 @@ export async function scanSteps<Finding>(
         : searchRaces(plan, context));
       progress.inapplicable += Number(!isApplicable);
     } catch (error) {
-      if (error instanceof PreludeError) progress.inapplicable += 1;
-      else if (error instanceof Undecided) progress.undecided.push(`${name}: ${error.message}`);
+      if (error instanceof PreludeError) {
+        progress.inapplicable += 1;
+        context.ignore('the requests that prepare the second one fail without the first');
+      } else if (error instanceof Undecided) progress.undecided.push(`${name}: ${error.message}`);
       else if (error instanceof FailureError) progress.undecided.push(`${name}: ${error.failure.message}`);
       else throw error;
     }
@@ -103,6 +106,9 @@ function contextOf<Finding>(name: string, progress: ScanProgress<Finding>, optio
     beforeSchedule: () => {
       onProgress(progress, name);
       progress.schedules += 1;
+    },
+    ignore: (reason) => {
+      if (!progress.ignored.includes(`${name}: ${reason}`)) progress.ignored.push(`${name}: ${reason}`);
     },
     isKnown: ({ id }) => id in progress.causes || accepted.includes(id),
     report: (cause, evidence) => {
