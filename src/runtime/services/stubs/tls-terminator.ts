@@ -15,6 +15,8 @@ export class TlsTerminator {
   readonly trust: TrustStore;
   private readonly secureContext: SecureContext;
   private readonly handshakes: Handshake[] = [];
+  /** The pairs of an actor and a stub that have exchanged data. Their pools may close spare connections unused. */
+  private readonly trusting = new Set<string>();
 
   static async create(hosts: readonly string[], { host, spec, isolation }: Launcher): Promise<TlsTerminator> {
     const { issueCertificate } = await import('./certificates.ts');
@@ -41,7 +43,11 @@ export class TlsTerminator {
 
   /** Call it when the testbed is idle. A client that pins a certificate may close without an alert, but sends no data. */
   throwIfRejected(): void {
-    const rejected = this.handshakes.splice(0).find(({ socket }) => socket.destroyed && socket.bytesRead === 0);
+    const handshakes = this.handshakes.splice(0);
+    for (const { actor, stub, socket } of handshakes) if (socket.bytesRead > 0) this.trusting.add(`${actor} ${stub}`);
+    const rejected = handshakes.find(
+      ({ actor, stub, socket }) => socket.destroyed && !this.trusting.has(`${actor} ${stub}`),
+    );
     if (rejected === undefined) return;
     throw new Inconclusive(
       `${rejected.actor} closed its TLS connection to the stub ${rejected.stub} without a request, as a client does that pins its certificate or requires HTTP/2: make it trust the file in SSL_CERT_FILE and accept HTTP/1.1, or give it the stub's URL with env.`,
