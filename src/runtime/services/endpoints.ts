@@ -95,20 +95,12 @@ export class Endpoints {
     const { spec, isolation } = this.launcher;
     const { service, variables } = this.of(actor);
     const servers = Object.entries(spec.services ?? {}).filter(([, { replicas }]) => replicas.length > 0);
-    for (const [
-      index,
-      [
-        name,
-        {
-          hosts,
-          fixedPorts: [fixed],
-        },
-      ],
-    ] of servers.entries()) {
+    for (const [name, server] of servers) {
+      const [fixed] = server.fixedPorts;
       const port = await this.proxies.openService(actor, name, (replica) => connect(this.of(replica)));
       variables[urlVariableOf(name)] = urlOf(port);
-      if (service === undefined && index === 0) variables.SERVICE_URL = urlOf(port);
-      for (const host of hosts) isolation.redirects.add(actor, { host }, () => port);
+      if (service === undefined && name === servers[0]?.[0]) variables.SERVICE_URL = urlOf(port);
+      for (const host of server.hosts) isolation.redirects.add(actor, { host }, () => port);
       // Services with the same port can be told apart only by their hosts.
       if (fixed !== undefined && servers.filter(([, { fixedPorts }]) => fixedPorts[0] === fixed).length === 1)
         isolation.redirects.add(actor, { host: LOOPBACK, port: fixed }, () => port);

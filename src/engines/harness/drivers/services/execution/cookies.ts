@@ -8,6 +8,7 @@ export function storeCookies(jar: CookieJar, headers: readonly string[], wallMs:
     const [, name = '', value = ''] = /^([^=;]*)=?([^;]*)/.exec(header) ?? [];
     const maxAge = /;\s*max-age=(-?\d+)/i.exec(header)?.[1];
     const expires = /;\s*expires=([^;]*)/i.exec(header)?.[1] ?? '';
+    // oxlint-disable-next-line no-restricted-globals -- Parsing a date in GMT reads no clock.
     if (maxAge === undefined ? Date.parse(expires) <= wallMs : Number(maxAge) <= 0) jar.delete(name);
     else jar.set(name, value);
   }
