@@ -14,10 +14,11 @@ export interface Image {
   readonly folder: string;
   /** The end of the migration. Each deployment starts at this time of day, so that seeded times do not age. */
   readonly wallMs: number;
+  /** Equal for the images of several services that one run created. */
+  readonly batch?: string | undefined;
 }
 
-interface Manifest {
-  readonly wallMs: number;
+interface Manifest extends Omit<Image, 'folder'> {
   readonly bytes: number;
   readonly inputs: Inputs;
 }
@@ -28,23 +29,23 @@ export function loadImage(key: string, folder: string): Image | undefined {
   if (cache === undefined) return undefined;
   const entry = join(cache, key);
   try {
-    const { wallMs, bytes, inputs } = readManifest(entry);
+    const { wallMs, batch, bytes, inputs } = readManifest(entry);
     if (isExpired(wallMs) || !areUnchanged(inputs)) return undefined;
     syncFolder(join(entry, 'image'), folder);
-    return readManifest(entry).wallMs === wallMs && sizeOf(folder) === bytes ? { folder, wallMs } : undefined;
+    return readManifest(entry).wallMs === wallMs && sizeOf(folder) === bytes ? { folder, wallMs, batch } : undefined;
   } catch {
     // The entry is missing or damaged.
     return undefined;
   }
 }
 
-export function saveImage(key: string, { folder, wallMs }: Image, inputs: Inputs): void {
+export function saveImage(key: string, { folder, wallMs, batch }: Image, inputs: Inputs): void {
   const [cache, bytes] = [cacheFolder(), sizeOf(folder)];
   if (cache === undefined || bytes > BYTES_MAX / 2) return;
   publishFolder(join(cache, key), (draft) => {
     evict(cache, key, BYTES_MAX - bytes);
     syncFolder(folder, join(draft, 'image'));
-    writeFileSync(join(draft, MANIFEST), JSON.stringify({ wallMs, bytes, inputs } satisfies Manifest));
+    writeFileSync(join(draft, MANIFEST), JSON.stringify({ wallMs, batch, bytes, inputs } satisfies Manifest));
   });
 }
 

@@ -16,6 +16,9 @@ const CACHED_SCHEMA_MS_MIN = 500;
 export interface SharedMigration {
   /** The image of the first testbed, for which the others wait. Undefined if they cannot use it. */
   image?: Promise<Image | undefined>;
+  readonly cached: Image | undefined;
+  /** Present if the test has several migrations, whose images are cached together. */
+  readonly batch: string | undefined;
 }
 
 /** Is called once the servers run, and returns the environment of the migration. */
@@ -25,6 +28,7 @@ export class StoreSet {
   all: readonly Store[] = [];
   obstacle: string | undefined;
   private loaded: Image | undefined;
+  private batch: string | undefined;
   private isUnused = true;
   private readonly context: StoreContext;
 
@@ -45,15 +49,29 @@ export class StoreSet {
     return this.all.find((store) => store.name === name);
   }
 
-  async open(shared: SharedMigration, connect: Connect): Promise<void> {
+  get hasMigration(): boolean {
+    return schemasOf(this.context.launcher).length > 0;
+  }
+
+  async start(): Promise<void> {
     const { launcher } = this.context;
     const names = STORE_NAMES.filter((name) => name in launcher.spec.stores);
     this.all = await Promise.all(names.map((name) => STORES[name].start(this.context)));
+  }
+
+  loadCachedImage(): Image | undefined {
+    const { launcher } = this.context;
+    const key = migrationKey(launcher, this.all);
+    return key === undefined ? undefined : loadImage(key, launcher.host.dataFolder('image'));
+  }
+
+  async open(shared: SharedMigration, connect: Connect): Promise<void> {
+    const { launcher } = this.context;
+    this.batch = shared.batch;
     const key = shared.image === undefined ? migrationKey(launcher, this.all) : undefined;
     if (key === undefined) await this.openFrom(await shared.image, connect);
     else {
-      const cached = this.usesCache ? loadImage(key, launcher.host.dataFolder('image')) : undefined;
-      const opening = this.openFrom(cached, connect, key);
+      const opening = this.openFrom(shared.cached, connect, key);
       shared.image = opening.catch(() => undefined);
       await opening;
     }
@@ -93,11 +111,6 @@ export class StoreSet {
     return Object.fromEntries(await Promise.all(entries));
   }
 
-  /** Several services share one clock, so seeded times would age in all but the newest of their images. */
-  private get usesCache(): boolean {
-    return Object.keys(this.context.launcher.spec.services ?? {}).length === 0;
-  }
-
   /** Migrates if there is no image. Returns the image if others may use it. */
   private async openFrom(image: Image | undefined, connect: Connect, key?: string): Promise<Image | undefined> {
     if (image === undefined) return this.createImage(connect, key);
@@ -114,16 +127,16 @@ export class StoreSet {
     for (const store of stores) await store.initialize?.();
     const inputs = await migrate({ launcher, stores, database, variables: await connect() }, key !== undefined);
     await activity.idle(stores.map(({ name }) => name));
-    const image = { folder: launcher.host.dataFolder('image'), wallMs: Date.now() };
+    const image = { folder: launcher.host.dataFolder('image'), wallMs: Date.now(), batch: this.batch };
     for (const store of stores) await store.seal(join(image.folder, store.name));
     const isWorthCaching = schemasOf(launcher).some(
-      (schema) => 'command' in schema || Date.now() - startMs >= CACHED_SCHEMA_MS_MIN,
+      (schema) => 'command' in schema || this.batch !== undefined || Date.now() - startMs >= CACHED_SCHEMA_MS_MIN,
     );
     this.loaded = image;
     await this.load(stores);
     // A schema file may have been edited while it loaded.
     if (key === undefined || inputs === undefined || key !== migrationKey(launcher, stores)) return undefined;
-    if (this.usesCache && isWorthCaching) saveImage(key, image, inputs);
+    if (isWorthCaching) saveImage(key, image, inputs);
     return image;
   }
 

@@ -1,4 +1,5 @@
 /** The shared stores of a testbed, and those of each of its services. Names are qualified, as in `orders.postgres`. */
+import { randomUUID } from 'node:crypto';
 import { invariant } from '../../../kernel/invariant.ts';
 import { parseStoreName, sqlName, storeName, viewName } from '../../../kernel/service-names.ts';
 import type { Observations, Row, Table, Views } from '../../../kernel/testbed.ts';
@@ -29,7 +30,8 @@ export class StoreSets {
 
   /** The end of the last migration. */
   get wallMs(): number {
-    return Math.max(...this.sets.map(([, set]) => set.image.wallMs));
+    const sets = this.migrated.length > 0 ? this.migrated : [this.shared];
+    return Math.max(...sets.map(({ image }) => image.wallMs));
   }
 
   private get databases(): (readonly [Service, Database])[] {
@@ -55,9 +57,11 @@ export class StoreSets {
 
   /** `connect` is called once the servers of a set run, and returns the environment of its migration. */
   async open(migrations: SharedMigrations, connect: (service: Service) => Promise<Variables>): Promise<void> {
+    for (const [, set] of this.sets) await set.start();
+    if (migrations.size === 0) this.planMigrations(migrations);
     for (const [service, set] of this.sets) {
-      const migration = migrations.get(service) ?? {};
-      migrations.set(service, migration);
+      const migration = migrations.get(service);
+      invariant(migration !== undefined, 'the testbeds of a run have the same services');
       await set.open(migration, () => connect(service));
     }
   }
@@ -125,6 +129,20 @@ export class StoreSets {
 
   private get sets(): (readonly [Service, StoreSet])[] {
     return [[undefined, this.shared], ...this.services];
+  }
+
+  private get migrated(): StoreSet[] {
+    return this.sets.flatMap(([, set]) => (set.hasMigration ? set : []));
+  }
+
+  /** The services share one clock, so cached images are used only if one run created them all. Otherwise seeded times would age. */
+  private planMigrations(migrations: SharedMigrations): void {
+    const images = new Map(this.migrated.map((set) => [set, set.loadCachedImage()]));
+    const batches = new Set([...images.values()].map((image) => image?.batch));
+    const isUsable = images.size === 1 || (batches.size === 1 && !batches.has(undefined));
+    const batch = images.size > 1 ? randomUUID() : undefined;
+    for (const [service, set] of this.sets)
+      migrations.set(service, { cached: isUsable ? images.get(set) : undefined, batch });
   }
 
   /** Prefixes the names of a service's tables with its own. */

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { appendFileSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { IS_FULL_SIZE } from '../../../../scripts/testdata/test-size.ts';
 import { callerIn, projectWith, run } from './testdata/project.ts';
 
@@ -12,6 +13,7 @@ const RELAY = `
       reply = await fetch(NEXT + request.url, { method: 'POST', signal: AbortSignal.timeout(1000) }).catch(() => {});
     response.writeHead(reply?.status ?? 502).end();
   }).listen(LISTEN);`;
+const IDLE = `node -e "require('http').createServer().listen(process.env.PORT)"`;
 const FILES = {
   'relay.cjs': RELAY,
   'twice.ts': "export default ({ calls }: any) => calls.filter((call: any) => call.method === 'POST').slice(1);",
@@ -65,10 +67,9 @@ test('HTTP/2 to the host of a service gives unknown', async () => {
 test.each(IS_FULL_SIZE ? ['sqlite', 'mysql'] : ['sqlite'])(
   'a check joins postgres, %s and redis exactly',
   async (kind) => {
-    const idle = `node -e "require('http').createServer().listen(process.env.PORT)"`;
     const document = {
       ...CHAIN,
-      services: { 'the-shop': { run: idle, postgres: 'a.sql' }, stock: { run: idle, redis: true, [kind]: 'b.sql' } },
+      services: { 'the-shop': { run: IDLE, postgres: 'a.sql' }, stock: { run: IDLE, redis: true, [kind]: 'b.sql' } },
       never: {
         joined: `select id::text, "State", n + 1 as n, (select count(*) from quorate.stock_redis) as keys
         from the_shop.items join stock.items using (id)`,
@@ -102,4 +103,23 @@ test.each([
 test('a confined call rejects a folder outside its directory', async () => {
   const project = projectWith({ ...CHAIN, services: { front: { ...front, folder: projectWith({}) } } });
   await expect(callerIn(project, true).resultOf({ file: 'quorate.yaml' })).rejects.toThrow('program/not_allowed');
+});
+
+test.runIf(IS_FULL_SIZE)('the migrations of several services are reused only together', async () => {
+  const seed = 'create table run as select hex(randomblob(4)) as id;';
+  const services = { one: { run: IDLE, sqlite: 'one.sql' }, two: { run: IDLE, sqlite: 'two.sql' } };
+  const project = projectWith(
+    { ...CHAIN, services, never: { shown: 'id.mjs' } },
+    { 'one.sql': seed, 'two.sql': `${seed};`, 'id.mjs': "export default ({ tables }) => tables['one.run']" },
+  );
+  vi.stubEnv('QUORATE_MIGRATION_CACHE', 'on');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const readId = () =>
+    callerIn(project)
+      .resultOf({ file: 'quorate.yaml' })
+      .catch(({ message }: Error) => /"id":"(\w+)/.exec(message)![1]);
+  const first = await readId();
+  expect(await readId()).toBe(first);
+  appendFileSync(`${project}/two.sql`, ';');
+  expect(await readId()).not.toBe(first);
 });
