@@ -272,12 +272,12 @@ export interface Testbed {
   recreate(): Promise<void>;
   /** Saves the data and the time of day. */
   snapshot(): Promise<void>;
-  /** Returns to the snapshot with the same processes. False if that is impossible. */
-  restore(): Promise<boolean>;
+  /** Returns to the snapshot with the same processes. False if that is impossible. The timers of `mayBeStale` need not follow. */
+  restore(mayBeStale?: readonly string[]): Promise<boolean>;
   /** Why `restore` last returned false, as a clause such as `a schedule changed the schema`. */
   restoreObstacle(): string | undefined;
-  /** The actor that failed the last `restore`, because it remembers the time of its next job. */
-  staleScheduler(): string | undefined;
+  /** The actors that failed the last `restore`, because they remember the time of their next job. */
+  staleSchedulers(): readonly string[];
   /** Drops the keys that a cache may evict, which are those with a time to live. False if there are none. */
   evict(target: string): Promise<boolean>;
   /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */

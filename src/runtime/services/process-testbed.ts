@@ -114,14 +114,15 @@ export class ProcessTestbed implements Testbed {
   }
 
   /** The time of day returns too, because seeded rows and tokens would otherwise expire after a few schedules. */
-  async restore(): Promise<boolean> {
+  async restore(mayBeStale: readonly string[] = []): Promise<boolean> {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
 
     return this.stores.restore(
       (store) => this.hasTransaction(store),
       async () => {
-        if (!(await this.time.restore())) return `${this.time.scheduler} remembers the time of its next scheduled job`;
+        if (!(await this.time.restore(mayBeStale)))
+          return `${this.time.schedulers[0]} remembers the time of its next scheduled job`;
         this.lines = [];
         return this.stubs.restore();
       },
@@ -136,8 +137,8 @@ export class ProcessTestbed implements Testbed {
     return this.stores.shared.obstacle;
   }
 
-  staleScheduler(): string | undefined {
-    return this.time.scheduler;
+  staleSchedulers(): readonly string[] {
+    return this.time.schedulers;
   }
 
   async evict(target: string): Promise<boolean> {

@@ -19,8 +19,8 @@ const ALIGNMENT = { periodMs: 3_600_000, offsetMs: 237 };
 const REAL_WAIT_MS_MAX = 200;
 
 export class TimeController {
-  /** The actor that did not follow the time of day back in the last `restore`. */
-  scheduler: string | undefined;
+  /** The actors that did not follow the time of day back in the last `restore`. */
+  schedulers: readonly string[] = [];
   private readonly context: TimeContext;
   private readonly processes: ProcessClocks;
   private readonly timers: PendingTimers;
@@ -62,17 +62,18 @@ export class TimeController {
   }
 
   /** Returns false if a process does not follow the time of day back to the snapshot. */
-  async restore(): Promise<boolean> {
+  async restore(mayBeStale: readonly string[]): Promise<boolean> {
     const { clock } = this.context;
-    const before = this.deadlines().filter(({ owner }) => this.context.actors.includes(owner));
+    const before = this.deadlines().filter(
+      ({ owner }) => this.context.actors.includes(owner) && !mayBeStale.includes(owner),
+    );
     const setbackMs = clock.wallMs - (this.snapshotWallMs ?? clock.wallMs);
     clock.advance(0, -setbackMs);
     await this.jumpToAlignment();
     const after = this.deadlines();
-    const actor = this.history.findScheduler(before, after, setbackMs);
-    this.scheduler = actor;
+    this.schedulers = this.history.findSchedulers(before, after, setbackMs);
     this.history.onAligned(after);
-    return actor === undefined;
+    return this.schedulers.length === 0;
   }
 
   async align(): Promise<void> {

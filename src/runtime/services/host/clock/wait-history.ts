@@ -23,16 +23,17 @@ export class WaitHistory {
     this.aligned = new Set(timers.map(({ id }) => id));
   }
 
-  /** Returns the actor. Its wait ends at the same time of day as before, or at the scheduler's maximum interval. */
-  findScheduler(before: readonly Deadline[], after: readonly Deadline[], setbackMs: number): string | undefined {
-    if (setbackMs < SETBACK_MS_MIN) return undefined;
-    return after.find(({ id, remainingMs }) => {
+  /** Returns the actors whose wait ends at the same time of day as before, or at the scheduler's maximum interval. */
+  findSchedulers(before: readonly Deadline[], after: readonly Deadline[], setbackMs: number): string[] {
+    if (setbackMs < SETBACK_MS_MIN) return [];
+    const stale = after.filter(({ id, remainingMs }) => {
       const previous = before.find((timer) => timer.id === id);
       const longestMs = (this.longestMs.get(id) ?? Infinity) + TOLERANCE_MS;
       if (previous === undefined || remainingMs <= longestMs) return false;
       const earlierMs = previous.remainingMs + setbackMs - remainingMs;
       const isCapped = earlierMs > 0 && this.aligned.has(id) && remainingMs > 2 * longestMs;
       return Math.abs(earlierMs) < TOLERANCE_MS || isCapped;
-    })?.owner;
+    });
+    return stale.map(({ owner }) => owner);
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Escape } from '../../../../../kernel/testbed.ts';
 import { escapeRequirements } from '../checks/escapes.ts';
 import type { Deviation } from '../schedule.ts';
-import type { Program, Step } from '../testdata/memory-testbed.ts';
+import { MemoryTestbed, type Program, type Step } from '../testdata/memory-testbed.ts';
 import {
   enqueue,
   every,
@@ -249,4 +249,25 @@ describe('between schedules', () => {
 test('on a shared replica, a round trip after a sleep belongs to the request that is still open', async () => {
   const actions = [steps(['push', 'a']), steps(['sleep', 1_000], ['push', 'b'])];
   expect(await timeline({ actions, plan: { hasOneReplica: true } })).toBe('A push a@0, B push b@1, end@90001');
+});
+
+test('a silent process with a wall-clock timer restarts for the exact clock, but not for each schedule', async () => {
+  const restartsOf = async (job: Program) => {
+    let restores = 0;
+    const testbed = {
+      staleSchedulers: () => ['A', 'B'],
+      async restore(this: MemoryTestbed) {
+        return (await MemoryTestbed.prototype.restore.call(this)) && restores++ > 0;
+      },
+    };
+    const { testbeds } = await search({
+      actions: [increment, increment],
+      background: every(MINUTE, job),
+      finally: passes,
+      testbed,
+    });
+    return testbeds[0]!.starts.filter((actor) => actor === 'B').length - 1;
+  };
+  expect(await restartsOf(steps())).toBe(2);
+  expect(await restartsOf(steps(['get', 'jobs']))).toBeGreaterThan(5);
 });

@@ -65,7 +65,7 @@ export class Explorer {
     const { supervisor } = this.deployment;
     const exchanges = await runIdlePeriod(supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
     const housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
-    let obstacle = await this.restore(housekeeping);
+    let obstacle = await this.restore(housekeeping, [], exchanges.length > 0);
     if (obstacle === undefined && exchanges.length > 0) {
       housekeeping.compare(exchanges, await runIdlePeriod(supervisor, IDLE_JUMPS_MS));
       obstacle = await this.restore(housekeeping);
@@ -81,7 +81,7 @@ export class Explorer {
     housekeeping: Housekeeping,
     options: RunOptions & { readonly needsFresh: boolean },
   ): Promise<ExploredRun> {
-    const { isFresh, restartReason, ...deployment } = await this.prepare(housekeeping, options);
+    const { isFresh, restartReason, ...deployment } = await this.prepare(housekeeping, options, !schedule.isExact);
     const execution = new Execution(deployment, housekeeping, schedule, options);
     const run = await execution.run();
     this.deployment.last = { run, execution };
@@ -92,10 +92,13 @@ export class Explorer {
   async prepare(
     housekeeping: Housekeeping,
     { needsFresh, isConfirming = false }: { readonly needsFresh: boolean; readonly isConfirming?: boolean },
+    hasJumps = false,
   ): Promise<Pick<Deployment, 'supervisor' | 'session'> & Pick<ExploredRun, 'isFresh' | 'restartReason'>> {
     const { isUsed } = this.deployment;
     this.testbed.traceSources(isConfirming);
-    const restartReason = needsFresh ? undefined : ((await this.reset(housekeeping)) ?? (await this.extendSetup()));
+    const restartReason = needsFresh
+      ? undefined
+      : ((await this.reset(housekeeping, hasJumps)) ?? (await this.extendSetup()));
     const isFresh = !isUsed || needsFresh || restartReason !== undefined;
     if (isFresh && (isUsed || isConfirming)) {
       this.deployment.setup = undefined;
@@ -127,7 +130,7 @@ export class Explorer {
   }
 
   /** Returns the reason if the next schedule needs a new deployment. */
-  private async reset(housekeeping: Housekeeping): Promise<string | undefined> {
+  private async reset(housekeeping: Housekeeping, hasJumps: boolean): Promise<string | undefined> {
     const { last, isUsed, setup } = this.deployment;
     if (!isUsed || setup === undefined) return undefined;
     if (last === undefined) return this.restore(housekeeping);
@@ -137,28 +140,38 @@ export class Explorer {
     return this.restore(
       housekeeping,
       this.unrecoveredActors(run, execution).map((actor) => execution.processOf(actor)),
+      hasJumps,
     );
   }
 
-  /** Restarts the `broken` processes and the schedulers, including one that this attempt reveals. */
-  private async restore({ schedulers }: Housekeeping, broken: readonly string[] = []): Promise<string | undefined> {
+  /**
+   * Restarts the `broken` processes and the schedulers, including those that this attempt reveals. A run with jumps can
+   * keep a scheduler that the jumps of the idle period left silent, such as a server with a timer for idle connections.
+   */
+  private async restore(
+    { schedulers, senders }: Housekeeping,
+    broken: readonly string[] = [],
+    hasJumps = false,
+  ): Promise<string | undefined> {
     for (;;) {
-      const obstacle = await this.restoreWith([...schedulers, ...broken]);
-      const scheduler = obstacle && this.testbed.staleScheduler();
-      if (!scheduler || schedulers.has(scheduler)) return obstacle;
-      schedulers.add(scheduler);
+      const known = [...schedulers];
+      const kept = known.filter((actor) => hasJumps && !senders.has(actor));
+      const obstacle = await this.restoreWith([...subtract(known, kept), ...broken], kept);
+      if (obstacle === undefined) return undefined;
+      for (const actor of this.testbed.staleSchedulers()) schedulers.add(actor);
+      if (schedulers.size === known.length) return obstacle;
     }
   }
 
   /** The `restarted` processes start with the data and time of the snapshot, and what they write is then undone. */
-  private async restoreWith(restarted: readonly string[]): Promise<string | undefined> {
+  private async restoreWith(restarted: readonly string[], mayBeStale: readonly string[]): Promise<string | undefined> {
     const { testbed } = this;
     const { supervisor } = this.deployment;
     if ([...supervisor.exits.keys(), ...supervisor.starting].some((actor) => !restarted.includes(actor)))
       return 'a process had exited';
     for (const process of restarted) testbed.kill(process);
     if (restarted.length > 0) await testbed.settle();
-    if (!(await testbed.restore())) return testbed.restoreObstacle() ?? 'the stores could not be reset';
+    if (!(await testbed.restore(mayBeStale))) return testbed.restoreObstacle() ?? 'the stores could not be reset';
     if (restarted.length === 0) return undefined;
     for (const process of new Set(restarted)) await supervisor.restart(process);
     try {
@@ -167,7 +180,7 @@ export class Explorer {
       if (error instanceof FailureError) return 'a process did not start with the data of the setup';
       throw error;
     }
-    return this.restoreWith([]);
+    return this.restoreWith([], mayBeStale);
   }
 
   /** A process may have a broken connection after a fault, unless its program is known to use the store again. */

@@ -27,11 +27,14 @@ export class Housekeeping {
   readonly polls: ReadonlyMap<string, readonly Message[]>;
   /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
   readonly schedulers = new Set<string>();
+  /** The actors that sent anything in the idle period. */
+  readonly senders: ReadonlySet<string>;
   private readonly patterns = new Map<string, Pattern>();
   private readonly startupWork = new Set<string>();
 
   /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
   constructor(idle: readonly Exchange[] = [], hasActions = true) {
+    this.senders = new Set(idle.map(senderOf));
     for (const [key, exchanges] of groupBy(idle, keyOf)) {
       const replies = recurring(exchanges, ({ reply = '' }) => maskTimesAndTokens(reply));
       const isCounter = hasActions && replies.size === 0;

@@ -157,10 +157,11 @@ export class MemoryTestbed implements Partial<Testbed> {
   urls: Testbed['urls'] = () => ({});
   demandsTls = (): boolean => false;
   traceSources = (): void => {};
-  staleScheduler = (): undefined => {};
+  
   restoreObstacle = (): undefined => {};
   log = (): never[] => [];
   escapes = this.log;
+ staleSchedulers = this.log;
   realTimePrograms = this.log;
 
   private launch(actor: string, name: string, onEnd: Thread['onEnd']): void {
