@@ -73,7 +73,9 @@ export class MemoryTestbed implements Partial<Testbed> {
     this.trace = [];
   }
 
-  restore = (): Promise<boolean> => this.reset();
+  async restore(): Promise<boolean> {
+    return this.reset();
+  }
 
   private async reset(): Promise<boolean> {
     this.data = { ...this.saved };
