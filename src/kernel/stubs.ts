@@ -1,5 +1,6 @@
 /** The types of stubs that do more than return canned responses. `quorate/test` documents those of a stub module. */
 import type { Json } from './canonical-json.ts';
+import { urlVariableOf } from './expand-variables.ts';
 
 export interface StubOptions {
   readonly type: 'http' | 'stripe' | 'smtp';
@@ -45,4 +46,8 @@ export interface Webhook extends Pick<WebhookEndpoint, 'service' | 'path'> {
   readonly body: string;
   /** Returns the headers of an attempt, signed at the current time. */
   sign(): Readonly<Record<string, string>>;
+}
+
+export function webhookSecretVariable(stub: string): string {
+  return urlVariableOf(stub).replace(/URL$/, 'WEBHOOK_SECRET');
 }

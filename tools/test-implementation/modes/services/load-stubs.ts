@@ -1,6 +1,11 @@
 /** Reads the stubs of a service's test file. A stub with only routes is a plain one, whatever its name. */
 import { isPlainObject } from '../../../../src/kernel/javascript-values.ts';
-import type { FixedHost, StubOptions, WebhookEndpoint } from '../../../../src/kernel/stubs.ts';
+import {
+  type FixedHost,
+  type StubOptions,
+  type WebhookEndpoint,
+  webhookSecretVariable,
+} from '../../../../src/kernel/stubs.ts';
 import type { StubSpec, TestbedSpec } from '../../../../src/kernel/testbed.ts';
 import { isLocalhost, matchesAddress } from '../../../../src/runtime/services/host/isolation/addresses.ts';
 import { reject } from './reject-field.ts';
@@ -80,7 +85,7 @@ function optionsOf(name: string, settings: StubSettings, file: ServiceFile): Stu
   return {
     type,
     hosts: [host].flat().map((each) => hostOf(each, `${field}.host`)),
-    webhook: webhook === undefined ? undefined : endpointOf(webhook, type, `${field}.webhook`, file),
+    webhook: webhook === undefined ? undefined : endpointOf(webhook, type, name, file),
     module,
     run,
     objects,
@@ -107,9 +112,10 @@ function hostOf(text: string, field: string): FixedHost {
 function endpointOf(
   webhook: NonNullable<StubSettings['webhook']>,
   type: StubOptions['type'],
-  field: string,
+  stub: string,
   file: ServiceFile,
 ): WebhookEndpoint {
+  const field = `stubs.${stub}.webhook`;
   const { to, ...settings } = typeof webhook === 'string' ? { to: webhook } : webhook;
   const { signature = type === 'stripe' ? 'stripe' : 'standard', header, prefix, algorithm, encoding } = settings;
   if (signature !== 'hmac' && (header ?? prefix ?? algorithm ?? encoding) !== undefined)
@@ -123,5 +129,7 @@ function endpointOf(
       to,
       services.map((name) => `${name}/PATH`).join(' or ') || '/PATH, in a file with service: COMMAND',
     );
-  return { ...settings, signature, service, path };
+  // `env` overrides the stub's variables, so the service verifies with that value.
+  const own = { ...file.env, ...file.services[service ?? '']?.env }[webhookSecretVariable(stub)];
+  return { ...(own && !own.includes('$') && { secret: own }), ...settings, signature, service, path };
 }

@@ -118,3 +118,8 @@ test.each([
 ])('%j is rejected', (stubs, message) => {
   expect(() => load(stubs)).toThrow(message);
 });
+
+test('webhooks are signed with the secret that env gives the service', () => {
+  const file = { service: 'node shop.js', env: { STRIPE_WEBHOOK_SECRET: 'own' }, stubs: { stripe: { webhook: '/' } } };
+  expect(stubsOf(serviceFileSchema.parse(file)).stubOptions.get('stripe')?.webhook?.secret).toBe('own');
+});

@@ -2,8 +2,7 @@
  * Delivers the stubs' webhooks. Each delivery is an actor of its own, named after its event. By default they arrive in the
  * order of their emission, after the next response of any actor.
  */
-import { urlVariableOf } from '../../../../../kernel/expand-variables.ts';
-import type { Webhook } from '../../../../../kernel/stubs.ts';
+import { type Webhook, webhookSecretVariable } from '../../../../../kernel/stubs.ts';
 import type { HttpResponse } from '../../../../../kernel/testbed.ts';
 import { Counter } from '../counter.ts';
 import { WEBHOOK_REPLICA, webhookActor } from '../service-plan.ts';
@@ -66,7 +65,7 @@ export class Webhooks {
     const accepted = all.flatMap(({ webhook, rejection }) => (webhook.stub === stub && !rejection ? webhook.type : []));
     const remedy =
       accepted.length === 0
-        ? `check the path, the signature, the secret in ${urlVariableOf(stub).replace(/URL$/, 'WEBHOOK_SECRET')} and the types in webhook.events`
+        ? `check the path, the signature, the secret in ${webhookSecretVariable(stub)} and the types in webhook.events`
         : `correct the handler, or list the subscribed types, as in \`webhook: { to: ${service}${path}, events: [${[...new Set(accepted)].join(', ')}] }\``;
     return `POST ${path} rejected all ${rejected.attempts} attempts of the webhook ${type} (${rejected.rejection}); ${remedy}`;
   }
