@@ -57,10 +57,10 @@ export function holdCall(endpoint: StubEndpoint, request: HttpRequest, sender: S
   const call: RoundTrip = {
     ...common,
     ...(isFromClient && { isFromClient }),
-    release: (fate, onReply, caller = actor, _callee = undefined, outcome = undefined) => {
+    release: (fate, onReply, caller, _callee, outcome) => {
       held.delete(call);
       if (fate === 'lose-request') socket.destroy();
-      else endpoint.activity.track(execute(fate, onReply, caller, outcome));
+      else endpoint.activity.track(execute(fate, onReply, caller ?? actor, outcome));
     },
   };
   held.add(call);

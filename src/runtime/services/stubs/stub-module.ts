@@ -123,7 +123,7 @@ class Instance {
         return structuredClone(calls);
       },
       now: () => this.nowMs,
-      id: (prefix = 'id') => `${prefix}_quorate${++this.ids}`,
+      id: (prefix) => `${prefix}_quorate${++this.ids}`,
       choose: (first, ...others) => {
         this.output.outcomes.push(...others);
         return others.find((each) => each === outcome) ?? first;

@@ -72,8 +72,11 @@ export function keySteps(all: readonly Step[], { conflict, checked, needsAllActo
 
 /** The delivery of an event that the service ignores has only a request and a response. */
 function withoutIgnoredWebhooks(steps: readonly Step[]): Step[] {
+  const isResponse = ({ event }: Step): boolean => event.kind === 'exchange' && event.role === 'response';
   const byActor = groupBy(steps, ({ event }) => actorOf(event) ?? '');
-  const ignored = [...byActor].flatMap(([actor, own]) => (isWebhook(actor) && own.length === 2 ? own : []));
+  const ignored = [...byActor].flatMap(([actor, own]) =>
+    isWebhook(actor) && own.length === 2 && own.some(isResponse) ? own : [],
+  );
   return steps.filter((step) => step === steps.at(-1) || !ignored.includes(step));
 }
 
