@@ -13,7 +13,7 @@ const SETTINGS_FILE =
 const SQL_STEM = /(?:^|_)(?:DB|DATABASE|SQL|DATASOURCE|PG)(?:_|$)/;
 /** The suffixes of an application's variables, by the suffix of the store's variable. */
 const SUFFIXES = {
-  URL: /_(?:UR[LI]|DSN|CONNECTION_STRING)$/,
+  URL: /_(?:UR[LI]|DSN|CONNECTION_STRING|BROKERS?|BOOTSTRAP_SERVERS?)$/,
   HOST: /_(?:HOST(?:NAME)?|SERVER)$/,
   PORT: /_PORT$/,
   USER: /_USER(?:NAME)?$/,
