@@ -14,6 +14,7 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const SOURCE = join(ROOT, 'e2e/store-bugs');
 const SEARCH = ['--quick', '--restart', '--threads', '1'];
 const CORRECT_RUNS = 5;
+const TIMEOUT_MS = 600_000;
 
 interface Keys {
   readonly env?: object;
@@ -37,7 +38,7 @@ export function storeBugChecks(scratch: string, env: Record<string, string>): re
       [true, false].map((hasBug) => ({
         name: `store-bugs: ${store}: ${hasBug ? 'bug' : 'correct'}: ${name}`,
         run: async () => {
-          built ??= runToSuccess('npm', ['run', '--silent', 'build'], { cwd: ROOT, env });
+          built ??= runToSuccess('npm', ['run', '--silent', 'build'], { cwd: ROOT, env, timeoutMs: TIMEOUT_MS });
           await built;
           if (!existsSync(cwd)) await install(store, project);
           const variables = { ...common.env, ...keys?.env, CASE: name, BUG: Number(hasBug) };
@@ -72,7 +73,7 @@ async function expectToHold(project: Project): Promise<string> {
 async function expectVerdict(expected: string, flags: readonly string[], project: Project): Promise<string> {
   const startMs = performance.now();
   const args = [join(ROOT, 'dist/quorate.mjs'), 'test', '--json', ...flags];
-  const { stdout, stderr } = await runProgram(process.execPath, args, project);
+  const { stdout, stderr } = await runProgram(process.execPath, args, { ...project, timeoutMs: TIMEOUT_MS });
   const { verdict = 'error', summary = stdout + stderr } = JSON.parse(stdout || '{}') as Record<string, string>;
   const outcome = `${verdict} after ${Math.round((performance.now() - startMs) / 1_000)} s: ${summary}`;
   expectThat(verdict === expected, `${flags.join(' ')}: ${outcome}`);
