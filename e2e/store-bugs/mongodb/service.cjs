@@ -4,7 +4,9 @@ const { MongoClient } = require('mongodb');
 
 const hasBug = process.env.BUG === '1';
 const client = new MongoClient(process.env.MONGODB_URL);
-const [stock, users, doctors, accounts] = ['stock', 'users', 'doctors', 'accounts'].map((name) => client.db().collection(name));
+const [stock, users, doctors, accounts] = ['stock', 'users', 'doctors', 'accounts'].map((name) =>
+  client.db().collection(name),
+);
 
 const transaction = (work) => client.withSession((session) => session.withTransaction(work));
 const credit = (_id, amount, options) => accounts.updateOne({ _id }, { $inc: { balance: amount } }, options);
@@ -17,7 +19,9 @@ const handlers = {
   },
   async duplicateUser() {
     if (await users.findOne({ name: 'ann' })) return;
-    await users.insertOne({ name: 'ann' }).catch((error) => error.code === 11000 || Promise.reject(error));
+    await users.insertOne({ name: 'ann' }).catch((error) => {
+      if (error.code !== 11000) throw error;
+    });
   },
   writeSkew: (name) =>
     transaction(async (session) => {

@@ -41,6 +41,10 @@ export function layoutOf(content: Buffer): string {
   return hex(HEADER.pageSize) + hex(HEADER.schemaCookie);
 }
 
+export function usesWal(content: Buffer): boolean {
+  return content[HEADER.journalMode] === 2;
+}
+
 export function withoutWal(content: Buffer): Buffer {
   if (content.length < HEADER.bytes) return content;
   return Buffer.from(content).fill(1, HEADER.journalMode, HEADER.journalMode + 2);

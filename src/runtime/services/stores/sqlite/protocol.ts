@@ -8,6 +8,7 @@ import { Transform } from 'node:stream';
 import type { Row, Statement, TableChanges } from '../../../../kernel/testbed.ts';
 import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { collapse, ROWS_SHOWN } from '../sql-statement.ts';
+import { usesWal } from './database-file.ts';
 import { LITERAL_OR_COMMENT } from './query.ts';
 import { compareVersions, EMPTY_VERSION, type Version } from './tables.ts';
 
@@ -52,8 +53,7 @@ export class SqliteProtocol implements Protocol {
       this.context.abort(
         `The service uses ${text}, under which transactions cannot be scheduled: remove it for this test.`,
       );
-    // Drivers send pragmas on each new connection.
-    if (kind === 'done' || /^\s*pragma\b/i.test(text)) return request;
+    if (kind === 'done' || this.isHarmlessPragma(kind, text)) return request;
     return { ...request, statement: kind === 'commit' ? COMMIT : statementOf(kind, text, this.context.latest) };
   }
 
@@ -64,6 +64,13 @@ export class SqliteProtocol implements Protocol {
     this.step = kind;
     if (kind === 'commit') this.beforeCommit = this.committed();
     return { length, isPrompt: true };
+  }
+
+  /** Drivers send pragmas on each new connection. A switch to or from WAL is held, because two at once fail. */
+  private isHarmlessPragma(kind: string, sql: string): boolean {
+    if (!/^\s*pragma\b/i.test(sql)) return false;
+    if (!/journal_mode/i.test(sql)) return kind === 'read' || kind === 'begin';
+    return !/[=(]/.test(sql) || /\bwal\b/i.test(sql) === usesWal(this.committed().content);
   }
 
   /** The codec runs in the handler of a socket, where nothing would catch an exception. */

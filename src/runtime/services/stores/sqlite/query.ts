@@ -1,6 +1,6 @@
 /** Runs a SQL check on a scratch copy of the database, with the views in the attached schema `quorate`. */
 import { createContext, Script } from 'node:vm';
-import type { Database, JSValue } from 'node-sqlite3-wasm';
+import type { Database } from 'node-sqlite3-wasm';
 import { jsonOrText } from '../../../../kernel/json-or-text.ts';
 import type { Observations, Row, TestbedSpec } from '../../../../kernel/testbed.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
@@ -59,9 +59,7 @@ function loadViews(database: Database, sql: string, observations: Observations, 
       insert.run(
         columns.map(([name, type]) => {
           const value = row[name] ?? null;
-          return value !== null && (type === 'jsonb' || typeof value === 'object')
-            ? JSON.stringify(value)
-            : (value as JSValue);
+          return value !== null && (type === 'jsonb' || typeof value === 'object') ? JSON.stringify(value) : value;
         }),
       );
     insert.finalize();

@@ -68,6 +68,11 @@ describe.each(['delete', 'wal'])('in journal mode %s', (mode) => {
     expect(userFiles()).toEqual(original);
   });
 
+  test('setting the journal mode is a step only if it changes the mode', async () => {
+    await start('db.execute("pragma journal_mode = wal")');
+    expect(testbed.held()).toHaveLength(mode === 'wal' ? 0 : 1);
+  });
+
   test('an injected SQLITE_BUSY outlasts the busy timeout', async () => {
     await start('db.execute("delete from t")');
     expect(await step('error')).toBe('delete from t => SQLITE_BUSY');
