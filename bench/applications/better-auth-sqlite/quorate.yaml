@@ -9,5 +9,3 @@ actions:
   - { get: '/api/auth/magic-link/verify?token=$token', times: 2 }
 never:
   one link gave two sessions: select count(*) from session having count(*) > 1
-# The fixed version does not retry a transaction that loses the race.
-allow_errors: [500]
