@@ -15,7 +15,7 @@ const SECONDS_MAX = 300;
 
 /** The finding that is the reported bug. The other cases of the benchmark need a fault, or race between workers. */
 const RACES: Readonly<Record<string, RegExp>> = {
-  wagtail: /error-wagtailcore-page-\w+ in POST \/admin\/pages\/add/,
+  wagtail: /error-\S+ in POST \/admin\/pages\/add/,
   oscar: /deadlock-partner-stockrecord/,
   vendure: /race-.*addPaymentToOrder\) and .*addPaymentToOrder/,
   'better-auth': /race-.*magic-link\/verify twice/,

@@ -96,7 +96,8 @@ test.each([
   [{ delete: '/reveal' }, [], ['DELETE /reveal twice: both requests can succeed, which is idempotent']],
 ])('a row that two requests both consume is reported or listed: %o', async (request, kinds, ignored) => {
   const files = { ...FILES, 'schema.sql': "create table notes as select 'read once' as text" };
-  const result = await scan(projectWith({ ...BANK, scan: { recording: [request] } }, files));
+  const result = await scan(projectWith({ ...BANK, scan: { recording: [{ get: '/noop' }, request] } }, files));
+  expect(result.exercised.writing_requests).toBe(1);
   expect(result.scan).toMatchObject({ findings: kinds.map((kind) => ({ kind })), ignored });
 });
 

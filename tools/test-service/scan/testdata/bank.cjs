@@ -22,6 +22,7 @@ const routes = {
     await row(`update accounts set balance = ${FIXED ? 'balance' : balance} + $2 where id = $1`, id, amount);
     return [200];
   },
+  noop: async () => [200, await row('do $$ begin end $$')],
   async reveal() {
     const note = await row(FIXED ? 'delete from notes returning *' : 'select * from notes');
     await row('delete from notes');

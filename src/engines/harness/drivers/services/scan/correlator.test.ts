@@ -34,6 +34,7 @@ const CONVERSATIONS: Record<string, Conversation> = {
     [{ headers: FORM, body: `state=${encodeURIComponent(token)}` }, { headers: { location: `/orders/${order}/` } }],
     [{ path: `/orders/${order}/attach/${slug}` }],
   ],
+  'a short link': ({ slug }) => [[{}, { body: json({ link: `http://app.test/${slug}` }) }], [{ path: `/${slug}` }]],
   'a GraphQL argument': ({ order }) => [
     [{}, { body: json({ data: { createOrder: { id: order } } }) }],
     [{ body: json({ query: `mutation { pay(orderId: ${order}, amount: 1) }` }) }],

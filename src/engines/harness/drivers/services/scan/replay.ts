@@ -1,5 +1,6 @@
 /** Sends the requests of a recording in order, and records what each one reads and writes. */
 import type { HttpResponse } from '../../../../../kernel/testbed.ts';
+import { readOutcome } from '../checks/outcome.ts';
 import { isSuccess } from '../checks/success.ts';
 import { runBackgroundWork, runClient } from '../execution/boot.ts';
 import type { Session } from '../execution/build-request.ts';
@@ -68,11 +69,15 @@ export class Player {
     const { supervisor } = this;
     for (const process of supervisor.exits.keys()) await supervisor.restart(process);
     await supervisor.probe();
+    const before = 'method' in request && request.method === 'GET' ? await this.readState() : undefined;
     const scheduler = new Scheduler(supervisor, undefined, this.housekeeping);
     const { session, response, problem } = await runClient(scheduler, 'A', [request], this.session);
     this.session = session;
     const work = (): Exchange[] =>
       exchangesOf(scheduler.events).filter(({ role, isSignificant }) => role === 'round-trip' && isSignificant);
+    // A proxy must assume that a cursor or a function writes, which would make most pages a case.
+    if (before !== undefined && effectsOf(work()).length > 0 && before === (await this.readState()))
+      for (const exchange of work()) Object.assign(exchange, { hasEffect: false });
     const effects = effectsOf(work()).length;
     if (effects > 0 || request.waitMs) await runBackgroundWork(scheduler, request.waitMs ?? WAIT_MS);
     const waitMs = request.waitMs ?? (effectsOf(work()).length > effects ? WAIT_MS : undefined);
@@ -86,6 +91,13 @@ export class Player {
       work: work(),
     };
     return { step, response, problem: isOk ? problem : `got ${describeResponse(response)}` };
+  }
+
+  private async readState(): Promise<string | undefined> {
+    const { plan, testbed } = this.supervisor;
+    if (await testbed.isLocked()) return undefined;
+    const { tables, entries } = await readOutcome(plan, testbed, []);
+    return JSON.stringify([tables, entries]);
   }
 
   private async sendRecorded(entry: Extract<Entry, { action: unknown }>, correlator: Correlator): Promise<Sent> {

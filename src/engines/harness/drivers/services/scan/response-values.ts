@@ -11,6 +11,7 @@ const VALUE_HEADER = /token|auth|etag|session|[cx]srf|nonce|-id$/;
 const HIDDEN_FIELD = /<(?:input\b[^<>]*\btype=["']?hidden|meta\b[^<>]*[cx]srf)[^<>]*>/gi;
 const LINK = /\b(?:href|action|hx-\w+)="([^"]{1,500})"/g;
 const URL_VALUE = /(\/([A-Za-z][\w-]*)\/|\b(\w+)=)(?=([\w%.~-]+))/g;
+const LAST_SEGMENT = '/([^/?#]+)/?(?:[?#]|$)';
 const SCRIPT_TOKEN = /\b\w{0,20}(?:token|csrf|nonce)\w{0,20}["']? ?[:=] ?["'](?=[\w+/=.-]{16})/gi;
 
 export interface ResponseValue {
@@ -32,7 +33,7 @@ export function valuesOf(response: HttpResponse): ResponseValue[] {
     ...Object.keys(headers)
       .filter((header) => VALUE_HEADER.test(header))
       .map((header) => ({ source: { header, match: '\\S+$' }, name: header, owner: '' })),
-    ...urlLocations(headers.location ?? '', { header: 'location' }),
+    ...wholeUrlLocations(headers.location ?? '', { header: 'location' }),
     ...(typeof json === 'string' && json === body ? textLocations(body) : []),
   ];
   const distinct = [...new Map(locations.map((each) => [JSON.stringify(each.source), each])).values()];
@@ -52,6 +53,13 @@ function cookieLocation(cookie: string): Location {
   const name = cookie.replace(/=.*/s, '');
   const match = `(?:^|,)${name.replaceAll(/[^\w-]/g, '\\$&')}=([^;,]*)`;
   return { source: { header: 'set-cookie', match }, name, owner: '', isCookie: true };
+}
+
+/** The last segment may follow no name, as in a short link. */
+function wholeUrlLocations(url: string, source: SaveSource): Location[] {
+  const last = new RegExp(LAST_SEGMENT).exec(url)?.[1] ?? '';
+  const unnamed = { source: { ...source, match: LAST_SEGMENT }, name: 'id', owner: '' };
+  return [...urlLocations(url, source), ...(maskValues(last) === last ? [] : [unnamed])];
 }
 
 function urlLocations(url: string, source: SaveSource): Location[] {
@@ -83,7 +91,7 @@ function jsonValues(json: Json, path: readonly string[]): ResponseValue[] {
       .flatMap(([key, value]) => jsonValues(value, [...path, key]));
   const [name = 'id', owner = ''] = path.filter((key) => !/^(?:\d+|data|results?|nodes?|edges)$/.test(key)).reverse();
   const [source, text] = [{ field: path.join('.') || '.' }, String(json)];
-  const inUrl = /^(?:https?:)?\//.test(text) ? urlLocations(text, source) : [];
+  const inUrl = /^(?:https?:)?\//.test(text) ? wholeUrlLocations(text, source) : [];
   return [
     { source, name, owner, text },
     ...inUrl.map((each) => ({ ...each, text: new RegExp(each.source.match ?? '').exec(text)?.[1] ?? text })),
