@@ -11,7 +11,7 @@ const text = z.string().catch('');
 const pairs = z.array(z.object({ name: z.string(), value: text })).catch([]);
 const content = z.object({ mimeType: text, text, params: pairs }).catch({ mimeType: '', text: '', params: [] });
 const entrySchema = z.object({
-  startedDateTime: text,
+  startedDateTime: z.coerce.date().transform(Number).catch(Number.NaN),
   request: z.object({
     method: z.string().toUpperCase(),
     url: z
@@ -44,7 +44,7 @@ export function readHar(
   const origins = given.size > 0 ? given : new Map(recorded.slice(0, 1).map((origin) => [origin, defaultService]));
   for (const origin of origins.keys()) if (!recorded.includes(origin)) failOnOrigin(origin, recorded);
   const sites = [...origins.keys()].map((origin) => siteOf(new URL(origin)));
-  for (const entry of entries.sort((a, b) => Date.parse(a.startedDateTime) - Date.parse(b.startedDateTime) || 0)) {
+  for (const entry of entries.sort((a, b) => a.startedDateTime - b.startedDateTime || 0)) {
     const { url, method } = entry.request;
     if (origins.has(url.origin))
       recording.add(entry.number, requestOf(entry), responseOf(entry), origins.get(url.origin));

@@ -18,11 +18,11 @@ export class Recording {
   readonly ignored = new Map<string, number>();
 
   add(number: number, request: HttpRequest, response: HttpResponse, service: string | undefined): void {
-    const { method, path } = request;
-    const type = response.headers?.['content-type'] ?? '';
-    if (method === 'OPTIONS' || method === 'HEAD') return this.ignore('OPTIONS and HEAD');
-    if (method === 'GET' && (ASSET_PATH.test(path) || ASSET_TYPE.test(type))) return this.ignore('static assets');
-    if (method === 'GET' && type.includes('event-stream')) return this.ignore('event streams');
+    const reason = whyHarmless(request, response);
+    if (reason !== undefined) {
+      this.ignore(reason);
+      return;
+    }
     const action = { ...toAction(request), service };
     const problem =
       this.entries.length < ENTRIES_MAX ? whyUnsupported(request) : `a scan takes ${ENTRIES_MAX} requests`;
@@ -51,6 +51,14 @@ export class Recording {
         : entry,
     );
   }
+}
+
+function whyHarmless({ method, path }: HttpRequest, { headers }: HttpResponse): string | undefined {
+  const type = headers?.['content-type'] ?? '';
+  if (method === 'OPTIONS' || method === 'HEAD') return 'OPTIONS and HEAD';
+  if (method !== 'GET') return undefined;
+  if (ASSET_PATH.test(path) || ASSET_TYPE.test(type)) return 'static assets';
+  return type.includes('event-stream') ? 'event streams' : undefined;
 }
 
 function whyUnsupported({ method, headers, body = '' }: HttpRequest): string | undefined {

@@ -62,7 +62,7 @@ export async function runScan(source: TestFile, request: ServiceRequest, context
   const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
   try {
     const session = new ScanSession(
-      { ...settings, source: { ...source, document }, writeFile: servers.writeFile },
+      { ...settings, source: { ...source, document }, writeFile: servers.writeFile.bind(servers) },
       testbeds,
       context,
     );

@@ -38,8 +38,10 @@ const routes = {
   },
 };
 
-require('node:http').createServer(async (request, response) => {
+async function handle(request, response) {
   const route = routes[request.url.split('/').at(-1)] ?? (async () => [200]);
   const [status, body = {}, headers] = await route(await json(request).catch(() => ({})), request).catch(() => [500]);
   response.writeHead(status, headers).end(JSON.stringify(body));
-}).listen(PORT, '127.0.0.1');
+}
+
+require('node:http').createServer((request, response) => void handle(request, response)).listen(PORT, '127.0.0.1');

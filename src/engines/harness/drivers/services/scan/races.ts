@@ -51,7 +51,7 @@ async function runSerialOrders(
   record.horizonMs = longest.longestDelayMs;
   const first = [longest, await search.attempt(itemAt(ORDERS, 1))];
   const repeated = await runAll(search, ORDERS.slice(0, isCopy ? 1 : 2));
-  const statusesOf = ({ responses }: ServiceRun): string => responses.map(({ status }) => status).join();
+  const statusesOf = ({ responses }: ServiceRun): string => JSON.stringify(responses.map(({ status }) => status));
   const isStable = repeated.every((run, index) => statusesOf(run) === statusesOf(itemAt(first, index)));
   const warm = itemAt(repeated, 0);
   // The prelude may have taken what the first request needs.
