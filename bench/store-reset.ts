@@ -1,6 +1,5 @@
 /** Measures whether the cost of a reset between two schedules follows the writes, and not the size of the seed. */
 import type { Testbed } from '../src/kernel/testbed.ts';
-import { STORE_NAMES, type StoreName } from '../src/runtime/services/stores/catalog.ts';
 import { CLIENTS, directUrl, StoreProject } from '../src/runtime/services/stores/testdata/store-project.ts';
 import { median, type Row, type Topic } from './topic.ts';
 
@@ -10,6 +9,9 @@ const RATIO_MAX = 2;
 const TABLE = 'create table items (id serial primary key, name text); insert into items (name)';
 const SQL_WRITES =
   "update items set name = 'a' where id = 100; delete from items where id = 20000; insert into items (name) values ('b')";
+
+const STORE_NAMES = ['postgres', 'mysql', 'redis'] as const;
+type StoreName = (typeof STORE_NAMES)[number];
 
 const WORKLOADS: Record<StoreName, (rows: number) => { schema?: string; setup?: string; writes: string }> = {
   postgres: (rows) => ({

@@ -175,12 +175,11 @@ export const serviceFileSchema = z.strictObject({
       z.array(name),
       z.record(
         name,
-        z
-          .union([
-            routes,
-            stubSettings.extend({ routes: routes.optional().describe('Canned responses, which take precedence.') }),
-          ])
-          .nullable(),
+        z.union([
+          routes,
+          stubSettings.extend({ routes: routes.optional().describe('Canned responses, which take precedence.') }),
+          z.null(),
+        ]),
       ),
     ])
     .default([])

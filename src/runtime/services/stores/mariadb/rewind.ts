@@ -174,7 +174,9 @@ export class Rewinder {
 async function copyTable(table: TableDescription, database: string, run: Run): Promise<string | undefined> {
   if (table.type === 'SEQUENCE' || (await run(`select 1 from ${table.quoted} limit 1`)).length === 0) return undefined;
   const copy = `${database}.${copyName(table.id)}`;
-  await run(`create or replace table ${copy} like ${table.quoted}; ${copyRows(table, table.quoted, copy)}; analyze table ${copy}`);
+  await run(
+    `create or replace table ${copy} like ${table.quoted}; ${copyRows(table, table.quoted, copy)}; analyze table ${copy}`,
+  );
   return copy;
 }
 

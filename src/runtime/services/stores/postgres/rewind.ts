@@ -158,7 +158,9 @@ export class Rewinder {
     const all: Omit<Relation, 'saved'>[] = [];
     for (const { name: database } of await this.cluster.databases()) {
       const relations = await this.cluster.queryJson<Omit<Relation, 'saved'>>(database, LIST_RELATIONS);
-      const oids = relations.filter(({ file }) => this.recent?.has(this.originalFile(file)) ?? true).map(({ oid }) => oid);
+      const oids = relations
+        .filter(({ file }) => this.recent?.has(this.originalFile(file)) ?? true)
+        .map(({ oid }) => oid);
       const isWritten = `oid = any ('{${oids.join(',')}}')`;
       // The update makes sessions forget the page of their last insert, as they do after each restore.
       if (oids.length > 0)
