@@ -63,7 +63,7 @@ const LONG = [
   'src/runtime/processes/disks/power-loss.test.ts',
   'src/runtime/processes/open-simulator.test.ts',
   'src/runtime/services/proxy/real-stores.test.ts',
-  'src/runtime/services/stores/{contract,migration,postgres/server,sqlite/server,mongodb/server}.test.ts',
+  'src/runtime/services/stores/{contract,broker-contract,migration,postgres/server,sqlite/server,mongodb/server,rabbitmq/server}.test.ts',
   'src/runtime/threads/worker-pool.test.ts',
   'src/runtime/sandboxes/go/{go,prepare}.test.ts',
   'src/runtime/sandboxes/javascript/fidelity.test.ts',

@@ -14,13 +14,14 @@ async function publish(channel, id) {
 }
 
 function api(channel) {
-  createServer(async (request, response) => {
+  const handle = async (request, response) => {
     const id = request.url.split('/').pop();
     const isDirect = bug === 'dual-write';
     const { rowCount } = await db.query('insert into payments values ($1, $2) on conflict do nothing', [id, isDirect]);
     if (isDirect && rowCount > 0) await publish(channel, id);
     response.end();
-  }).listen(process.env.PORT, '127.0.0.1');
+  };
+  createServer((request, response) => void handle(request, response)).listen(process.env.PORT, '127.0.0.1');
 }
 
 async function relay(channel) {

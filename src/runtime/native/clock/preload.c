@@ -290,6 +290,15 @@ int pthread_cond_clockwait(pthread_cond_t *condition, pthread_mutex_t *mutex, cl
   return WAIT_UNTIL(timeout, REAL(pthread_cond_clockwait)(condition, mutex, id, limit));
 }
 
+#if __has_include(<threads.h>)
+#include <threads.h>
+
+/* The C11 function does not call the wrapper above. librdkafka uses it. */
+int cnd_timedwait(cnd_t *condition, mtx_t *mutex, const struct timespec *timeout) {
+  return WAIT_UNTIL(timeout, REAL(cnd_timedwait)(condition, mutex, limit));
+}
+#endif
+
 int sem_timedwait(sem_t *semaphore, const struct timespec *timeout) {
   return WAIT_UNTIL(timeout, REAL(sem_timedwait)(semaphore, limit));
 }

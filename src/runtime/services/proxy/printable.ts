@@ -13,7 +13,11 @@ export function printable(bytes: Buffer): string {
   return isUtf8(bytes) && !/[^\P{Cc}\t\n\r]/u.test(text) ? text : BINARY;
 }
 
-/** JSON, text, or else Base64. PostgreSQL's text has no NUL. */
+/** Binary data is in Base64. PostgreSQL's text has no NUL. */
+export function bodyText(bytes: Buffer): string {
+  return bytes.toString(isUtf8(bytes) && !bytes.includes(0) ? 'utf8' : 'base64');
+}
+
 export function bodyValue(bytes: Buffer): Json {
-  return isUtf8(bytes) && !bytes.includes(0) ? jsonOrText(bytes.toString()) : bytes.toString('base64');
+  return jsonOrText(bodyText(bytes));
 }

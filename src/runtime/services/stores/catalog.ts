@@ -107,6 +107,33 @@ const DEFINITIONS = {
     },
     start: async (context) => (await import('./rabbitmq/server.ts')).RabbitMq.start(context),
   },
+  kafka: {
+    description: 'true, or a command that creates topics.',
+    hasSeed: true,
+    urlVariable: 'KAFKA_BROKERS',
+    address: { pattern: /kafka|redpanda|:9092$/i, prefix: 'KAFKA_' },
+    isSql: false,
+    canEvict: false,
+    messageFields: ['topic', 'key', 'partition'],
+    views: {
+      records: {
+        columns: {
+          topic: 'text',
+          partition: 'int',
+          seq: 'int',
+          key: 'text',
+          state: 'text',
+          deliveries: 'int',
+          committed_by: 'jsonb',
+          headers: 'jsonb',
+          body: 'jsonb',
+        },
+        shown: ['topic', 'seq', 'state', 'deliveries', 'body'],
+        entry: { key: 'location', value: 'body' },
+      },
+    },
+    start: async (context) => (await import('./kafka/server.ts')).Kafka.start(context),
+  },
 } satisfies Record<string, StoreDefinition>;
 
 export type StoreName = keyof typeof DEFINITIONS;

@@ -47,6 +47,12 @@ export interface Store {
   timers?(): StoreTimer[];
   /** Lets the actor's sessions time out during a pause that begins now. */
   onPause?(actor: string, pauseMs: number): void;
+  /** Called after each jump of the clock, before the actors' timers fire. */
+  onAdvance?(ms: number, suspended: readonly string[]): Promise<void>;
+  /** The actors whose clients cannot follow the time of day back by this much, and must restart. */
+  staleClients?(setbackMs: number): string[];
+  /** Whether clients are in a handshake with backoffs, which the next long jump would make them start again. */
+  isRecovering?(suspended: readonly string[]): boolean;
 }
 
 export interface StoreTimer {

@@ -12,6 +12,7 @@ const STEP_MS = 1;
 /** Cron libraries skip a run that is a second late. */
 const DRIFT_MS_MAX = 250;
 const BRIEF_WAITS_MAX = 4;
+const RECOVERY = { stepMs: 500, stepsMax: 40 };
 const STORE_TIMEOUTS_MAX = 1_000;
 /** A schedule begins whole hours after the start of the processes, plus an offset at which no usual period ends. */
 const ALIGNMENT = { periodMs: 3_600_000, offsetMs: 237 };
@@ -68,10 +69,11 @@ export class TimeController {
       ({ owner }) => this.context.actors.includes(owner) && !mayBeStale.includes(owner),
     );
     const setbackMs = clock.wallMs - (this.snapshotWallMs ?? clock.wallMs);
+    const staleClients = this.context.stores().flatMap((store) => store.staleClients?.(setbackMs) ?? []);
     clock.advance(0, -setbackMs);
     await this.jumpToAlignment();
     const after = this.deadlines();
-    this.schedulers = this.history.findSchedulers(before, after, setbackMs);
+    this.schedulers = [...new Set([...this.history.findSchedulers(before, after, setbackMs), ...staleClients])];
     this.history.onAligned(after);
     return this.schedulers.length === 0;
   }
@@ -100,6 +102,7 @@ export class TimeController {
     this.driftMs -= slewMs;
     this.move(Math.ceil(ms), Math.ceil(ms) - slewMs);
     await this.fireDue(ms);
+    if (ms >= RECOVERY.stepMs) await this.awaitRecovery(RECOVERY.stepMs);
     this.history.record(await this.finishStep());
   }
 
@@ -127,8 +130,25 @@ export class TimeController {
       await activity.idle(stores().map(({ name }) => name));
     }
     await this.fireDue(periodMs);
+    await this.awaitRecovery(0);
     await this.finishStep();
     this.suspended = [];
+  }
+
+  /** Extends a jump by short steps until the clients of every store have recovered from it. */
+  private async awaitRecovery(wallStepMs: number): Promise<void> {
+    const { proxies, stores } = this.context;
+    const { suspended } = this;
+    for (
+      let step = 0;
+      step < RECOVERY.stepsMax && stores().some((store) => store.isRecovering?.(this.suspended));
+      step++
+    ) {
+      this.suspended = [...suspended, ...proxies.held().map(({ actor }) => actor)];
+      this.move(RECOVERY.stepMs, wallStepMs);
+      await this.fireDue(RECOVERY.stepMs);
+    }
+    this.suspended = suspended;
   }
 
   private move(monotonicMs: number, wallMs = monotonicMs): void {
@@ -138,6 +158,7 @@ export class TimeController {
 
   /** The stores go first: a blocking read must time out in the server before its client gives up on it. */
   private async fireDue(jumpMs: number): Promise<void> {
+    for (const store of this.context.stores()) await store.onAdvance?.(jumpMs, this.suspended);
     let due = this.dueTimers();
     for (let count = 0; count < STORE_TIMEOUTS_MAX; count++) {
       const timeout = due.find(({ kind }) => kind === 'store');

@@ -1,5 +1,6 @@
 /** The commands with which the contract suite exercises each store. The compiler requires an entry per store. */
 import type { StoreName } from '../catalog.ts';
+import { KAFKA_CONTRACT } from '../kafka/testdata/contract.ts';
 import { MONGODB_CONTRACT } from '../mongodb/testdata/contract.ts';
 import { type Connect, scriptClient } from './script-client.ts';
 import { RABBITMQ_CONTRACT } from '../rabbitmq/testdata/contract.ts';
@@ -113,6 +114,7 @@ export const CONTRACTS: Record<StoreName, Contract> = {
   },
   mongodb: MONGODB_CONTRACT,
   rabbitmq: RABBITMQ_CONTRACT,
+  kafka: KAFKA_CONTRACT,
   redis: {
     setup: 'SET a 1; SET cached 1 EX 100; RPUSH list x y; XADD jobs 1-1 n 1; XGROUP CREATE jobs g 0; SELECT 1; SET a other; SELECT 0',
     reads: ['MGET a b cached é; TTL a; TTL cached; LRANGE list 0 -1', 'XPENDING jobs g', 'SELECT 1; GET a; SELECT 0'],

@@ -8,6 +8,7 @@ import pg from 'pg';
 import type { Exit, StoreSpec, Testbed, Testbeds } from '../../../../kernel/testbed.ts';
 import { createPrograms } from '../../../programs/programs.ts';
 import { STORES, type StoreName } from '../catalog.ts';
+import { connectKafka } from '../kafka/testdata/contract.ts';
 import { connectMongoDb } from '../mongodb/testdata/contract.ts';
 import { type Client, type Connect, scriptClient } from './script-client.ts';
 import { connectRabbitMq } from '../rabbitmq/testdata/contract.ts';
@@ -29,6 +30,7 @@ export const CLIENTS: Record<StoreName, Connect> = {
   sqlite: scriptClient(process.execPath, new URL('../sqlite/testdata/client.cjs', import.meta.url)),
   mongodb: connectMongoDb,
   rabbitmq: connectRabbitMq,
+  kafka: connectKafka,
   redis: async (url) => {
     const client = new Redis(url, { lazyConnect: true, retryStrategy: null }).on('error', () => {});
     await client.connect();

@@ -158,8 +158,12 @@ export class Explorer {
       const kept = known.filter((actor) => hasJumps && !senders.has(actor));
       const obstacle = await this.restoreWith([...subtract(known, kept), ...broken], kept);
       if (obstacle === undefined) return undefined;
-      for (const actor of this.testbed.staleSchedulers()) schedulers.add(actor);
-      if (schedulers.size === known.length) return obstacle;
+      const stale = this.testbed.staleSchedulers();
+      // A broker's client sends heartbeats that are no round trips, so it is not silent.
+      const hidden = kept.filter((actor) => stale.includes(actor));
+      for (const actor of stale) schedulers.add(actor);
+      for (const actor of hidden) senders.add(actor);
+      if (schedulers.size === known.length && hidden.length === 0) return obstacle;
     }
   }
 

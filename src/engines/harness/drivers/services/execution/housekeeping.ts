@@ -28,7 +28,7 @@ export class Housekeeping {
   /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
   readonly schedulers = new Set<string>();
   /** The actors that sent anything in the idle period. */
-  readonly senders: ReadonlySet<string>;
+  readonly senders: Set<string>;
   private readonly patterns = new Map<string, Pattern>();
   private readonly startupWork = new Set<string>();
 
