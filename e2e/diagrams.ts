@@ -69,7 +69,7 @@ async function withHost(context: CheckContext, use: (host: Host) => Promise<stri
   const { root, scratch, env, productNode } = context;
   const extensions = { 'io.modelcontextprotocol/ui': { mimeTypes: ['text/html;profile=mcp-app'] } };
   const client = new Client({ name: 'host', version: '1' }, { capabilities: { extensions } });
-  const args = [join(root, 'dist/quorate.mjs'), 'serve', '--run', join(root, 'src/engines/harness/testdata')];
+  const args = [join(root, 'dist/quorate.mjs'), 'serve', '--run', root];
   await client.connect(new StdioClientTransport({ command: productNode, args, cwd: scratch, env: { ...env } }));
   const browser = new Browser(context);
   try {

@@ -12,7 +12,7 @@ for store; do
     redis) packages="$packages redis-server" ;;
     rabbitmq) packages="$packages rabbitmq-server" ;;
     sqlite) ;; # It needs no server.
-    mongodb)
+    mongodb | kafka)
       echo "Debian has no package for $store: install it as docs/start/container.md describes, and omit it here." >&2
       exit 2
       ;;

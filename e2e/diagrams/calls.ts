@@ -47,10 +47,11 @@ export const DIAGRAM_CALLS: Readonly<Record<string, object>> = {
   plan_partitions: { scheme: 'hash', nodes: [{ id: 'a' }, { id: 'b' }, { id: 'c' }], partitions: 64 },
   test_implementation: {
     mode: 'real',
-    program: ['./single_leader.py'],
+    program: ['./src/engines/harness/testdata/single_leader.py'],
     nodes: 2,
     faults: [],
     seconds: 1,
     majority_for: 'none',
   },
+  test_service: { file: 'examples/vouchers/quorate.yaml' },
 };

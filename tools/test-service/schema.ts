@@ -7,7 +7,7 @@ import { scanSchema } from './scan/schema.ts';
 /** An agent that has only the tool list must be able to write a test file. */
 const FILE_LANGUAGE =
   'Path of a test file that you write (quorate init drafts it), with: {service: node app.js, workers: {relay: node relay.js}, postgres or mysql: schema.sql or a migration command, ' +
-  'sqlite: {path, schema}, redis, mongodb or rabbitmq: true, stubs: [provider], actions: [{post: /pay, headers, json, times: 2}], never: {NAME: SQL that must return no rows}, finally: the same at the end}. ' +
+  'sqlite: {path, schema}, redis, mongodb, rabbitmq or kafka: true, stubs: [provider], actions: [{post: /pay, headers, json, times: 2}], never: {NAME: SQL that must return no rows}, finally: the same at the end}. ' +
   'Commands get PORT, DATABASE_URL, REDIS_URL, PROVIDER_URL; env: {DB: $DATABASE_URL} renames. SQL sees the tables, quorate.calls(stub, path, body, replayed), ' +
   'quorate.responses(status, body), quorate.redis(key, value).';
 

@@ -17,11 +17,13 @@ import {
 
 const FIRST_VERSION_WITHOUT_CHARGES = '2022-11-15';
 const UNCONFIRMED = ['requires_payment_method', 'requires_confirmation'];
+/** Stripe's own wording, which applications show to the customer. */
+const DECLINE_MESSAGE = 'Your card was declined.';
 const DECLINE = {
   type: 'card_error',
   code: 'card_declined',
   decline_code: 'generic_decline',
-  message: 'Your card was declined.',
+  message: DECLINE_MESSAGE,
 };
 const SHARED_WITH_CHARGE = {
   customer: null,
