@@ -14,7 +14,10 @@ export function addInitCommand(program: Command, { terminal }: CliContext): void
     description:
       'Writes quorate.yaml with the command, stores and variables that the manifests, the compose file and .env.example suggest. ' +
       'It marks each guess, runs nothing and overwrites nothing.',
-    examples: [['quorate init examples/payments --print', 'show the draft for a folder']],
+    examples: [
+      ['quorate example payments', 'get a service to try it on'],
+      ['quorate init payments --print', 'show the draft for its folder'],
+    ],
   })
     .argument('[folder]', 'the folder of the service', '.')
     .option('--print', 'print the draft instead of writing it')
