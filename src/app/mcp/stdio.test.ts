@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
 import { bundle } from '../../runtime/threads/testdata/bundle.ts';
 import { LINE_BYTES_MAX } from './line-guard.ts';
 import { type ChildServer, startChild } from './testdata/child-server.ts';
@@ -147,7 +148,7 @@ describe('shutdown', () => {
     expect(server.stderr()).toBe('');
   });
 
-  test.each(['SIGTERM', 'SIGINT'] as const)('on %s lets the call in flight finish first', async (signal) => {
+  test.each(['SIGTERM', 'SIGINT'] as const)('on %s lets the call in flight finish first', REAL_TIME, async (signal) => {
     const { call, until, notifications } = await open();
     const response = call(1, 'compute_slowly', { million_steps: 20 });
     await until(() => notifications.length > 0);
