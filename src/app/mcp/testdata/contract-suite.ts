@@ -229,7 +229,7 @@ function checkProgress(client: GetClient): void {
     const reports: number[] = [];
     let finished = false;
     const onprogress = ({ progress }: { progress: number }): void => void reports.push(progress);
-    const call = client().callTool('compute_slowly', { million_steps: 100 }, { onprogress });
+    const call = client().callTool('compute_slowly', { million_steps: 100, time_limit_ms: 45_000 }, { onprogress });
     const done = call.finally(() => {
       finished = true;
     });
