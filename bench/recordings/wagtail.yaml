@@ -1,5 +1,7 @@
 # An editor publishes two pages, and then edits, locks, unpublishes and deletes.
-- { get: /admin/, headers: &ann { Cookie: sessionid=sessionann; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
+- { get: /admin/login/, save: { csrf: { cookie: csrftoken } } }
+- { post: /admin/login/, form: { username: ann, password: secret, csrfmiddlewaretoken: $csrf }, status: 302, save: { csrf: { cookie: csrftoken } } }
+- { get: /admin/, headers: &ann { X-CSRFToken: $csrf } }
 - { get: /admin/pages/2/, headers: *ann }
 - { get: /admin/pages/add/wagtailcore/page/2/, headers: *ann }
 - { post: /admin/pages/add/wagtailcore/page/2/, headers: *ann, form: { title: About, slug: about, action-publish: "1", comments-TOTAL_FORMS: "0", comments-INITIAL_FORMS: "0" }, status: 302 }
@@ -18,4 +20,3 @@
 - { get: /admin/pages/4/delete/, headers: *ann }
 - { post: /admin/pages/4/delete/, headers: *ann, status: 302 }
 - { get: /admin/pages/2/, headers: *ann }
-- { get: /admin/, headers: *ann }
