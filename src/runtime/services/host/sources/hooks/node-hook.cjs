@@ -10,6 +10,8 @@ const { fileURLToPath } = require('node:url');
 const { promiseHooks } = require('node:v8');
 
 const FRAMES_MAX = 30;
+/** A process that calls no driver must also notice the end of tracing. */
+const PROMISES_PER_CHECK = 100;
 /** This file exists until the schedule begins. A framework creates too many promises at startup to trace them. */
 const STARTUP_MARKER = `${__dirname}/starting`;
 const LIBRARIES = [
@@ -39,6 +41,7 @@ const seen = new WeakSet();
 let currentOrigin;
 let logFile;
 let isStarting = true;
+let promises = 0;
 let stopTracing;
 
 if (process.env.SOURCE_TRACE_LOG && !process.versions.bun) install();
@@ -70,7 +73,7 @@ function install() {
 function onPromise(promise) {
   quietly(() => {
     isStarting &&= existsSync(STARTUP_MARKER);
-    if (isStarting) return;
+    if (isStarting || (++promises % PROMISES_PER_CHECK === 0 && !isTracing())) return;
     origins.set(promise, originOf(callSites()));
     // postgres.js is an ES module, which cannot be wrapped as it loads, but its queries are promises.
     const prototype = Object.getPrototypeOf(promise);
