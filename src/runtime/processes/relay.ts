@@ -165,11 +165,16 @@ function delayedInOrder(latencyMs: () => number): (callback: () => void) => void
 }
 
 /** Below the ephemeral port range, so that an outgoing connection cannot take the port of a killed server. */
-const PORTS = { first: 10_000, count: 22_000 };
+const PORTS = { first: 10_000, count: 22_000, remembered: 1_000 };
+
+/** A server may bind its port seconds after another has asked for one. */
+const recentPorts: number[] = [];
 
 /** Finds a port that is currently unused. */
 export function freePort(): Promise<number> {
   const port = PORTS.first + randomInt(PORTS.count);
+  if (recentPorts.includes(port)) return freePort();
+  if (recentPorts.push(port) > PORTS.remembered) recentPorts.shift();
   return new Promise((resolve) => {
     const server = createServer();
     server.on('error', () => resolve(freePort()));
