@@ -7,7 +7,7 @@ export type Version = (typeof VERSIONS)[number];
 export interface Application {
   /** The name of its folder. */
   readonly name: string;
-  /** `tuning` and `held-out` are reported bugs. A `jobs` case has one version, and only counts for its own target. A `stores` case repeats a bug on another store. */
+  /** `tuning` and `held-out` are reported bugs. A `jobs` case has one version, and only counts for its own target. A `stores` case has a reported bug and a store that the stress test lacks. */
   readonly set: 'tuning' | 'held-out' | 'jobs' | 'stores';
   readonly releases: Readonly<Partial<Record<Version, string>>>;
   readonly installCommand: (release: string) => string;
@@ -120,6 +120,13 @@ export const APPLICATIONS: readonly Application[] = [
     set: 'stores',
     releases: { buggy: '1.6.10', fixed: '1.6.11' },
     installCommand: (release) => npmInstall(`better-auth@${release} mongodb@7.10.1`),
+  },
+  {
+    name: 'faststream',
+    set: 'stores',
+    releases: { buggy: '0.5.17', fixed: '0.5.18' },
+    installCommand: (release) =>
+      pipInstall(`faststream==${release} aiokafka==0.11.0 pydantic==2.8.2 fast-depends==2.4.8 anyio==4.4.0`),
   },
   {
     name: 'bullmq',
