@@ -68,6 +68,8 @@ export interface ViewSpec {
   readonly shown: readonly string[];
   /** The columns by which two states are compared. The `ttl` of an entry that never expires is null. */
   readonly entry: { readonly key: string; readonly value: string; readonly ttl?: string };
+  /** For a broker, the columns with the destination of a message and the number of its deliveries. */
+  readonly message?: { readonly destination: string; readonly deliveries: string };
 }
 
 export interface StoreSpec extends StoreTraits {
@@ -310,6 +312,8 @@ export interface Testbed {
   setAvailable(target: string, isAvailable: boolean): void;
   /** Moves the clock, fires the timers of all but the `suspended` actors, and settles. */
   advance(ms: number, suspended: readonly string[]): Promise<void>;
+  /** Returns the part of a jump that no client of a store takes for a failure. */
+  limitJump(ms: number): number;
   /** Advancing by the smallest `remainingMs` skips no timer. Includes the timers of suspended actors. */
   timers(): readonly Deadline[];
   /** The virtual time of day, in milliseconds since 1970. */

@@ -72,6 +72,7 @@ export class ProcessTestbed implements Testbed {
       launcher: this.launcher,
       activity: this.activity,
       wallMs: () => this.wallMs(),
+      isGoClient: (actor) => this.time.processes.isGoClient(actor),
       clockVariables: { LD_PRELOAD: preload, VIRTUAL_WALL_CLOCK: this.clock.path },
     });
     this.stubs = new StubSet(this.proxies, {
@@ -237,6 +238,10 @@ export class ProcessTestbed implements Testbed {
     this.stubs.onIdle();
   }
 
+  limitJump(ms: number): number {
+    return Math.min(ms, ...this.stores.all.map((store) => store.limitJump?.(ms) ?? ms));
+  }
+
   timers(): ReturnType<Testbed['timers']> {
     return this.time.deadlines();
   }
@@ -284,7 +289,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   realTimePrograms(): readonly string[] {
-    return this.time.realTimePrograms();
+    return this.time.processes.realTimePrograms();
   }
 
   demandsTls(): boolean {

@@ -54,6 +54,8 @@ describe.runIf(IS_FULL_SIZE).each(BROKERS)('$store', ({ store, view, place, done
     (await testbed.views())[view]?.filter((row) => row[place] === name).map(({ state }) => state);
   const restore = async () => {
     if (!(await testbed.restore())) {
+      // librdkafka and pika use the monotonic clock.
+      expect(command).not.toBe(commands.python);
       expect(testbed.staleSchedulers(), testbed.restoreObstacle()).toEqual(['A']);
       testbed.kill('A');
       await testbed.settle();

@@ -49,8 +49,10 @@ export interface Store {
   onPause?(actor: string, pauseMs: number): void;
   /** Called after each jump of the clock, before the actors' timers fire. */
   onAdvance?(ms: number, suspended: readonly string[]): Promise<void>;
-  /** The actors whose clients cannot follow the time of day back by this much, and must restart. */
-  staleClients?(setbackMs: number): string[];
+  /** The actors whose clients have been silent since the time of day was set back, and must restart. */
+  staleClients?(): string[];
+  /** Returns the part of a jump that the store's clients tolerate. */
+  limitJump?(ms: number): number;
   /** Whether clients are in a handshake with backoffs, which the next long jump would make them start again. */
   isRecovering?(suspended: readonly string[]): boolean;
 }
@@ -86,6 +88,7 @@ export interface StoreContext {
   /** The environment that gives a server the virtual time of day. */
   readonly clockVariables: Variables;
   readonly wallMs: () => number;
+  readonly isGoClient: (actor: string) => boolean;
 }
 
 interface Installation {
@@ -161,7 +164,9 @@ export async function startServer<Client>(
   });
   const poll = async (): Promise<Client> => {
     while (exit === undefined) {
-      const client = await connect().catch(() => setTimeout(CONNECT_INTERVAL_MS, undefined));
+      // If another program has the port, it may never answer.
+      const connected = connect().catch(() => setTimeout(CONNECT_INTERVAL_MS, undefined));
+      const client = await Promise.race([connected, exited.then(() => undefined)]);
       if (client !== undefined) return client;
     }
     return failOnExit(name, exit, `Check the installation of ${spec.command[0]}.`);

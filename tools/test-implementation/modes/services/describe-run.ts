@@ -176,7 +176,7 @@ function describeExchange(exchange: Exchange, lengths: typeof LENGTHS.step): str
   const { role, target, reply, fault, wasBlocked } = exchange;
   const actor = senderOf(exchange);
   const route = role === 'request' ? `${target} → ${actor}` : `${actor} → ${target}`;
-  const result = reply !== undefined || wasBlocked ? ` ⇒ ${replyOf(exchange, lengths.reply)}` : '';
+  const result = reply || wasBlocked ? ` ⇒ ${replyOf(exchange, lengths.reply)}` : '';
   const loss = fault === 'lose-request' ? ' [REQUEST LOST]' : fault === 'lose-response' ? ' [RESPONSE LOST]' : '';
   return `${route}: ${shorten(textOf(exchange, lengths.statement), lengths.statement)}${result}${loss}`;
 }

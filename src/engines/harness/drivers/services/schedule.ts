@@ -162,6 +162,8 @@ export interface ServiceRun {
   readonly responses: readonly ResponseRow[];
   readonly attempts: readonly AttemptRow[];
   readonly calls: readonly CallRow[];
+  /** The destinations of the messages that a consumer received. */
+  readonly consumed?: readonly string[];
   readonly violation: Violation | undefined;
   /** A clause that names the work that had not finished. */
   readonly pending: string | undefined;

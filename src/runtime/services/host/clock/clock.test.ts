@@ -124,3 +124,18 @@ test('the timeouts of the stores are deadlines, and fire in order', async () => 
   await testbed.advance(1_000_000, ['B']);
   expect(testbed.log().at(-1)).toEqual({ actor: 'A', text: 'locked' });
 });
+
+test('steps stop ending the brief waits of a thread that repeats them forever', async () => {
+  const testbed = await openTestbed({ 'a.cjs': "setInterval(() => console.log('tick'), 1);" });
+  const ticksOf = async (steps: number): Promise<number> => {
+    const before = testbed.log().length;
+    for (let step = 0; step < steps; step++) await testbed.advance(1_000, []);
+    return testbed.log().length - before;
+  };
+  testbed.start('A', 'node a.cjs', ignoreExit);
+  await testbed.settle();
+  expect(await ticksOf(30)).toBeGreaterThan(60);
+  expect(await ticksOf(30)).toBeLessThan(40);
+  await testbed.alignTimers();
+  expect(await ticksOf(10)).toBeGreaterThan(20);
+});

@@ -52,6 +52,10 @@ export class ProcessClocks {
     return [...this.processes.values()].flatMap(({ pid, owner, go }) => (go === undefined ? [] : { pid, owner, go }));
   }
 
+  isGoClient(actor: string): boolean {
+    return [...this.processes.values()].some((each) => each.owner === actor && each.go !== undefined && usesTcp(each));
+  }
+
   /** Omits a helper such as a compiler: a process that has never used the network, unlike another of its actor. */
   realTimePrograms(): string[] {
     const all = [...this.processes.values()];

@@ -5,6 +5,7 @@ import type { Deadline } from '../../../../kernel/testbed.ts';
 import { BRIEF_MS } from './page-layout.ts';
 import { PendingTimers, type TimeContext, type Timer } from './pending-timers.ts';
 import { ProcessClocks } from './process-clocks.ts';
+import { Tickers } from './tickers.ts';
 import { WaitHistory } from './wait-history.ts';
 
 /** Each step moves the time of day, so that timestamps order the steps. */
@@ -22,9 +23,10 @@ const REAL_WAIT_MS_MAX = 200;
 export class TimeController {
   /** The actors that did not follow the time of day back in the last `restore`. */
   schedulers: readonly string[] = [];
+  readonly processes: ProcessClocks;
   private readonly context: TimeContext;
-  private readonly processes: ProcessClocks;
   private readonly timers: PendingTimers;
+  private readonly tickers = new Tickers();
   private history = new WaitHistory();
   private suspended: readonly string[] = [];
   /** How far steps have moved the time of day without the monotonic clock. */
@@ -69,10 +71,11 @@ export class TimeController {
       ({ owner }) => this.context.actors.includes(owner) && !mayBeStale.includes(owner),
     );
     const setbackMs = clock.wallMs - (this.snapshotWallMs ?? clock.wallMs);
-    const staleClients = this.context.stores().flatMap((store) => store.staleClients?.(setbackMs) ?? []);
+
     clock.advance(0, -setbackMs);
     await this.jumpToAlignment();
     const after = this.deadlines();
+    const staleClients = this.context.stores().flatMap((store) => store.staleClients?.() ?? []);
     this.schedulers = [...new Set([...this.history.findSchedulers(before, after, setbackMs), ...staleClients])];
     this.history.onAligned(after);
     return this.schedulers.length === 0;
@@ -113,10 +116,6 @@ export class TimeController {
       .map(({ id, owner, remainingMs }) => ({ id, owner, remainingMs: Math.max(0, remainingMs) }));
   }
 
-  realTimePrograms(): string[] {
-    return this.processes.realTimePrograms();
-  }
-
   private async jumpToAlignment(): Promise<void> {
     const { activity, clock, proxies, stores } = this.context;
     activity.throwIfClosed();
@@ -133,6 +132,7 @@ export class TimeController {
     await this.awaitRecovery(0);
     await this.finishStep();
     this.suspended = [];
+    this.tickers.clear();
   }
 
   /** Extends a jump by short steps until the clients of every store have recovered from it. */
@@ -177,7 +177,7 @@ export class TimeController {
       if (ids.length === 0) break;
       await this.fire((round === 0 ? due : this.dueTimers()).filter(({ id }) => ids.includes(id)));
     }
-    if (jumpMs === 0 || this.realTimePrograms().length === 0) return;
+    if (jumpMs === 0 || this.processes.realTimePrograms().length === 0) return;
     await setTimeout(Math.min(jumpMs, REAL_WAIT_MS_MAX));
     await this.context.activity.idle(this.context.actors);
   }
@@ -200,9 +200,17 @@ export class TimeController {
     for (let waits = 0; ; waits++) {
       this.processes.update();
       const timers = this.timers.list();
-      const brief = timers.filter(({ isBrief, owner }) => isBrief && !this.suspended.includes(owner));
+      const brief = timers.filter(
+        (each) => each.isBrief && !this.suspended.includes(each.owner) && !this.tickers.has(each),
+      );
       const next = brief.find(({ kind }) => kind === 'store') ?? brief[0];
-      if (next === undefined || waits === BRIEF_WAITS_MAX) return timers;
+      if (next === undefined || waits === BRIEF_WAITS_MAX) {
+        this.tickers.onStepEnd(
+          timers,
+          this.context.proxies.held().map(({ actor }) => actor),
+        );
+        return timers;
+      }
       this.move(Math.max(0, next.remainingMs));
       await this.fire([next]);
     }

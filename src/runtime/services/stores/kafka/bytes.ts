@@ -38,7 +38,7 @@ export class Reader {
 }
 
 export function int(size: number, value: number): Buffer {
-  const bytes = Buffer.alloc(8);
+  const bytes = Buffer.allocUnsafe(8);
   bytes.writeBigInt64BE(BigInt(value));
   return bytes.subarray(8 - size);
 }

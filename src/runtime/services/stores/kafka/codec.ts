@@ -71,6 +71,8 @@ interface Format {
 
 const INTEGER_SIZES: Readonly<Record<string, number>> = { bool: 1, int8: 1, int16: 2, uint16: 2, int32: 4, int64: 8 };
 const UUID_BYTES = 16;
+/** The fields of each structure, by version. */
+const fieldsByVersion = new WeakMap<readonly Field[], Field[][]>();
 
 export class Codec {
   private readonly definitions: readonly Definition[];
@@ -147,7 +149,10 @@ function includes(range: string, version: number): boolean {
 }
 
 function presentFields(fields: readonly Field[], { version }: Format): Field[] {
-  return fields.filter(({ versions, tag }) => tag === undefined && includes(versions, version));
+  const known = fieldsByVersion.get(fields) ?? [];
+  fieldsByVersion.set(fields, known);
+  known[version] ??= fields.filter(({ versions, tag }) => tag === undefined && includes(versions, version));
+  return known[version];
 }
 
 function readStruct(reader: Reader, fields: readonly Field[], format: Format): Struct {

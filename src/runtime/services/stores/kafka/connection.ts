@@ -14,6 +14,8 @@ import { unsupportedFeature } from './unsupported.ts';
 /** A Produce request with this timeout fails without reaching the broker. */
 export const FAILING_TIMEOUT_MS = -2;
 const GROUP_POLL_MS = 3;
+/** These requests change nothing, and their responses have no address. */
+const FORWARDED_APIS = ['ApiVersions', 'DescribeTopicPartitions'];
 
 export interface Broker {
   readonly codec: Codec;
@@ -27,6 +29,11 @@ export interface Broker {
   abort(reason: string): void;
 }
 
+interface CachedResponse {
+  readonly key: string;
+  readonly response: Struct;
+}
+
 export class Connection extends Duplex {
   readonly actor: string | null;
   /** The fetch responses with records that the client has not received. */
@@ -38,8 +45,9 @@ export class Connection extends Duplex {
   private readonly onData = splitFrames((bytes) => this.enqueue(bytes));
   private resumeRequest: (() => void) | undefined;
   private fetchWaitMs = 0;
-  /** Idle consumers repeat one fetch, whose response is valid until the topics change. */
-  private lastFetch: { readonly key: string; readonly response: Struct } | undefined;
+  /** Idle consumers repeat one fetch and one heartbeat, whose responses are valid until the topics or groups change. */
+  private lastFetch: CachedResponse | undefined;
+  private lastHeartbeat: CachedResponse | undefined;
 
   /** Responses advertise `port` as the broker's, or the client would bypass its proxy. */
   constructor(actor: string | null, port: number, broker: Broker) {
@@ -104,7 +112,7 @@ export class Connection extends Duplex {
     const { codec, groups } = this.broker;
     const request = codec.decodeRequest(bytes);
     const { api, body } = request;
-    if (api === 'ApiVersions') return this.upstream.exchange(bytes);
+    if (FORWARDED_APIS.includes(api)) return this.upstream.exchange(bytes);
     const feature = unsupportedFeature(request);
     if (feature !== undefined || body === undefined) {
       this.destroy();
@@ -125,6 +133,7 @@ export class Connection extends Duplex {
     const { api } = header;
     if (api === 'Produce') return this.produce(header, body);
     if (api === 'Fetch') return this.fetch(header, body);
+    if (api === 'Heartbeat') return this.heartbeat(header, body);
     if (api === 'JoinGroup' || api === 'SyncGroup') return this.awaitGroup(header, body);
     const response = await this.upstream.send(header, api === 'CreateTopics' ? forSingleBroker(body) : body);
     if (api === 'Metadata' || (api === 'CreateTopics' && !body.validateOnly)) await topics.add(response.Topics);
@@ -166,6 +175,14 @@ export class Connection extends Duplex {
       if (!isEmpty || this.fetchWaitMs <= 0 || this.requests.length > 1 || this.destroyed) return response;
       await this.suspend();
     }
+  }
+
+  private async heartbeat(header: Header, body: Struct): Promise<Struct> {
+    const { version } = this.broker.groups;
+    const key = JSON.stringify([version, body]);
+    if (version === undefined || this.lastHeartbeat?.key !== key)
+      this.lastHeartbeat = { key, response: await this.upstream.send(header, body) };
+    return this.lastHeartbeat.response;
   }
 
   private async awaitGroup(header: Header, body: Struct): Promise<Struct> {

@@ -22,6 +22,10 @@ interface Member {
   readonly isLeader: boolean;
   peer: Peer;
   silentMs: number;
+  /** The longest jump of the clock since the member joined. */
+  jumpMs: number;
+  /** The time of day of the last heartbeat, and the longest jump before it. */
+  heartbeat: { readonly atMs: number; readonly jumpMs: number };
   /** The API whose response the member awaits. */
   awaits?: string | undefined;
 }
@@ -30,12 +34,23 @@ export class Groups {
   readonly members = new Map<string, Member>();
   /** The remaining length of each actor's pause. */
   readonly pauses = new Map<string | null, number>();
+  /** The longest jump of the clock after which each actor sent a heartbeat and stayed in its group. */
+  readonly toleratedJumpsMs = new Map<string | null, number>();
+  /** Counts the changes of membership that have begun and ended. */
+  private readonly changes = { begun: 0, ended: 0 };
   private readonly admin: KafkaClient;
+  private readonly wallMs: () => number;
   private readonly onChange: () => void;
 
-  constructor(admin: KafkaClient, onChange: () => void) {
+  constructor(admin: KafkaClient, wallMs: () => number, onChange: () => void) {
+    this.wallMs = wallMs;
     this.admin = admin;
     this.onChange = onChange;
+  }
+
+  /** A heartbeat gets the same response as long as this value stays the same. It is undefined during a change. */
+  get version(): number | undefined {
+    return this.changes.begun === this.changes.ended ? this.changes.ended : undefined;
   }
 
   /** Whether a rebalance waits only for members that will join it after their next heartbeat. */
@@ -46,6 +61,7 @@ export class Groups {
   }
 
   onRequest(peer: Peer, api: string, { MemberId }: Struct): void {
+    if (api.endsWith('Group')) this.changes.begun += 1;
     const member = this.members.get(MemberId);
     if (member === undefined || (member.awaits && !api.endsWith('Group'))) return;
     Object.assign(member, { peer, silentMs: 0, awaits: api });
@@ -59,12 +75,22 @@ export class Groups {
   onResponse(peer: Peer, api: string, request: Struct, { MemberId, Leader, ErrorCode }: Struct): void {
     const member = this.members.get(request.MemberId);
     if (member?.peer === peer) member.awaits = undefined;
+    if (member !== undefined && api === 'Heartbeat') member.heartbeat = { atMs: this.wallMs(), jumpMs: member.jumpMs };
     if (api === 'LeaveGroup') for (const each of request.Members ?? [request]) this.members.delete(each.MemberId);
     if (api === 'JoinGroup' && MemberId && (ErrorCode === 0 || request.MemberId === '')) {
       const { GroupId: group, SessionTimeoutMs: timeoutMs } = request;
-      this.members.set(MemberId, { group, timeoutMs, isLeader: Leader === MemberId, peer, silentMs: 0 });
+      const heartbeat = { atMs: this.wallMs(), jumpMs: 0 };
+      this.members.set(MemberId, {
+        group,
+        timeoutMs,
+        isLeader: Leader === MemberId,
+        peer,
+        silentMs: 0,
+        jumpMs: 0,
+        heartbeat,
+      });
     }
-    if (api.endsWith('Group')) this.onChange();
+    if (api.endsWith('Group')) this.endChange();
   }
 
   /** Whether the broker answers a JoinGroup or SyncGroup only after a request of another member. */
@@ -80,8 +106,10 @@ export class Groups {
   /** An actor that is suspended without a pause only waits for quorate, which costs it no session time. */
   async advance(ms: number, suspended: readonly (string | null)[]): Promise<void> {
     for (const [id, member] of this.members) {
-      const { peer, timeoutMs, awaits } = member;
+      const { peer, timeoutMs, awaits, heartbeat } = member;
       if (awaits) continue;
+      this.toleratedJumpsMs.set(peer.actor, Math.max(heartbeat.jumpMs, this.toleratedJumpsMs.get(peer.actor) ?? 0));
+      if (!suspended.includes(peer.actor)) member.jumpMs = Math.max(ms, member.jumpMs);
       if (suspended.includes(peer.actor)) member.silentMs += Math.min(ms, this.pauses.get(peer.actor) ?? 0);
       else member.silentMs += peer.destroyed ? ms : Math.min(ms, timeoutMs / MISSED_JUMPS_MAX);
       if (member.silentMs > timeoutMs) await this.remove(id, member);
@@ -101,7 +129,13 @@ export class Groups {
 
   private async remove(id: string, { group }: Member): Promise<void> {
     this.members.delete(id);
+    this.changes.begun += 1;
     await this.admin.call('LeaveGroup', { GroupId: group, MemberId: id });
+    this.endChange();
+  }
+
+  private endChange(): void {
+    this.changes.ended += 1;
     this.onChange();
   }
 }

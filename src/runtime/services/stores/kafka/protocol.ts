@@ -88,7 +88,7 @@ export class KafkaProtocol implements Protocol {
     this.server.undelivered += 1;
     const onReceived = (): void => {
       this.server.undelivered -= 1;
-      for (const record of items.flatMap(({ partition, seq }) => partition.records[seq] ?? [])) record.deliveries += 1;
+      for (const { partition, seq } of items) topics.onDelivery(this.server.actor, partition, seq);
     };
     return { statement: statementOf('fetch', items), onReceived };
   }

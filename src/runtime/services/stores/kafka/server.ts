@@ -13,6 +13,7 @@ import { errorOf, KafkaClient } from './client.ts';
 import type { Codec } from './codec.ts';
 import { type Broker, Connection } from './connection.ts';
 import { Groups } from './groups.ts';
+import { limitJump } from './jump-limits.ts';
 import { type RunningNode, startNode } from './launch.ts';
 import { KafkaProtocol } from './protocol.ts';
 import { partitionOf } from './records.ts';
@@ -61,7 +62,7 @@ export class Kafka implements Store, Broker {
       for (const connection of this.connections) connection.wake();
     };
     this.topics = new Topics(admin, wakeAll);
-    this.groups = new Groups(admin, wakeAll);
+    this.groups = new Groups(admin, context.wallMs, wakeAll);
   }
 
   variables(port: number): Variables {
@@ -135,10 +136,16 @@ export class Kafka implements Store, Broker {
   }
 
   /** kafkajs and the Java client schedule heartbeats by the time of day, so they fall silent for the whole setback. */
-  staleClients(setbackMs: number): string[] {
+  staleClients(): string[] {
     return [...this.groups.members.values()]
-      .filter(({ peer, timeoutMs }) => !peer.destroyed && setbackMs > timeoutMs / 2)
+      .filter(
+        ({ peer, timeoutMs, heartbeat }) => !peer.destroyed && heartbeat.atMs - this.context.wallMs() > timeoutMs / 2,
+      )
       .flatMap(({ peer }) => peer.actor ?? []);
+  }
+
+  limitJump(ms: number): number {
+    return limitJump(ms, this.groups, this.topics);
   }
 
   isRecovering(suspended: readonly string[]): boolean {

@@ -8,6 +8,8 @@ import { decodeRecords, encodeRecord, type KafkaRecord } from './records.ts';
 
 export const TIMEOUT = { TimeoutMs: 600_000, timeoutMs: 600_000 };
 const FETCH_BYTES_MAX = 2 ** 30;
+/** Version 0 of Metadata does not mark this topic as internal. */
+const OFFSETS_TOPIC = '__consumer_offsets';
 
 export interface Partition {
   readonly topic: string;
@@ -26,6 +28,8 @@ export class Topics {
   version = 0;
   readonly admin: KafkaClient;
   private readonly onChange: () => void;
+  /** The offset after the last record that each actor has received. */
+  private readonly positions = new WeakMap<Partition, Map<string | null, number>>();
 
   constructor(admin: KafkaClient, onChange: () => void) {
     this.admin = admin;
@@ -49,10 +53,24 @@ export class Topics {
     );
   }
 
+  onDelivery(actor: string | null, partition: Partition, seq: number): void {
+    const record = partition.records[seq];
+    if (record !== undefined) record.deliveries += 1;
+    this.positions.set(partition, new Map(this.positions.get(partition)).set(actor, partition.base + seq + 1));
+  }
+
+  /** Whether the actor has received a record that none of its `groups` has committed. */
+  hasUncommitted(actor: string | null, groups: readonly string[]): boolean {
+    return this.partitions.some((partition) => {
+      const received = (this.positions.get(partition)?.get(actor) ?? 0) - partition.base;
+      return groups.every((group) => (partition.commits.get(group) ?? 0) < received);
+    });
+  }
+
   /** Waits until the broker serves the topics of a response, and adds those that are new. */
   async add(topics: readonly Struct[]): Promise<void> {
-    for (const { Name, ErrorCode, IsInternal } of topics) {
-      if (ErrorCode || IsInternal || this.named(Name).length > 0) continue;
+    for (const { Name, ErrorCode } of topics) {
+      if (ErrorCode || Name === OFFSETS_TOPIC || this.named(Name).length > 0) continue;
       const { TopicId: topicId, Partitions } = await this.awaitMetadata(Name, true);
       const added = Partitions.map((_, index) => ({
         topic: Name,

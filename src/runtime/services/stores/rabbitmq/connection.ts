@@ -14,6 +14,8 @@ export interface Broker extends BrokerState {
   onUnsupported(feature: string): void;
 }
 
+/** The broker closes a connection after two to three silent heartbeat intervals. */
+const SILENT_INTERVALS_MAX = 3;
 const UNKNOWN_TAG = Number.MAX_SAFE_INTEGER;
 const CLOSE = encodeMethod('ConnectionClose', 0, { replyCode: 200, replyText: '', classId: 0, methodId: 0 });
 
@@ -23,13 +25,14 @@ export class Connection extends Duplex {
   readonly channels = new Map<number, Channel>();
   /** The interval that the client negotiated, or 0. */
   heartbeatMs = 0;
-  /** The time of day at which the broker would miss the heartbeats of a paused client. */
+  /** The time of day at which the broker would miss the client's heartbeats. */
   timeoutAtMs = Infinity;
   hasTimedOut = false;
   private readonly broker: Broker;
   private readonly socket: Socket;
   private readonly unread = { client: Buffer.alloc(0), broker: Buffer.alloc(0) };
   private isOpen = false;
+  private silentMs = 0;
 
   constructor(actor: string | null, broker: Broker) {
     super({ read: () => {} });
@@ -50,6 +53,20 @@ export class Connection extends Duplex {
     return [...this.channels.values()].some((channel) => channel.awaitsBroker);
   }
 
+  /** A client may take a longer jump for missed heartbeats and reconnect, which would requeue its deliveries without a fault. */
+  get jumpMsMax(): number {
+    const hasDeliveries = [...this.channels.values()].some(({ deliveries }) => deliveries.size > 0);
+    return this.heartbeatMs > 0 && hasDeliveries ? this.heartbeatMs / 2 : Infinity;
+  }
+
+  /** Closes the connection of a consumer whose handler blocks its heartbeats. */
+  advance(ms: number): void {
+    const { jumpMsMax } = this;
+    if (jumpMsMax === Infinity) return;
+    this.silentMs += Math.min(ms, jumpMsMax);
+    if (this.silentMs > SILENT_INTERVALS_MAX * this.heartbeatMs) this.timeoutAtMs = 0;
+  }
+
   timeOut(): void {
     this.hasTimedOut = true;
     this.destroy();
@@ -61,6 +78,7 @@ export class Connection extends Duplex {
   }
 
   override _write(bytes: Buffer, _encoding: string, done: () => void): void {
+    this.silentMs = 0;
     const commands = this.commandsOf('client', bytes);
     for (const command of commands) this.onClientCommand(command);
     this.socket.write(Buffer.concat(commands.map(withoutHeartbeats)));

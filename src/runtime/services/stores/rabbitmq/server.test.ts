@@ -68,6 +68,22 @@ describe.runIf(IS_FULL_SIZE)('RabbitMQ', () => {
     expect(testbed.held()).toMatchObject([{ text: 'connection closed after missed heartbeats' }]);
   });
 
+  test('a consumer that sends no heartbeats loses its deliveries after three intervals', async () => {
+    await fill({}, 'a');
+    // This client runs in real time, so it is silent during the jumps.
+    const url = (await proxiedUrl(testbed, 'rabbitmq')).replace('heartbeat=0', 'heartbeat=400');
+    void (await (await open(url)).createChannel()).consume('jobs', () => {});
+    await expect.poll(() => testbed.held()).toHaveLength(1);
+    expect(testbed.limitJump(1e7)).toBe(1e7);
+    testbed.held()[0]?.release('deliver', () => {});
+    await testbed.settle();
+    expect(testbed.limitJump(1e7)).toBe(200_000);
+    for (let jumps = 0; jumps < 6; jumps++) await testbed.advance(200_000, []);
+    expect(await rows()).toEqual(['a jobs delivered 1']);
+    await testbed.advance(200_000, []);
+    expect(await rows()).toEqual(['a jobs ready 1']);
+  });
+
   // This test is last, because it ends the testbed.
   test('a timer in real time is inconclusive', async () => {
     await fill({ 'x-queue-type': 'quorum', 'x-message-ttl': 600_000 }, 'a');

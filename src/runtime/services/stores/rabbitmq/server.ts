@@ -129,6 +129,24 @@ export class RabbitMq implements Store, ManagedBroker {
     }
   }
 
+  async onAdvance(ms: number, suspended: readonly string[]): Promise<void> {
+    const { activity, isGoClient } = this.context;
+    for (const connection of this.connections) {
+      const { actor, heartbeatMs } = connection;
+      if (actor === null || suspended.includes(actor)) continue;
+      connection.advance(ms);
+      // Go fails a read after its deadline even if a heartbeat has arrived.
+      if (heartbeatMs > 0 && ms > heartbeatMs && isGoClient(actor))
+        activity.abort(
+          `The Go client of ${actor} expects heartbeats from RabbitMQ, and would disconnect when the clock jumps: connect to AMQP_URL with a current amqp091-go, or use DialConfig without Heartbeat.`,
+        );
+    }
+  }
+
+  limitJump(ms: number): number {
+    return Math.min(ms, ...[...this.connections].map(({ jumpMsMax }) => jumpMsMax));
+  }
+
   openSocket(): Socket {
     return this.context.activity.watch(connect(this.node.port, LOOPBACK), NAME);
   }

@@ -16,6 +16,8 @@ const DELIMITERS = /, |['"[\]]/;
 /** The arguments of each kind of fact. */
 interface Facts {
   roundTrip: [actor: string, target: string];
+  /** The actor made a round trip in a run without faults. */
+  active: [actor: string];
   /** The service received a request or sent a round trip. */
   service: [name: string];
   effect: [actor: string, target: string];
@@ -25,6 +27,8 @@ interface Facts {
   /** The service accepted the webhook. */
   webhook: [stub: string, event: string];
   event: [];
+  /** A step of an action published a message, and a consumer received one with that destination. */
+  consumed: [actor: string, step: number];
   call: [label: string];
   /** An attempt in a run without faults. */
   status: [actor: string, label: string];
@@ -58,6 +62,8 @@ export class Coverage {
   add(run: ServiceRun): void {
     const roundTrips = exchangesOf(run.events).filter(({ role }) => role === 'round-trip');
     for (const exchange of roundTrips) this.addRoundTrip(exchange);
+    if (!run.schedule.deviations.some(isFault))
+      for (const actor of new Set(roundTrips.map((each) => each.actor))) this.note('active', actor);
     for (const { service } of exchangesOf(run.events)) if (service !== undefined) this.note('service', service);
     for (const { stub, route, method, path, events } of run.calls) {
       if (events !== undefined) this.note('event');
@@ -126,11 +132,12 @@ export class Coverage {
     if (isIndivisible(exchange)) this.note('indivisible', exchange.name.slice(0, NAME_LENGTH_MAX));
   }
 
-  private addAttempts({ schedule: { deviations, isShared }, attempts }: ServiceRun): void {
+  private addAttempts({ schedule: { deviations, isShared }, attempts, consumed = [] }: ServiceRun): void {
     const replica = isShared ? 'shared' : 'own';
     for (const { actor, requests } of this.plan.actions) {
       const own = attempts.filter((attempt) => attempt.actor === actor);
       const last = own.at(-1);
+      for (const { path, step } of own) if (consumed.includes(path)) this.note('consumed', actor, step);
       if (!deviations.some(isFault)) for (const attempt of own) this.note('status', actor, labelOf(attempt));
       if (last?.ok && last.step === requests.length) this.note('success', actor, replica, last.status);
       if (last && deviations.length === 0) this.note('serialEnd', actor, replica, labelOf(last));

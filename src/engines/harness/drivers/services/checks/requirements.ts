@@ -10,7 +10,7 @@ import { readsView } from './check-inputs.ts';
 
 import type { SerialOutcomes } from './serial-outcomes.ts';
 import { addressVariables, storeViews } from './store-views.ts';
-import { vacuityRequirements } from './vacuity.ts';
+import { STANDBY_REMEDY, standbyWorkers, vacuityRequirements } from './vacuity.ts';
 
 const RESPONSE_LENGTH_MAX = 200;
 
@@ -51,7 +51,9 @@ export function serviceRequirements(
     {
       isMet: idle.length === 0,
       missing: `${formatList(idle)} made no round trip through a proxy`,
-      remedy: useProxies(plan.testbed),
+      remedy: idle.every((actor) => standbyWorkers(plan, coverage).includes(actor))
+        ? STANDBY_REMEDY
+        : useProxies(plan.testbed),
     },
     ...failing.slice(0, 1).map(({ actor }) => ({
       isMet: false,
@@ -67,7 +69,7 @@ export function serviceRequirements(
     {
       isMet: record.deviations.size + record.delegated.size > 0 || !isSearch,
       missing: 'No schedule had an interleaving or a fault',
-      remedy: 'add a second action or times: 2, or add a check, which turns faults on',
+      remedy: `add a second action or times: 2, or ${plan.checks.length === 0 ? 'add a check, which turns faults on' : 'allow more faults'}`,
     },
     {
       isMet: serial === undefined || serial.compared > 0 || (isSearch && record.deviations.size === 0),

@@ -31,3 +31,14 @@ export async function readEntries(testbed: Testbed): Promise<Entry[]> {
     })),
   );
 }
+
+/** The topics and routing keys of the messages that a consumer has received. */
+export async function readConsumed(testbed: Testbed): Promise<string[]> {
+  const destinations: string[] = [];
+  for (const [name, { message }] of storeViews(testbed.spec)) {
+    if (message === undefined) continue;
+    for (const row of (await testbed.views([name]))[name] ?? [])
+      if (row[message.deliveries] !== 0) destinations.push(row[message.destination] as string);
+  }
+  return destinations;
+}

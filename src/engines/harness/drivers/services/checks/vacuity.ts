@@ -7,6 +7,7 @@ import { literalsOf, readsView, tablesOf } from './check-inputs.ts';
 import { ANY_TABLE, type Coverage } from './coverage.ts';
 
 const CALLS_MAX = 6;
+export const STANDBY_REMEDY = 'to test races between the copies of a worker, give each a message or a partition';
 
 /** One scenario need not reach the code that a check is about, so only a search must change its data. */
 export function vacuityRequirements(plan: ServicePlan, coverage: Coverage, isSearch: boolean): Requirement[] {
@@ -19,6 +20,7 @@ export function vacuityRequirements(plan: ServicePlan, coverage: Coverage, isSea
       remedy: 'log in under setup, or give the request the status that you expect',
     },
     ...replicaRequirements(plan, coverage),
+    ...(isSearch ? [consumerRequirement(plan, coverage)] : []),
     {
       isMet:
         !isSearch ||
@@ -42,6 +44,14 @@ export function replicaRequirements({ setup }: ServicePlan, coverage: Coverage):
     }));
 }
 
+/** The workers that did nothing without a fault, while another copy worked. */
+export function standbyWorkers(plan: ServicePlan, coverage: Coverage): string[] {
+  return [...groupBy(plan.workers, (worker) => programOf(plan, worker)).values()].flatMap((copies) => {
+    const idle = copies.filter((worker) => !coverage.has('active', worker));
+    return idle.length < copies.length ? idle : [];
+  });
+}
+
 /** Sentences for the summary of a test without a violation. */
 export function coverageNotes(plan: ServicePlan, coverage: Coverage): string[] {
   const statusesOf = (actor: string): string =>
@@ -54,15 +64,32 @@ export function coverageNotes(plan: ServicePlan, coverage: Coverage): string[] {
   const statuses = [...groupBy(actors, statusesOf)].map(([labels, group]) => `${formatList(group)} ${labels}`);
   const calls = coverage.find('call').flat().sort();
   const more = calls.length > CALLS_MAX ? [`${calls.length - CALLS_MAX} more`] : [];
+  const standby = standbyWorkers(plan, coverage).filter((worker) => coverage.has('roundTrip', worker));
   const webhooks = coverage.find('webhook').map(([, event]) => event);
   const idle = plan.checks.filter((check) => !isExercised(check, plan, coverage)).map(({ name }) => `"${name}"`);
   return [
     ...(statuses.length > 0 ? [`Responses without faults: ${statuses.join('; ')}.`] : []),
     ...(calls.length > 0 ? [`Stub calls: ${formatList([...calls.slice(0, CALLS_MAX), ...more])}.`] : []),
     ...(webhooks.length > 0 ? [`Webhooks: ${formatList(webhooks.sort())}.`] : []),
+    ...(standby.length > 0 ? [`${formatList(standby)} worked only after a fault: ${STANDBY_REMEDY}.`] : []),
     ...(idle.length > 0 ? [`The data of ${formatList(idle)} never changed.`] : []),
     ...new Set(plan.checks.flatMap((check) => literalNotes(check, coverage))),
   ];
+}
+
+/** A broker accepts a message that nobody consumes, and Kafka even creates a misspelled topic. */
+function consumerRequirement({ actions }: ServicePlan, coverage: Coverage): Requirement {
+  const unconsumed = actions.flatMap(({ actor, requests }) => {
+    const steps = coverage.find('consumed', actor).map(([, step]) => step);
+    return requests.flatMap((request, index) =>
+      'message' in request && !steps.includes(index + 1) ? `"${request.message.destination}"` : [],
+    );
+  });
+  return {
+    isMet: unconsumed.length === 0,
+    missing: `No consumer received the messages to ${formatList([...new Set(unconsumed)])}`,
+    remedy: 'correct publish, or add the consumer under workers',
+  };
 }
 
 /** A form that redirects after its write has succeeded. */

@@ -2,6 +2,7 @@
 import { fingerprint } from '../../../../../kernel/canonical-json.ts';
 import { formatList } from '../../../../../kernel/format.ts';
 import { ChangeRecorder } from '../checks/data-changes.ts';
+import { readConsumed } from '../checks/store-views.ts';
 import {
   type Deviation,
   exchangesOf,
@@ -57,6 +58,7 @@ export class Execution {
   private running: string | undefined;
   private startupSteps = 0;
   private hasOverdueTimers = false;
+  private hasDividedJumps = false;
   private pacing = { version: 0, clock: new Pacing() };
   /** The first jump of the exact clock that could have let a lease expire. */
   private skip: { readonly actors: readonly string[]; readonly failingCheck: string | undefined } | undefined;
@@ -100,7 +102,7 @@ export class Execution {
         end ??= { pending: `the actors were still working after ${this.scheduler.events.length} steps` };
     }
     this.injector.isClosed = true;
-    return this.resultOf(this.unlessSkipped(end));
+    return { ...this.resultOf(this.unlessSkipped(end)), consumed: await readConsumed(this.scheduler.testbed) };
   }
 
   processOf(actor: string, service?: string): string {
@@ -235,7 +237,7 @@ export class Execution {
     const held = scheduler.routing.withCallers(scheduler.heldProcesses().filter(isDelayed)).filter(isDelayed);
     const suspended = [...injector.paused, ...held];
     this.hasOverdueTimers ||= held.length > 0;
-    if (!this.schedule.isExact) return scheduler.advance(ms, suspended);
+    if (!this.schedule.isExact) return this.jump(ms, suspended);
     if (this.pacing.version !== progress.workVersion)
       this.pacing = { version: progress.workVersion, clock: new Pacing() };
     const { clock } = this.pacing;
@@ -251,8 +253,14 @@ export class Execution {
     const stepMs = clock.limit(ms, deadlines, now, BUDGETS[isBrief ? 'brief' : 'full']);
     const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
     if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
-    await scheduler.advance(stepMs, suspended);
+    await this.jump(stepMs, suspended);
     clock.onWake(scheduler.heldProcesses().filter((each) => !suspended.includes(each)));
+  }
+
+  private jump(ms: number, suspended: string[]): Promise<void> {
+    const limitMs = this.scheduler.testbed.limitJump(ms);
+    this.hasDividedJumps ||= limitMs < ms;
+    return this.scheduler.advance(limitMs, suspended);
   }
 
   /** A worker counts as working until it blocks, or polls without finding anything new. */
@@ -293,7 +301,10 @@ export class Execution {
 
   private isOverLimit(): boolean {
     const { events, progress } = this.scheduler;
-    return progress.version > STEPS_MAX.work || events.length > STEPS_MAX[this.schedule.isExact ? 'all' : 'work'];
+    return (
+      progress.version > STEPS_MAX.work ||
+      events.length > STEPS_MAX[this.schedule.isExact || this.hasDividedJumps ? 'all' : 'work']
+    );
   }
 
   /** A blocked statement is copied, because it can get its reply after the end of the run. */

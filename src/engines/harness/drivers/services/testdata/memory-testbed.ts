@@ -151,6 +151,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   held = (): RoundTrip[] => [...this.trips];
   takeUnheldErrors = (): [] => [];
   isBlocked = (actor: string): boolean => this.waiters.some((thread) => thread.actor === actor);
+  limitJump = (ms: number): number => ms;
   wallMs = (): number => this.nowMs;
   isListening = async (): Promise<boolean> => true;
   isLocked = async (): Promise<boolean> => false;
