@@ -24,8 +24,8 @@ interface Member {
   silentMs: number;
   /** The longest jump of the clock since the member joined. */
   jumpMs: number;
-  /** The time of day of the last heartbeat, and the longest jump before it. */
-  heartbeat: { readonly atMs: number; readonly jumpMs: number };
+  /** The longest jump before its last heartbeat. */
+  toleratedMs: number;
   /** The API whose response the member awaits. */
   awaits?: string | undefined;
 }
@@ -36,8 +36,11 @@ export class Groups {
   readonly pauses = new Map<string | null, number>();
   /** The longest jump of the clock after which each actor sent a heartbeat and stayed in its group. */
   readonly toleratedJumpsMs = new Map<string | null, number>();
+  /** Half a session before each actor's last heartbeat. A shorter setback of the time of day is harmless. */
+  private readonly earliestWallMs = new Map<string | null, number>();
   /** Counts the changes of membership that have begun and ended. */
   private readonly changes = { begun: 0, ended: 0 };
+  private lastJumpWallMs = Infinity;
   private readonly admin: KafkaClient;
   private readonly wallMs: () => number;
   private readonly onChange: () => void;
@@ -60,6 +63,11 @@ export class Groups {
     return members.some(({ awaits, group }) => awaits && !stalled.some((each) => each.group === group));
   }
 
+  /** Whether the actor has been silent since the time of day was set back. */
+  isStale(actor: string | null): boolean {
+    return this.wallMs() < (this.earliestWallMs.get(actor) ?? 0);
+  }
+
   onRequest(peer: Peer, api: string, { MemberId }: Struct): void {
     if (api.endsWith('Group')) this.changes.begun += 1;
     const member = this.members.get(MemberId);
@@ -75,11 +83,12 @@ export class Groups {
   onResponse(peer: Peer, api: string, request: Struct, { MemberId, Leader, ErrorCode }: Struct): void {
     const member = this.members.get(request.MemberId);
     if (member?.peer === peer) member.awaits = undefined;
-    if (member !== undefined && api === 'Heartbeat') member.heartbeat = { atMs: this.wallMs(), jumpMs: member.jumpMs };
+    if (member !== undefined && api === 'Heartbeat') member.toleratedMs = member.jumpMs;
+    if (member !== undefined && (api === 'Heartbeat' || api === 'SyncGroup'))
+      this.earliestWallMs.set(peer.actor, this.wallMs() - member.timeoutMs / 2);
     if (api === 'LeaveGroup') for (const each of request.Members ?? [request]) this.members.delete(each.MemberId);
     if (api === 'JoinGroup' && MemberId && (ErrorCode === 0 || request.MemberId === '')) {
       const { GroupId: group, SessionTimeoutMs: timeoutMs } = request;
-      const heartbeat = { atMs: this.wallMs(), jumpMs: 0 };
       this.members.set(MemberId, {
         group,
         timeoutMs,
@@ -87,7 +96,7 @@ export class Groups {
         peer,
         silentMs: 0,
         jumpMs: 0,
-        heartbeat,
+        toleratedMs: 0,
       });
     }
     if (api.endsWith('Group')) this.endChange();
@@ -105,11 +114,14 @@ export class Groups {
 
   /** An actor that is suspended without a pause only waits for quorate, which costs it no session time. */
   async advance(ms: number, suspended: readonly (string | null)[]): Promise<void> {
+    // An alignment moves only the monotonic clock, so some clients do not notice it.
+    const noticedMs = Math.min(ms, this.wallMs() - this.lastJumpWallMs);
+    this.lastJumpWallMs = this.wallMs();
     for (const [id, member] of this.members) {
-      const { peer, timeoutMs, awaits, heartbeat } = member;
+      const { peer, timeoutMs, awaits, toleratedMs } = member;
       if (awaits) continue;
-      this.toleratedJumpsMs.set(peer.actor, Math.max(heartbeat.jumpMs, this.toleratedJumpsMs.get(peer.actor) ?? 0));
-      if (!suspended.includes(peer.actor)) member.jumpMs = Math.max(ms, member.jumpMs);
+      this.toleratedJumpsMs.set(peer.actor, Math.max(toleratedMs, this.toleratedJumpsMs.get(peer.actor) ?? 0));
+      if (!suspended.includes(peer.actor)) member.jumpMs = Math.max(noticedMs, member.jumpMs);
       if (suspended.includes(peer.actor)) member.silentMs += Math.min(ms, this.pauses.get(peer.actor) ?? 0);
       else member.silentMs += peer.destroyed ? ms : Math.min(ms, timeoutMs / MISSED_JUMPS_MAX);
       if (member.silentMs > timeoutMs) await this.remove(id, member);
@@ -124,6 +136,7 @@ export class Groups {
   }
 
   async removeAll(): Promise<void> {
+    this.earliestWallMs.clear();
     for (const [id, member] of this.members) await this.remove(id, member);
   }
 

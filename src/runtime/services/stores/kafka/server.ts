@@ -137,11 +137,9 @@ export class Kafka implements Store, Broker {
 
   /** kafkajs and the Java client schedule heartbeats by the time of day, so they fall silent for the whole setback. */
   staleClients(): string[] {
-    return [...this.groups.members.values()]
-      .filter(
-        ({ peer, timeoutMs, heartbeat }) => !peer.destroyed && heartbeat.atMs - this.context.wallMs() > timeoutMs / 2,
-      )
-      .flatMap(({ peer }) => peer.actor ?? []);
+    return [...this.connections]
+      .filter(({ actor, destroyed }) => !destroyed && this.groups.isStale(actor))
+      .flatMap(({ actor }) => actor ?? []);
   }
 
   limitJump(ms: number): number {
