@@ -98,6 +98,17 @@ test('a redirect counts only with a change, or if the request expects it', () =>
   expect(unmet(planWith({ actions: [action('A', { status: 300 })] }), [redirected], false)).toBe('');
 });
 
+test('a published message needs a consumer', () => {
+  const message = { store: 'broker', destination: 'paid', fields: {}, headers: {}, body: '', isJson: false };
+  const plan = planWith({ actions: [{ ...action('A', {}), requests: [{ message, save: {} }] }] });
+  const runs = (consumed: string[]): ServiceRun[] => [
+    runWith(READS, { attempts: [{ ...attempt('A', 200), path: 'paid' }], consumed }),
+    write('orders'),
+  ];
+  expect(unmet(plan, runs(['other']))).toMatch(/^No consumer received the messages to "paid": correct publish/);
+  expect(unmet(plan, runs(['paid']))).toBe('');
+});
+
 test('a session in the memory of one replica names replicas: 1', () => {
   const plan = planWith({ setup: action('A', {}).requests });
   const own = (status: number): ServiceRun => runWith(READS, { attempts: [attempt('A', 200), attempt('B', status)] });

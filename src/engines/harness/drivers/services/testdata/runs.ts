@@ -17,7 +17,7 @@ export function planWith(fields: Partial<ServicePlan> = {}): ServicePlan {
     kv: { isSql: false, isExposed: true, urlVariable: 'KV_URL', views: { kv: VIEW } },
   };
   const testbed = { actors: ['A', 'B'], stores, stubs: { api: {} } };
-  return { testbed, actions: [action('A', {}), action('B', {})], checks: [], setup: [], ...fields } as unknown as ServicePlan;
+  return { testbed, workers: [], actions: [action('A', {}), action('B', {})], checks: [], setup: [], ...fields } as unknown as ServicePlan;
 }
 
 export function sqlCheck(sql: string, name = 'c'): Check {
