@@ -83,7 +83,7 @@ const LONG = [
   'tools/solve-problem/tool-types.test.ts',
   'tools/test-implementation/modes/servers/server-test.test.ts',
   'src/runtime/services/host/isolation/*-policy.test.ts',
-  'tools/test-implementation/modes/services/*.test.ts',
+  'tools/test-service/*.test.ts',
   'tools/test-service/scan/scan.test.ts',
   'tools/solve-problem/tool.test.ts',
   'tools/test-implementation/handler.test.ts',

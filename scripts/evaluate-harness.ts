@@ -10,7 +10,7 @@ import { SEEDED_BUGS } from '../src/engines/harness/testdata/seeded-bugs.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import { createPrograms } from '../src/runtime/programs/programs.ts';
 import { handleTestImplementation } from '../tools/test-implementation/handler.ts';
-import { type TestReport, testRequestSchema } from '../tools/test-implementation/schema.ts';
+import { type TestReport, testRequestSchema } from '../tools/testing/schema.ts';
 
 const [runs = '10', filter = ''] = process.argv.slice(2);
 

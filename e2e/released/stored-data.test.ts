@@ -13,7 +13,7 @@ import { loadScenarioFile } from '../../src/app/cli/commands/scenario-file.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
 import { loadTestFile } from '../../tools/test-implementation/modes/servers/load-test-file.ts';
 import { testFileSchema } from '../../tools/test-implementation/modes/servers/test-file-schema.ts';
-import { testRequestSchema } from '../../tools/test-implementation/schema.ts';
+import { testRequestSchema } from '../../tools/testing/schema.ts';
 
 let folder: string;
 beforeEach(() => {

@@ -24,7 +24,7 @@ import { registry } from '../../tools/index.ts';
 import { crashFileSchema } from '../../tools/test-implementation/modes/crashes/crash-file-schema.ts';
 import { nodeFileSchema } from '../../tools/test-implementation/modes/nodes/node-file-schema.ts';
 import { testFileSchema } from '../../tools/test-implementation/modes/servers/test-file-schema.ts';
-import { serviceFileSchema } from '../../tools/test-implementation/modes/services/service-file-schema.ts';
+import { serviceFileSchema } from '../../tools/test-service/file/service-file-schema.ts';
 import { type Direction, type Shape, shapeOf } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
 

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
-import type { TestReport } from '../../tools/test-implementation/schema.ts';
+import type { TestReport } from '../../tools/testing/schema.ts';
 import { missingPaths, pathsOf } from './fields.ts';
 
 const TESTDATA = fileURLToPath(new URL('d08a1168/testdata', import.meta.url));

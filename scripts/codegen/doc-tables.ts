@@ -5,11 +5,11 @@ import { productsWith, releaseOf, settingsOf } from '../../src/catalog/products/
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import { NODE_FAULTS } from '../../src/engines/harness/drivers/nodes/fault-actions.ts';
 import { SERVER_FAULTS } from '../../src/engines/harness/drivers/servers/fault-actions.ts';
-import { SERVICE_FAULTS } from '../../src/engines/harness/drivers/services/deviations.ts';
 import { SIMULATED_FAULTS } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import { type FaultTable, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { chooseTarget, describeFault, FAULT_KINDS, FAULTS } from '../../src/engines/harness/faults/kinds.ts';
 import { expectedOf } from '../../src/engines/protocols/settings.ts';
+import { SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 import { table } from './markdown.ts';

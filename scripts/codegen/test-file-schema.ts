@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { crashFileSchema } from '../../tools/test-implementation/modes/crashes/crash-file-schema.ts';
 import { nodeFileSchema } from '../../tools/test-implementation/modes/nodes/node-file-schema.ts';
 import { testFileSchema } from '../../tools/test-implementation/modes/servers/test-file-schema.ts';
-import { serviceFileSchema } from '../../tools/test-implementation/modes/services/service-file-schema.ts';
+import { serviceFileSchema } from '../../tools/test-service/file/service-file-schema.ts';
 import type { GeneratedFile } from './generated-file.ts';
 import { layoutJson } from './layout-json.ts';
 

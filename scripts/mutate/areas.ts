@@ -51,8 +51,8 @@ export const AREAS: readonly Area[] = [
   {
     name: 'services',
     share: 0.15,
-    sources: /^src\/engines\/harness\/drivers\/services\//,
-    tests: /^src\/engines\/harness\/drivers\/services\//,
+    sources: /^src\/engines\/services\//,
+    tests: /^src\/engines\/services\//,
   },
   {
     name: 'verdict',

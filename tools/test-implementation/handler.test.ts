@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { SEEDED_BUGS as GOSSIP_BUGS } from '../../src/engines/harness/testdata/gossip.mjs';
 import { SEEDED_BUGS as RAFT_BUGS } from '../../src/engines/harness/testdata/raft.mjs';
 import type { NodeProgram } from '../../src/engines/harness/testdata/simulated-programs.ts';
-import { testRequestSchema } from './schema.ts';
+import { testRequestSchema } from '../testing/schema.ts';
 import { runSimulated } from './testdata/run-simulated.ts';
 
 /** Builds a node from a function that returns the response body for a client request, or nothing. */

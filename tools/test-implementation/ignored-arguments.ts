@@ -7,6 +7,7 @@ import { allTemplates } from '../../src/engines/harness/drivers/servers/server-r
 import type { WorkloadOption } from '../../src/engines/harness/workloads/workload.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { describeIgnored, type IgnoredArgument, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
+import { SCENARIO_SETTINGS, type TestRequest } from '../testing/schema.ts';
 import type { CheckedRun } from './check-run.ts';
 import { builtInWorkload } from './load-workload.ts';
 import { foreignArguments } from './modes/catalog.ts';
@@ -16,7 +17,6 @@ import { SERVER_MODE } from './modes/servers/mode.ts';
 import { SIMULATED_MODE } from './modes/simulated/mode.ts';
 import { applyScenario } from './modes/simulated/scenario-settings.ts';
 import { meanLatencyMs } from './plan.ts';
-import { SCENARIO_SETTINGS, type TestRequest } from './schema.ts';
 
 const OVERRIDDEN = 'the scenario has its own value';
 

@@ -8,7 +8,7 @@ import { closestName } from '../../src/kernel/closest-name.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
 import type { TestFile } from '../../src/kernel/server-services.ts';
-import type { TestRequest } from './schema.ts';
+import type { TestRequest } from '../testing/schema.ts';
 
 const MODULE_PATH = /\.[cm]?[jt]s$/;
 

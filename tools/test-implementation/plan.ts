@@ -12,11 +12,11 @@ import type { Expectations, TestPlan } from '../../src/engines/harness/test-plan
 import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
-import { rejectConsistency, rejectUnsupportedFaults, rejectUnsupportedWorkload } from './driver-support.ts';
+import { rejectConsistency, rejectUnsupportedFaults, rejectUnsupportedWorkload } from '../testing/driver-support.ts';
+import { SECONDS_MAX, type TestRequest } from '../testing/schema.ts';
 import { checkPlaceholders } from './modes/servers/check-placeholders.ts';
 import { checkFaultTargets, scheduleFor } from './modes/servers/load-faults.ts';
 import type { LoadedRequest } from './modes/servers/load-test-file.ts';
-import { SECONDS_MAX, type TestRequest } from './schema.ts';
 
 /** `spentMs` is the time since the call began. */
 export function planOf(request: LoadedRequest, workload: Workload, driver: Driver, spentMs: number): TestPlan {

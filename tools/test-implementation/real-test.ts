@@ -13,11 +13,11 @@ import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
 import { type Verdict, withNotes } from '../../src/kernel/verdict.ts';
-import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
-import type { HistoryContext } from '../check-history/history-case.ts';
+import type { TestContext } from '../testing/context.ts';
+import { driverOf } from '../testing/driver-support.ts';
+import type { TestReport, TestRequest } from '../testing/schema.ts';
 import { violationDetector } from './check-recorded-history.ts';
 import { type CheckedRun, checkRun } from './check-run.ts';
-import { driverOf } from './driver-support.ts';
 import { argumentNotes } from './ignored-arguments.ts';
 import { loadWorkload } from './load-workload.ts';
 import { searchServerCrashes, violatingRecord, withCrashSearch } from './modes/crashes/server-crashes.ts';
@@ -28,19 +28,8 @@ import { withScenario } from './real-scenario/plan.ts';
 import { locateInScenario, withScenarioFields } from './real-scenario/report.ts';
 import { renderRun } from './render-run.ts';
 import { reportRuns } from './report.ts';
-import type { TestReport, TestRequest } from './schema.ts';
 import { shrinkFaults } from './shrink-faults.ts';
 import { isWorse, verdictOfRun, verdictOfRuns } from './verdict.ts';
-
-export interface TestContext
-  extends HistoryContext,
-    Partial<Pick<ToolContext, 'checkpoints' | 'notice' | 'outputPaths'>> {
-  readonly programs: Programs;
-  readonly signal: AbortSignal;
-  /** Makes Ctrl-C abort the signal, so that the test can report a partial result. */
-  readonly abortOnInterrupt?: (() => void) | undefined;
-  readonly providedArguments?: readonly string[];
-}
 
 export async function runRealTest(input: TestRequest, context: TestContext): Promise<TestReport> {
   const request = await loadTestFile(input, context);

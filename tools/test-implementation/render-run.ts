@@ -12,8 +12,8 @@ import {
   renderTestRunPage,
   renderTestRunTimeline,
 } from '../../src/render/diagrams/test-run-page.ts';
+import type { TestReport, TestRequest } from '../testing/schema.ts';
 import type { CheckedRun } from './check-run.ts';
-import type { TestReport, TestRequest } from './schema.ts';
 
 export function renderRun(
   { verdict, summary, findings, faults, steps }: TestReport,

@@ -11,10 +11,10 @@ import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { itemAt } from '../../src/kernel/invariant.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
+import type { TestReport, TestRequest } from '../testing/schema.ts';
 import type { CheckedRun } from './check-run.ts';
 import { condenseTraces } from './log-excerpt.ts';
 import { STARTUP_STEPS, serverFields } from './modes/servers/server-notes.ts';
-import type { TestReport, TestRequest } from './schema.ts';
 
 export function reportRuns(
   verdict: Verdict,

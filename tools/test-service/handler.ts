@@ -1,11 +1,11 @@
 /** Handles `test_service`: runs the service mode of `test_implementation`, with a quick search by default. */
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
-import { requireServers } from '../test-implementation/modes/servers/load-test-file.ts';
-import { runServiceTest } from '../test-implementation/modes/services/service-test.ts';
-import type { TestContext } from '../test-implementation/real-test.ts';
-import { type TestReport, testRequestSchema } from '../test-implementation/schema.ts';
+import type { TestContext } from '../testing/context.ts';
+import { requireServers } from '../testing/context.ts';
+import { type TestReport, testRequestSchema } from '../testing/schema.ts';
 import type { ScanReport } from './scan/report.ts';
 import type { ServiceRequest } from './schema.ts';
+import { runServiceTest } from './service-test.ts';
 
 const INLINE_DOCUMENT = /\n|^\s*(?:\{.*:|\w+: )/;
 

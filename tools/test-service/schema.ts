@@ -1,7 +1,7 @@
 /** The request schema of `test_service`: the arguments of `test_implementation` that apply to a service. */
 import * as z from 'zod';
 import { copied, terse } from '../../src/runtime/schemas/unlisted.ts';
-import { testRequestSchema, testResultSchema } from '../test-implementation/schema.ts';
+import { testRequestSchema, testResultSchema } from '../testing/schema.ts';
 import { scanSchema } from './scan/schema.ts';
 
 /** An agent that has only the tool list must be able to write a test file. */

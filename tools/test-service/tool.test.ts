@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { createPrograms } from '../../src/runtime/programs/programs.ts';
-import { CHARGE, projectWith } from '../test-implementation/modes/services/testdata/project.ts';
-import type { TestReport } from '../test-implementation/schema.ts';
 import { type ToolCaller, toolCaller } from '../testdata/tool-caller.ts';
+import type { TestReport } from '../testing/schema.ts';
+import { CHARGE, projectWith } from './testdata/project.ts';
 
 function confinedCaller(document: object, deadlineMs?: number): ToolCaller<TestReport> {
   const directory = projectWith({ ...CHARGE, ...document });

@@ -1,6 +1,7 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
-import { briefTestResult, testImplementation } from '../test-implementation/tool.ts';
+import { briefTestResult } from '../testing/brief-result.ts';
+import { TEST_ANNOTATIONS } from '../testing/context.ts';
 import { handleTestService } from './handler.ts';
 import { serviceRequestSchema, serviceResultSchema } from './schema.ts';
 
@@ -14,7 +15,7 @@ export const testService = defineTool({
   notFor: 'cluster nodes (test_implementation)',
   input: serviceRequestSchema,
   output: serviceResultSchema,
-  annotations: testImplementation.annotations,
+  annotations: TEST_ANNOTATIONS,
   isLongRunning: true,
   startsPrograms: true,
   showsPage: true,

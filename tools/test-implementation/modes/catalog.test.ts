@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeIgnored } from '../../../src/kernel/ignored-arguments.ts';
+import { testRequestSchema } from '../../testing/schema.ts';
 import { ignoredArguments } from '../ignored-arguments.ts';
-import { testRequestSchema } from '../schema.ts';
 import { MODES, modeOfFile } from './catalog.ts';
 
 test('every argument of the tool belongs to a mode', () => {

@@ -1,11 +1,11 @@
 /** The test modes. A new mode needs a folder with its record, a line here, and a line in the handler. */
 import type { IgnoredArgument } from '../../../src/kernel/ignored-arguments.ts';
+import { SERVICE_MODE } from '../../test-service/mode.ts';
+import { hasArgument, type TestMode } from '../../testing/test-mode.ts';
 import { CRASH_MODE } from './crashes/mode.ts';
 import { NODE_MODE } from './nodes/mode.ts';
 import { SERVER_MODE } from './servers/mode.ts';
-import { SERVICE_MODE } from './services/mode.ts';
 import { SIMULATED_MODE } from './simulated/mode.ts';
-import { hasArgument, type TestMode } from './test-mode.ts';
 
 /** In the order of detection. */
 export const MODES: readonly TestMode[] = [SERVICE_MODE, CRASH_MODE, NODE_MODE, SERVER_MODE, SIMULATED_MODE];

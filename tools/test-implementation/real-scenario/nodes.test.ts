@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { createRaft } from '../../../src/engines/harness/testdata/raft.mjs';
 import { type NodeProgram, SimulatedPrograms } from '../../../src/engines/harness/testdata/simulated-programs.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
+import { type TestReport, testRequestSchema } from '../../testing/schema.ts';
 import { handleTestImplementation } from '../handler.ts';
-import { type TestReport, testRequestSchema } from '../schema.ts';
 import { runSimulated } from '../testdata/run-simulated.ts';
 
 const raft = (steps: readonly object[], bug?: string, input: object = {}) =>

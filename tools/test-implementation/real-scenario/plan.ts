@@ -11,8 +11,8 @@ import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
+import type { TestRequest } from '../../testing/schema.ts';
 import { validateScenario } from '../modes/simulated/validate-scenario.ts';
-import type { TestRequest } from '../schema.ts';
 
 /** As in simulation, so that a step can still act on a message that has just been sent. */
 const NODE_LATENCY_MS = 1;

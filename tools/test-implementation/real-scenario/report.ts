@@ -3,9 +3,9 @@
 import type { ClientOperation } from '../../../src/engines/harness/operation-log.ts';
 import { isCrashAfterSend } from '../../../src/engines/harness/scenario.ts';
 import type { TestRecord } from '../../../src/engines/harness/test-record.ts';
+import type { TestReport, TestRequest } from '../../testing/schema.ts';
 import type { CheckedRun } from '../check-run.ts';
 import { describeSteps } from '../modes/simulated/describe-step.ts';
-import type { TestReport, TestRequest } from '../schema.ts';
 
 export function withScenarioFields(report: TestReport, checkedRun: CheckedRun, request: TestRequest): TestReport {
   const { plan, record, findings } = checkedRun;

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
 import { createPrograms } from '../../../src/runtime/programs/programs.ts';
 import { toolCaller } from '../../testdata/tool-caller.ts';
+import type { TestReport } from '../../testing/schema.ts';
 import { projectWith } from '../modes/nodes/testdata/project.ts';
-import type { TestReport } from '../schema.ts';
 
 const ADD = { do: 'request', node: 'coordinator', body: { type: 'add', element: 7 }, outcome: 'ok' };
 

@@ -1,7 +1,7 @@
 /** The keys that the roles of Maelstrom nodes and of servers have in common. */
 
 import * as z from 'zod';
-import { NODES_MAX } from '../schema.ts';
+import { NODES_MAX } from '../../testing/schema.ts';
 
 export const roleFields = {
   count: z.int().min(1).max(NODES_MAX).default(1).describe('The number of nodes, including spare ones.'),

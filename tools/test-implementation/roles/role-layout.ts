@@ -10,7 +10,7 @@ import { clientNodes, type Role } from '../../../src/engines/harness/roles.ts';
 import { CLIENT, FOLLOWER, LEADER } from '../../../src/engines/harness/scenario.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import { NODES_MAX } from '../schema.ts';
+import { NODES_MAX } from '../../testing/schema.ts';
 import type { RoleFields } from './role-fields.ts';
 
 export interface RoleLayout extends DeployedCluster {

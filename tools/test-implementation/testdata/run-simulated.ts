@@ -1,6 +1,6 @@
 /** Runs the real-time harness on a virtual clock, with in-process test programs. */
 import { stepBudget } from '../../../src/kernel/budget.ts';
-import { type TestReport, testRequestSchema } from '../schema.ts';
+import { type TestReport, testRequestSchema } from '../../testing/schema.ts';
 import { createGossip } from '../../../src/engines/harness/testdata/gossip.mjs';
 import { createRaft } from '../../../src/engines/harness/testdata/raft.mjs';
 import { type NodeProgram, SimulatedPrograms } from '../../../src/engines/harness/testdata/simulated-programs.ts';

@@ -1,5 +1,5 @@
 /** Shortens the difference from a serial order to the columns that differ, because real rows are too wide to compare. */
-import { isObject } from '../../../src/engines/harness/drivers/services/checks/success.ts';
+import { isObject } from '../../../src/engines/services/oracles/success.ts';
 import { jsonOrText } from '../../../src/kernel/json-or-text.ts';
 
 const ROW = /^only in (this run|the closest serial order): (\S+) (\{.*)$/s;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { readRecordingFile } from '../../../src/runtime/services/recording-file.ts';
-import { projectWith } from '../../test-implementation/modes/services/testdata/project.ts';
+import { projectWith } from '../testdata/project.ts';
 import { readHar } from './har.ts';
 
 const APP = 'https://app.shop.test';

@@ -2,13 +2,9 @@
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
-import { requestOf } from '../../test-implementation/modes/services/load-actions.ts';
-import { reject } from '../../test-implementation/modes/services/reject-field.ts';
-import {
-  type FileRequest,
-  type ServiceFile,
-  serviceFileSchema,
-} from '../../test-implementation/modes/services/service-file-schema.ts';
+import { requestOf } from '../file/load-actions.ts';
+import { reject } from '../file/reject-field.ts';
+import { type FileRequest, type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
 import { readHar } from './har.ts';
 import { Recording } from './recording.ts';
 

@@ -1,7 +1,7 @@
 /** Records the requests that a command sends to `$SERVICE_URL`. */
-import type { Player } from '../../../src/engines/harness/drivers/services/scan/replay.ts';
-import { toAction } from '../../../src/engines/harness/drivers/services/scan/request-fields.ts';
-import { isWriting } from '../../../src/engines/harness/drivers/services/scan/step.ts';
+import type { Player } from '../../../src/engines/services/recording/replay.ts';
+import { toAction } from '../../../src/engines/services/recording/request-fields.ts';
+import { isWriting } from '../../../src/engines/services/recording/step.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/testbed.ts';

@@ -1,9 +1,9 @@
 /** Selects the recorded requests that a scan can replay, and accounts for the others. */
-import type { Entry } from '../../../src/engines/harness/drivers/services/scan/replay.ts';
-import { toAction } from '../../../src/engines/harness/drivers/services/scan/request-fields.ts';
-import { routeOf } from '../../../src/engines/harness/drivers/services/scan/step.ts';
+import type { Entry } from '../../../src/engines/services/recording/replay.ts';
+import { toAction } from '../../../src/engines/services/recording/request-fields.ts';
+import { routeOf } from '../../../src/engines/services/recording/step.ts';
 import type { HttpRequest, HttpResponse } from '../../../src/kernel/testbed.ts';
-import { METHODS } from '../../test-implementation/modes/services/service-file-schema.ts';
+import { METHODS } from '../file/service-file-schema.ts';
 
 const ENTRIES_MAX = 900;
 const ASSET_PATH =

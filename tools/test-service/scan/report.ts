@@ -1,8 +1,9 @@
 /** Builds the result of a scan. */
-import { escapeRequirements } from '../../../src/engines/harness/drivers/services/checks/escapes.ts';
-import { FINDING_KINDS } from '../../../src/engines/harness/drivers/services/scan/cause.ts';
-import type { ScanProgress } from '../../../src/engines/harness/drivers/services/scan/scan.ts';
-import { isWriting, type Step } from '../../../src/engines/harness/drivers/services/scan/step.ts';
+
+import { FINDING_KINDS } from '../../../src/engines/services/findings/cause.ts';
+import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
+import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
+import type { ScanProgress } from '../../../src/engines/services/scan/scan.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
 import {
@@ -13,7 +14,7 @@ import {
   violated,
   withNotes,
 } from '../../../src/kernel/verdict.ts';
-import type { TestReport } from '../../test-implementation/schema.ts';
+import type { TestReport } from '../../testing/schema.ts';
 import type { ScanDetails, ScanFinding } from './schema.ts';
 
 const ASSUMPTIONS = [

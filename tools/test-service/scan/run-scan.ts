@@ -1,6 +1,7 @@
 /** Prepares a scan from the environment of a test file and a recording, and runs it. */
-import type { ScanProgress } from '../../../src/engines/harness/drivers/services/scan/scan.ts';
-import type { ServicePlan } from '../../../src/engines/harness/drivers/services/service-plan.ts';
+
+import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import type { ScanProgress } from '../../../src/engines/services/scan/scan.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
@@ -9,16 +10,16 @@ import type { TestFile } from '../../../src/kernel/server-services.ts';
 import type { TestbedServices } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
-import { explainError, isolationNotes } from '../../test-implementation/modes/services/isolation.ts';
-import { loadPlan } from '../../test-implementation/modes/services/load-plan.ts';
-import { rethrowWithField } from '../../test-implementation/modes/services/refused-command.ts';
-import { EXAMPLE } from '../../test-implementation/modes/services/reject-field.ts';
-import { SavedSearch } from '../../test-implementation/modes/services/saved-search.ts';
-import { type ServiceFile, serviceFileSchema } from '../../test-implementation/modes/services/service-file-schema.ts';
-import { faultDeviations } from '../../test-implementation/modes/services/service-test.ts';
-import type { TestContext } from '../../test-implementation/real-test.ts';
-import { testRequestSchema } from '../../test-implementation/schema.ts';
+import type { TestContext } from '../../testing/context.ts';
+import { testRequestSchema } from '../../testing/schema.ts';
+import { loadPlan } from '../file/load-plan.ts';
+import { rethrowWithField } from '../file/refused-command.ts';
+import { EXAMPLE } from '../file/reject-field.ts';
+import { type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
+import { explainError, isolationNotes } from '../isolation.ts';
+import { SavedSearch } from '../saved-search.ts';
 import type { ServiceRequest } from '../schema.ts';
+import { faultDeviations } from '../service-test.ts';
 import { loadRecording, USAGE } from './load-recording.ts';
 import { Recording } from './recording.ts';
 import type { ScanReport } from './report.ts';

@@ -1,16 +1,16 @@
 /** Describes a finding, and saves it beside the test file as an ordinary test with its scenario. */
 import { stringify } from 'yaml';
-import type { Evidence } from '../../../src/engines/harness/drivers/services/scan/case-search.ts';
-import type { Cause } from '../../../src/engines/harness/drivers/services/scan/cause.ts';
-import { variablesOf } from '../../../src/engines/harness/drivers/services/scan/step.ts';
-import type { ClientRequest, ServicePlan } from '../../../src/engines/harness/drivers/services/service-plan.ts';
+import type { Cause } from '../../../src/engines/services/findings/cause.ts';
+import type { ClientRequest, ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import { variablesOf } from '../../../src/engines/services/recording/step.ts';
+import type { Evidence } from '../../../src/engines/services/scan/case-search.ts';
 import { type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import type { ServerServices, TestFile } from '../../../src/kernel/server-services.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
-import { explainRun } from '../../test-implementation/modes/services/explain-run.ts';
-import { loggedException } from '../../test-implementation/modes/services/logged-exception.ts';
-import { toScenario } from '../../test-implementation/modes/services/scenario.ts';
-import { describeViolation } from '../../test-implementation/modes/services/verdict.ts';
+import { explainRun } from '../report/explain-run.ts';
+import { loggedException } from '../report/logged-exception.ts';
+import { describeViolation } from '../report/verdict.ts';
+import { toScenario } from '../scenario.ts';
 import { describeDifferences } from './differences.ts';
 import type { ScanFinding } from './schema.ts';
 

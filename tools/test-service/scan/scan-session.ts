@@ -1,22 +1,19 @@
 /** Replays a recording and scans it, until the scan ends or its budget, an interrupt or the call's deadline stops it. */
-import { findEscapeObstacle } from '../../../src/engines/harness/drivers/services/checks/escapes.ts';
-import { Explorer } from '../../../src/engines/harness/drivers/services/execution/explorer.ts';
-import { Player } from '../../../src/engines/harness/drivers/services/scan/replay.ts';
-import {
-  type ScanOptions,
-  type ScanProgress,
-  scanSteps,
-} from '../../../src/engines/harness/drivers/services/scan/scan.ts';
-import { findSecrets, removeSecrets, type Secret } from '../../../src/engines/harness/drivers/services/scan/secrets.ts';
-import { isWriting } from '../../../src/engines/harness/drivers/services/scan/step.ts';
-import type { ClientRequest, ServicePlan } from '../../../src/engines/harness/drivers/services/service-plan.ts';
+
+import { Explorer } from '../../../src/engines/services/execution/explorer.ts';
+import { findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
+import type { ClientRequest, ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import { Player } from '../../../src/engines/services/recording/replay.ts';
+import { findSecrets, removeSecrets, type Secret } from '../../../src/engines/services/recording/secrets.ts';
+import { isWriting } from '../../../src/engines/services/recording/step.ts';
+import { type ScanOptions, type ScanProgress, scanSteps } from '../../../src/engines/services/scan/scan.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import { Inconclusive, type IsolatedTestbeds, type ServiceCommand } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
-import { onStop } from '../../test-implementation/modes/services/run-search.ts';
-import type { SavedSearch } from '../../test-implementation/modes/services/saved-search.ts';
-import type { TestContext } from '../../test-implementation/real-test.ts';
+import type { TestContext } from '../../testing/context.ts';
+import { onStop } from '../run-search.ts';
+import type { SavedSearch } from '../saved-search.ts';
 import { recordCommand } from './record-command.ts';
 import type { Recording } from './recording.ts';
 import { reportScan, type ScanReport, type ScanResult } from './report.ts';

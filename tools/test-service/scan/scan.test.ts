@@ -4,8 +4,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
 import { createPrograms } from '../../../src/runtime/programs/programs.ts';
-import { projectWith } from '../../test-implementation/modes/services/testdata/project.ts';
 import { type ToolCaller, toolCaller } from '../../testdata/tool-caller.ts';
+import { projectWith } from '../testdata/project.ts';
 import type { ScanReport } from './report.ts';
 import type { ScanFinding } from './schema.ts';
 

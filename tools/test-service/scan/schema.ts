@@ -1,7 +1,7 @@
 /** The field `scan` of the result of `test_service`. */
 import * as z from 'zod';
-import { FINDING_KINDS } from '../../../src/engines/harness/drivers/services/scan/cause.ts';
-import { testResultSchema } from '../../test-implementation/schema.ts';
+import { FINDING_KINDS } from '../../../src/engines/services/findings/cause.ts';
+import { testResultSchema } from '../../testing/schema.ts';
 
 const lines = z.array(z.string());
 

@@ -1,7 +1,7 @@
 /** The flags of `quorate test`. The help groups them by the test modes that use their arguments. */
 import { type Command, Option } from 'commander';
 import { MODES } from '../../../../tools/test-implementation/modes/catalog.ts';
-import { hasArgument } from '../../../../tools/test-implementation/modes/test-mode.ts';
+import { hasArgument } from '../../../../tools/testing/test-mode.ts';
 import { FAULT_KINDS, preferredFaultName } from '../../../engines/harness/faults/kinds.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { DETAILED } from '../help.ts';

@@ -1,6 +1,6 @@
 /** Checks the prerequisites of service tests. They are optional, so a missing one does not change the exit code. */
-import { loadPlan } from '../../../../tools/test-implementation/modes/services/load-plan.ts';
-import { serviceFileSchema } from '../../../../tools/test-implementation/modes/services/service-file-schema.ts';
+import { loadPlan } from '../../../../tools/test-service/file/load-plan.ts';
+import { serviceFileSchema } from '../../../../tools/test-service/file/service-file-schema.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import { createPrograms } from '../../../runtime/programs/programs.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { serviceFileSchema } from '../../../../tools/test-implementation/modes/services/service-file-schema.ts';
+import { serviceFileSchema } from '../../../../tools/test-service/file/service-file-schema.ts';
 import { addInitCommand } from '../commands/init.ts';
 import type { CliContext } from '../context.ts';
 import { draftTestFile } from './draft.ts';

@@ -1,5 +1,5 @@
 /** The default output for a violated service test. It omits the counts and assumptions, which say nothing about the bug. */
-import type { TestReport } from '../../../../tools/test-implementation/schema.ts';
+import type { TestReport } from '../../../../tools/testing/schema.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { bullets, hanging, indented, narrower } from '../render/layout.ts';
 import type { Page } from '../render/page.ts';

@@ -1,5 +1,5 @@
 /** The output of `test_implementation` for people. */
-import type { TestReport } from '../../../../tools/test-implementation/schema.ts';
+import type { TestReport } from '../../../../tools/testing/schema.ts';
 import { defined } from '../../../kernel/defined.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 

@@ -9,7 +9,7 @@ import type {
   specificationRequestSchema,
   specificationResultSchema,
 } from '../../../../tools/check-specification/schema.ts';
-import type { testRequestSchema, testResultSchema } from '../../../../tools/test-implementation/schema.ts';
+import type { testRequestSchema, testResultSchema } from '../../../../tools/testing/schema.ts';
 
 interface Tool<Input, Output> {
   input: z.input<Input>;

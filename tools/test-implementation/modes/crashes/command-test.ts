@@ -18,9 +18,9 @@ import { plural } from '../../../../src/kernel/format.ts';
 import type { TestFile } from '../../../../src/kernel/server-services.ts';
 import { holdsIfExercised, unknown, type Verdict, violated, withNotes } from '../../../../src/kernel/verdict.ts';
 import { renderCrashPage } from '../../../../src/render/diagrams/crash-page.ts';
+import type { TestContext } from '../../../testing/context.ts';
+import type { TestReport, TestRequest } from '../../../testing/schema.ts';
 import { condenseTraces } from '../../log-excerpt.ts';
-import type { TestContext } from '../../real-test.ts';
-import type { TestReport, TestRequest } from '../../schema.ts';
 import { describeCoverage, keptNotes } from './crash-notes.ts';
 import { loadCrashFile } from './load-crash-file.ts';
 

@@ -1,7 +1,7 @@
 /** Sentences that the crash tests of commands and servers share. */
 import type { DiskModel } from '../../../../src/kernel/disk-model/file-history.ts';
 import { plural } from '../../../../src/kernel/format.ts';
-import type { TestRequest } from '../../schema.ts';
+import type { TestRequest } from '../../../testing/schema.ts';
 
 interface Coverage {
   readonly states: number;

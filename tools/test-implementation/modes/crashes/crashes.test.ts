@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../../src/kernel/budget.ts';
 import { createPrograms } from '../../../../src/runtime/programs/programs.ts';
+import { type TestReport, testRequestSchema } from '../../../testing/schema.ts';
 import { handleTestImplementation } from '../../handler.ts';
-import { type TestReport, testRequestSchema } from '../../schema.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'crash-test-'));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -6,11 +6,11 @@ import { allTemplates } from '../../../../src/engines/harness/drivers/servers/se
 import { fail } from '../../../../src/kernel/failure.ts';
 import type { TestFile } from '../../../../src/kernel/server-services.ts';
 import { checkDocument } from '../../../../src/runtime/registry/check-input.ts';
-import type { TestRequest } from '../../schema.ts';
+import type { TestRequest } from '../../../testing/schema.ts';
+import { rejectArguments } from '../../../testing/test-mode.ts';
 import { checkPlaceholders } from '../servers/check-placeholders.ts';
 import { requiredPrograms, resolveSettings } from '../servers/load-test-file.ts';
 import { toCommand, toCommands } from '../servers/server-spec.ts';
-import { rejectArguments } from '../test-mode.ts';
 import { crashFileSchema } from './crash-file-schema.ts';
 import { CRASH_MODE } from './mode.ts';
 

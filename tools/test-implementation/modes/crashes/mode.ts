@@ -1,5 +1,5 @@
 /** The crash consistency of a plain command. */
-import { type Argument, COMMON_ARGUMENTS, type TestMode } from '../test-mode.ts';
+import { type Argument, COMMON_ARGUMENTS, type TestMode } from '../../../testing/test-mode.ts';
 
 const OPTIONS: readonly Argument[] = ['settings', 'seconds', 'crash_states', 'disk_model', 'keep', 'threads', 'seed'];
 

@@ -9,7 +9,7 @@ import { hasFault } from '../../../../src/engines/harness/drivers/servers/power-
 import type { TestPlan } from '../../../../src/engines/harness/test-plan.ts';
 import type { TestRecord } from '../../../../src/engines/harness/test-record.ts';
 import { unknown, type Verdict, withNotes } from '../../../../src/kernel/verdict.ts';
-import type { TestRequest } from '../../schema.ts';
+import type { TestRequest } from '../../../testing/schema.ts';
 import { describeCoverage, keptNotes } from './crash-notes.ts';
 
 /** A string says why the search did not run, and undefined that it does not apply. */

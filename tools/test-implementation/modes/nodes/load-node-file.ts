@@ -8,10 +8,10 @@ import { createPrng } from '../../../../src/kernel/prng.ts';
 import type { TestFile } from '../../../../src/kernel/server-services.ts';
 import { splitShellWords } from '../../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../../src/runtime/registry/check-input.ts';
+import type { TestRequest } from '../../../testing/schema.ts';
 import { workloadBeside } from '../../load-workload.ts';
 import { layOutRoles, type RoleLayout, rejectOtherSize } from '../../roles/role-layout.ts';
 import { namedTargets } from '../../roles/role-targets.ts';
-import type { TestRequest } from '../../schema.ts';
 import { NODE_FILE_ARGUMENTS, type NodeFileContent, nodeFileSchema } from './node-file-schema.ts';
 
 export interface NodeFile {

@@ -1,5 +1,5 @@
 /** Maelstrom nodes as real processes. */
-import { CLUSTER_ARGUMENTS, type TestMode } from '../test-mode.ts';
+import { CLUSTER_ARGUMENTS, type TestMode } from '../../../testing/test-mode.ts';
 
 export const NODE_MODE: TestMode = {
   subject: 'real nodes',

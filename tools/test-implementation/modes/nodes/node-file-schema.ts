@@ -2,8 +2,8 @@
 
 import * as z from 'zod';
 import { FAULT_NAMES } from '../../../../src/engines/harness/faults/kinds.ts';
+import { testRequestSchema } from '../../../testing/schema.ts';
 import { roleFields } from '../../roles/role-fields.ts';
-import { testRequestSchema } from '../../schema.ts';
 
 const TEXT_LENGTH_MAX = 4_096;
 const ITEMS_MAX = 100;

@@ -1,6 +1,6 @@
 /** Tests files of roles in simulation. */
 import { describe, expect, test } from 'vitest';
-import type { TestReport } from '../../schema.ts';
+import type { TestReport } from '../../../testing/schema.ts';
 import { nodeSource, RAFT } from '../simulated/testdata/simulate.ts';
 import { callerIn, projectWith } from './testdata/project.ts';
 

@@ -9,9 +9,10 @@ import type { Programs } from '../../../../src/kernel/programs.ts';
 import type { TestFile } from '../../../../src/kernel/server-services.ts';
 import { shellQuote } from '../../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../../src/runtime/registry/check-input.ts';
+import { requireServers } from '../../../testing/context.ts';
+import type { TestRequest } from '../../../testing/schema.ts';
 import { workloadBeside } from '../../load-workload.ts';
 import { type RoleLayout, rejectOtherSize } from '../../roles/role-layout.ts';
-import type { TestRequest } from '../../schema.ts';
 import type { NodeRequest } from '../nodes/load-node-file.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { loadFaults } from './load-faults.ts';
@@ -70,15 +71,6 @@ export async function loadTestFile(
     servers: plan,
     serverLayout: layout,
   };
-}
-
-export function requireServers({ servers }: Programs): NonNullable<Programs['servers']> {
-  if (servers !== undefined) return servers;
-  return fail('program/not_allowed', {
-    message: 'starting programs is not allowed on this server',
-    expected: 'Linux or macOS, and permission to start programs',
-    nextStep: 'The operator can allow it with quorate serve --run FOLDER. On Windows, run quorate inside WSL.',
-  });
 }
 
 export function resolveSettings(

@@ -1,5 +1,5 @@
 /** Real servers with a client program, from arguments, a test file or a recipe. */
-import { CLUSTER_ARGUMENTS, type TestMode } from '../test-mode.ts';
+import { CLUSTER_ARGUMENTS, type TestMode } from '../../../testing/test-mode.ts';
 
 export const SERVER_MODE: TestMode = {
   subject: 'servers',

@@ -5,8 +5,8 @@ import { SERVERS } from '../../../../src/engines/harness/drivers/servers/driver.
 import { WORKLOADS } from '../../../../src/engines/harness/workloads/catalog.ts';
 import { recipeNames } from '../../../../src/runtime/processes/servers/test-files.ts';
 import { createPrograms } from '../../../../src/runtime/programs/programs.ts';
+import { testRequestSchema } from '../../../testing/schema.ts';
 import { planOf } from '../../plan.ts';
-import { testRequestSchema } from '../../schema.ts';
 import { loadTestFile } from './load-test-file.ts';
 
 const programs = createPrograms({ directory: '.', isConfined: false, path: '' });

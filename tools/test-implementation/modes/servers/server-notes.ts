@@ -7,7 +7,7 @@ import { successes } from '../../../../src/engines/harness/operation-log.ts';
 import { quoteLastLines } from '../../../../src/engines/harness/quote-output.ts';
 import type { TestRun } from '../../../../src/engines/harness/test-plan.ts';
 import { plural } from '../../../../src/kernel/format.ts';
-import type { TestReport } from '../../schema.ts';
+import type { TestReport } from '../../../testing/schema.ts';
 
 export function serverFields(
   testRun: TestRun,

@@ -4,8 +4,8 @@ import * as z from 'zod';
 import { FAULT_NAMES } from '../../../../src/engines/harness/faults/kinds.ts';
 import { TARGET_NAMES } from '../../../../src/engines/harness/faults/target.ts';
 import { STOP_SIGNALS } from '../../../../src/kernel/programs.ts';
+import { SECONDS_MAX, testRequestSchema } from '../../../testing/schema.ts';
 import { roleFields } from '../../roles/role-fields.ts';
-import { SECONDS_MAX, testRequestSchema } from '../../schema.ts';
 
 const TEXT_LENGTH_MAX = 100_000;
 const ITEMS_MAX = 200;

@@ -2,7 +2,7 @@
 import { type FileCoverage, mergeCoverage, neverRan, toLcov } from '../../../../src/kernel/code-coverage.ts';
 import type { SimulatorContext } from '../../../../src/kernel/simulator-pool.ts';
 import { withNotes } from '../../../../src/kernel/verdict.ts';
-import type { TestReport, TestRequest } from '../../schema.ts';
+import type { TestReport, TestRequest } from '../../../testing/schema.ts';
 import { type JobKind, runJob } from './jobs.ts';
 
 const SUMMARY_SITES_MAX = 3;

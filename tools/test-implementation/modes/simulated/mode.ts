@@ -1,6 +1,7 @@
 /** Maelstrom nodes in deterministic simulation. Their test file is that of real nodes. */
+
+import type { Argument, TestMode } from '../../../testing/test-mode.ts';
 import { NODE_MODE } from '../nodes/mode.ts';
-import type { Argument, TestMode } from '../test-mode.ts';
 
 /** A test of nodes or servers with one of these is simulated or refused. */
 export const NEEDS_SIMULATION: readonly Argument[] = ['invariants', 'spec', 'schedules', 'trace'];

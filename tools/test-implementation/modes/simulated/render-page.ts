@@ -13,8 +13,8 @@ import { latencySection } from '../../../../src/render/diagrams/latency-chart.ts
 import { renderSpaceTimePage } from '../../../../src/render/diagrams/space-time-page.ts';
 import { proofSection } from '../../../../src/render/diagrams/test-run-page.ts';
 import type { DiagramEvent, DiagramMessage } from '../../../../src/render/diagrams/trace-data.ts';
+import type { Scenario, TestReport } from '../../../testing/schema.ts';
 import { latenciesOf } from '../../render-run.ts';
-import type { Scenario, TestReport } from '../../schema.ts';
 import { checkedProperty } from '../../verdict.ts';
 import type { CheckedSimulation } from './check-simulated-run.ts';
 import { describeStep } from './describe-step.ts';

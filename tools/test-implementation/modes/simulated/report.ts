@@ -4,9 +4,9 @@ import { faultKindOf } from '../../../../src/engines/harness/drivers/simulated/f
 import { raftInvariantNames } from '../../../../src/engines/harness/drivers/simulated/raft-invariants.ts';
 import { formatList, plural } from '../../../../src/kernel/format.ts';
 import { withNotes } from '../../../../src/kernel/verdict.ts';
+import type { TestReport, TestRequest } from '../../../testing/schema.ts';
 import { renderRun } from '../../render-run.ts';
 import { reportRecord } from '../../report.ts';
-import type { TestReport, TestRequest } from '../../schema.ts';
 import type { CheckedSimulation } from './check-simulated-run.ts';
 import { conformanceAssumptions, conformanceNextSteps } from './conformance-report.ts';
 import { describeStep, describeSteps } from './describe-step.ts';

@@ -4,7 +4,7 @@ import { isExercise } from '../../../../src/engines/harness/drivers/simulated/fa
 import type { Schedule } from '../../../../src/engines/harness/scenario.ts';
 import type { Workload } from '../../../../src/engines/harness/workloads/workload.ts';
 import { defined } from '../../../../src/kernel/defined.ts';
-import { SCENARIO_SETTINGS, type Scenario, type TestRequest, testRequestSchema } from '../../schema.ts';
+import { SCENARIO_SETTINGS, type Scenario, type TestRequest, testRequestSchema } from '../../../testing/schema.ts';
 import type { NodeRequest } from '../nodes/load-node-file.ts';
 
 /** The request with the arguments that its scenario, or the replay of a scenario or a simulated test, overrides. */

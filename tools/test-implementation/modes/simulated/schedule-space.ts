@@ -10,7 +10,7 @@ import type { Trace } from '../../../../src/engines/harness/drivers/simulated/tr
 import type { Subject, World } from '../../../../src/engines/harness/drivers/simulated/world.ts';
 import type { Latency } from '../../../../src/engines/harness/network.ts';
 import type { Step } from '../../../../src/engines/harness/scenario.ts';
-import { SCHEDULES_MAX } from '../../schema.ts';
+import { SCHEDULES_MAX } from '../../../testing/schema.ts';
 
 export type ScheduleSpace = {
   readonly firstSeed: number;

@@ -8,9 +8,9 @@ import {
 import { addTally, type Tally } from '../../../../src/engines/harness/drivers/simulated/tally.ts';
 import { plural } from '../../../../src/kernel/format.ts';
 import { NotSimulatable } from '../../../../src/kernel/sandbox.ts';
-import { requestedFaults } from '../../driver-support.ts';
-import type { TestContext } from '../../real-test.ts';
-import { SCHEDULES_MAX, type TestReport, type TestRequest } from '../../schema.ts';
+import type { TestContext } from '../../../testing/context.ts';
+import { requestedFaults } from '../../../testing/driver-support.ts';
+import { SCHEDULES_MAX, type TestReport, type TestRequest } from '../../../testing/schema.ts';
 import { type CheckedSimulation, checkSimulatedRun } from './check-simulated-run.ts';
 import type { Batch, Failure } from './jobs.ts';
 import type { SimulationOutcome } from './outcome.ts';

@@ -6,7 +6,7 @@ import type { SimulatedRun } from '../../../../src/engines/harness/drivers/simul
 import type { TestPlan } from '../../../../src/engines/harness/test-plan.ts';
 import { NotSimulatable } from '../../../../src/kernel/sandbox.ts';
 import type { SimulatorPool } from '../../../../src/kernel/simulator-pool.ts';
-import type { TestRequest } from '../../schema.ts';
+import type { TestRequest } from '../../../testing/schema.ts';
 import { CoverageCollector, type CoveredResult } from './coverage.ts';
 import type { JobInput, JobKind, JobResult } from './jobs.ts';
 import { toPortablePlan } from './jobs.ts';

@@ -13,7 +13,7 @@ import { loadSpecification, readFile } from '../../../check-specification/load-s
 import { locationOf } from '../../../check-specification/report.ts';
 import { specificationRequestSchema } from '../../../check-specification/schema.ts';
 import { UNLOGGED_STEPS } from '../../../check-specification/trace-report.ts';
-import { type TestRequest, testRequestSchema } from '../../schema.ts';
+import { type TestRequest, testRequestSchema } from '../../../testing/schema.ts';
 import type { NodeRequest } from '../nodes/load-node-file.ts';
 
 type SpecificationArguments = Pick<TestRequest, 'spec' | 'spec_config' | 'unlogged_actions'> & {

@@ -3,8 +3,8 @@ import type { SimulatedRun } from '../../../../src/engines/harness/drivers/simul
 import type { TracedMessage, TraceEvent } from '../../../../src/engines/harness/drivers/simulated/trace.ts';
 import { groupBy } from '../../../../src/kernel/group-by.ts';
 import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
-import type { TestReport } from '../../schema.ts';
-import type { TraceQuery } from './step-schema.ts';
+import type { TestReport } from '../../../testing/schema.ts';
+import type { TraceQuery } from '../../../testing/step-schema.ts';
 
 const LINE_LENGTH_MAX = 300;
 const ACTIVITIES_MAX = 6;

@@ -1,6 +1,6 @@
 /** Describes the scenario language for a model without tools, from the step schema that the tool itself publishes. */
 import * as z from 'zod';
-import { stepSchema } from '../../../../../tools/test-implementation/modes/simulated/step-schema.ts';
+import { stepSchema } from '../../../../../tools/testing/step-schema.ts';
 import { ACTION_FIELDS, ACTIONS } from '../../../../engines/harness/scenario.ts';
 import { LIMITS } from '../../scenarios/check-scenario.ts';
 

@@ -9,7 +9,7 @@ import { createPrograms } from '../../../../../src/runtime/programs/programs.ts'
 import { createDisk } from '../../../../../src/runtime/sandboxes/disk.ts';
 import { loadPrograms, prepareProgram } from '../../../../../src/runtime/sandboxes/languages.ts';
 import { type ToolCaller, toolCaller } from '../../../../testdata/tool-caller.ts';
-import type { TestReport } from '../../../schema.ts';
+import type { TestReport } from '../../../../testing/schema.ts';
 import { runCoveredJob } from '../../simulated/coverage.ts';
 
 /** Returns a folder whose subfolder `cluster` has the programs, the test file `test.yaml` and the other files. */

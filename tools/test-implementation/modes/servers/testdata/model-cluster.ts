@@ -6,7 +6,7 @@ import { type Recording, SUPERVISOR_COMMANDS } from '../../../../../src/kernel/d
 import type { ProgramListener, RunningProgram } from '../../../../../src/kernel/programs.ts';
 import type { ServerServices } from '../../../../../src/kernel/server-services.ts';
 import { handleTestImplementation } from '../../../handler.ts';
-import { type TestReport, testRequestSchema } from '../../../schema.ts';
+import { type TestReport, testRequestSchema } from '../../../../testing/schema.ts';
 
 export interface Model {
   /** The time from the start of a server until it serves. */

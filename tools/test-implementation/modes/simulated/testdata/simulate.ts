@@ -13,7 +13,7 @@ import { NO_PROGRAMS, type StartedPrograms } from '../../../../../src/runtime/pr
 import { createTextFiles } from '../../../../../src/runtime/files/text-files.ts';
 import { toolCaller } from '../../../../testdata/tool-caller.ts';
 import type { Failure } from '../../../../../src/kernel/failure.ts';
-import type { TestReport } from '../../../schema.ts';
+import type { TestReport } from '../../../../testing/schema.ts';
 import { runCoveredJob } from '../coverage.ts';
 
 export function readRaftFile(path: string): string {

@@ -1,0 +1,215 @@
+/** Brings a testbed to the state in which every schedule begins: fresh processes, and the data after `setup`. */
+import { FailureError, fail } from '../../../kernel/failure.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
+import { parseReplicaName } from '../../../kernel/service-names.ts';
+import type { Testbed } from '../../../kernel/testbed.ts';
+import { addressVariables } from '../oracles/store-views.ts';
+import { describeUndefinedVariables } from '../oracles/undefined-variables.ts';
+import type { ClientRequest } from '../plans/service-plan.ts';
+import { type Exchange, exchangesOf } from '../schedule.ts';
+import type { Session } from './build-request.ts';
+import { Client } from './client.ts';
+import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
+import { Scheduler } from './scheduler.ts';
+import type { Supervisor } from './supervisor.ts';
+
+const STEPS_MAX = 20_000;
+const STARTUP_MS_MAX = 10 * MINUTE_MS;
+const FIRST_WAIT_MS = 20;
+/** Workers have no sign of readiness. They get `lazy` virtual time, or else they start until they have only polled for `quiet`. */
+const WORKER_STARTUP_MS = { lazy: 60, quiet: 2_000, max: 30_000 };
+/** After a second of virtual time, a process may be waiting for something real, such as a DNS response. */
+const REAL_WAIT = { afterMs: 1_000, ms: 50 };
+const LOG_LENGTH_MAX = 1_500;
+
+export const TLS_REMEDY =
+  'turn TLS off for this test, for example with sslmode=disable, or a URL scheme without the final s';
+
+export interface BootOptions {
+  /** Stops as soon as the replicas listen, so that all background work belongs to the schedules. */
+  readonly isLazy: boolean;
+  readonly sleep: (ms: number) => Promise<void>;
+}
+
+/** Round trips are released one actor at a time, so replicas that migrate at startup do not race. */
+export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: BootOptions): Promise<Supervisor> {
+  const { plan, testbed } = supervisor;
+  const scheduler = new Scheduler(supervisor);
+  await testbed.settle();
+  for (;;) {
+    for (const [actor, { reason }] of supervisor.exits)
+      failToStart(
+        supervisor,
+        actor,
+        `ended at startup with ${reason}`,
+        /EADDRINUSE|already in use/i.test(logOf(testbed, actor))
+          ? 'If its port is fixed in the source, declare it, as in port: 3000.'
+          : 'It must keep running. A command that ends belongs under actions, as { run: COMMAND }.',
+      );
+    if (isLazy || scheduler.runnable().length === 0) await supervisor.probe();
+    const [starting] = supervisor.starting;
+    const point = scheduler
+      .runnable()
+      .find(
+        (each) =>
+          !isLazy ||
+          scheduler.routing.withCallers([scheduler.processAt(each)]).some((name) => supervisor.starting.has(name)),
+      );
+    if (point !== undefined && scheduler.events.length < STEPS_MAX) {
+      await scheduler.release(point);
+      continue;
+    }
+    if (starting === undefined && (plan.workers.length === 0 || haveWorkersStarted(scheduler, isLazy)))
+      return supervisor;
+    if (starting !== undefined && scheduler.nowMs > STARTUP_MS_MAX)
+      failToStart(
+        supervisor,
+        starting,
+        'never listened on its port',
+        'Listen on 127.0.0.1 at the port in PORT. Pass it as --port $PORT, or map it with env: { HTTP_PORT: $PORT }. If the port is fixed in the source, declare it, as in port: 3000.',
+      );
+    if (starting !== undefined && scheduler.nowMs > REAL_WAIT.afterMs) await sleep(REAL_WAIT.ms);
+    await scheduler.advance(
+      Math.max(FIRST_WAIT_MS, starting === undefined && !isLazy ? scheduler.progress.quietMs : scheduler.nowMs / 10),
+    );
+    await testbed.settle();
+  }
+}
+
+function haveWorkersStarted({ nowMs, progress }: Scheduler, isLazy: boolean): boolean {
+  const { lazy, quiet, max } = WORKER_STARTUP_MS;
+  return isLazy ? nowMs >= lazy : progress.quietMs >= quiet || nowMs >= max;
+}
+
+/** Runs the `setup` of the test, and then that of each action. */
+export async function runSetup(supervisor: Supervisor): Promise<Session> {
+  const { plan, testbed } = supervisor;
+  const initial: Session = {
+    variables: new Map(Object.entries({ ...testbed.urls(), ...plan.secrets })),
+    cookies: new Map(),
+  };
+  if ([plan, ...plan.actions].some(({ setup }) => setup?.length)) await testbed.alignTimers();
+  const shared = await runRequests(supervisor, itemAt(plan.testbed.actors, 0), plan.setup, initial);
+  // A login on an inherited session would end that session, or make all actions share it.
+  const anonymous: Session = { ...shared, cookies: new Map() };
+  const byActor = new Map<string, Session>();
+  for (const { actor, setup } of plan.actions)
+    if (setup !== undefined) byActor.set(actor, await runRequests(supervisor, actor, setup, anonymous));
+  return { ...shared, byActor };
+}
+
+/** Runs further requests of the setup. Returns undefined if one fails. */
+export function continueSetup(
+  supervisor: Supervisor,
+  requests: readonly ClientRequest[],
+  session: Session,
+): Promise<Session | undefined> {
+  const { testbed, secrets = {} } = supervisor.plan;
+  const variables = new Map([...Object.entries(secrets), ...session.variables]);
+  return runRequests(supervisor, itemAt(testbed.actors, 0), requests, { ...session, variables }).catch(
+    (error: unknown) => {
+      if (error instanceof FailureError) return undefined;
+      throw error;
+    },
+  );
+}
+
+async function runRequests(
+  supervisor: Supervisor,
+  actor: string,
+  requests: readonly ClientRequest[],
+  session: Session,
+): Promise<Session> {
+  if (requests.length === 0) return session;
+  const { plan, testbed } = supervisor;
+  const scheduler = new Scheduler(supervisor);
+  const { events, responses } = scheduler;
+  const count = 1 + requests.findIndex(({ waitMs }) => waitMs !== undefined) || requests.length;
+  const client = await runClient(scheduler, actor, requests.slice(0, count), session);
+  const problem = client.problem ?? scheduler.webhooks.rejection();
+  if (client.state === 'done' && problem === undefined && responses.every(({ ok }) => ok)) {
+    await runBackgroundWork(scheduler, itemAt(requests, count - 1).waitMs ?? 0);
+    return runRequests(supervisor, actor, requests.slice(count), client.session);
+  }
+  const last = exchangesOf(events).findLast((each) => each.actor === actor && each.role !== 'round-trip');
+  return fail('program/not_started', {
+    message: `setup failed: ${problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
+    path: plan.setup.includes(itemAt(requests, 0)) ? 'field setup' : `field setup of the action ${actor}`,
+    received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, scheduler.processOf(actor, last?.service))}`,
+    nextStep: testbed.demandsTls()
+      ? `It demands TLS: ${TLS_REMEDY}.`
+      : (describeUndefinedVariables(plan) ?? 'Correct the request, so that it succeeds without any fault.'),
+  });
+}
+
+/** Workers run only if a request needs them, so jobs that `setup` enqueues are left for the schedules. */
+export async function runClient(
+  scheduler: Scheduler,
+  actor: string,
+  requests: readonly ClientRequest[],
+  session: Session,
+): Promise<Client> {
+  const { progress, events } = scheduler;
+  const client = new Client(actor, requests, session, scheduler);
+  scheduler.clients.set(actor, client);
+  while (progress.quietMs < QUIET_MS_MAX && events.length < STEPS_MAX) {
+    const point = scheduler
+      .runnable()
+      .find((each) => scheduler.clients.has(each.actor) || progress.quietMs >= REAL_WAIT.afterMs);
+    if (point !== undefined) await scheduler.release(point);
+    else if ([...scheduler.clients.values()].every(({ state }) => state === 'done')) break;
+    else await scheduler.advance(progress.nextStepMs('working') - progress.quietMs);
+  }
+  return client;
+}
+
+/** Lets all actors work for `ms`, in jumps of growing length. */
+export async function runBackgroundWork(scheduler: Scheduler, ms: number): Promise<void> {
+  for (let waitedMs = 0; ms > 0 && scheduler.events.length < STEPS_MAX; ) {
+    const [point] = scheduler.runnable();
+    if (point !== undefined) await scheduler.release(point);
+    else if (waitedMs >= ms) return;
+    else {
+      const jumpMs = Math.min(Math.max(FIRST_WAIT_MS, waitedMs), ms - waitedMs);
+      waitedMs += jumpMs;
+      await scheduler.advance(jumpMs);
+    }
+  }
+}
+
+/** Lets the processes run without any action, and returns their round trips. */
+export async function runIdlePeriod(supervisor: Supervisor, jumpsMs: readonly number[]): Promise<Exchange[]> {
+  const scheduler = new Scheduler(supervisor);
+  const jumps = [...jumpsMs];
+  while (scheduler.events.length < STEPS_MAX) {
+    const [point] = scheduler.runnable();
+    if (point !== undefined) await scheduler.release(point);
+    else if (jumps.length > 0) await scheduler.advance(itemAt(jumps.splice(0, 1), 0));
+    else break;
+  }
+  return exchangesOf(scheduler.events).map((exchange) => ({ ...exchange }));
+}
+
+function failToStart({ plan, testbed }: Supervisor, actor: string, problem: string, remedy: string): never {
+  const { service } = parseReplicaName(actor);
+  const [subject, field] = plan.workers.includes(actor)
+    ? [`worker ${actor}`, `workers.${actor}`]
+    : service === undefined
+      ? ['service', 'service']
+      : [`service ${service}`, `services.${service}`];
+  return fail('program/not_started', {
+    message: `the ${subject} ${problem}`,
+    path: `field ${field}`,
+    received: logOf(testbed, actor) || 'no output',
+    expected: `a process that takes its addresses from PORT, ${addressVariables(plan.testbed)}`,
+    nextStep: testbed.demandsTls() ? `It demands TLS: ${TLS_REMEDY}.` : remedy,
+  });
+}
+
+function logOf(testbed: Testbed, actor: string): string {
+  return testbed
+    .log()
+    .flatMap((line) => (line.actor === actor ? line.text : []))
+    .join('\n')
+    .slice(-LOG_LENGTH_MAX);
+}

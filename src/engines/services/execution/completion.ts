@@ -1,0 +1,119 @@
+/** Evaluates the checks during a run, and decides when and how the run ends. */
+import { formatList } from '../../../kernel/format.ts';
+import { readOutcome } from '../oracles/outcome.ts';
+import { findViolation } from '../oracles/run-checks.ts';
+import type { ServiceRun, Violation } from '../schedule.ts';
+import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
+import type { Restarts } from './restarts.ts';
+import type { Scheduler } from './scheduler.ts';
+
+/**
+ * The quiet periods after which `finally` is evaluated, and after which a passing run may end. Without a fault, it is
+ * evaluated before any stale key can expire. A fault may leave a lease behind, and its recovery may take minutes.
+ */
+export const QUIET_MS = {
+  withoutFault: { check: 0, end: MINUTE_MS },
+  withFault: { check: MINUTE_MS, end: 15 * MINUTE_MS },
+};
+
+export type End = Partial<Pick<ServiceRun, 'violation' | 'pending' | 'unanswered'>>;
+
+interface Evaluation {
+  readonly version: number;
+  readonly writes: number;
+  readonly effects: number;
+  /** The end of the jump in which it happened. */
+  readonly stepMs: number;
+  readonly violation: Violation | undefined;
+}
+
+export class Completion {
+  outcome: ServiceRun['outcome'];
+  private readonly scheduler: Scheduler;
+  private readonly restarts: Restarts;
+  private readonly quietMs: { readonly check: number; readonly end: number };
+  private readonly horizonMs: number;
+  private safeAt = -1;
+  private final: Evaluation | undefined;
+  private hasPassed = false;
+
+  /** A passing run ends after a quiet period of at least `horizonMs`. */
+  constructor(scheduler: Scheduler, restarts: Restarts, hasFault: boolean, horizonMs: number) {
+    this.scheduler = scheduler;
+    this.restarts = restarts;
+    this.quietMs = QUIET_MS[hasFault ? 'withFault' : 'withoutFault'];
+    this.horizonMs = Math.max(horizonMs, this.quietMs.end);
+  }
+
+  get failingCheck(): string | undefined {
+    return this.final?.violation?.check;
+  }
+
+  get isPassing(): boolean {
+    return this.final !== undefined && this.final.violation === undefined;
+  }
+
+  /** A command is too slow for every step, and runs with the `finally` checks. */
+  async checkSafety(): Promise<End | undefined> {
+    const { plan, testbed, progress, writes } = this.scheduler;
+    const checks = plan.checks.filter((check) => check.when === 'never' && !('command' in check));
+    const version = progress.version + writes;
+    if (checks.length === 0 || version === this.safeAt || (await testbed.isLocked())) return undefined;
+    this.safeAt = version;
+    const violation = await findViolation(checks, testbed, this.scheduler);
+    return violation && { violation };
+  }
+
+  /** No point can run during this call. A run that `awaitsPoint` continues for up to a day. */
+  async checkEnd(awaitsPoint: boolean): Promise<End | undefined> {
+    const { testbed, clients, progress } = this.scheduler;
+    const isOver = progress.quietMs >= QUIET_MS_MAX;
+    const unanswered = [...clients.values()].filter(({ state }) => state !== 'done').map(({ actor }) => actor);
+    if (unanswered.length > 0)
+      return isOver ? { unanswered, pending: `${formatList(unanswered)} had not responded after a day` } : undefined;
+    if (progress.quietMs < this.quietMs.check) return undefined;
+    if (this.isStale()) {
+      if (await testbed.isLocked()) return isOver ? { pending: 'a table was still locked after a day' } : undefined;
+      await this.evaluate();
+    }
+    const violation = this.final?.violation;
+    if (violation?.when === 'never') return { violation };
+    this.hasPassed = violation === undefined && (this.hasPassed || progress.quietMs >= this.quietMs.end);
+    if (violation === undefined && !awaitsPoint ? progress.quietMs < this.horizonMs : !isOver) return undefined;
+    const pending = this.whyUnfinished(violation);
+    return pending === undefined ? { violation } : { pending };
+  }
+
+  /** `finally` is evaluated again only after an actor has done something, so expiry alone neither fixes nor fails it. */
+  private isStale(): boolean {
+    const { final } = this;
+    const { progress, writes, effects } = this.scheduler;
+    if (final === undefined) return true;
+    if (this.hasPassed && final.effects === effects) return false;
+    const isNextStep = progress.quietMs >= Math.max(this.quietMs.end, final.stepMs);
+    return final.version !== progress.version || (isNextStep && final.writes !== writes);
+  }
+
+  private async evaluate(): Promise<void> {
+    const { plan, testbed, responses, progress, writes, effects } = this.scheduler;
+    const checks = plan.checks.toSorted((a, b) => Number(a.when === 'finally') - Number(b.when === 'finally'));
+    const violation = await findViolation(checks, testbed, this.scheduler);
+    this.final = { version: progress.version, writes, effects, stepMs: progress.nextStepMs('idle'), violation };
+    if (checks.length === 0) this.outcome = await readOutcome(plan, testbed, responses);
+  }
+
+  /** A failed `finally` check is a violation only if no more work can follow. */
+  private whyUnfinished(violation: Violation | undefined): string | undefined {
+    const { clients, testbed, events, webhooks } = this.scheduler;
+    const programs = testbed.realTimePrograms();
+    return (
+      [...clients.values()].find(({ problem }) => problem !== undefined)?.problem ??
+      // After a deviation, a provider that gives up is part of the result.
+      (events.some(({ kind }) => kind === 'deviation') ? undefined : webhooks.rejection()) ??
+      this.restarts.crashLoop() ??
+      (violation !== undefined && programs.length > 0
+        ? `"${violation.check}" failed, but quorate cannot fire the timers of ${formatList(programs)}`
+        : undefined)
+    );
+  }
+}

@@ -1,0 +1,331 @@
+/** Runs one schedule to its end or its first violation. */
+import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { formatList } from '../../../kernel/format.ts';
+import { ChangeRecorder } from '../oracles/data-changes.ts';
+import { readConsumed } from '../oracles/store-views.ts';
+import {
+  type Deviation,
+  exchangesOf,
+  isFault,
+  isMatch,
+  type ServiceRun,
+  type ServiceSchedule,
+  senderOf,
+} from '../schedule.ts';
+import { choose, type Decision, type Offer } from '../search/strategy.ts';
+import type { Session } from './build-request.ts';
+import { Client } from './client.ts';
+import { Completion, type End } from './completion.ts';
+import type { Housekeeping } from './housekeeping.ts';
+import { Injector } from './injector.ts';
+import { BUDGETS, Pacing } from './pacing.ts';
+import { MINUTE_MS } from './progress.ts';
+import { Restarts } from './restarts.ts';
+import { type Arrival, Scheduler } from './scheduler.ts';
+import type { Supervisor } from './supervisor.ts';
+
+const STEPS_MAX = { work: 10_000, all: 200_000 };
+/** A request that sleeps keeps its turn for this long, so that it can finish while another is held. */
+const SLEEP_MS_MAX = 2_000;
+/** If the held round trip belongs to the same process, a longer sleep could make it time out. */
+const SHARED_SLEEP_MS_MAX = 100;
+const STARTUP = { stepMs: 20, stepsMax: 100 };
+/** The events in which to look for the renewal of a lease. */
+const RECENT_EVENTS = 200;
+
+export interface RunOptions {
+  /** A passing run ends after a quiet period of at least this length. */
+  readonly horizonMs: number;
+  /** The run may be the one that the report shows. */
+  readonly isConfirming?: boolean;
+  /** Until this time, the exact clock follows all timers even while the checks pass. */
+  readonly suspectUntilMs?: number;
+  /** The run only looks for jobs that jumps skip, so the exact clock follows few periods while the checks pass. */
+  readonly isProbe?: boolean;
+}
+
+export class Execution {
+  private readonly supervisor: Supervisor;
+  private readonly schedule: ServiceSchedule;
+  private readonly options: RunOptions;
+  private readonly scheduler: Scheduler;
+  private readonly restarts: Restarts;
+  private readonly injector: Injector;
+  private readonly completion: Completion;
+  private unreached: readonly Deviation[];
+  /** The deviations that have reached their point, each with that point's position and number. */
+  private readonly reached: Deviation[] = [];
+  private running: string | undefined;
+  private startupSteps = 0;
+  private hasOverdueTimers = false;
+  private hasDividedJumps = false;
+  private pacing = { version: 0, clock: new Pacing() };
+  /** The first jump of the exact clock that could have let a lease expire. */
+  private skip: { readonly actors: readonly string[]; readonly failingCheck: string | undefined } | undefined;
+
+  constructor(
+    { supervisor, session }: { readonly supervisor: Supervisor; readonly session: Session },
+    housekeeping: Housekeeping,
+    schedule: ServiceSchedule,
+    options: RunOptions,
+  ) {
+    this.supervisor = supervisor;
+    this.schedule = schedule;
+    this.options = options;
+    this.scheduler = new Scheduler(supervisor, schedule, housekeeping);
+    this.restarts = new Restarts(supervisor, this.scheduler);
+    this.injector = new Injector(this.scheduler, this.restarts);
+    this.completion = new Completion(
+      this.scheduler,
+      this.restarts,
+      schedule.deviations.some(isFault),
+      options.horizonMs,
+    );
+    this.unreached = schedule.deviations;
+    for (const { actor, requests } of supervisor.plan.actions) {
+      const sent = requests.slice(0, schedule.requestCounts?.[actor]);
+      if (sent.length > 0) this.scheduler.clients.set(actor, new Client(actor, sent, session, this.scheduler));
+    }
+  }
+
+  async run(): Promise<ServiceRun> {
+    let end: End | undefined;
+    const changes = this.options.isConfirming ? new ChangeRecorder(this.scheduler.testbed) : undefined;
+    await changes?.record(this.scheduler.events);
+    while (end === undefined) {
+      if (!(await this.step())) end = await this.onIdle();
+      await changes?.record(this.scheduler.events);
+      if (end === undefined) await this.restarts.restartDue();
+      // In a search, the parent of a schedule has passed the steps before its last deviation.
+      if (this.unreached[0]?.position === undefined) end = (await this.completion.checkSafety()) ?? end;
+      if (this.isOverLimit())
+        end ??= { pending: `the actors were still working after ${this.scheduler.events.length} steps` };
+    }
+    this.injector.isClosed = true;
+    return { ...this.resultOf(this.unlessSkipped(end)), consumed: await readConsumed(this.scheduler.testbed) };
+  }
+
+  processOf(actor: string, service?: string): string {
+    return this.scheduler.processOf(actor, service);
+  }
+
+  /** Lets the work finish that a violation interrupted, so that the processes can run another schedule. */
+  async drain(): Promise<boolean> {
+    const { scheduler, injector } = this;
+    const { clients, progress } = scheduler;
+    while (await injector.endDue(true));
+    while (!this.isOverLimit()) {
+      const [point] = scheduler.runnable();
+      if (point !== undefined) await scheduler.release(point);
+      else if (progress.quietMs < 2 * MINUTE_MS)
+        await scheduler.advance(progress.nextStepMs('idle') - progress.quietMs);
+      else return [...clients.values()].every(({ state }) => state === 'done');
+    }
+    return false;
+  }
+
+  /** Returns false if nothing can happen until time passes. */
+  private async step(): Promise<boolean> {
+    const { scheduler, injector } = this;
+    await this.supervisor.probe();
+    const offers = scheduler.runnable().flatMap((point): Offer<Arrival> | [] => {
+      const status = injector.statusOf(point);
+      return status === undefined ? [] : { point, status: this.awaitsPredecessor(point) ? 'waiting' : status };
+    });
+    if (await this.awaitSleepers(offers)) return true;
+    const decision = choose(offers, {
+      running: this.running,
+      unreached: this.unreached,
+      positionOf: (point) => this.positionOf(point),
+      matchesOf: (deviation) => this.matchesOf(deviation),
+    });
+    if (decision !== undefined) await this.execute(decision);
+    return decision !== undefined;
+  }
+
+  private async execute({ point, choice, deviation }: Decision<Arrival>): Promise<void> {
+    const { scheduler, injector } = this;
+    // A response is not a scheduling decision, so it leaves the next choice as free as its own was.
+    if (point.role !== 'response') this.running = point.actor;
+    this.pacing.clock.onRoundTrip(scheduler.processAt(point));
+    if (deviation === undefined) return injector.deliver(point, choice);
+    const position = this.positionOf(point);
+    const located = { ...deviation, position, occurrence: 1 + this.matchesOf(deviation) };
+    this.unreached = this.unreached.filter((each) => each !== deviation);
+    this.reached.push(located);
+    const { release: _, ...message } = point;
+    const pause = deviation.kind === 'pause' && { pauseMs: deviation.pauseMs ?? scheduler.plan.pauseMs };
+    scheduler.events.push({ kind: 'deviation', atMs: scheduler.nowMs, deviation: located, message, ...pause });
+    return injector.apply(located, point, choice);
+  }
+
+  /** Advances the clock if an actor should wake before any other runs, and returns whether it did. */
+  private async awaitSleepers(offers: readonly Offer<Arrival>[]): Promise<boolean> {
+    const { scheduler, supervisor, injector } = this;
+    const { order, clients, progress, nowMs } = scheduler;
+    const canRun = (actor: string): boolean =>
+      offers.some(({ point, status }) => [point.actor, senderOf(point)].includes(actor) && status !== 'overtaken');
+    const isAsleep = (actor: string): boolean => !canRun(actor) && !scheduler.isBlocked(actor);
+    if (injector.awaited && (canRun(injector.awaited.actor) || nowMs >= injector.awaited.untilMs))
+      injector.awaited = undefined;
+    const { awaited, pauseEndMs } = injector;
+    const [current = ''] = order;
+    // A request that repeats a statement is waiting for another actor, and yields.
+    const keepsTurn = clients.get(current)?.state === 'waiting' && progress.repetitions(current) === 0;
+    if (nowMs < pauseEndMs) {
+      if (this.schedule.isExact && offers.length > 0) return false;
+      await this.advance(pauseEndMs - nowMs);
+      if (scheduler.nowMs >= pauseEndMs) progress.quietMs = 0;
+    } else if ([...supervisor.starting].some(isAsleep) && this.startupSteps++ < STARTUP.stepsMax)
+      await this.advance(STARTUP.stepMs);
+    else if (awaited) await this.advance(Math.min(this.jumpMs('working'), awaited.untilMs - nowMs), awaited.actor);
+    else if (keepsTurn && isAsleep(current) && progress.quietMs < this.sleepLimitMs(current))
+      await this.advance(this.jumpMs('working'), current);
+    else return false;
+    return true;
+  }
+
+  private sleepLimitMs(actor: string): number {
+    const { scheduler } = this;
+    return scheduler.heldProcesses().includes(scheduler.currentProcess(actor)) ? SHARED_SLEEP_MS_MAX : SLEEP_MS_MAX;
+  }
+
+  /** Until the first deviation, an action does not begin while another sleeps, or a serial order would not be serial. */
+  private awaitsPredecessor({ actor, role }: Arrival): boolean {
+    const { clients, progress, plan } = this.scheduler;
+    if (role !== 'request' || clients.get(actor)?.state !== 'new' || this.reached.length > 0) return false;
+    const states = [...clients.values()].map(({ state }) => state).filter((state) => state !== 'new');
+    const isEarly = progress.quietMs < MINUTE_MS;
+    // An action may be waiting for this one, but such a run cannot be the reference of a test without checks.
+    if (states.some((state) => state !== 'done')) return isEarly || plan.checks.length === 0;
+    return this.schedule.isSpaced === true && isEarly && states.length > 0;
+  }
+
+  private async onIdle(): Promise<End | undefined> {
+    const { injector } = this;
+    if (this.hasOverdueTimers) {
+      this.hasOverdueTimers = false;
+      await this.scheduler.testbed.advance(0, injector.paused);
+      return undefined;
+    }
+    if (await injector.endDue()) return undefined;
+    const end = injector.isActive
+      ? undefined
+      : await this.completion.checkEnd(this.unreached[0]?.position !== undefined);
+    if (end !== undefined) return end;
+    const isWorking = injector.remainingMs < Infinity || this.isAnyoneWorking();
+    this.running = undefined;
+    await this.advance(Math.min(this.jumpMs(isWorking ? 'working' : 'idle'), injector.remainingMs));
+    return undefined;
+  }
+
+  private jumpMs(state: 'working' | 'idle'): number {
+    const { progress } = this.scheduler;
+    return progress.nextStepMs(state) - progress.quietMs;
+  }
+
+  /** Moves the clock by at most `ms`. The timers of `awake` fire even if its process has a held round trip. */
+  private async advance(ms: number, awake?: string): Promise<void> {
+    const { scheduler, injector, options } = this;
+    const { testbed, progress } = scheduler;
+    const exempt = [
+      awake && scheduler.currentProcess(awake),
+      injector.late && scheduler.processAt(injector.late.point),
+    ];
+    const isDelayed = (process: string): boolean => !exempt.includes(process) && !injector.paused.includes(process);
+    // A caller must not time out because quorate holds its callee.
+    const held = scheduler.routing.withCallers(scheduler.heldProcesses().filter(isDelayed)).filter(isDelayed);
+    const suspended = [...injector.paused, ...held];
+    this.hasOverdueTimers ||= held.length > 0;
+    if (!this.schedule.isExact) return this.jump(ms, suspended);
+    if (this.pacing.version !== progress.workVersion)
+      this.pacing = { version: progress.workVersion, clock: new Pacing() };
+    const { clock } = this.pacing;
+    // A long job makes no progress, but renews its lease.
+    const isAtRest =
+      options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
+    const isPastSuspect = isAtRest && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
+    const isBrief = isPastSuspect && this.completion.isPassing;
+    // Tracing would double the cost of the thousands of polls that follow.
+    if (isPastSuspect && this.completion.failingCheck !== undefined) testbed.traceSources(false);
+    const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
+    const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
+    const stepMs = clock.limit(ms, deadlines, now, BUDGETS[isBrief ? 'brief' : 'full']);
+    const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
+    if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
+    await this.jump(stepMs, suspended);
+    clock.onWake(scheduler.heldProcesses().filter((each) => !suspended.includes(each)));
+  }
+
+  private jump(ms: number, suspended: string[]): Promise<void> {
+    const limitMs = this.scheduler.testbed.limitJump(ms);
+    this.hasDividedJumps ||= limitMs < ms;
+    return this.scheduler.advance(limitMs, suspended);
+  }
+
+  /** A worker counts as working until it blocks, or polls without finding anything new. */
+  private isAnyoneWorking(): boolean {
+    const { scheduler } = this;
+    const { order, clients, lastExchanges } = scheduler;
+    return order.some((actor) => {
+      const isPaused = this.injector.paused.includes(scheduler.currentProcess(actor));
+      if (isPaused || (scheduler.isBlocked(actor) && !clients.has(actor))) return false;
+      const last = lastExchanges.get(actor);
+      return clients.get(actor)?.state === 'waiting' || (last?.role === 'round-trip' && last.isSignificant);
+    });
+  }
+
+  private isRenewing(actor: string): boolean {
+    return exchangesOf(this.scheduler.events.slice(-RECENT_EVENTS)).some(
+      (each) => senderOf(each) === actor && each.hasEffect,
+    );
+  }
+
+  /** A violation that appears only after skipped heartbeats may be their result. */
+  private unlessSkipped(end: End): End {
+    const { skip } = this;
+    const { violation } = end;
+    if (skip === undefined || violation === undefined || violation.check === skip.failingCheck) return end;
+    return {
+      pending: `"${violation.check}" failed only after the clock had skipped heartbeats of ${formatList(skip.actors)}`,
+    };
+  }
+
+  private positionOf(point: Arrival): string {
+    return fingerprint(this.scheduler.progress.positionOf(point, point.task));
+  }
+
+  private matchesOf(deviation: Deviation): number {
+    return exchangesOf(this.scheduler.events).filter((exchange) => isMatch(deviation, exchange)).length;
+  }
+
+  private isOverLimit(): boolean {
+    const { events, progress } = this.scheduler;
+    return (
+      progress.version > STEPS_MAX.work ||
+      events.length > STEPS_MAX[this.schedule.isExact || this.hasDividedJumps ? 'all' : 'work']
+    );
+  }
+
+  /** A blocked statement is copied, because it can get its reply after the end of the run. */
+  private resultOf({ violation, pending, unanswered }: End): ServiceRun {
+    const { events, responses, attempts, testbed, progress } = this.scheduler;
+    const deviations = [...this.reached, ...this.unreached];
+    return {
+      schedule: { ...this.schedule, deviations },
+      events: events.map((event) => (event.kind === 'exchange' && event.wasBlocked ? { ...event } : event)),
+      responses: [...responses],
+      attempts: [...attempts],
+      calls: testbed.calls(),
+      violation,
+      pending,
+      unanswered,
+      missed: deviations.filter((deviation) => !this.injector.done.has(deviation)),
+      outcome: this.completion.outcome,
+      longestDelayMs: progress.longestDelayMs,
+      escapes: testbed.escapes(),
+      realTimePrograms: testbed.realTimePrograms(),
+      log: testbed.log(),
+    };
+  }
+}

@@ -1,0 +1,255 @@
+/** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
+import { FailureError, fail } from '../../../kernel/failure.ts';
+import type { Testbed } from '../../../kernel/testbed.ts';
+import { findViolation } from '../oracles/run-checks.ts';
+import { subtract } from '../oracles/state-difference.ts';
+import { storeViews } from '../oracles/store-views.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+import { type Exchange, exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+import { awaitStartup, type BootOptions, continueSetup, runIdlePeriod, runSetup } from './boot.ts';
+import type { Session } from './build-request.ts';
+import { Execution, type RunOptions } from './execution.ts';
+import { Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from './housekeeping.ts';
+import { Supervisor } from './supervisor.ts';
+
+export interface ExploredRun extends ServiceRun {
+  readonly isFresh: boolean;
+  /** A clause, present if the previous schedule left the processes or the stores unfit for this one. */
+  readonly restartReason: string | undefined;
+}
+
+/** A request of the plan's prelude failed. */
+export class PreludeError extends Error {}
+
+interface Deployment {
+  readonly supervisor: Supervisor;
+  readonly session: Session;
+  /** The requests before the snapshot. Undefined once the processes have been replaced. */
+  setup: ServicePlan['setup'] | undefined;
+  isUsed?: true;
+  last?: { readonly run: ServiceRun; readonly execution: Execution };
+}
+
+export class Explorer {
+  readonly testbed: Testbed;
+  private plan: ServicePlan;
+  private readonly options: BootOptions;
+  private deployment: Deployment;
+  /** The combinations of a command, a store and a fault from which a process has recovered. */
+  private readonly recoveries = new Set<string>();
+
+  static async open(plan: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']): Promise<Explorer> {
+    await testbed.recreate();
+    const seeds = await entriesOf(testbed);
+    const supervisor = await awaitStartup(new Supervisor(plan, testbed), { isLazy: false, sleep });
+    // Workers that consume seeded jobs at startup would leave nothing to test.
+    const isLazy =
+      Object.values(await testbed.changes()).some(({ removed }) => removed.length > 0) ||
+      subtract(seeds, await entriesOf(testbed)).length > 0 ||
+      testbed.calls().some(({ method }) => method !== 'GET');
+    const options = { isLazy, sleep };
+    const deployment = isLazy ? await deploy(plan, testbed, options) : await finishDeployment(supervisor);
+    await validateChecks(plan, testbed);
+    return new Explorer(plan, testbed, options, deployment);
+  }
+
+  private constructor(plan: ServicePlan, testbed: Testbed, options: BootOptions, deployment: Deployment) {
+    this.plan = plan;
+    this.testbed = testbed;
+    this.options = options;
+    this.deployment = deployment;
+  }
+
+  async learnHousekeeping(): Promise<Housekeeping> {
+    const { plan, testbed } = this;
+    const { supervisor } = this.deployment;
+    const exchanges = await runIdlePeriod(supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
+    const housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
+    let obstacle = await this.restore(housekeeping, [], exchanges.length > 0);
+    if (obstacle === undefined && exchanges.length > 0) {
+      housekeeping.compare(exchanges, await runIdlePeriod(supervisor, IDLE_JUMPS_MS));
+      obstacle = await this.restore(housekeeping);
+    }
+    // A worker that has processed the seeded jobs may remember them.
+    const hasWorked = this.options.isLazy || plan.actions.length === 0;
+    if (hasWorked || obstacle !== undefined) this.deployment = await deploy(plan, testbed, this.options);
+    return housekeeping;
+  }
+
+  async run(
+    schedule: ServiceSchedule,
+    housekeeping: Housekeeping,
+    options: RunOptions & { readonly needsFresh: boolean },
+  ): Promise<ExploredRun> {
+    const { isFresh, restartReason, ...deployment } = await this.prepare(housekeeping, options, !schedule.isExact);
+    const execution = new Execution(deployment, housekeeping, schedule, options);
+    const run = await execution.run();
+    this.deployment.last = { run, execution };
+    return { ...run, isFresh, restartReason };
+  }
+
+  /** Returns to the state after the setup and prelude of the plan. */
+  async prepare(
+    housekeeping: Housekeeping,
+    { needsFresh, isConfirming = false }: { readonly needsFresh: boolean; readonly isConfirming?: boolean },
+    hasJumps = false,
+  ): Promise<Pick<Deployment, 'supervisor' | 'session'> & Pick<ExploredRun, 'isFresh' | 'restartReason'>> {
+    const { isUsed } = this.deployment;
+    this.testbed.traceSources(isConfirming);
+    const restartReason = needsFresh
+      ? undefined
+      : ((await this.reset(housekeeping, hasJumps)) ?? (await this.extendSetup()));
+    const isFresh = !isUsed || needsFresh || restartReason !== undefined;
+    if (isFresh && (isUsed || isConfirming)) {
+      this.deployment.setup = undefined;
+      this.deployment = await deploy(this.plan, this.testbed, this.options);
+    }
+    Object.assign(this.deployment, { isUsed: true, last: undefined });
+    const { supervisor } = this.deployment;
+    const session = await continueSetup(supervisor, this.plan.prelude ?? [], this.deployment.session);
+    if (session === undefined) throw new PreludeError();
+    return { supervisor, session, isFresh, restartReason };
+  }
+
+  /** The plan must have the same processes. They keep running if its setup continues the current one. */
+  switchPlan(plan: ServicePlan): void {
+    this.plan = plan;
+    this.deployment.supervisor.plan = plan;
+    this.deployment.isUsed = true;
+  }
+
+  /** Runs the part of the setup that the snapshot lacks. Returns the reason if that needs a new deployment. */
+  private async extendSetup(): Promise<string | undefined> {
+    const { supervisor, setup } = this.deployment;
+    if (!setup?.every((request, index) => request === this.plan.setup[index])) return 'the setup has changed';
+    if (setup.length === this.plan.setup.length) return undefined;
+    const session = await continueSetup(supervisor, this.plan.setup.slice(setup.length), this.deployment.session);
+    if (session === undefined) return 'the setup failed on used processes';
+    this.deployment = await finishDeployment(supervisor, session);
+    return undefined;
+  }
+
+  /** Returns the reason if the next schedule needs a new deployment. */
+  private async reset(housekeeping: Housekeeping, hasJumps: boolean): Promise<string | undefined> {
+    const { last, isUsed, setup } = this.deployment;
+    if (!isUsed || setup === undefined) return undefined;
+    if (last === undefined) return this.restore(housekeeping);
+    const { run, execution } = last;
+    const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
+    if (isUnfinished) return 'a schedule left work unfinished';
+    return this.restore(
+      housekeeping,
+      this.unrecoveredActors(run, execution).map((actor) => execution.processOf(actor)),
+      hasJumps,
+    );
+  }
+
+  /**
+   * Restarts the `broken` processes and the schedulers, including those that this attempt reveals. A run with jumps can
+   * keep a scheduler that the jumps of the idle period left silent, such as a server with a timer for idle connections.
+   */
+  private async restore(
+    { schedulers, senders }: Housekeeping,
+    broken: readonly string[] = [],
+    hasJumps = false,
+  ): Promise<string | undefined> {
+    for (;;) {
+      const known = [...schedulers];
+      const kept = known.filter((actor) => hasJumps && !senders.has(actor));
+      const obstacle = await this.restoreWith([...subtract(known, kept), ...broken], kept);
+      if (obstacle === undefined) return undefined;
+      const stale = this.testbed.staleSchedulers();
+      // A broker's client sends heartbeats that are no round trips, so it is not silent.
+      const hidden = kept.filter((actor) => stale.includes(actor));
+      for (const actor of stale) schedulers.add(actor);
+      for (const actor of hidden) senders.add(actor);
+      if (schedulers.size === known.length && hidden.length === 0) return obstacle;
+    }
+  }
+
+  /** The `restarted` processes start with the data and time of the snapshot, and what they write is then undone. */
+  private async restoreWith(restarted: readonly string[], mayBeStale: readonly string[]): Promise<string | undefined> {
+    const { testbed } = this;
+    const { supervisor } = this.deployment;
+    if ([...supervisor.exits.keys(), ...supervisor.starting].some((actor) => !restarted.includes(actor)))
+      return 'a process had exited';
+    for (const process of restarted) testbed.kill(process);
+    if (restarted.length > 0) await testbed.settle();
+    if (!(await testbed.restore(mayBeStale))) return testbed.restoreObstacle() ?? 'the stores could not be reset';
+    if (restarted.length === 0) return undefined;
+    for (const process of new Set(restarted)) await supervisor.restart(process);
+    try {
+      await awaitStartup(supervisor, this.options);
+    } catch (error) {
+      if (error instanceof FailureError) return 'a process did not start with the data of the setup';
+      throw error;
+    }
+    return this.restoreWith([], mayBeStale);
+  }
+
+  /** A process may have a broken connection after a fault, unless its program is known to use the store again. */
+  private unrecoveredActors({ events }: ServiceRun, execution: Execution): string[] {
+    const all = exchangesOf(events).map((each) =>
+      each.service === undefined ? each : { ...each, actor: execution.processOf(each.actor, each.service) },
+    );
+    return all.flatMap((exchange, index) => {
+      const { actor, target, role, fault, isStubCall } = exchange;
+      if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
+      const affected = fault === 'outage' ? all.flatMap((each) => (each.target === target ? each.actor : [])) : [actor];
+      return [...new Set(affected)].filter((each) => !this.hasRecovered(each, all, index, exchange));
+    });
+  }
+
+  private hasRecovered(actor: string, all: readonly Exchange[], index: number, { target, fault }: Exchange): boolean {
+    const key = JSON.stringify([this.plan.processes.get(actor), target, fault === 'error']);
+    const later = all.slice(index + 1).filter((each) => each.actor === actor);
+    const last = later.findLast((each) => each.target === target);
+    if (this.plan.workers.includes(actor)) {
+      // The maintenance of a worker may continue although the loop that fetches its jobs has died.
+      const own = all.filter((each) => each.actor === actor);
+      const poll = own.find(({ isSignificant }) => isSignificant) ?? own[0];
+      if (last === undefined || !later.some(({ name }) => name === poll?.name)) return false;
+    }
+    // An outage also closes idle connections, which a process may notice only at its next request.
+    if (last === undefined) return fault !== 'outage' && this.recoveries.has(key);
+    if (!last.isError) this.recoveries.add(key);
+    return !last.isError;
+  }
+}
+
+async function deploy(plan: ServicePlan, testbed: Testbed, options: BootOptions): Promise<Deployment> {
+  await testbed.recreate();
+  return finishDeployment(await awaitStartup(new Supervisor(plan, testbed), options));
+}
+
+async function finishDeployment(supervisor: Supervisor, afterSetup?: Session): Promise<Deployment> {
+  const session = afterSetup ?? (await runSetup(supervisor));
+  await supervisor.testbed.snapshot();
+  const epochMs = supervisor.testbed.wallMs();
+  await supervisor.testbed.alignTimers();
+  return { supervisor, session: { ...session, epochMs }, setup: supervisor.plan.setup };
+}
+
+async function entriesOf(testbed: Testbed): Promise<string[]> {
+  const views = await testbed.views();
+  const entries = storeViews(testbed.spec).flatMap(([name, { entry }]) =>
+    (views[name] ?? []).map((row) => [row[entry.key], row[entry.value]]),
+  );
+  return entries.map((row) => JSON.stringify(row));
+}
+
+/** A `finally` module or command may assume that the work is done, so only queries are tried early. */
+async function validateChecks({ checks }: ServicePlan, testbed: Testbed): Promise<void> {
+  for (const check of checks.filter((each) => each.when === 'never' || 'sql' in each)) {
+    const violation = await findViolation([check], testbed, { responses: [], attempts: [] });
+    if (violation?.when !== 'never') continue;
+    fail('input/invalid', {
+      message: `the check "${check.name}" fails before any action has run`,
+      path: `field never.${check.name}`,
+      received: violation.rows[0] ?? 'a row',
+      expected: 'no rows in the initial state',
+      nextStep:
+        'Select the rows that must not exist. If the condition is required only at the end, move it to finally.',
+    });
+  }
+}

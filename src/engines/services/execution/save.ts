@@ -1,0 +1,72 @@
+/** Extracts the variables of `save` from a response, the cookie jar or a stub call. */
+import type { Json } from '../../../kernel/canonical-json.ts';
+import { variableText } from '../../../kernel/expand-variables.ts';
+import { jsonOrText } from '../../../kernel/json-or-text.ts';
+import type { CallRow, HttpResponse, Row } from '../../../kernel/testbed.ts';
+import type { SaveSource } from '../plans/service-plan.ts';
+import { fillText, type Session } from './build-request.ts';
+import { decodeCookie } from './cookies.ts';
+import { formValue } from './html.ts';
+
+export function readFromResponse(
+  source: SaveSource,
+  { body = '', headers = {} }: Partial<HttpResponse>,
+  { cookies }: Session,
+): Json | undefined {
+  const { cookie, header, form } = source;
+  if (header !== undefined) return refine(valueAt(headers, [header.toLowerCase()]), source);
+  if (form !== undefined) return refine(formValue(body, form), source);
+  if (cookie === undefined) return refine(body, source);
+  const value = cookies.get(cookie);
+  return refine(value && decodeCookie(value), source);
+}
+
+/** Reads the last call that has the value. */
+export function readFromCalls(source: SaveSource, calls: readonly CallRow[], session: Session): Json | undefined {
+  const { stub, contains = '' } = source;
+  return calls
+    .filter((call) => call.stub === stub && textOf(call).includes(fillText(contains, session)))
+    .map((call) => refine(call, { ...source, field: source.field ?? 'body' }))
+    .findLast((value) => value !== undefined);
+}
+
+/** For example `header location that matches \d+`. */
+export function describeSource({ cookie, header, form, stub, contains, field, match }: SaveSource): string {
+  const parts = [
+    cookie && `cookie ${cookie}`,
+    header && `header ${header}`,
+    form && `form field ${form}`,
+    stub && `call to ${stub}`,
+    contains,
+    field && `field ${field}`,
+  ];
+  return `${parts.filter(Boolean).join(' with ') || 'text'}${match ? ` that matches ${match}` : ''}`;
+}
+
+/** Applies `field`, in which `.` is the whole value, and then `match`. */
+function refine(whole: Json | undefined, { field, match }: SaveSource): Json | undefined {
+  const value =
+    field === undefined
+      ? whole
+      : valueAt(typeof whole === 'string' ? jsonOrText(whole) : whole, field.split('.').filter(Boolean));
+  if (value === undefined || match === undefined) return value;
+  const found = new RegExp(match).exec(textOf(value));
+  return found?.[1] ?? found?.[0];
+}
+
+/** One scalar per line, so that a pattern meets no JSON escapes. */
+function textOf(value: Json): string {
+  return typeof value === 'object' && value !== null
+    ? Object.values(value as Row)
+        .map(textOf)
+        .join('\n')
+    : (variableText(value) ?? '');
+}
+
+function valueAt(value: Json | undefined, path: readonly string[]): Json | undefined {
+  return path.reduce<Json | undefined>(
+    (parent, name) =>
+      typeof parent === 'object' && parent !== null && Object.hasOwn(parent, name) ? (parent as Row)[name] : undefined,
+    value,
+  );
+}

@@ -1,0 +1,36 @@
+/** Starts the replicas and workers of a testbed, and tracks which of them are listening or have exited. */
+import type { Exit, Testbed } from '../../../kernel/testbed.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+
+export class Supervisor {
+  /** The replicas that do not listen yet. */
+  readonly starting = new Set<string>();
+  readonly exits = new Map<string, Exit>();
+  plan: ServicePlan;
+  readonly testbed: Testbed;
+
+  constructor(plan: ServicePlan, testbed: Testbed) {
+    this.plan = plan;
+    this.testbed = testbed;
+    for (const actor of plan.processes.keys()) this.start(actor);
+  }
+
+  async restart(actor: string): Promise<void> {
+    this.testbed.kill(actor);
+    await this.testbed.settle();
+    this.exits.delete(actor);
+    this.start(actor);
+    await this.testbed.settle();
+  }
+
+  async probe(): Promise<void> {
+    for (const actor of this.starting) if (await this.testbed.isListening(actor)) this.starting.delete(actor);
+  }
+
+  private start(actor: string): void {
+    const command = this.plan.processes.get(actor);
+    if (command === undefined) return;
+    if (!this.plan.workers.includes(actor)) this.starting.add(actor);
+    this.testbed.start(actor, command, (exit) => this.exits.set(actor, exit));
+  }
+}

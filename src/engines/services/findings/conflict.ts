@@ -1,0 +1,205 @@
+/**
+ * Finds the two statements whose conflict best explains a violation. Statements name tables and not rows, so the pair is
+ * the most plausible one, and the anomaly is named only if the trace has its whole pattern.
+ */
+import { maskValues } from '../masks.ts';
+import { baseName } from '../oracles/check-inputs.ts';
+import type { Check } from '../plans/service-plan.ts';
+import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
+
+/** The search for a stale read is quadratic, so it covers this many statements on each side of the first deviation. */
+const WINDOW = 600;
+const INSERT = /^\s*insert\b/i;
+const OVERWRITE = /^\s*(?:update|h?set|setex)\b/i;
+/** An assignment such as `n = n + 1` loses nothing. */
+const RELATIVE = /(\w+)["`]?\s*=\s*\(?[\w"`.]*?\b\1["`]?\s*[-+|]|"\$(?:inc|push)"/;
+const PREDICATE_READ = /\b(?:count|sum|max|min|exists)\s*\(/i;
+
+export const ANOMALIES = ['lost update', 'check then insert', 'write skew', 'deadlock', 'duplicate effect'] as const;
+
+export interface Conflict {
+  readonly anomaly: (typeof ANOMALIES)[number] | undefined;
+  /** For a stale read: the read, and the write that it missed. */
+  readonly statements: readonly [Exchange, Exchange];
+  /** `next` is the write with which the reader continued. */
+  readonly staleRead?: { readonly resource: string; readonly next: Exchange };
+}
+
+interface Step {
+  readonly exchange: Exchange;
+  readonly index: number;
+  /** The statement and its arguments, without numbers and ids. */
+  readonly shape: string;
+  /** The step that ended its transaction, which may be itself. */
+  end?: Step | undefined;
+}
+
+interface StaleRead {
+  readonly resource: string;
+  readonly read: Step;
+  readonly missed: Step;
+  readonly next: Step;
+}
+
+export function findConflict(run: ServiceRun, checked: ReadonlySet<string>): Conflict | undefined {
+  const { deviations } = run.schedule;
+  const steps = stepsOf(run);
+  if (run.violation?.errors?.includes('deadlock')) return findDeadlock(steps);
+  const canOverlap = deviations.some((each) => !isFault(each) || each.kind === 'pause');
+  const stale = canOverlap ? findStaleRead(steps, checked) : undefined;
+  if (stale?.staleRead !== undefined && checked.has(stale.staleRead.resource)) return stale;
+  return findDuplicate(run, steps, checked) ?? findDeadlock(steps) ?? stale;
+}
+
+/** The tables, keys and stubs that the violation is about. */
+export function checkedResources({ violation, events }: ServiceRun, checks: readonly Check[]): Set<string> {
+  const exchanges = exchangesOf(events).filter(({ isSignificant }) => isSignificant);
+  if (violation?.errors) return new Set(exchanges.flatMap(({ isError, writes = [] }) => (isError ? writes : [])));
+  const check = checks.find(({ name }) => name === violation?.check);
+  const text = [check && 'sql' in check ? check.sql : '', ...(violation?.rows ?? [])].join(' ').toLowerCase();
+  const words = new Set(text.match(/[\p{L}\w]+/gu));
+  const isMentioned = (name: string): boolean =>
+    words.has(baseName(name)) || (/\W/.test(name) && text.includes(name.toLowerCase()));
+  return new Set(
+    exchanges.flatMap(({ isStubCall, reads = [], writes = [] }) =>
+      [...reads, ...writes].filter((name) => (isStubCall ? text.includes('quorate.calls') : isMentioned(name))),
+    ),
+  );
+}
+
+function stepsOf({ events }: ServiceRun): Step[] {
+  const work = events.filter(
+    (event) =>
+      event.kind === 'deviation' || (event.kind === 'exchange' && event.role === 'round-trip' && event.isSignificant),
+  );
+  const center = work.findIndex(({ kind }) => kind === 'deviation');
+  const steps = exchangesOf(work.slice(Math.max(0, center - WINDOW), center + WINDOW)).map(
+    (exchange, index): Step => ({ exchange, index, shape: maskValues(exchange.text) }),
+  );
+  const ends = new Map<number | undefined, Step>();
+  for (const step of steps.toReversed()) {
+    if (!step.exchange.isInTransaction) ends.set(step.exchange.connection, step);
+    step.end = ends.get(step.exchange.connection);
+  }
+  return steps;
+}
+
+function findDeadlock(steps: readonly Step[]): Conflict | undefined {
+  const victim = steps.find(({ exchange }) => exchange.isDeadlock);
+  if (victim === undefined) return undefined;
+  const [other] = steps
+    .filter(
+      ({ exchange }) =>
+        exchange.wasBlocked && exchange.target === victim.exchange.target && exchange !== victim.exchange,
+    )
+    .sort((a, b) => Math.abs(a.index - victim.index) - Math.abs(b.index - victim.index));
+  return other && { anomaly: 'deadlock', statements: [other.exchange, victim.exchange] };
+}
+
+/** Two actions may rightly send equal statements to a store, so there only a repetition after a fault counts. */
+function findDuplicate(
+  { schedule }: ServiceRun,
+  steps: readonly Step[],
+  checked: ReadonlySet<string>,
+): Conflict | undefined {
+  const earlier = new Map<string, Exchange>();
+  for (const { exchange } of steps.filter(isCommittedWrite)) {
+    const { actor, target, text, isStubCall, writes = [] } = exchange;
+    const isRepeatable = schedule.deviations.some(isFault) && (INSERT.test(text) || RELATIVE.test(text));
+    if (!writes.some((name) => checked.has(name)) || !(isStubCall || isRepeatable)) continue;
+    const key = JSON.stringify([isStubCall ?? actor, target, text]);
+    const first = earlier.get(key);
+    if (first !== undefined) return { anomaly: 'duplicate effect', statements: [first, exchange] };
+    earlier.set(key, exchange);
+  }
+  return undefined;
+}
+
+function findStaleRead(steps: readonly Step[], checked: ReadonlySet<string>): Conflict | undefined {
+  let best: { readonly race: StaleRead; readonly score: number } | undefined;
+  for (const race of staleReads(steps)) {
+    const score = scoreOf(race, checked);
+    if (best === undefined || score > best.score || (score === best.score && race.missed === best.race.missed))
+      best = { race, score };
+  }
+  if (best === undefined) return undefined;
+  const { resource, read, missed, next } = best.race;
+  return {
+    anomaly: checked.size === 0 || checked.has(resource) ? anomalyOf(best.race, steps) : undefined,
+    statements: [read.exchange, missed.exchange],
+    staleRead: { resource, next: next.exchange },
+  };
+}
+
+/** Yields each read that missed a write of another actor, if that write began before the reader's own was committed. */
+function* staleReads(steps: readonly Step[]): Generator<StaleRead> {
+  const committed = steps.filter(isCommittedWrite);
+  const attempted = steps.filter((step) => isCommittedWrite(step) || step.exchange.isError);
+  for (const read of steps.filter(({ exchange }) => exchange.isRead || /\bselect\b/i.test(exchange.template))) {
+    const { actor, target, isLocal, template } = read.exchange;
+    // An embedded store also lists the tables that its transaction may read.
+    const reads =
+      read.exchange.reads?.filter((name) => !isLocal || template.toLowerCase().includes(baseName(name))) ?? [];
+    const own = attempted.filter(({ exchange, index }) => exchange.actor === actor && index >= read.index);
+    for (const missed of committed) {
+      const { exchange } = missed;
+      const resource = exchange.writes?.find((name) => reads.includes(name));
+      if (resource === undefined || exchange.actor === actor || exchange.target !== target) continue;
+      // A read that waited for a lock has seen the write of its holder.
+      if (
+        (read.exchange.wasBlocked && read.index > missed.index && !read.exchange.isError) ||
+        endOf(missed) < read.index
+      )
+        continue;
+      const later = own.filter((step) => endOf(step) > missed.index);
+      const same = later.filter((step) => step.exchange.writes?.includes(resource));
+      const next = same.find((step) => step.exchange.name === exchange.name) ?? same[0] ?? later[0];
+      if (next !== undefined) yield { resource, read, missed, next };
+    }
+  }
+}
+
+/** Each criterion outweighs all later ones. */
+function scoreOf(race: StaleRead, checked: ReadonlySet<string>): number {
+  const { resource, read, missed, next } = race;
+  return [
+    checked.has(resource),
+    next.exchange.isError,
+    PREDICATE_READ.test(read.exchange.template),
+    next.exchange.name === missed.exchange.name,
+    next.shape === missed.shape,
+    read.exchange.isRead,
+  ].reduce((score, isMet) => 2 * score + Number(isMet === true), 0);
+}
+
+function anomalyOf({ resource, read, missed, next }: StaleRead, steps: readonly Step[]): Conflict['anomaly'] {
+  const [first, second] = [missed.exchange, next.exchange];
+  if (!second.writes?.includes(resource)) return undefined;
+  if (INSERT.test(first.template) && INSERT.test(second.template)) return 'check then insert';
+  if (second.isError || first.name !== second.name) return undefined;
+  const rowsOf = (step: Step, side: 'added' | 'removed'): string[] =>
+    (step.end?.exchange.changes ?? [])
+      .flatMap((changes) =>
+        changes[side].filter(({ key }) => key === resource || baseName(changes.table) === baseName(resource)),
+      )
+      .map((row) => JSON.stringify(row));
+  const replaces = (a: Step, b: Step): boolean => rowsOf(a, 'removed').some((row) => rowsOf(b, 'added').includes(row));
+  if (first.text === second.text || replaces(next, missed) || replaces(missed, next))
+    return OVERWRITE.test(second.template) && !RELATIVE.test(second.text) ? 'lost update' : undefined;
+  const isMutual = steps
+    .slice(0, missed.index + 1)
+    .some(({ exchange }) => exchange.actor === first.actor && exchange.name === read.exchange.name);
+  return isMutual && [missed, next].every((step) => rowsOf(step, 'removed').length > 0) ? 'write skew' : undefined;
+}
+
+/** A locking read and a commit have `writes` too, but change no row themselves. */
+function isCommittedWrite({ exchange, end }: Step): boolean {
+  const isLock = /^\s*select\b.*\bfor (?:no key )?(?:update|share)\b/is.test(exchange.template);
+  const isBareCommit =
+    exchange.isCommit && !exchange.isLocal && /^\s*(?:implicit )?(?:commit|end)\b/i.test(exchange.template);
+  return exchange.hasEffect === true && !isLock && !isBareCommit && end?.exchange.hasEffect === true;
+}
+
+function endOf({ end }: Step): number {
+  return end?.index ?? Infinity;
+}

@@ -1,0 +1,57 @@
+/** Reads the committed data of all stores, and compares two such samples. */
+
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { Row, Testbed } from '../../../kernel/testbed.ts';
+import { type Exchange, exchangesOf, type RowChanges, type ServiceEvent } from '../schedule.ts';
+import { isDurable } from '../search/conflicts.ts';
+import { subtract } from './state-difference.ts';
+import { readEntries } from './store-views.ts';
+
+/** The difference of each table and view from the migrated state. */
+export type DataSample = ReadonlyMap<string, { readonly rows: readonly Row[]; readonly removed: readonly Row[] }>;
+
+/** Undefined while a table lock would block the read. */
+export async function sampleData(testbed: Testbed): Promise<DataSample | undefined> {
+  if (await testbed.isLocked()) return undefined;
+  const views = [...groupBy(await readEntries(testbed), ({ view }) => view)].map(
+    ([view, entries]) =>
+      [view, { rows: entries.map(({ key, value }): Row => ({ key, value })), removed: [] as readonly Row[] }] as const,
+  );
+  return new Map([...Object.entries(await testbed.changes()), ...views] as [string, { rows: Row[]; removed: Row[] }][]);
+}
+
+export function changesBetween(before: DataSample, after: DataSample): RowChanges[] {
+  return [...new Set([...before.keys(), ...after.keys()])].flatMap((table) => {
+    const sideOf = (sample: DataSample, other: DataSample): Row[] => [
+      ...(sample.get(table)?.rows ?? []),
+      ...(other.get(table)?.removed ?? []),
+    ];
+    const [old, current] = [sideOf(before, after), sideOf(after, before)];
+    const [added, removed] = [subtract(current, old, JSON.stringify), subtract(old, current, JSON.stringify)];
+    return added.length + removed.length === 0 ? [] : { table, added, removed };
+  });
+}
+
+/** Attributes the changed rows to the steps of a run. It reads the data after each durable write, which is too slow for a search. */
+export class ChangeRecorder {
+  private readonly testbed: Testbed;
+  private sample: DataSample | undefined;
+  private seen = 0;
+  private unanswered: readonly Exchange[] = [];
+
+  constructor(testbed: Testbed) {
+    this.testbed = testbed;
+  }
+
+  /** The first call takes the baseline. A commit also gets the changes of the statements that it unblocked. */
+  async record(events: readonly ServiceEvent[]): Promise<void> {
+    const recent = [...exchangesOf(events.slice(this.seen)), ...this.unanswered];
+    this.seen = events.length;
+    this.unanswered = recent.filter(({ wasBlocked, reply }) => wasBlocked && reply === undefined);
+    const writer = recent.find((each) => isDurable(each) && each.isSignificant && !each.isStubCall);
+    const before = this.sample;
+    if (before !== undefined && writer === undefined) return;
+    this.sample = await sampleData(this.testbed);
+    if (writer && before && this.sample) writer.changes = changesBetween(before, this.sample);
+  }
+}

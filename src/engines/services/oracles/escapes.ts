@@ -1,0 +1,59 @@
+/** Explains what a service test refused or could not control, and decides which verdicts remain trustworthy. */
+import type { Escape } from '../../../kernel/testbed.ts';
+import type { Requirement } from '../../../kernel/verdict.ts';
+
+const TARGETS_MAX = 5;
+
+/**
+ * Returns an explanation if not even a violation could be trusted: production has neither the refusal nor the files of
+ * earlier schedules. A call between actors only lacks faults, so a violation stands.
+ */
+export function findEscapeObstacle(escapes: readonly Escape[]): string | undefined {
+  const [first, ...others] = escapes.filter(({ kind }) => kind !== 'actor-call');
+  if (first === undefined) return undefined;
+  const { missing, remedy } = explain(first);
+  const targets = [...new Set(others.map(({ target }) => target))].filter((target) => target !== first.target);
+  const rest = targets.length > TARGETS_MAX ? ` and ${targets.length - TARGETS_MAX} more` : '';
+  const list = `${targets.slice(0, TARGETS_MAX).join(', ')}${rest}`;
+  return `${missing}: ${remedy}.${list && ` Also refused or uncontrolled: ${list}.`}`;
+}
+
+/** Every escape withholds `holds`. */
+export function escapeRequirements(escapes: readonly Escape[]): Requirement[] {
+  return escapes.slice(0, 1).map((each) => ({ isMet: false, ...explain(each) }));
+}
+
+function explain({ kind, process, target, peer, source, replacement, allowance }: Escape): Omit<Requirement, 'isMet'> {
+  switch (kind) {
+    case 'connection':
+      return {
+        missing: `${process} tried to reach ${target}${source ? `, the address in ${source},` : ''} and was refused`,
+        remedy: `${replacement ? `add \`${replacement}\` to the test file` : 'make it use the address of a store or stub from the environment, which no file may override'}. If it works without that server, as with telemetry, add \`expected_refusals: [${JSON.stringify(target)}]\`. Only if the test may change that server, add \`${allowance}\``,
+      };
+    case 'protected-file':
+      return {
+        missing: `${process} tried to change ${target}, which existed before the test, and was refused`,
+        remedy: `${keepInStore(target)}. Only if it is disposable, like a log or build output, add \`${allowance}\``,
+      };
+    case 'file-state':
+      return {
+        missing: `${process} keeps state in the file ${target}, which the test neither schedules nor resets`,
+        remedy: `${keepInStore(target)}. Only if it is disposable and affects no check, add \`${allowance}\``,
+      };
+    case 'actor-call':
+      return {
+        missing: `${process} called ${peer} at ${target}, and calls between actors are neither scheduled nor given faults`,
+        remedy: `list ${peer} under services with its port, replace it with a stub, or add \`${allowance}\` to leave these calls untested`,
+      };
+    case 'uninspectable':
+      return {
+        missing: `${process} could not be inspected, so its connections and writes were refused`,
+        remedy: 'run it as the user who runs the test, without file capabilities',
+      };
+  }
+}
+
+function keepInStore(path: string): string {
+  const example = /\.(?:db3?|sqlite3?)$/.test(path) ? `, as with \`sqlite: { path: ${JSON.stringify(path)} }\`` : '';
+  return `keep that state in a store of the test${example}`;
+}

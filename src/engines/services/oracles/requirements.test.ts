@@ -1,0 +1,227 @@
+import { expect, test } from 'vitest';
+import type { Row } from '../../../kernel/testbed.ts';
+import { describeUnused } from '../../../kernel/verdict.ts';
+import type { Check, ServicePlan } from '../plans/service-plan.ts';
+import type { Exchange, ServiceRun } from '../schedule.ts';
+import { SearchRecord } from '../search/search-record.ts';
+import { action, attempt, deviation, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
+import { isNearMatch, tablesOf } from './check-inputs.ts';
+import { Coverage } from './coverage.ts';
+import type { DataSample } from './data-changes.ts';
+import { findObstacle, serviceRequirements, unusedServiceInput } from './requirements.ts';
+import { SerialOutcomes } from './serial-outcomes.ts';
+import { coverageNotes } from './vacuity.ts';
+
+const READS = [statement('A', 'select', 'orders'), statement('B', 'select', 'orders')];
+const PASSED = runWith([deviation('switch'), ...READS], { attempts: [attempt('A', 200), attempt('B', 422)] });
+const CALL = { stub: 'api', method: 'POST', path: '/v1/charges', route: null };
+const COMMAND: Check = { name: 'c', when: 'never', command: 'check' };
+const write = (table: string, fields: Partial<Exchange> = {}): ServiceRun =>
+  runWith([deviation('kill'), statement('A', 'insert', table, fields)]);
+const sample = (rows: Row[]): DataSample =>
+  new Map([
+    ['shop.Orders', { rows, removed: [] }],
+    ['hits', { rows: [], removed: [] }],
+  ]);
+
+function recordOf(plan: ServicePlan, runs: readonly ServiceRun[]): SearchRecord {
+  const record = new SearchRecord(plan, 'full');
+  record.coverage.addData(sample([{ n: 1 }]), sample([{ n: 1 }]));
+  for (const run of runs) record.add(run, 0, 0);
+  return record;
+}
+
+function unmet(plan: ServicePlan, runs: readonly ServiceRun[] | SearchRecord, isSearch = true): string {
+  return serviceRequirements(plan, runs instanceof SearchRecord ? runs : recordOf(plan, runs), isSearch)
+    .flatMap(({ isMet, missing, remedy }) => (isMet ? [] : `${missing}: ${remedy}`))
+    .join('\n');
+}
+
+test.each<[string | Check, ServiceRun, boolean]>([
+  ['select from orders', write('orders'), true],
+  ['select from orders, hits', write('hits'), true],
+  ['select from orders', write('hits'), false],
+  ['select from orders', write('orders', { hasEffect: false }), false],
+  ['select from orders', write('orders', { isSignificant: false }), false],
+  ['select from orders', write('orders', { target: 'kv' }), false],
+  ['select from orders', write('', { writes: undefined as never }), true],
+  ['select from a_view', write('hits'), true],
+  ['select from a_view', PASSED, false],
+  ['select from quorate.kv', write('k', { target: 'kv' }), true],
+  ['select from quorate.kv', write('hits'), false],
+  ['select from quorate.calls', write('hits'), false],
+  ['select from quorate.calls', runWith([], { calls: [CALL] }), true],
+  ['select from quorate.responses', PASSED, true],
+  ['select from "QUORATE"."attempts"', PASSED, true],
+  [COMMAND, write('hits'), true],
+  [COMMAND, runWith([], { calls: [CALL] }), true],
+  [COMMAND, PASSED, false],
+])('case %#: whether a run exercises %j', (check, run, isExercised) => {
+  const plan = planWith({ checks: [typeof check === 'string' ? sqlCheck(check) : check] });
+  expect(unmet(plan, [PASSED, run])).toMatch(
+    isExercised ? /^$/ : /^No action changed anything that a check reads: correct/,
+  );
+  expect(unmet(plan, [PASSED, run], false)).toBe('');
+});
+
+test('a trigger exercises a check, and one exercised check is enough', () => {
+  const plan = planWith({ checks: [sqlCheck('select from orders'), sqlCheck('select from hits', 'idle')] });
+  const record = recordOf(plan, [PASSED]);
+  record.coverage.addData(sample([]), sample([{ n: 1 }]));
+  expect(unmet(plan, record)).toBe('');
+  expect(coverageNotes(plan, record.coverage)).toEqual([
+    'Responses without faults: A 200; B 422.',
+    'The data of "idle" never changed.',
+  ]);
+});
+
+test.each([
+  [`select from  shop."Orders" o where s = 'hits' -- from hits`, ['orders']],
+  [
+    'with late as (select extract(day from at) from orders) select from late join hits on a is distinct from b',
+    ['orders', 'hits'],
+  ],
+  ['select from orders as o, totals', undefined],
+  ['select from orders join totals using (id)', undefined],
+  ['select where is_broken()', undefined],
+])('%s reads %j', (sql, tables) => {
+  expect(tablesOf(sql, ['orders', 'hits'])).toEqual(tables);
+});
+
+test('a redirect counts only with a change, or if the request expects it', () => {
+  const redirected = runWith(READS, { attempts: [attempt('A', 300), attempt('B', 302)] });
+  expect(unmet(planWith(), [redirected], false)).toMatch(
+    /^The service only redirected A and B, and changed nothing: log in/,
+  );
+  expect(unmet(planWith(), [redirected, write('orders')], false)).toBe('');
+  expect(unmet(planWith(), [redirected, PASSED], false)).toBe('');
+  expect(unmet(planWith({ actions: [action('A', { status: 300 })] }), [redirected], false)).toBe('');
+});
+
+test('a published message needs a consumer', () => {
+  const message = { store: 'broker', destination: 'paid', fields: {}, headers: {}, body: '', isJson: false };
+  const plan = planWith({ actions: [{ ...action('A', {}), requests: [{ message, save: {} }] }] });
+  const runs = (consumed: string[]): ServiceRun[] => [
+    runWith(READS, { attempts: [{ ...attempt('A', 200), path: 'paid' }], consumed }),
+    write('orders'),
+  ];
+  expect(unmet(plan, runs(['other']))).toMatch(/^No consumer received the messages to "paid": correct publish/);
+  expect(unmet(plan, runs(['paid']))).toBe('');
+});
+
+test('a session in the memory of one replica names replicas: 1', () => {
+  const plan = planWith({ setup: action('A', {}).requests });
+  const own = (status: number): ServiceRun => runWith(READS, { attempts: [attempt('A', 200), attempt('B', status)] });
+  const shared: ServiceRun = { ...own(422), schedule: { order: [], deviations: [], isShared: true } };
+  expect(unmet(plan, [own(401), shared], false)).toMatch(
+    /^B got 401 only from a replica that had not run setup: .* replicas: 1$/,
+  );
+  for (const runs of [[own(422), shared], [own(401)], [own(401), own(200), shared]])
+    expect(unmet(plan, runs, false)).toBe('');
+  expect(unmet(planWith(), [own(401), shared], false)).toBe('');
+});
+
+test('holds needs active actors, successes, a change and a comparison', () => {
+  const plan = planWith({ actions: [action('A', {}), action('B', {}, {})] });
+  const run = runWith([statement('A', 'select', 't')], { attempts: [attempt('A', 200), attempt('B', 200)] });
+  expect(unmet(plan, [run])).toMatch(
+    /^B made no round trip.*DB_URL, KV_URL and the stubs' URLs.*\nThe action B succeeded in no schedule: correct.*\nNo action changed any data.*\nNo schedule had an interleaving or a fault: add.*$/,
+  );
+  const record = recordOf(planWith(), [PASSED, write('orders')]);
+  record.serial = new SerialOutcomes(planWith(), [], []);
+  expect(unmet(planWith(), record)).toMatch(/^No interleaving could be compared.*: add a check.*$/);
+  record.serial.compared = 1;
+  record.serial.doubtfulKeys.add('k');
+  expect(unmet(planWith(), record)).toMatch(/^An interleaving left a value in the expiring key k .* on quorate.kv /);
+});
+
+test('the notes have statuses, calls and near literals, also after a checkpoint', () => {
+  const sql = `select from quorate.calls where path = '/charges' and body->>'order' in ('PAID', 'sent', 'lost', 'pai%') and body->'$.a.total' = 'it''s'`;
+  const plan = planWith({ checks: [sqlCheck(sql), COMMAND] });
+  const attempts = [
+    attempt('A', 409),
+    attempt('A', 200, { ok: false }),
+    attempt('B', null, { ok: true }),
+    attempt('B', null),
+  ];
+  const run = runWith([statement('A', "update t set s = 'sent'", 't')], {
+    calls: [CALL],
+    attempts,
+    responses: attempts,
+  });
+  const { coverage } = recordOf(plan, [run, { ...write('t'), attempts: [attempt('A', 500)] }]);
+  coverage.addData(sample([]), sample([{ states: ['paid', 'SENT', null], a: { total: "it's" } }]));
+  const resumed = new Coverage(plan);
+  expect(coverageNotes(planWith(), resumed)).toEqual([]);
+  resumed.restore(JSON.parse(JSON.stringify(coverage.state())));
+  expect(resumed).toMatchObject({ roundTrips: 2, responses: { ok: 1, failed: 2, unknown: 1 } });
+  expect(coverageNotes(plan, resumed)).toEqual([
+    'Responses without faults: A 200 (failed), 409; B failed, ok.',
+    'Stub calls: api POST /v1/charges.',
+    `The check "c" has '/charges', but the data has '/v1/charges'.`,
+    `The check "c" reads the field 'order', which no changed row, call or response had.`,
+    `The check "c" has 'PAID', but the data has 'paid'.`,
+  ]);
+  resumed.add(runWith([], { calls: ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => ({ ...CALL, path: `/${name}/7` })) }));
+  expect(coverageNotes(plan, resumed)[1]).toMatch(/\/e\/\?, api POST \/f\/\? and 1 more\.$/);
+});
+
+test.each([
+  ['OK', 'ok', true],
+  ['canceled', 'cancelled', true],
+  ['sent', 'send', true],
+  ['/v1/pay', '/pay', true],
+  ['paid', 'unpaid', false],
+  ['user1', 'user2', false],
+  ['ann', 'anna', false],
+  ['/refunds', '/charges', false],
+])('%s nearly matches %s: %s', (literal, value, expected) => {
+  expect(isNearMatch(literal, value)).toBe(expected);
+});
+
+test('an unused store, stub or route is harmless only if it cannot affect a check', () => {
+  const unused = (check: Check, route?: string | null): string => {
+    const plan = planWith({
+      checks: [check],
+      testbed: { ...planWith().testbed, stubs: { api: { '/a': {}, '/b': {} }, mail: {} } },
+    });
+    const runs =
+      route === undefined ? [] : [PASSED, { ...write('api', { target: 'api' }), calls: [{ ...CALL, route }] }];
+    return unusedServiceInput(plan, recordOf(plan, runs)).map(describeUnused).join(' ');
+  };
+  expect(unused(sqlCheck('from quorate.calls'))).toMatch(
+    /^No schedule used db: remove.* kv: no check reads it.* api: remove.* mail: remove[^:]*$/,
+  );
+  expect(unused(sqlCheck('from quorate.kv, quorate.calls'), '/a')).toMatch(
+    /^No schedule used kv: remove.* mail: no check reads it. No call to api matched \/b: every call matched another path.$/,
+  );
+  expect(unused(COMMAND, null)).toMatch(/mail: remove.* \/a: correct or remove it/);
+});
+
+test('the summary names what the comparison left out', () => {
+  const record = recordOf(planWith(), [PASSED, write('k', { target: 'kv' }), write('api', { target: 'api' })]);
+  record.serial = new SerialOutcomes(planWith(), [], []);
+  expect(unusedServiceInput(planWith(), record)).toEqual([]);
+  record.serial.normalizer.unstable.add('t.pid');
+  record.serial.normalizer.unixTimes.add('t.sent');
+  record.serial.skipped = 2;
+  expect(unusedServiceInput(planWith(), record).map(describeUnused).join(' ')).toMatch(
+    /t.pid: the values differ.* t.sent: the values are Unix times.* skipped 2 interleavings: the service refused/,
+  );
+});
+
+test('the first run can show that no result could be trusted', () => {
+  const obstacle = (events: Exchange[], fields: Partial<ServiceRun>, demandsTls = false) =>
+    findObstacle(planWith(), runWith(events, fields), demandsTls);
+  const response = statement('A', '401 \n no ', '', { role: 'response', name: 'to POST /pay' });
+  const responses = PASSED.attempts;
+  expect(obstacle([response, ...READS], { responses })).toBeUndefined();
+  expect(obstacle([response, ...READS], { violation: { check: 'c', when: 'never', rows: [] } })).toBeUndefined();
+  expect(obstacle(READS, { responses }, true)).toMatch(/demands TLS/);
+  expect(obstacle(READS, { pending: 'A hung' })).toMatch(/^Without any fault, A hung/);
+  expect(obstacle([response, ...READS], {})).toMatch(
+    /^No request succeeded without faults \(the response to POST \/pay was 401 no\)/,
+  );
+  expect(obstacle([response], { responses })).toMatch(/^No round trip/);
+  expect(findObstacle(planWith({ actions: [] }), runWith(READS), false)).toBeUndefined();
+});

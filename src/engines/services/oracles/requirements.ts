@@ -1,0 +1,188 @@
+/** The conditions under which a service test without a violation may say `holds`. */
+import { formatList, plural } from '../../../kernel/format.ts';
+import { parseStoreName, sqlName } from '../../../kernel/service-names.ts';
+import type { Requirement, UnusedInput } from '../../../kernel/verdict.ts';
+import { TLS_REMEDY } from '../execution/boot.ts';
+import { actorsOf, type ServicePlan, WEBHOOK_REPLICA } from '../plans/service-plan.ts';
+import { exchangesOf, type ServiceRun } from '../schedule.ts';
+import type { SearchRecord } from '../search/search-record.ts';
+import { readsView } from './check-inputs.ts';
+
+import type { SerialOutcomes } from './serial-outcomes.ts';
+import { addressVariables, storeViews } from './store-views.ts';
+import { STANDBY_REMEDY, standbyWorkers, vacuityRequirements } from './vacuity.ts';
+
+const RESPONSE_LENGTH_MAX = 200;
+
+/** Returns a sentence if the first serial run shows that no result could be trusted, not even a violation. */
+export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boolean): string | undefined {
+  const exchanges = exchangesOf(run.events);
+
+  if (demandsTls) return `The service demands TLS, which the proxies do not offer: ${TLS_REMEDY}.`;
+
+  if (run.violation?.when === 'never' && exchanges.some(({ role }) => role === 'round-trip')) return undefined;
+  if (run.pending !== undefined) return `Without any fault, ${run.pending}: see the steps and the log.`;
+  if (plan.actions.length > 0 && !run.responses.some(({ ok }) => ok))
+    return `No request succeeded without faults${lastResponse(run)}: correct the actions, or see the log.`;
+  return exchanges.some(({ role }) => role === 'round-trip')
+    ? undefined
+    : `No round trip passed through a proxy: ${useProxies(plan.testbed)}.`;
+}
+
+export function serviceRequirements(
+  plan: ServicePlan,
+  record: SearchRecord,
+  isSearch: boolean,
+): [Requirement, ...Requirement[]] {
+  const { coverage, serial, shown } = record;
+  const publishers = plan.actions.filter(({ requests }) => requests.every((request) => 'message' in request));
+  const idle = actorsOf(plan).filter(
+    (actor) =>
+      !publishers.some((each) => each.actor === actor) &&
+      actor !== WEBHOOK_REPLICA &&
+      !coverage.has('roundTrip', actor),
+  );
+  // One schedule cannot show that each of two competing actions can succeed.
+  const failing = plan.actions.filter(
+    ({ identity }) =>
+      isSearch && !plan.actions.some((twin) => twin.identity === identity && coverage.has('success', twin.actor)),
+  );
+  return [
+    {
+      isMet: idle.length === 0,
+      missing: `${formatList(idle)} made no round trip through a proxy`,
+      remedy: idle.every((actor) => standbyWorkers(plan, coverage).includes(actor))
+        ? STANDBY_REMEDY
+        : useProxies(plan.testbed),
+    },
+    ...failing.slice(0, 1).map(({ actor }) => ({
+      isMet: false,
+      missing: `The action ${actor} succeeded in no schedule${shown === undefined ? '' : lastResponse(shown, actor)}`,
+      remedy: 'correct the request, or give it the status that you expect',
+    })),
+    ...vacuityRequirements(plan, coverage, isSearch),
+    ...(isSearch ? coverage.find('indivisible').slice(0, 1) : []).map(([name]) => ({
+      isMet: false,
+      missing: `No other actor could run before "${name}" had committed, so its races were not tested`,
+      remedy: 'send it inside a transaction',
+    })),
+    {
+      isMet: record.deviations.size + record.delegated.size > 0 || !isSearch,
+      missing: 'No schedule had an interleaving or a fault',
+      remedy: `add a second action or times: 2, or ${plan.checks.length === 0 ? 'add a check, which turns faults on' : 'allow more faults'}`,
+    },
+    {
+      isMet: serial === undefined || serial.compared > 0 || (isSearch && record.deviations.size === 0),
+      missing: 'No interleaving could be compared with a serial order',
+      remedy: 'add a check under never or finally',
+    },
+    {
+      isMet: !serial?.doubtfulKeys.size,
+      missing: `An interleaving left a value in the expiring key ${[...(serial?.doubtfulKeys ?? [])][0]} that no serial order gives it, as a stale cache does`,
+      remedy: `add a check on ${storeViews(plan.testbed)
+        .map(([view]) => `quorate.${view}`)
+        .join(' or ')} that says which values are right`,
+    },
+  ];
+}
+
+export function unusedServiceInput(
+  { testbed, checks }: ServicePlan,
+  { coverage, serial }: SearchRecord,
+): UnusedInput[] {
+  const stubs = Object.keys(testbed.stubs);
+  const usedTargets = new Set(coverage.find('roundTrip').map(([, target]) => target));
+  const mayRead = (view: string, name = ''): boolean =>
+    checks.some((check) => !('sql' in check) || (readsView(check, view) && check.sql.includes(name)));
+  const hasCalls = stubs.some((stub) => usedTargets.has(stub));
+  const targets = [
+    ...Object.entries(testbed.stores)
+      .filter(([, { isExposed }]) => isExposed)
+      .map(([name, { isSql, views }]) => ({
+        name,
+        isChecked:
+          (isSql && mayReadTables(checks, parseStoreName(name).service)) ||
+          Object.keys(views).some((view) => mayRead(view)),
+      })),
+    ...stubs.map((name) => ({
+      name,
+      isChecked: mayRead('calls', hasCalls ? name : '') || (!hasCalls && mayRead('events')),
+    })),
+  ];
+  const routes = Object.entries(testbed.stubs).flatMap(([stub, spec]) =>
+    Object.keys(spec)
+      .filter((route) => usedTargets.has(stub) && !coverage.has('route', stub, route))
+      .map((route) => ({
+        what: `No call to ${stub} matched ${route}`,
+        ...(coverage.has('route', stub, null)
+          ? { remedy: 'correct or remove it, since other calls got the default response' }
+          : { harmlessBecause: 'every call matched another path' }),
+      })),
+  );
+  return [
+    ...targets
+      .filter(({ name }) => !usedTargets.has(name))
+      .map(({ name, isChecked }) => ({
+        what: `No schedule used ${name}`,
+        ...(isChecked
+          ? { remedy: `remove it from the test file, or ${useProxies(testbed)}` }
+          : { harmlessBecause: 'no check reads it' }),
+      })),
+    ...Object.entries(testbed.services ?? {})
+      .filter(([name, { replicas }]) => replicas.length > 0 && !usedTargets.has(name) && !coverage.has('service', name))
+      .map(([name]) => ({
+        what: `No schedule reached the service ${name}`,
+        harmlessBecause: 'only the actions are tested',
+      })),
+    ...routes,
+    ...undeliveredWebhooks(testbed, coverage),
+    ...(serial === undefined ? [] : uncompared(serial)),
+  ];
+}
+
+/** A service may be needed only by `setup`, such as one for logins. */
+function mayReadTables(checks: ServicePlan['checks'], service: string | undefined): boolean {
+  return (
+    service === undefined ||
+    checks.some((check) => !('sql' in check) || check.sql.toLowerCase().includes(sqlName(service)))
+  );
+}
+
+function undeliveredWebhooks(
+  { stubOptions }: ServicePlan['testbed'],
+  coverage: SearchRecord['coverage'],
+): UnusedInput[] {
+  return [...(stubOptions ?? [])]
+    .filter(([stub, { webhook }]) => webhook !== undefined && !coverage.has('webhook', stub))
+    .map(([stub]) => ({
+      what: `No schedule delivered a webhook of ${stub}`,
+      remedy: 'add an action that causes one, such as pay, or correct or remove the webhook of the stub',
+    }));
+}
+
+function uncompared({ normalizer, skipped }: SerialOutcomes): UnusedInput[] {
+  const ignored = (fields: ReadonlySet<string>, harmlessBecause: string): UnusedInput[] =>
+    fields.size === 0 ? [] : [{ what: `The comparison ignored ${formatList([...fields])}`, harmlessBecause }];
+  const refusals = {
+    what: `The comparison skipped ${plural(skipped, 'interleaving')}`,
+    harmlessBecause: 'the service refused a request, and the others do not all succeed without it',
+  };
+  return [
+    ...ignored(normalizer.unstable, 'the values differ between two runs of one order'),
+    ...ignored(normalizer.unixTimes, 'the values are Unix times near the clock'),
+    ...(skipped > 0 ? [refusals] : []),
+  ];
+}
+
+function useProxies(spec: ServicePlan['testbed']): string {
+  return `take the addresses from ${addressVariables(spec)}, or map them to your own variables with env`;
+}
+
+function lastResponse({ events }: ServiceRun, actor?: string): string {
+  const response = exchangesOf(events).findLast(
+    (each) => each.role === 'response' && each.actor === (actor ?? each.actor),
+  );
+  return response === undefined
+    ? ''
+    : ` (the response ${response.name} was ${response.text.replaceAll(/\s+/g, ' ').trim().slice(0, RESPONSE_LENGTH_MAX)})`;
+}

@@ -1,0 +1,44 @@
+/** Describes the stores of a test without naming any. */
+import type { Json } from '../../../kernel/canonical-json.ts';
+import type { Testbed, TestbedSpec, ViewSpec } from '../../../kernel/testbed.ts';
+
+export function storeViews({ stores }: TestbedSpec): [name: string, view: ViewSpec][] {
+  return Object.values(stores).flatMap(({ views }) => Object.entries(views));
+}
+
+/** The variables with the addresses of the stores and stubs, for messages. */
+export function addressVariables({ stores }: TestbedSpec): string {
+  const names = Object.values(stores).flatMap(({ isExposed, urlVariable }) => (isExposed ? urlVariable : []));
+  return [[...new Set(names)].join(', '), "the stubs' URLs"].filter(Boolean).join(' and ');
+}
+
+/** A key of a store without tables. */
+export interface Entry {
+  readonly view: string;
+  readonly key: string;
+  readonly value: Json;
+  readonly expires: boolean;
+}
+
+export async function readEntries(testbed: Testbed): Promise<Entry[]> {
+  const views = await testbed.views();
+  return storeViews(testbed.spec).flatMap(([name, { entry }]) =>
+    (views[name] ?? []).map((row) => ({
+      view: `quorate.${name}`,
+      key: row[entry.key] as string,
+      value: row[entry.value] ?? null,
+      expires: entry.ttl !== undefined && row[entry.ttl] !== null,
+    })),
+  );
+}
+
+/** The topics and routing keys of the messages that a consumer has received. */
+export async function readConsumed(testbed: Testbed): Promise<string[]> {
+  const destinations: string[] = [];
+  for (const [name, { message }] of storeViews(testbed.spec)) {
+    if (message === undefined) continue;
+    for (const row of (await testbed.views([name]))[name] ?? [])
+      if (row[message.deliveries] !== 0) destinations.push(row[message.destination] as string);
+  }
+  return destinations;
+}

@@ -1,0 +1,111 @@
+/** The description of a service test, after the defaults of its test file have been applied. */
+import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
+import { parseReplicaName } from '../../../kernel/service-names.ts';
+import type { BrokerMessage, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
+import type { UserModule } from '../../../kernel/user-module.ts';
+
+/** The replica that receives the webhooks, unless the actions share one. */
+export const WEBHOOK_REPLICA = 'webhook-replica';
+
+export interface ServicePlan {
+  readonly testbed: TestbedSpec;
+  /** The long-running command of each actor that has one. */
+  readonly processes: ReadonlyMap<string, ServiceCommand>;
+  readonly workers: readonly string[];
+  readonly setup: readonly ClientRequest[];
+  /** Continues the setup before each schedule, and is not part of the snapshot. */
+  readonly prelude?: readonly ClientRequest[];
+  /** The variables that requests take from the environment. */
+  readonly secrets?: Readonly<Record<string, string>>;
+  readonly actions: readonly Action[];
+  readonly checks: readonly Check[];
+  /** The errors that a race may cause without being a violation. */
+  readonly allowedErrors?: readonly (number | '5xx' | 'deadlock')[];
+  readonly retry: { readonly attempts: number; readonly statuses: readonly (number | '5xx')[] };
+  readonly pauseMs: number;
+  readonly outageMs: number;
+  /** Only one process of the service is deployed. It belongs to the first action. */
+  readonly hasOneReplica: boolean;
+  /** Each action needs its own replica, for example because the service reads `ACTOR`. */
+  readonly hasSeparateReplicas?: boolean;
+}
+
+export interface Action {
+  readonly actor: string;
+  readonly requests: readonly ClientRequest[];
+  /** Runs after the `setup` of the test, with the action's own cookie jar. */
+  readonly setup?: readonly ClientRequest[] | undefined;
+  /** Actions with the same identity are interchangeable. */
+  readonly identity: string;
+}
+
+export type ClientRequest = (HttpAction | PublishAction | { readonly command: ServiceCommand }) & {
+  /** Variables for later requests. A string is short for `field`. */
+  readonly save: Readonly<Record<string, string | SaveSource>>;
+  /** In a setup, the time for which the workers run after the request. */
+  readonly waitMs?: number | undefined;
+};
+
+/** At most one of `cookie`, `header`, `form` and `stub` replaces the body as the source. */
+export type SaveSource = {
+  readonly [Key in 'cookie' | 'header' | 'form' | 'stub' | 'contains' | 'field' | 'match']?: string | undefined;
+};
+
+export interface HttpAction {
+  /** The stub that receives the request instead of the service. */
+  readonly stub?: string | undefined;
+  /** Present in a test with several services. */
+  readonly service?: string | undefined;
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  /** These join the cookie jar before the request. */
+  readonly cookies?: Readonly<Record<string, string>> | undefined;
+  readonly json?: Json | undefined;
+  readonly form?: Readonly<Record<string, string>> | undefined;
+  readonly body?: string | undefined;
+  /** The status that counts as success, instead of any below 400. */
+  readonly status?: number | undefined;
+  /** The text or JSON that the body of a successful response contains. */
+  readonly expect?: Json | undefined;
+}
+
+export interface PublishAction extends Pick<HttpAction, 'json' | 'body'> {
+  readonly message: Omit<BrokerMessage, 'body' | 'isJson'>;
+}
+
+export type Check = { readonly name: string; readonly when: 'never' | 'finally' } & (
+  | { readonly sql: string }
+  | { readonly command: ServiceCommand }
+  | { readonly module: UserModule }
+);
+
+/** The actors that a schedule orders. The replicas of several services only work for them. */
+export function actorsOf({ testbed }: ServicePlan): string[] {
+  return testbed.actors.filter((name) => parseReplicaName(name).service === undefined);
+}
+
+/** The actor that delivers the nth webhook of a type. A dot would make it the name of a replica. */
+export function webhookActor(type: string, number: number): string {
+  return `${type.replaceAll(/\W+/g, '_').slice(0, 50)}#${number}`;
+}
+
+export function isWebhook(actor: string): boolean {
+  return actor.includes('#');
+}
+
+export function isHttpAction({ requests }: Action): boolean {
+  return requests.every((request) => 'method' in request);
+}
+
+/** Whether the actions can also run on one replica, besides each on its own. */
+export function canShareReplica({ hasOneReplica, hasSeparateReplicas, actions, testbed }: ServicePlan): boolean {
+  const hasWebhooks = testbed.actors.some((name) => parseReplicaName(name).actor === WEBHOOK_REPLICA);
+  return !hasOneReplica && !hasSeparateReplicas && actions.filter(isHttpAction).length + Number(hasWebhooks) > 1;
+}
+
+/** Equal for copies of an action, a worker or a webhook, even if they use `$ACTOR`. */
+export function programOf({ actions, processes }: ServicePlan, actor: string): string {
+  if (isWebhook(actor)) return actor.replace(/\d+$/, '');
+  return canonicalJson(actions.find((action) => action.actor === actor)?.requests ?? processes.get(actor) ?? actor);
+}

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import type { HttpRequest, HttpResponse } from '../../../kernel/testbed.ts';
+import { buildRequest } from '../execution/build-request.ts';
+import { Correlator } from './correlator.ts';
+import { toAction } from './request-fields.ts';
+
+const RECORDED = { user: 1, order: 1, token: 'r3c0rd3d/t0ken+aa', slug: 'f81d4fae7dec' };
+const LIVE = { user: 8, order: 31, token: 'l1v3/t0ken+bbbbbb', slug: '00a0c91e6bf6' };
+const FORM = { 'content-type': 'application/x-www-form-urlencoded' };
+const json = JSON.stringify;
+
+type Conversation = (values: typeof LIVE) => [Partial<HttpRequest>, Partial<HttpResponse>?][];
+
+const CONVERSATIONS: Record<string, Conversation> = {
+  'equal ids of two tables': ({ user, order }) => [
+    [{ path: '/users' }, { body: json({ id: user }) }],
+    [{ path: '/orders', body: json({ userId: user, quantity: 1 }) }, { body: json({ data: { id: order } }) }],
+    [{ path: `/users/${user}/orders/${order}?page=1`, body: json({ order_ids: [`${order}`], note: '$user' }) }],
+  ],
+  'a bearer token': ({ token }) => [
+    [{}, { body: json({ token }) }],
+    [{ headers: { authorization: `Bearer ${token}` } }],
+  ],
+  'a token in a query': ({ slug }) => [
+    [{}, { body: json({ link: `/verify?t=${slug}` }) }],
+    [{ path: `/verify?t=${slug}` }],
+  ],
+  'a cookie that a header repeats decoded': ({ token }) => {
+    const cookie = `XSRF=${encodeURIComponent(token)}`;
+    return [[{}, { cookies: [cookie], headers: { 'set-cookie': cookie } }], [{ headers: { cookie, 'x-xsrf': token } }]];
+  },
+  'a hidden field, a redirect and a link': ({ token, order, slug }) => [
+    [{}, { body: `<input type="hidden" name="state" value="${token}"> <a href="/files/${slug}/edit">` }],
+    [{ headers: FORM, body: `state=${encodeURIComponent(token)}` }, { headers: { location: `/orders/${order}/` } }],
+    [{ path: `/orders/${order}/attach/${slug}` }],
+  ],
+  'a short link': ({ slug }) => [[{}, { body: json({ link: `http://app.test/${slug}` }) }], [{ path: `/${slug}` }]],
+  'a GraphQL argument': ({ order }) => [
+    [{}, { body: json({ data: { createOrder: { id: order } } }) }],
+    [{ body: json({ query: `mutation { pay(orderId: ${order}, amount: 1) }` }) }],
+  ],
+  'a multipart field': ({ token }) => [
+    [{}, { body: json({ token }) }],
+    [{ body: `--b\r\nContent-Disposition: form-data; name="t"\r\n\r\n${token}\r\n--b--` }],
+  ],
+};
+
+test.each(Object.entries(CONVERSATIONS))('the replay sends what the client would have sent: %s', (_, conversation) => {
+  const correlator = new Correlator();
+  const live = conversation(LIVE);
+  const complete = (response = {}): HttpResponse => ({ status: 200, body: '', cookies: [], ...response });
+  for (const [index, [sent, received]] of conversation(RECORDED).entries()) {
+    const request = correlator.correlate(
+      toAction({ method: 'POST', path: '/', headers: {}, body: undefined, ...sent }),
+    );
+    expect(buildRequest(request, { variables: correlator.variables, cookies: new Map() })).toMatchObject(
+      live[index]![0],
+    );
+    correlator.learn(request, complete(received), complete(live[index]![1]));
+  }
+});

@@ -1,0 +1,143 @@
+/**
+ * Replaces the ids, tokens and cookies of recorded requests by variables that earlier responses save. A token is matched
+ * by its value alone. A short id also needs a fitting name, since user 1, order 1 and a quantity of 1 are unrelated.
+ */
+import type { Json } from '../../../kernel/canonical-json.ts';
+import { variableText } from '../../../kernel/expand-variables.ts';
+import type { HttpResponse } from '../../../kernel/testbed.ts';
+import { Counter } from '../counter.ts';
+import { decodeCookie } from '../execution/cookies.ts';
+import { maskValues } from '../masks.ts';
+import type { HttpAction, SaveSource } from '../plans/service-plan.ts';
+import { type Field, rewriteFields } from './request-fields.ts';
+import { type ResponseValue, readValue, valuesOf } from './response-values.ts';
+import { parseCookies, routeOf } from './step.ts';
+
+const ID_SUFFIX = /(?:(?:^|[_-])(?:ids?|pk|uuid|number|slug)|Ids?|IDs?)$/;
+const REFERENCE_NAME =
+  /^(?:from|to|parent|owner|author|assignee|source|target|destination|sender|recipient)(?:$|[_A-Z])/;
+const CSRF_NAME = /[cx]srf|authenticity|^_token$/i;
+const TOKEN_LENGTH_MIN = 6;
+
+export type CorrelatedRequest = HttpAction & { readonly save: Record<string, SaveSource> };
+
+interface Origin extends ResponseValue {
+  /** The request whose response had the value. It gains a `save` entry at the first use. */
+  readonly request: CorrelatedRequest;
+  readonly live: HttpResponse;
+  /** The client had sent the value before. */
+  readonly isEcho: boolean;
+}
+
+export class Correlator {
+  /** The values in this replay. */
+  readonly variables = new Map<string, Json>();
+  private readonly byValue = new Map<string, Origin[]>();
+  /** The latest CSRF tokens by name, for a recording that lacks the response that issued them. */
+  private readonly csrfTokens = new Map<string, Origin>();
+  private readonly sent = new Set<string>();
+  private readonly names = new Counter();
+
+  correlate(action: HttpAction): CorrelatedRequest {
+    return { ...rewriteFields(action, (field) => this.referenceFor(field)), save: {} };
+  }
+
+  learn(request: CorrelatedRequest, recorded: HttpResponse, live: HttpResponse): void {
+    for (const value of valuesOf(recorded)) {
+      const origins = this.byValue.get(value.text) ?? [];
+      origins.push({ ...value, request, live, isEcho: this.sent.has(value.text) });
+      this.byValue.set(value.text, origins);
+      const decoded = decodeCookie(value.text);
+      if (value.isCookie && decoded !== value.text)
+        this.byValue.set(decoded, [
+          { ...value, text: decoded, source: { cookie: value.name }, request, live, isEcho: false },
+        ]);
+    }
+    for (const value of valuesOf(live).filter(({ name }) => CSRF_NAME.test(name)))
+      this.csrfTokens.set(value.name, { ...value, request, live, isEcho: false });
+  }
+
+  private referenceFor(field: Field): string | undefined {
+    const text = field.value.replaceAll('$$', '$');
+    this.sent.add(text);
+    const origins = this.byValue.get(text) ?? this.byValue.get(decodeCookie(text));
+    const fallback = origins === undefined && isToken(text) ? this.csrfTokens.get(field.name) : undefined;
+    if (fallback !== undefined) this.byValue.set(text, [fallback]);
+    const origin = fallback ?? selectOrigin(origins ?? [], field);
+    const live = origin && liveValueOf(origin);
+    if (origin === undefined || live === undefined) return undefined;
+    // A reference takes the type of its value, and `match` makes that a string.
+    const source =
+      field.type === 'string' && typeof live === 'number' ? { ...origin.source, match: '.+' } : origin.source;
+    const { save } = origin.request;
+    let name = Object.keys(save).find((each) => JSON.stringify(save[each]) === JSON.stringify(source));
+    if (name === undefined) {
+      name = this.nameFor(origin);
+      save[name] = source;
+      this.variables.set(name, source === origin.source ? live : JSON.stringify(live));
+    }
+    return `\${${name}}`;
+  }
+
+  /** A renewed cookie keeps its variable, so that the next request does not seem to depend on this response. */
+  private nameFor(origin: Origin): string {
+    const { name, isCookie, request, source } = origin;
+    const sent = new Map(parseCookies(request.headers.cookie ?? '')).get(name);
+    const renewed = isCookie && source.cookie === undefined ? /^\$\{(\w+)\}$/.exec(sent ?? '')?.[1] : undefined;
+    const base = (name === 'id' ? `${entityOf(origin)}_id` : name).replaceAll(/\W|^\d/g, '_');
+    return renewed ?? `${base}_${this.names.add(base)}`;
+  }
+}
+
+/** Prefers a fitting name, then the request that created the value, and then the earliest. */
+function selectOrigin(origins: readonly Origin[], field: Field): Origin | undefined {
+  const stem = stemOf(field.name.replace(ID_SUFFIX, ''));
+  const fits = (origin: Origin): boolean =>
+    origin.isCookie
+      ? origin.name === field.name
+      : stem !== '' && ID_SUFFIX.test(origin.name) && isSameEntity(stem, entityOf(origin));
+  const isReference = field.place === 'path' || ID_SUFFIX.test(field.name) || REFERENCE_NAME.test(field.name);
+  const mayFit = ({ name, text }: Origin): boolean =>
+    isToken(text) || name === field.name || name === 'etag' || (isReference && ID_SUFFIX.test(name));
+  const scoreOf = (origin: Origin): number => 2 * Number(fits(origin)) + Number(origin.request.method !== 'GET');
+  const best = origins
+    .filter((origin) => fits(origin) || mayFit(origin))
+    .sort((a, b) => (isToken(a.text) ? 0 : scoreOf(b) - scoreOf(a)))
+    .find((origin) => liveValueOf(origin) !== undefined);
+  if (best === undefined || variableText(liveValueOf(best)) !== best.text) return best;
+  // An equal value may still differ in the next run.
+  if (isToken(best.text)) return best.isEcho ? undefined : best;
+  return fits(best) && (best.isCookie || (best.request.method === 'POST' && best.name === 'id')) ? best : undefined;
+}
+
+function liveValueOf({ source, live }: Origin): Json | undefined {
+  if (source.cookie === undefined) return readValue(source, live) ?? undefined;
+  const cookie = valuesOf({ ...live, body: '' }).find(({ name, isCookie }) => isCookie && name === source.cookie);
+  return cookie && decodeCookie(cookie.text);
+}
+
+/** For example `order` for `order_id`, `order.id`, and the `id` of `POST /orders`. */
+function entityOf({ name, owner, request }: Origin): string {
+  const collection =
+    routeOf(request)
+      .replaceAll(':id', '')
+      .match(/[\w-]+/g)
+      ?.at(-1) ?? '';
+  return stemOf(name.replace(ID_SUFFIX, '') || owner || collection);
+}
+
+function isSameEntity(first: string, second: string): boolean {
+  return second !== '' && (first.endsWith(second) || second.endsWith(first));
+}
+
+function stemOf(name: string): string {
+  return name
+    .toLowerCase()
+    .replace(/ies$/, 'y')
+    .replaceAll(/[^a-z]|s$/g, '');
+}
+
+function isToken(text: string): boolean {
+  const isRandom = maskValues(text) !== text || /[a-z][A-Z].*[A-Z]|^[a-z]{20}/.test(text);
+  return text.length >= TOKEN_LENGTH_MIN && !/\s/.test(text) && isRandom;
+}

@@ -1,0 +1,97 @@
+/** Parses a recorded request into an action, and rewrites the values in its path, headers and body. */
+import type { Json } from '../../../kernel/canonical-json.ts';
+import { jsonOrText } from '../../../kernel/json-or-text.ts';
+import type { HttpRequest } from '../../../kernel/testbed.ts';
+import { isObject } from '../oracles/success.ts';
+import type { HttpAction } from '../plans/service-plan.ts';
+import { parseCookies } from './step.ts';
+
+/** These describe the recorded connection or the cache of its client. */
+const DROPPED_HEADER =
+  /^(?::|sec-|proxy-|(?:host|connection|keep-alive|content-length|(?:accept|transfer)-encoding|te|expect|priority|pragma|cache-control|if-modified-since|upgrade.*)$)/;
+const CONSTANT_HEADER = /^(?:accept.*|content-type|user-agent|origin|referer)$/i;
+/** A part of a multipart body with one line, or an argument in GraphQL, JSON, a form or a URL. */
+const EMBEDDED_FIELD =
+  /(?<=; name="([^"]{1,80})"\r\n\r\n)[^\r]+|(?<=\b(\w{1,80})"?: ?")[^"\\]+|(?<=\b(\w{1,80})"?: ?)\d+\b|(?<=(?:^|[&?])([\w-]{1,80})=)[^&\s"]+/g;
+
+export interface Field {
+  readonly place: 'path' | 'query' | 'header' | 'cookie' | 'body';
+  /** For a segment of the path, the previous segment. */
+  readonly name: string;
+  readonly value: string;
+  /** The JSON type, if the value is a whole member of a JSON body. */
+  readonly type?: string;
+}
+
+/** Returns undefined to keep the value. */
+type Rewrite = (field: Field) => string | undefined;
+
+/** Escapes dollar signs, because an action expands variables. */
+export function toAction({ method, path, headers: all, body }: HttpRequest): HttpAction {
+  const escaped = (text: string): string => text.replaceAll(/\$(?!SERVICE_URL)/g, '$$$$');
+  const kept = Object.entries(all).filter(
+    ([name]) => !DROPPED_HEADER.test(name) && !(name === 'if-none-match' && method === 'GET'),
+  );
+  const headers = Object.fromEntries(
+    kept.map(([name, value]) => [name, escaped(name === 'referer' ? value.replace(/\?.*/, '') : value)]),
+  );
+  const action = { method, path: escaped(path), headers };
+  if (!body) return action;
+  const type = headers['content-type'] ?? '';
+  // A number with this many digits would lose precision.
+  const json = /[:,[]\s*-?\d{16}/.test(body) ? body : jsonOrText(body);
+  if (typeof json === 'object')
+    return {
+      ...action,
+      json: mapJson(json, '', ({ value, type: each }) => (each === 'string' ? escaped(value) : undefined)),
+    };
+  const fields = type.includes('x-www-form-urlencoded') && body.includes('=') ? [...new URLSearchParams(body)] : [];
+  const form = Object.fromEntries(fields.map(([name, value]) => [name, escaped(value)]));
+  const isForm = fields.length > 0 && Object.keys(form).length === fields.length;
+  return isForm ? { ...action, form } : { ...action, body: escaped(body) };
+}
+
+export function rewriteFields<Action extends HttpAction>(action: Action, rewrite: Rewrite): Action {
+  const { cookies, json, form, body } = action;
+  const [path = '', query = ''] = action.path.split(/(\?.*)/s);
+  const embedded = (text: string, place: Field['place']): string =>
+    text.replace(EMBEDDED_FIELD, (value, ...names) => rewrite({ place, name: names.find(Boolean), value }) ?? value);
+  const inBody: Rewrite = (field) =>
+    rewrite(field) ?? (field.type === 'number' ? undefined : embedded(field.value, 'body'));
+  const segments = path
+    .split('/')
+    .map((value, index, all) => rewrite({ place: 'path', name: all[index - 1] ?? '', value }) ?? value);
+  return {
+    ...action,
+    path: segments.join('/') + embedded(query, 'query'),
+    headers: mapValues(action.headers, (name, value) => rewriteHeader(name, value, rewrite)),
+    cookies: cookies && mapValues(cookies, (name, value) => rewrite({ place: 'cookie', name, value }) ?? value),
+    json: json && mapJson(json, '', inBody),
+    form: form && mapValues(form, (name, value) => inBody({ place: 'body', name, value }) ?? value),
+    body: body && embedded(body, 'body'),
+  };
+}
+
+function rewriteHeader(header: string, text: string, rewrite: Rewrite): string {
+  if (CONSTANT_HEADER.test(header)) return text;
+  if (/^cookie$/i.test(header))
+    return parseCookies(text)
+      .map(([name, value]) => `${name}=${rewrite({ place: 'cookie', name, value }) ?? value}`)
+      .join('; ');
+  const [, scheme = '', value = ''] = /^([A-Za-z]+ )?(.*)/s.exec(text) ?? [];
+  return scheme + (rewrite({ place: 'header', name: header, value }) ?? value);
+}
+
+function mapJson(json: Json, name: string, rewrite: Rewrite): Json {
+  if (Array.isArray(json)) return json.map((item) => mapJson(item, name, rewrite));
+  if (isObject(json)) return mapValues(json, (key, value) => mapJson(value, key, rewrite));
+  if (typeof json !== 'string' && typeof json !== 'number') return json;
+  return rewrite({ place: 'body', name, value: String(json), type: typeof json }) ?? json;
+}
+
+function mapValues<Value>(
+  record: Readonly<Record<string, Value>>,
+  map: (key: string, value: Value) => Value,
+): Record<string, Value> {
+  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(key, value)]));
+}

@@ -1,0 +1,220 @@
+/**
+ * A schedule of a service test, and the record of its run. A schedule is an order of the actions plus deviations from
+ * the default, in which an actor continues until it ends or blocks. Deviations name their point by actor and statement,
+ * so a schedule survives unrelated changes to the service.
+ */
+import { SECRET_MASK } from '../../kernel/secret-mask.ts';
+import { replicaName } from '../../kernel/service-names.ts';
+import type {
+  CallRow,
+  Reply,
+  ResponseRow,
+  Row,
+  Statement,
+  TableChanges,
+  Testbed,
+  UnheldError,
+} from '../../kernel/testbed.ts';
+import type { AttemptRow } from './oracles/client-views.ts';
+import type { Entry } from './oracles/store-views.ts';
+
+/**
+ * A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first.
+ * An `early-webhook` holds a stub's response until the webhooks of that call have been handled.
+ */
+const PREEMPTIONS = ['switch', 'split', 'overtake', 'early-webhook'] as const;
+
+export type DeviationKind =
+  | (typeof PREEMPTIONS)[number]
+  | 'lose-response'
+  | 'lose-request'
+  | 'error'
+  | 'error-after-effect'
+  | 'outage'
+  | 'late'
+  | 'client-timeout'
+  | 'pause'
+  | 'evict'
+  | 'outcome'
+  | 'kill';
+
+export interface Deviation {
+  readonly kind: DeviationKind;
+  readonly actor: string;
+  /** A part of the statement. */
+  readonly at: string;
+  /** Selects the nth of the actor's statements that match, from 1. */
+  readonly occurrence: number;
+  /** The fingerprint of the point's position, which replaces `at` and `occurrence`. A scenario has none. */
+  readonly position?: string;
+  /** The point is a poll that must find work, or else the deviation has missed it. */
+  readonly expectsWork?: true;
+  /** For `switch` and `split`: the actors that run first. */
+  readonly first?: readonly string[] | undefined;
+  /** The length of a pause, outage or delay. For a preemption, the longest wait for the next poll. */
+  readonly pauseMs?: number | undefined;
+  /** For `outcome`: the one that the stub chooses. */
+  readonly outcome?: string | undefined;
+  readonly isOptional?: boolean | undefined;
+}
+
+export interface ServiceSchedule {
+  readonly order: readonly string[];
+  readonly deviations: readonly Deviation[];
+  /** Each action also waits for the background work of its predecessor. */
+  readonly isSpaced?: true;
+  /** Each action sends only this many of its requests. */
+  readonly requestCounts?: Readonly<Record<string, number>>;
+  /** All actions use one replica. */
+  readonly isShared?: true;
+  /** The clock stops at each deadline, instead of jumping over timers. */
+  readonly isExact?: true;
+  /** The deviations are at statements that a process sends only for its first request. */
+  readonly isCold?: true;
+}
+
+/** A request of an actor's client, the response to it, or a round trip to a store or stub. */
+export interface Message extends Statement {
+  readonly role: 'request' | 'response' | 'round-trip';
+  readonly actor: string;
+  /** With several services, the one that sends the round trip or handles the client's request. */
+  readonly service?: string | undefined;
+  readonly target: string;
+  /** The template without the values that vary between runs. */
+  readonly name: string;
+  /** The client is repeating its request. */
+  readonly isRetry?: boolean;
+}
+
+/** The alternatives to an exchange. */
+export interface Choice {
+  /** The other actors that could have run instead. */
+  readonly rivals: readonly string[];
+  /** The other tasks of the same actor that could have run. */
+  readonly siblings: readonly number[];
+  /** The previous actor had ended or blocked, so running a rival would not have been a preemption. */
+  readonly isFree: boolean;
+}
+
+export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
+  readonly kind: 'exchange';
+  readonly atMs: number;
+  readonly position: string;
+  /** The exchanges of a task follow from each other, without a sleep in between. */
+  readonly task: number;
+  readonly connection?: number;
+  /** The statement is periodic, and its task had found no work before it. */
+  readonly isPoll: boolean;
+  readonly choice: Choice;
+  readonly fault: DeviationKind | undefined;
+  reply?: string;
+  wasBlocked?: boolean;
+  /** The rows that the exchange committed. Only a confirming run records them. */
+  changes?: readonly RowChanges[];
+  /** The idle period had the same statement and reply. */
+  isRoutine?: boolean;
+  /** False for polling that found nothing new. */
+  isSignificant: boolean;
+}
+
+export type ServiceEvent =
+  | Exchange
+  | ({ readonly atMs: number } & (
+      | { readonly kind: 'clock'; readonly ms: number }
+      | {
+          readonly kind: 'deviation';
+          readonly deviation: Deviation;
+          readonly message: Message;
+          readonly pauseMs?: number;
+        }
+      | { readonly kind: 'kill' | 'restart'; readonly actor: string }
+      | ({ readonly kind: 'unheld-error' } & UnheldError)
+      | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
+    ));
+
+export interface Violation {
+  readonly check: string;
+  readonly when: 'never' | 'finally' | 'serial';
+  readonly rows: readonly string[];
+  /** Present if the violation is an error that `allow_errors` can accept. */
+  readonly errors?: readonly (number | 'deadlock')[];
+}
+
+/** The final state of a run. */
+export interface Outcome {
+  readonly tables: Readonly<Record<string, TableChanges>>;
+  readonly entries: readonly Entry[];
+  /** The number of successful requests of each action. */
+  readonly successes: Readonly<Record<string, number>>;
+  readonly wallMs: number;
+}
+
+/** An update removes one row and adds another. */
+export interface RowChanges {
+  readonly table: string;
+  readonly added: readonly Row[];
+  readonly removed: readonly Row[];
+}
+
+export interface ServiceRun {
+  readonly schedule: ServiceSchedule;
+  readonly events: readonly ServiceEvent[];
+  readonly responses: readonly ResponseRow[];
+  readonly attempts: readonly AttemptRow[];
+  readonly calls: readonly CallRow[];
+  /** The destinations of the messages that a consumer received. */
+  readonly consumed?: readonly string[];
+  readonly violation: Violation | undefined;
+  /** A clause that names the work that had not finished. */
+  readonly pending: string | undefined;
+  /** Present if these actions had no response after a day. */
+  readonly unanswered?: readonly string[] | undefined;
+  /** The longest quiet period after which an actor changed data. */
+  readonly longestDelayMs: number;
+  /** The deviations that did not happen. */
+  readonly missed: readonly Deviation[];
+  /** Present if the test has no checks. */
+  readonly outcome: Outcome | undefined;
+  readonly escapes: ReturnType<Testbed['escapes']>;
+  readonly realTimePrograms: readonly string[];
+  readonly log: ReturnType<Testbed['log']>;
+}
+
+export function exchangesOf(events: readonly ServiceEvent[]): Exchange[] {
+  return events.filter((event) => event.kind === 'exchange');
+}
+
+export function isFault({ kind }: Pick<Deviation, 'kind'>): boolean {
+  return !PREEMPTIONS.some((each) => each === kind);
+}
+
+export function hasDiverged({ missed }: ServiceRun): boolean {
+  return missed.some(({ isOptional }) => !isOptional);
+}
+
+/** The actor, and the service that works for it, as in `A.stock`. */
+export function senderOf({ actor, service }: Message): string {
+  return replicaName(actor, service);
+}
+
+/** The text by which a deviation finds its point. */
+export function labelOf({ role, target, name }: Message): string {
+  return `${role === 'round-trip' ? target : role} ${name}`;
+}
+
+export function isMatch({ actor, at }: Pick<Deviation, 'actor' | 'at'>, message: Message): boolean {
+  if (actor !== message.actor) return false;
+  const wanted = at.toLowerCase();
+  const labels = [message.name, message.text].map((name) => labelOf({ ...message, name }).toLowerCase());
+  // A client's message needs its prefix, because the service often calls a stub with the same path.
+  const isAnchored = message.role !== 'round-trip';
+  // A subscription is a point only if the step names its command, so that a channel's name keeps its count.
+  if (message.isSubscription && !/listen|subscribe/.test(wanted)) return false;
+  return labels.some((label) => containsInOrder(label, wanted.split(SECRET_MASK), isAnchored));
+}
+
+function containsInOrder(text: string, [first, ...rest]: readonly string[], isAnchored = false): boolean {
+  if (first === undefined) return true;
+  const index = text.indexOf(first);
+  return (isAnchored ? index === 0 : index >= 0) && containsInOrder(text.slice(index + first.length), rest);
+}

@@ -1,0 +1,272 @@
+/**
+ * Lists the schedules that differ from a run by one more deviation, for iterative context bounding (Musuvathi and Qadeer,
+ * PLDI 2007). A preemption or a fault costs 1, and the choice after an actor ends or blocks is free. Actions start in the
+ * order of the schedule, so each interleaving descends from exactly one serial order.
+ */
+import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { Counter } from '../counter.ts';
+import { APPLIES_TO, isWebhookRequest } from '../deviations.ts';
+import { type Housekeeping, POLL_WAIT_MS } from '../execution/housekeeping.ts';
+import { maskTimesAndTokens } from '../masks.ts';
+import { type Action, isHttpAction, isWebhook, type ServicePlan } from '../plans/service-plan.ts';
+import {
+  type Deviation,
+  type DeviationKind,
+  type Exchange,
+  exchangesOf,
+  isFault,
+  labelOf,
+  type ServiceRun,
+} from '../schedule.ts';
+import { affects, isDurable } from './conflicts.ts';
+
+/** The limit of a name in a scenario. */
+const LABEL_LENGTH_MAX = 200;
+
+export interface Branch {
+  readonly deviation: Deviation;
+  readonly cost: 0 | 1;
+  readonly exchange: Exchange;
+}
+
+export interface Space {
+  readonly plan: ServicePlan;
+  readonly faults: readonly DeviationKind[];
+  readonly polls: Housekeeping['polls'];
+}
+
+type Variant = Pick<Deviation, 'kind' | 'first' | 'pauseMs' | 'outcome' | 'isOptional'>;
+
+/** The permutations of the actions, without those that only swap two of the same class. */
+export function serialOrders(actions: readonly Action[], classOf: (action: Action) => string): string[][] {
+  if (actions.length === 0) return [[]];
+  return actions
+    .filter((action) => actions.find((each) => classOf(each) === classOf(action)) === action)
+    .flatMap((first) =>
+      serialOrders(
+        actions.filter((each) => each !== first),
+        classOf,
+      ).map((rest) => [first.actor, ...rest]),
+    );
+}
+
+/** A schedule has at most one fault. */
+export function branchesOf(run: ServiceRun, space: Space, costMax: number): Branch[] {
+  const { events, schedule } = run;
+  const last = schedule.deviations.at(-1);
+  const exchanges = exchangesOf(events);
+  const from = exchangesOf(events.slice(0, events.findLastIndex(({ kind }) => kind === 'deviation') + 1)).length;
+  if (last !== undefined && wasFutile(last, exchanges.slice(from))) return [];
+  // An outcome is an input of the service, so a fault can follow it.
+  const hasFault = schedule.deviations.some((each) => isFault(each) && each.kind !== 'outcome');
+  const faults = schedule.isShared || hasFault ? [] : space.faults;
+  const walk = new Walk(exchanges, schedule.order, space);
+  // The point of a split has already run, and the actor after a switch or a split is part of that deviation.
+  const first = from + Number(last?.kind === 'split' || last?.kind === 'early-webhook');
+  const isForced = (index: number): boolean => index === first && (last?.kind === 'switch' || last?.kind === 'split');
+  return exchanges.flatMap((exchange, index) => {
+    const { isSignificant, fault, choice } = exchange;
+    const variants: Variant[] = [];
+    if (index >= first && fault === undefined) {
+      if (isSignificant && (costMax > 0 || choice.isFree)) variants.push(...walk.interleavings(exchange));
+      if (space.plan.checks.length > 0 && !schedule.isShared && (isSignificant || walk.isFirstOfItsKind(exchange)))
+        variants.push(...(exchange.outcomes ?? []).map((outcome): Variant => ({ kind: 'outcome', outcome })));
+      // Each kind of heartbeat and empty poll gets its faults once, in the serial orders.
+      if (costMax > 0 && (isSignificant || (last === undefined && walk.isFirstOfItsKind(exchange))))
+        variants.push(...walk.faults(exchange, faults));
+    }
+    let location: Omit<Deviation, 'kind'> | undefined;
+    const branches = variants
+      .filter(({ kind }) => APPLIES_TO[kind](exchange) && !(kind === 'switch' && isForced(index)))
+      .map((variant): Branch => {
+        location ??= walk.locate(exchange);
+        return {
+          deviation: { ...variant, ...location },
+          cost: walk.isFree(variant, exchange, last === undefined) ? 0 : 1,
+          exchange,
+        };
+      });
+    walk.pass(exchange);
+    return branches.filter(({ cost }) => cost <= costMax);
+  });
+}
+
+/** An actor that only polls in vain, or begins to wait for a job, changes nothing. Other branches cover what follows. */
+function wasFutile({ kind, first: [next] = [] }: Deviation, later: readonly Exchange[]): boolean {
+  if (kind !== 'switch') return false;
+  const end = later.findIndex(({ actor }) => actor !== next);
+  const turn = end < 0 ? later : later.slice(0, end);
+  return turn.every(({ isPoll, isSignificant, wasBlocked }) => !isSignificant || (isPoll && wasBlocked));
+}
+
+/** A pass over the exchanges of a run, which knows what precedes the current one. */
+class Walk {
+  private readonly exchanges: readonly Exchange[];
+  private readonly space: Space;
+  private readonly workingTasks: ReadonlySet<number>;
+  private index = 0;
+  private unstarted: readonly string[];
+  private readonly occurrences = new Counter();
+  private readonly idleKinds = new Set<string>();
+  private readonly hasWorked = new Set<string>();
+  /** The actors whose client awaits a response, and may still retry. */
+  private readonly requesting = new Set<string>();
+  /** The polling actors that have not yet seen a change that concerns them. */
+  private readonly outdated = new Set<string>();
+
+  constructor(exchanges: readonly Exchange[], order: readonly string[], space: Space) {
+    this.exchanges = exchanges;
+    this.unstarted = order;
+    this.space = space;
+    this.workingTasks = new Set(exchanges.filter(({ isSignificant }) => isSignificant).map(({ task }) => task));
+  }
+
+  pass(exchange: Exchange): void {
+    const { actor, role, isSignificant, isPoll, isRetry } = exchange;
+    const { polls } = this.space;
+    this.index += 1;
+    this.occurrences.add(keyOf(exchange));
+    if (isSignificant) this.hasWorked.add(actor);
+    else this.idleKinds.add(keyOf(exchange));
+    if (role === 'request') this.unstarted = this.unstarted.filter((each) => each !== actor);
+    if (role === 'request' && !isRetry) this.requesting.add(actor);
+    else if (role !== 'round-trip') this.requesting.delete(actor);
+    if (isPoll) this.outdated.delete(actor);
+    if (!isSignificant || !isDurable(exchange)) return;
+    for (const [poller, statements] of polls) {
+      const isOwnWork = poller === actor && !this.requesting.has(actor);
+      if (!isOwnWork && statements.some((poll) => affects(exchange, poll))) this.outdated.add(poller);
+    }
+  }
+
+  locate(exchange: Exchange): Omit<Deviation, 'kind'> {
+    const { actor, position, isPoll, isRoutine } = exchange;
+    // The phase of a periodic statement may depend on earlier schedules.
+    const poll = isRoutine === false ? ({ expectsWork: true } as const) : { isOptional: true };
+    const at = labelOf(exchange).slice(0, LABEL_LENGTH_MAX);
+    const occurrence = 1 + this.occurrences.of(keyOf(exchange));
+    return {
+      actor,
+      at,
+      occurrence,
+      position: fingerprint(position),
+      ...(isPoll && poll),
+    };
+  }
+
+  /** Outcomes and webhooks multiply the schedules, so only a first deviation can choose one or hold a batch for free. */
+  isFree({ kind, first: [next = ''] = [] }: Variant, exchange: Exchange, isFirst: boolean): boolean {
+    if (kind === 'outcome') return isFirst;
+    if (kind !== 'switch' || !exchange.choice.isFree || (isWebhook(next) && !this.hasWorked.has(next))) return false;
+    return !isWebhookRequest(exchange) || (isFirst && !isWebhook(this.exchanges[this.index - 1]?.actor ?? ''));
+  }
+
+  isFirstOfItsKind(exchange: Exchange): boolean {
+    return exchange.isPoll && !this.idleKinds.has(keyOf(exchange));
+  }
+
+  interleavings(exchange: Exchange): Variant[] {
+    const { actor, role, choice, hasEffect, isRoutine } = exchange;
+    const { unstarted } = this;
+    const isStart = role === 'request' && unstarted.includes(actor);
+    // A held actor goes to the end of the queue, which must not change the order in which the actions start.
+    const queue = isStart && unstarted.length > 1 ? unstarted : [];
+    const sleepers = [...this.outdated].filter((each) => each !== actor && !choice.rivals.includes(each));
+    const targets = [
+      ...this.distinctRivals(exchange).map((rival) => ({ first: [rival, ...queue] })),
+      ...sleepers.map((sleeper) => ({ first: [sleeper, ...queue], pauseMs: POLL_WAIT_MS })),
+    ];
+    const kinds: DeviationKind[] = hasEffect && !isRoutine ? ['switch', 'split'] : ['switch'];
+    const variants = kinds.flatMap((kind): Variant[] => targets.map((target) => ({ kind, ...target })));
+    if (choice.siblings.some((task) => this.workingTasks.has(task))) variants.push({ kind: 'overtake' });
+    else if (this.outdated.has(actor) && !exchange.isPoll) variants.push({ kind: 'overtake', pauseMs: POLL_WAIT_MS });
+    if (exchange.sendsWebhook && !exchange.isFromClient) variants.push({ kind: 'early-webhook' });
+    return variants;
+  }
+
+  faults(exchange: Exchange, kinds: readonly DeviationKind[]): Variant[] {
+    // The service has no part in a client's call to a stub.
+    const previous = exchange.role === 'response' ? this.exchanges[this.index - 1] : undefined;
+    if (exchange.isFromClient || previous?.isFromClient) return [];
+    return kinds
+      .filter((kind) => this.canMatter(kind, exchange))
+      .map((kind) => ({ kind, ...(kind === 'evict' && { isOptional: true }) }));
+  }
+
+  private distinctRivals(exchange: Exchange): string[] {
+    const { unstarted } = this;
+    const classes = new Set([this.classOf(exchange.actor)]);
+    return exchange.choice.rivals.filter((rival) => {
+      if (unstarted.includes(rival)) return rival === unstarted[0];
+      const size = classes.size;
+      return !this.isUnaffectedPoll(rival) && classes.add(this.classOf(rival)).size > size;
+    });
+  }
+
+  /** Copies of a worker are interchangeable while they have done no work and are about to send the same statement. */
+  private classOf(actor: string): string {
+    const { workers, processes } = this.space.plan;
+    if (this.hasWorked.has(actor) || !workers.includes(actor)) return actor;
+    const text = this.exchanges[this.nextIndexOf(actor)]?.text ?? '';
+    const command = String(processes.get(actor));
+    return command.includes('ACTOR') ? actor : `${command} ${maskTimesAndTokens(text.replaceAll(actor, ''))}`;
+  }
+
+  /** Whether the actor's next turn found no work, and nothing before that turn writes to the stores that it used. */
+  private isUnaffectedPoll(actor: string): boolean {
+    const { exchanges } = this;
+    const start = this.nextIndexOf(actor);
+    let end = start;
+    while (exchanges[end]?.actor === actor && exchanges[end]?.atMs === exchanges[start]?.atMs) end += 1;
+    const between = exchanges.slice(this.index, start).filter(({ isSignificant, isRead }) => isSignificant && !isRead);
+    return exchanges
+      .slice(start, end)
+      .every((poll) => !poll.isSignificant && !between.some(({ target }) => target === poll.target));
+  }
+
+  private nextIndexOf(actor: string): number {
+    let index = this.index;
+    while (index < this.exchanges.length && this.exchanges[index]?.actor !== actor) index += 1;
+    return index;
+  }
+
+  /**
+   * If closing the connection undoes a statement, then losing its request equals losing its response, and a kill after it
+   * equals a kill after the preceding round trip.
+   */
+  private canMatter(kind: DeviationKind, exchange: Exchange): boolean {
+    const { actor, role, target, reply, atMs, isTransient, wasBlocked, isSignificant, isPoll } = exchange;
+    const { plan } = this.space;
+    const previous = this.exchanges[this.index - 1];
+    const isUndone = isTransient === true && !wasBlocked;
+    const isAnswered = role !== 'round-trip' || reply !== undefined;
+    const followsReply =
+      previous?.actor === actor && previous.atMs === atMs && previous.reply !== undefined && !previous.wasBlocked;
+    switch (kind) {
+      case 'lose-response':
+        return isAnswered;
+      case 'lose-request':
+        return !isUndone;
+      case 'kill':
+        return isAnswered && !(isUndone && followsReply);
+      case 'late':
+        return isWebhookRequest(exchange) || (isSignificant && isDurable(exchange) && !wasBlocked);
+      case 'client-timeout':
+        if (isWebhook(actor)) return this.requesting.has(actor);
+        return (
+          !isPoll &&
+          this.requesting.has(actor) &&
+          plan.retry.attempts > 1 &&
+          plan.actions.some((action) => action.actor === actor && isHttpAction(action))
+        );
+      case 'evict':
+        return plan.testbed.stores[target]?.canEvict === true;
+      default:
+        return true;
+    }
+  }
+}
+
+function keyOf(exchange: Exchange): string {
+  return `${exchange.actor} ${labelOf(exchange)}`;
+}

@@ -1,0 +1,172 @@
+import { expect, test } from 'vitest';
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+import type { DeviationKind, Exchange } from '../schedule.ts';
+import { FAULTS } from '../testdata/programs.ts';
+import { action, attempt, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
+import { Frontier, STAGE } from './frontier.ts';
+import { Planner } from './planner.ts';
+import { warmUp } from './warm-up.ts';
+
+const OPEN = { isInTransaction: true, isTransient: true };
+const CLIENT = { target: 'client', canFail: false, reads: [], writes: [], hasEffect: false };
+const STUB = { target: 'api', isStubCall: true } as const;
+
+const CHECKOUT = [
+  statement('A', 'POST', '', { ...CLIENT, role: 'request' }),
+  statement('A', 'select options', 'options', { isTransient: true }),
+  statement('A', 'select stock', 'stock', OPEN),
+  statement('A', 'select orders', 'orders', OPEN),
+  statement('A', 'select stock again', 'stock', OPEN),
+  statement('A', 'update stock', 'stock', OPEN),
+  statement('A', 'insert orders', 'orders', OPEN),
+  statement('A', 'commit', 'stock', { isCommit: true, canFail: false }),
+  statement('A', 'get /rate', 'api', STUB),
+  statement('A', 'post /charge', 'api', STUB),
+  statement('A', 'OK', '', { ...CLIENT, role: 'response' }),
+];
+
+/** The candidates of a serial run of A, while `rival` could run, in the order of the search. */
+function planOf(
+  statements: readonly Exchange[],
+  faults: DeviationKind[],
+  { rival = 'B', isShared = false, ...fields }: Partial<ServicePlan> & { rival?: string; isShared?: boolean } = {},
+) {
+  const exchanges = [...statements, statement(rival, 'select', 'other')].map((each, index) => ({
+    ...each,
+    canFail: each.canFail ?? true,
+    position: String(index),
+    choice: each.choice ?? { rivals: each.actor === 'A' ? [rival] : [], siblings: [], isFree: index === 0 },
+  }));
+  const plan = planWith({
+    actions: [action('A', {}), action('B', { path: '/b' })],
+    workers: ['w'],
+    processes: new Map(),
+    retry: { attempts: 4, statuses: [] },
+    ...fields,
+  });
+  const run = runWith(exchanges, {
+    schedule: { order: rival === 'B' ? ['A', 'B'] : ['A'], deviations: [], ...(isShared && { isShared }) },
+  });
+  const frontier = new Frontier();
+  for (const candidate of new Planner({ plan, faults, polls: new Map() }, [run]).initial([])) frontier.add(candidate);
+  const next = (stage: 0 | 1) =>
+    frontier.generation(stage).flatMap((candidate) => {
+      frontier.remove(candidate);
+      const { kind, at, actor } = candidate.schedule.deviations[0]!;
+      return actor === 'A' ? { kind, at: at.replace(/^\w+ /, '') } : [];
+    });
+  return { likely: next(STAGE.likely), rest: next(STAGE.rest) };
+}
+
+type Listed = ReturnType<typeof planOf>['likely'];
+const points = (list: Listed) => list.map(({ at }) => at).join(', ');
+const byKind = (list: Listed) =>
+  Object.fromEntries([...groupBy(list, ({ kind }) => kind)].map(([kind, group]) => [kind, points(group)]));
+
+test('a quick search has the conflicts, commits and calls of a checkout, in order of likelihood', () => {
+  expect(byKind(planOf(CHECKOUT, FAULTS).likely)).toEqual({
+    switch: 'update stock, insert orders, commit, post /charge, select orders, get /rate',
+    'lose-response': 'post /charge, commit, OK',
+    'lose-request': 'commit, post /charge',
+    error: 'update stock, get /rate, post /charge',
+    'error-after-effect': 'post /charge',
+    outage: 'post /charge, commit, get /rate',
+    late: 'post /charge',
+    'client-timeout': 'update stock, insert orders, get /rate, post /charge',
+    pause: 'post /charge, update stock, commit',
+    kill: 'post /charge, commit',
+  });
+});
+
+test('a full search adds the other points, without faults that a rollback makes equivalent, and kills last', () => {
+  const { rest } = planOf(CHECKOUT, ['kill', 'lose-request', 'late', 'error-after-effect', 'evict']);
+  expect(byKind(rest)).toEqual({
+    switch: 'select options, select stock, select stock again',
+    'lose-request': 'get /rate',
+    late: 'commit',
+    kill: 'get /rate, OK',
+  });
+  expect(rest.slice(-2)).toMatchObject([{ kind: 'kill' }, { kind: 'kill' }]);
+});
+
+test('the likely preemptions depend on the rival and the replicas', () => {
+  expect(points(planOf(CHECKOUT, FAULTS, { isShared: true }).likely)).toBe(
+    'select options, select stock, get /rate, post /charge',
+  );
+  expect(points(planOf(CHECKOUT, [], { hasOneReplica: true }).rest)).toBe('select stock again');
+  expect(points(planOf(CHECKOUT, [], { rival: 'w' }).likely)).toBe('commit, get /rate, POST');
+});
+
+test('a client timeout needs a retry, and is unlikely next to a copy of the action', () => {
+  const copies = planOf(CHECKOUT, ['client-timeout'], { actions: [action('A', {}), action('B', {})] });
+  const single = planOf(CHECKOUT, ['client-timeout'], { retry: { attempts: 1, statuses: [] } });
+  expect([copies.likely, copies.rest, single.rest].map((list) => 'client-timeout' in byKind(list))).toEqual([
+    false,
+    true,
+    false,
+  ]);
+});
+
+test('two iterations stand for a loop, one outage for a store, and a subquery makes a split likelier', () => {
+  const writes = ['insert', 'insert', 'insert', 'insert select'].map((text) =>
+    statement('A', text, 't', { canDeferCommit: true }),
+  );
+  expect(byKind(planOf([CHECKOUT[0]!, ...writes], ['outage', 'pause']).likely)).toEqual({
+    split: 'insert select, insert, insert',
+    switch: 'insert, insert select',
+    outage: 'insert',
+    pause: 'insert, insert, insert select',
+  });
+});
+
+test('a script may write the key that a cache fill has read', () => {
+  const { reads: _, writes: __, ...script } = statement('B', 'eval', '');
+  const fill = [CHECKOUT[0]!, statement('A', 'get price', 'price'), statement('A', 'set cache', 'cache')];
+  expect([fill, [...fill, script]].map((each) => points(planOf(each, []).likely))).toEqual(['', 'set cache']);
+});
+
+const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'declare', 'queues')];
+
+test.each<[string, Exchange[], Exchange[], string?]>([
+  ['1 run', [READ, WRITE], [WRITE, READ]],
+  ['2 runs', [READ, READ, WRITE], [READ]],
+  ['only a second run on the same processes sent "declare"', [WRITE], [WRITE, WRITE]],
+  ['did not send "declare"', [READ, WRITE], [READ], 'select from QUEUES'],
+  ['did not send "declare"', [{ ...READ, reads: ['queues'] }, WRITE], [READ]],
+  ['did not send "select"', [{ ...READ, target: 'kv' }, WRITE], [WRITE]],
+])('a warm-up ends with: %s', async (expected, cold, warm, sql = 'select from orders') => {
+  let runs = 0;
+  const result = await warmUp(planWith({ checks: [sqlCheck(sql)] }), runWith(cold), async () => {
+    runs += 1;
+    return runWith(warm);
+  });
+  expect('warm' in result ? `${runs} runs` : result.restartReason).toContain(expected);
+});
+
+test('a warm-up ignores housekeeping, but not another response', async () => {
+  const after = (warm: ReturnType<typeof runWith>) => warmUp(planWith(), runWith([READ]), async () => warm);
+  expect(
+    await after(runWith([READ, { ...WRITE, isRoutine: true }, { ...WRITE, isSignificant: false }])),
+  ).toHaveProperty('warm');
+  expect(await after(runWith([READ], { responses: [attempt('A', 409)] }))).toEqual({
+    restartReason: 'a second run on the same processes ended differently',
+  });
+});
+
+test('the commit of a job gets faults, although an empty poll commits with the same reply', () => {
+  const commit = (isPoll: boolean) => statement('A', 'commit', 'jobs', { isCommit: true, isRoutine: true, isPoll });
+  expect([false, true].map((isPoll) => byKind(planOf([commit(isPoll)], ['kill']).likely).kill)).toEqual([
+    'commit',
+    undefined,
+  ]);
+});
+
+test('of the concurrent statements of one process, only a write is likely to be overtaken', () => {
+  const choice = { rivals: [], siblings: [1], isFree: false };
+  const { likely, rest } = planOf(
+    [READ, WRITE].map((each) => ({ ...each, task: 1, choice })),
+    [],
+  );
+  expect([byKind(likely), byKind(rest)]).toEqual([{ overtake: 'declare' }, { overtake: 'select' }]);
+});

@@ -1,0 +1,148 @@
+/** The findings of a service search so far, and what its runs exercised. */
+
+import { Counter } from '../counter.ts';
+import { Coverage, type CoverageState } from '../oracles/coverage.ts';
+import type { SerialOutcomes } from '../oracles/serial-outcomes.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+import { type DeviationKind, hasDiverged, type ServiceRun } from '../schedule.ts';
+import { type Candidate, Frontier, STAGE, type Stage, scheduleKey } from './frontier.ts';
+
+/** The progress of a search after its serial orders, as plain JSON. A resumed search runs those orders again. */
+export interface SearchCheckpoint {
+  readonly planDigest: string;
+  readonly pending: readonly Candidate[];
+  readonly covered: readonly string[];
+  readonly deviations: readonly (readonly [DeviationKind, number])[];
+  readonly artifacts: number;
+  readonly coverage: CoverageState;
+  /** The number of interleavings that were compared with the serial orders. */
+  readonly compared: number;
+}
+
+/** The schedules with the same number of preemptions and faults. */
+interface Level {
+  schedules: number;
+  isExhausted: boolean;
+  /** The runs that diverged or did not finish. */
+  incomplete: number;
+  firstIncomplete?: ServiceRun;
+}
+
+export class SearchRecord {
+  readonly levels: Level[] = [];
+  schedules = 0;
+  readonly frontier = new Frontier();
+  /** The last stage within the bound of the search. */
+  readonly lastStage: Stage;
+  /** Equal in all shards of one search. Empty until the serial orders have run. */
+  planDigest = '';
+  /** The keys of the schedules within the bound that passed. */
+  covered: string[] = [];
+  /** The number of schedules that only earlier calls ran. */
+  resumed = 0;
+  /** The kinds of deviation that the plan assigns to other shards. */
+  readonly delegated = new Set<DeviationKind>();
+  /** The number of runs of a scenario. */
+  repeats: number | undefined;
+  /** The quiet period after which a serial order last changed data. No run ends earlier. */
+  horizonMs = 0;
+  /** The failing schedule passes if all actions use one replica. */
+  needsTwoReplicas = false;
+  failure: { readonly run: ServiceRun; readonly index: number } | undefined;
+  failures = 0;
+  /** The run to report if none failed. */
+  shown: ServiceRun | undefined;
+  /** A sentence that says why the search could not continue. */
+  obstacle: string | undefined;
+  /** Violations that a second run has neither confirmed nor explained. */
+  readonly unconfirmed = new Set<ServiceRun>();
+  /** The number of violations that happened only on processes that had run other schedules. */
+  artifacts = 0;
+  /** The schedules whose deviation was at a heartbeat or an empty poll that did not recur. */
+  missedPolls = 0;
+  /** The number of violations that happened only if the clock jumped over timers. */
+  clockArtifacts = 0;
+  /** A clause, present if every schedule needs fresh processes. */
+  restartReason: string | undefined;
+  /** The single schedules that needed fresh processes, by reason. */
+  readonly restarts = new Counter();
+  serial: SerialOutcomes | undefined;
+
+  readonly coverage: Coverage;
+  readonly deviations = new Map<DeviationKind, number>();
+  readonly realTimePrograms = new Set<string>();
+
+  /** The candidates that gave no result, which a resumed search tries again. */
+  private readonly undecided: Candidate[] = [];
+
+  constructor(plan: ServicePlan, depth: 'quick' | 'full') {
+    this.coverage = new Coverage(plan);
+    this.lastStage = depth === 'quick' ? STAGE.likely : STAGE.cold;
+  }
+
+  /** The number of schedules within the bound, as far as it is known. It grows if a run has further free choices. */
+  get planned(): number | undefined {
+    return this.planDigest === ''
+      ? this.repeats
+      : this.schedules - this.level(2).schedules + this.frontier.count(this.lastStage);
+  }
+
+  /** Undefined before the plan is known, and if the search has a finding that a checkpoint would lose. */
+  checkpoint(): SearchCheckpoint | undefined {
+    const hasFinding = this.failure !== undefined || this.unconfirmed.size > 0 || this.serial?.doubtfulKeys.size;
+    if (this.planDigest === '' || hasFinding) return undefined;
+    const pending = [...this.undecided, ...this.frontier.list(STAGE.cold)];
+    return {
+      planDigest: this.planDigest,
+      pending,
+      covered: [...this.covered],
+      deviations: [...this.deviations],
+      artifacts: this.artifacts,
+      coverage: this.coverage.state(),
+      compared: this.serial?.compared ?? 0,
+    };
+  }
+
+  restore({ pending, covered, deviations, artifacts, coverage, compared }: SearchCheckpoint): void {
+    const earlier = covered.length - this.covered.length;
+    for (const candidate of pending) this.frontier.add(candidate);
+    for (const [kind, count] of deviations) this.deviations.set(kind, count);
+    this.frontier.isTruncated = true;
+    this.covered = [...covered];
+    this.artifacts += artifacts;
+    this.coverage.restore(coverage);
+    if (this.serial !== undefined) this.serial.compared += compared;
+    this.resumed = earlier;
+    this.schedules += earlier;
+    this.level(1).schedules += earlier;
+  }
+
+  level(deviations: number): Level {
+    this.levels[deviations] ??= { schedules: 0, isExhausted: false, incomplete: 0 };
+    return this.levels[deviations];
+  }
+
+  add(run: ServiceRun, deviations: number, index: number, candidate?: Candidate): void {
+    const level = this.level(deviations);
+    this.schedules += 1;
+    level.schedules += 1;
+    if (run.violation !== undefined) {
+      this.failures += 1;
+      if (index < (this.failure?.index ?? Infinity)) this.failure = { run, index };
+    } else if (run.pending !== undefined || hasDiverged(run)) {
+      level.incomplete += 1;
+      level.firstIncomplete ??= run;
+      if (candidate !== undefined && deviations < 2) this.undecided.push(candidate);
+    } else if (deviations < 2) this.covered.push(scheduleKey(run.schedule));
+    if (candidate !== undefined && run.missed.some(({ kind, isOptional }) => isOptional && kind !== 'evict'))
+      this.missedPolls += 1;
+    this.count(run);
+    this.coverage.add(run);
+  }
+
+  private count({ schedule, missed, realTimePrograms }: ServiceRun): void {
+    for (const { kind } of schedule.deviations.filter((each) => !missed.includes(each)))
+      this.deviations.set(kind, (this.deviations.get(kind) ?? 0) + 1);
+    for (const program of realTimePrograms) this.realTimePrograms.add(program);
+  }
+}

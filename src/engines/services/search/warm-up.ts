@@ -1,0 +1,79 @@
+/** Warms processes up until two runs agree, and decides whether they can then stand in for fresh ones. */
+
+import type { ServicePlan } from '../plans/service-plan.ts';
+import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
+import { isOpaque } from './conflicts.ts';
+
+/** A prefork server has several processes to warm up. */
+const RUNS_MAX = 5;
+const LABEL_LENGTH_MAX = 80;
+
+/** `restartReason` is a clause, present if each schedule needs fresh processes. */
+export async function warmUp(
+  plan: ServicePlan,
+  cold: ServiceRun,
+  repeat: () => Promise<ServiceRun>,
+): Promise<{ readonly warm: ServiceRun } | { readonly restartReason: string }> {
+  let previous = cold;
+  for (let runs = 1; ; runs++) {
+    const warm = await repeat();
+    const restartReason = differenceOf(plan, cold, warm);
+    if (restartReason !== undefined) return { restartReason };
+    if (runs === RUNS_MAX || workOf(warm).map(labelOf).sort().join() === workOf(previous).map(labelOf).sort().join())
+      return { warm };
+    previous = warm;
+  }
+}
+
+/** Another serial order may reach a process that the warm-up has left cold. */
+export function hasFirstUseWork(run: ServiceRun, cold: ServiceRun, warm: ServiceRun): boolean {
+  const firstUse = new Set(workOf(cold).map(labelOf));
+  for (const exchange of workOf(warm)) firstUse.delete(labelOf(exchange));
+  return workOf(run).some((exchange) => firstUse.has(labelOf(exchange)));
+}
+
+function differenceOf(plan: ServicePlan, cold: ServiceRun, warm: ServiceRun): string | undefined {
+  const endOf = ({ responses, violation, pending }: ServiceRun): string =>
+    JSON.stringify([responses.map(({ status }) => status), violation?.check, pending]);
+  if (endOf(cold) !== endOf(warm)) return 'a second run on the same processes ended differently';
+  const [added] = missingEffects(warm, cold);
+  if (added !== undefined) return `only a second run on the same processes sent ${nameOf(added)}`;
+  const targets = new Set(exchangesOf(warm.events).map(({ target }) => target));
+  const missing =
+    missingEffects(cold, warm).find((exchange) => !isDeclaration(exchange, plan, cold)) ??
+    workOf(cold).find(({ target }) => !targets.has(target));
+  return missing && `a second run on the same processes did not send ${nameOf(missing)}`;
+}
+
+/** A process may declare a queue or register itself at its first request. No check and no other work reads that. */
+function isDeclaration(exchange: Exchange, { checks }: ServicePlan, run: ServiceRun): boolean {
+  if (exchange.isStubCall || isOpaque(exchange) || checks.length === 0) return false;
+  const others = workOf(run).filter((each) => labelOf(each) !== labelOf(exchange));
+  return (exchange.writes ?? []).every(
+    (name) =>
+      checks.every((check) => 'sql' in check && !check.sql.toLowerCase().includes(name.toLowerCase())) &&
+      !others.some(({ reads }) => reads?.includes(name)),
+  );
+}
+
+/** The changes of one run that the other lacks, in any order and by any actor. */
+function missingEffects(run: ServiceRun, other: ServiceRun): Exchange[] {
+  const effectsOf = (each: ServiceRun): Exchange[] =>
+    workOf(each).filter(({ hasEffect, isCommit, isRead }) => hasEffect && !isCommit && !isRead);
+  const labels = effectsOf(other).map(labelOf);
+  return effectsOf(run).filter((exchange) => {
+    const index = labels.indexOf(labelOf(exchange));
+    if (index >= 0) labels.splice(index, 1);
+    return index < 0;
+  });
+}
+
+function workOf({ events }: ServiceRun): Exchange[] {
+  return exchangesOf(events).filter(
+    ({ role, isSignificant, isRoutine }) => role === 'round-trip' && isSignificant && !isRoutine,
+  );
+}
+
+function nameOf({ name }: Exchange): string {
+  return `"${name.slice(0, LABEL_LENGTH_MAX)}"`;
+}

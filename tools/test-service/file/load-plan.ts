@@ -1,0 +1,141 @@
+/** Turns a service's test file into a plan, and rejects combinations of fields that could not work. */
+
+import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
+import type { Check, ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import type { TestbedServices } from '../../../src/kernel/testbed.ts';
+import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../src/runtime/services/stores/catalog.ts';
+import { isolationOf } from '../isolation.ts';
+import { actionsOf, requestOf } from './load-actions.ts';
+import { processesOf, serviceSpecsOf, withServiceStores } from './load-services.ts';
+import { stubsOf } from './load-stubs.ts';
+import { reject } from './reject-field.ts';
+import type { ServiceFile } from './service-file-schema.ts';
+import { hasOneReplica, storeSpecsOf } from './store-specs.ts';
+
+const RESERVED_NAMES = ['database', 'service', 'client', 'request', 'response'];
+const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
+
+export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
+  const { stubs, stubOptions } = stubsOf(file);
+  const actions = actionsOf(file);
+  const setup = file.setup.map((request, index) => requestOf(request, `setup[${index}]`, file));
+  const processes = processesOf(
+    file,
+    actions,
+    [...stubOptions.values()].flatMap(({ webhook }) => webhook ?? []),
+  );
+  const serviceSpecs = serviceSpecsOf(file, directory, processes);
+  const checks = await checksOf(file, directory, services);
+  const stores = storeSpecsOf(
+    file,
+    checks.some((check) => 'sql' in check),
+  );
+  const others = [
+    ...[...stubOptions.values()].flatMap(({ run }) => (run === undefined ? [] : { command: run })),
+    ...setup,
+    ...actions.flatMap((action) => [...(action.setup ?? []), ...action.requests]),
+    ...checks,
+    ...Object.values(stores).flatMap(({ schema }) => schema ?? []),
+  ];
+  const plan: ServicePlan = {
+    testbed: {
+      directory,
+      actors: [...new Set([...actions.map(({ actor }) => actor), ...processes.map(({ name }) => name)])],
+      services: serviceSpecs,
+      fixedPorts: [file.port ?? []].flat(),
+      commands: [
+        ...processes.flatMap(({ run, service }) => (service === undefined ? [run] : [])),
+        ...others.flatMap((each) => ('command' in each ? [each.command] : [])),
+      ],
+      env: file.env,
+      stores: withServiceStores(stores, serviceSpecs),
+      stubs,
+      stubOptions,
+      timeoutMs: 1_000 * file.timeout_seconds,
+      isolation: isolationOf(file),
+    },
+    processes: new Map(processes.map(({ name, run }) => [name, run])),
+    workers: processes.flatMap(({ name, isWorker }) => (isWorker ? name : [])),
+    setup,
+    secrets: Object.fromEntries(file.secrets.map((name) => [name, services.variable(name) ?? rejectUnset(name)])),
+    actions,
+    checks,
+    allowedErrors: file.allow_errors,
+    retry: file.retry,
+    pauseMs: 1_000 * file.pause_seconds,
+
+    outageMs: 1_000 * file.outage_seconds,
+    hasOneReplica: hasOneReplica(file) && processes.some(({ isWorker }) => !isWorker),
+    hasSeparateReplicas: file.replicas === 'separate',
+  };
+  validate(plan, file);
+  return plan;
+}
+
+function rejectUnset(name: string): never {
+  return reject('secrets', 'a secret is not set', name, `its value in the environment: ${name}=VALUE quorate test`);
+}
+
+function checksOf(file: ServiceFile, directory: string, services: TestbedServices): Promise<Check[]> {
+  const checks = (['never', 'finally'] as const).flatMap((when) =>
+    Object.entries(file[when]).map(async ([name, check]): Promise<Check> => {
+      if (typeof check === 'object' && 'run' in check) return { name, when, command: check.run };
+      if (typeof check === 'string' && !MODULE_PATH.test(check)) return { name, when, sql: check.replace(/;$/, '') };
+      const path = typeof check === 'string' ? check : check.module;
+      return { name, when, module: await services.loadCheck(path.startsWith('/') ? path : `${directory}/${path}`) };
+    }),
+  );
+  return Promise.all(checks);
+}
+
+function validate({ testbed, actions, workers, checks }: ServicePlan, { service, services }: ServiceFile): void {
+  const [database, second] = STORE_NAMES.filter((name) => testbed.stores[name]?.isSql);
+  if (second !== undefined) reject(second, 'a test has one SQL database', `${database} and ${second}`, 'one of them');
+  const stubs = Object.keys(testbed.stubs);
+  const servers = Object.values(services).filter(({ run }) => run !== undefined);
+  const names = [
+    ...RESERVED_NAMES,
+    ...Object.keys(testbed.stores),
+    ...actions.map(({ actor }) => actor),
+    ...workers,
+    ...stubs,
+    ...Object.keys(services),
+  ].map((name) => name.toLowerCase());
+  const duplicate = names.find((name, index) => names.indexOf(name) < index);
+  if (duplicate !== undefined)
+    reject(
+      'actions, workers or stubs',
+      'a name is used twice',
+      duplicate,
+      `distinct names other than those of the stores, ${RESERVED_NAMES.join(', ')}`,
+    );
+  if (actions.length === 0 && (service !== undefined || servers.length > 0 || testbed.actors.length === 0))
+    reject('actions', 'the test has no actions', [], 'e.g. actions: [{ post: /pay, json: { amount: 50 }, times: 2 }]');
+  if (!Object.values(testbed.stores).some(({ isExposed }) => isExposed) && stubs.length === 0 && servers.length < 2)
+    reject(
+      DEFAULT_SQL_STORE,
+      'the test has no store or stub whose round trips it could schedule',
+      undefined,
+      `${STORE_NAMES.join(', ')} or stubs`,
+    );
+  for (const check of checks) {
+    const field = `${check.when}.${check.name}`;
+    if (
+      readsView(check, 'events') &&
+      ![...(testbed.stubOptions?.values() ?? [])].some(({ type, module }) => module ?? type === 'stripe')
+    )
+      reject(
+        field,
+        'the check reads quorate.events, which would stay empty',
+        stubs,
+        'a stub with a module, or stripe: { type: stripe }',
+      );
+    if (readsView(check, 'calls') && stubs.length === 0)
+      reject(field, 'the check reads quorate.calls, which would stay empty', [], 'e.g. stubs: [provider]');
+    for (const store of STORE_NAMES.filter((name) => !(name in testbed.stores))) {
+      const view = Object.keys(STORES[store].views).find((name) => readsView(check, name));
+      if (view !== undefined)
+        reject(field, `the check reads quorate.${view}, which would stay empty`, false, `${store}: true`);
+    }
+  }
+}

@@ -1,0 +1,247 @@
+/** The schema of a service's test file. */
+
+import * as z from 'zod';
+import type { Json } from '../../../src/kernel/canonical-json.ts';
+import { STORE_NAMES, STORES, type StoreName } from '../../../src/runtime/services/stores/catalog.ts';
+import { SECONDS_MAX, testRequestSchema } from '../../testing/schema.ts';
+import { isolationFields } from '../isolation.ts';
+import { stubSettings } from './stub-schema.ts';
+
+export const ACTIONS_MAX = 6;
+export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
+const REQUESTS_MAX = 100;
+const SETUP_REQUESTS_MAX = 1_000;
+
+const text = z.string().trim().min(1);
+const name = z.string().regex(/^[A-Za-z][\w-]{0,39}$/);
+const scalar = z.union([z.string(), z.number(), z.boolean()]).transform(String);
+const fields = z.record(z.string(), scalar);
+const token = z.string().regex(/^[\w!#$%&'*+.^`|~-]+$/);
+const headers = z.record(token, scalar.pipe(z.string().regex(/^[\t\x20-\x7e]*$/)));
+const json = z.json() as unknown as z.ZodType<Json, Json>;
+const command = z.union([text, z.array(scalar).min(1)]);
+const status = z.int().min(200).max(599);
+const path = z.string().startsWith('/').optional().describe('The path, with its query.');
+const times = z.int().min(1).max(ACTIONS_MAX).optional().describe('Concurrent copies; default 1.');
+
+const cookies = z.record(token, scalar).optional().describe('Cookies to add to the jar.');
+const saveSource = z.strictObject({
+  cookie: text.optional(),
+  header: text.optional(),
+  form: text.optional().describe('The name of an HTML form field or meta element.'),
+  stub: name.optional().describe('The last call to this stub since the request, as a row of quorate.calls.'),
+  contains: text.optional().describe('Text that selects the call.'),
+  field: text.optional().describe('A dotted path into the value.'),
+  match: text.optional().describe('A regular expression, whose first group is saved.'),
+});
+
+const request = z.strictObject({
+  service: name.optional().describe('The recipient among services; default the first.'),
+  get: path,
+  post: path,
+  put: path,
+  patch: path,
+  delete: path,
+  stub: name.optional().describe('Sends the request to this stub instead of the service.'),
+  pay: text
+    .optional()
+    .describe('The customer pays this Stripe checkout session or payment intent: its id, URL or client secret.'),
+  run: command.optional().describe('A command instead of an HTTP request. It succeeds with exit code 0.'),
+  publish: z
+    .union([text, fields])
+    .optional()
+    .describe('A message instead: its queue or topic, or e.g. { exchange: shop, routing_key: paid }.'),
+  headers: headers.optional(),
+  cookies,
+  json: json.optional().describe('A JSON body.'),
+  form: fields.optional().describe('A URL-encoded body.'),
+  body: z.string().optional().describe('Any other body.'),
+  status: status.optional().describe('The status that counts as success; default any below 400.'),
+  expect: json.optional().describe('Text or JSON that the body must contain to count as success.'),
+  save: z
+    .record(z.string().regex(/^[A-Za-z_]\w*$/), z.union([text, saveSource]))
+    .optional()
+    .describe('Variables from the response, e.g. { id: order.id, csrf: { cookie: csrftoken } }.'),
+});
+const setupRequest = request.extend({
+  wait_seconds: z.number().min(0.001).max(86_400).optional().describe('The time for which workers run afterward.'),
+});
+const origin = z.url({ protocol: /^https?$/ });
+const scan = z.strictObject({
+  recording: z
+    .union([text, z.array(setupRequest).max(SETUP_REQUESTS_MAX)])
+    .optional()
+    .describe('A HAR file, a list of requests or its file, or a command that calls $SERVICE_URL.'),
+  origin: z
+    .union([origin, z.record(name, origin)])
+    .optional()
+    .describe('The address of the service in a HAR file, or of each service.'),
+  accepted: z.array(text).default([]).describe('The ids of findings that do not fail a scan.'),
+});
+const sequence = z.array(request).min(1).max(REQUESTS_MAX);
+const setup = z
+  .array(request)
+  .max(REQUESTS_MAX)
+  .optional()
+  .describe('Requests that prepare this action, such as a login. They start with no cookies.');
+const action = z.union([
+  request.extend({ setup, times }),
+  z.strictObject({ setup, cookies, steps: sequence, times }),
+  sequence,
+]);
+
+const cannedResponse = z.strictObject({
+  status: status.optional().describe('Default 200.'),
+  headers: headers.optional(),
+  json: json.optional().describe('Default { id: $ID }, in which $ID is unique.'),
+  body: z.string().optional().describe('A text body instead.'),
+  idempotent: z.boolean().optional().describe('false ignores Idempotency-Key.'),
+});
+const routes = z.record(z.string().regex(/^(?:[A-Z]+ )?\//), cannedResponse);
+
+const checks = z
+  .record(text, z.union([text, z.strictObject({ run: command }), z.strictObject({ module: text })]))
+  .default({});
+const database = z.union([z.boolean(), text, z.array(scalar).min(1)]).default(false);
+const embeddedDatabase = z
+  .union([
+    ...database.unwrap().options,
+    z.strictObject({
+      path: text.optional().describe('The file that the service opens; default a new one at SQLITE_PATH.'),
+      schema: command.optional().describe('A .sql file or a migration command; default the content of the file.'),
+    }),
+  ])
+  .default(false);
+const stores = Object.fromEntries(
+  STORE_NAMES.map((key) => {
+    const { isEmbedded, isSql, hasSeed, description } = STORES[key];
+    const server = isSql || hasSeed ? database : z.boolean().default(false);
+    return [key, (isEmbedded ? embeddedDatabase : server).describe(description)];
+  }),
+) as Record<StoreName, typeof embeddedDatabase>;
+const env = z
+  .record(z.string(), scalar.nullable())
+  .default({})
+  .describe('Further variables, e.g. { DB_URL: $DATABASE_URL }; null removes one.');
+const portNumber = z.int().min(1).max(65_535);
+const port = z
+  .union([portNumber, z.array(portNumber)])
+  .optional()
+  .describe('A port that is fixed in the source. In a list, the first serves HTTP.');
+const hostName = z.string().regex(/^[A-Za-z][\w.-]*$/, 'a host name without a port, e.g. stock-service');
+const namedService = z.strictObject({
+  run: command.optional().describe('The command of the HTTP server.'),
+  folder: text.optional().describe('The folder of its commands and schema file.'),
+  port,
+  host: z
+    .union([hostName, z.array(hostName)])
+    .optional()
+    .describe('Host names by which others call it, besides its name.'),
+  replicas: z.literal(1).optional().describe('1 if only one process is deployed.'),
+  ...stores,
+  env,
+});
+
+export const serviceFileSchema = z.strictObject({
+  $schema: z.string().optional(),
+  description: z.string().optional(),
+  service: command.optional().describe('The command of the HTTP service.'),
+  port,
+  services: z.record(name, namedService).default({}).describe('Several services, which call each other at NAME_URL.'),
+  replicas: z
+    .literal([1, 'separate'])
+    .optional()
+    .describe(
+      '1 if only one process of the service is deployed (the default with sqlite), or separate if actions never share one.',
+    ),
+  workers: z
+    .record(
+      name,
+      z.union([
+        text,
+        z.array(scalar).min(1),
+        z.strictObject({
+          run: command,
+          times,
+          service: name.optional().describe('Gives the worker the folder, env and stores of this service.'),
+        }),
+      ]),
+    )
+    .default({})
+    .describe('Background processes by name.'),
+  ...stores,
+  stubs: z
+    .union([
+      z.array(name),
+      z.record(
+        name,
+        z.union([
+          routes,
+          stubSettings.extend({ routes: routes.optional().describe('Canned responses, which take precedence.') }),
+          z.null(),
+        ]),
+      ),
+    ])
+    .default([])
+    .describe('The APIs that the service calls, at NAME_URL or at a fixed host.'),
+  env,
+  secrets: z
+    .array(z.string().regex(/^[A-Za-z_]\w*$/))
+    .default([])
+    .describe('Environment variables that requests use.'),
+  scan: scan.optional().describe('The settings of quorate scan.'),
+  setup: z
+    .array(setupRequest)
+    .max(SETUP_REQUESTS_MAX)
+    .default([])
+    .describe('Requests that run in order, before the actions and without faults.'),
+  actions: z
+    .union([z.array(action), z.record(name, action)])
+    .default([])
+    .describe('Requests, commands or sequences that run concurrently.'),
+  never: checks.describe('Queries that must return no rows at any step.'),
+  finally: checks.describe('Queries that must return no rows once all work has finished.'),
+  allow_errors: z
+    .array(z.union([z.int().min(500).max(599), z.enum(['5xx', 'deadlock'])]))
+    .default([])
+    .describe('Errors that concurrent requests may get by design, e.g. [503, deadlock].'),
+  retry: z
+    .strictObject({
+      attempts: z.int().min(1).max(20).default(4),
+      statuses: z.array(z.union([status, z.literal('5xx')])).default([409, '5xx']),
+    })
+    .prefault({})
+    .describe('Clients retry after a connection error, or one of these statuses.'),
+  faults: testRequestSchema.shape.faults.describe(
+    'Some of loss, error, error-after-effect, outage, delay, duplicate, pause, kill and evict; default all but evict.',
+  ),
+  pause_seconds: z
+    .number()
+    .min(0.001)
+    .max(30 * 86_400)
+    .default(360)
+    .describe('The length of a pause, which should exceed every lease.'),
+  outage_seconds: z
+    .number()
+    .min(0.001)
+    .max(86_400)
+    .default(45)
+    .describe("The length of an outage, which should exceed an SDK's retries."),
+  depth: testRequestSchema.shape.depth.describe('quick searches only the likely schedules; default full.'),
+  seconds: testRequestSchema.shape.seconds.describe('The search budget.'),
+  timeout_seconds: z
+    .number()
+    .min(1)
+    .max(SECONDS_MAX)
+    .default(120)
+    .describe('The real time that a migration, a check or a busy process may take.'),
+  ...isolationFields,
+});
+
+export type ServiceFile = z.output<typeof serviceFileSchema>;
+export type FileRequest = z.output<typeof setupRequest>;
+
+/** The entries of `services` that can receive requests. */
+export function serverNames({ services }: ServiceFile): string[] {
+  return Object.keys(services).filter((key) => services[key]?.run !== undefined);
+}

@@ -1,0 +1,54 @@
+/** Reads the keys of a test file that name stores. */
+import type { ServiceCommand, StoreSpec, StoreTraits, TestbedSpec } from '../../../src/kernel/testbed.ts';
+import {
+  DEFAULT_SQL_STORE,
+  STORE_NAMES,
+  STORES,
+  type StoreName,
+} from '../../../src/runtime/services/stores/catalog.ts';
+import type { ServiceFile } from './service-file-schema.ts';
+
+type StoreKeys = Pick<ServiceFile, StoreName> & Partial<Pick<ServiceFile, 'services'>>;
+
+export function storeSpecsOf(file: StoreKeys, hasSqlChecks: boolean): TestbedSpec['stores'] {
+  const needsDefault = hasSqlChecks && !STORE_NAMES.some((name) => file[name] && STORES[name].isSql);
+  const names = STORE_NAMES.filter((name) => file[name] || (needsDefault && name === checkStoreOf(file)));
+  return Object.fromEntries(
+    names.map((name) => {
+      const { description: _description, start: _start, ...traits } = STORES[name];
+      return [name, { ...traits, isExposed: file[name] !== false, ...contentOf(file[name], traits) }];
+    }),
+  );
+}
+
+/** A service with an embedded store has one process by default. */
+export function hasOneReplica(file: Pick<ServiceFile, StoreName | 'replicas'>): boolean {
+  return file.replicas === undefined
+    ? STORE_NAMES.some((name) => file[name] && STORES[name].isEmbedded)
+    : file.replicas === 1;
+}
+
+/** Only the default store can join the SQL databases of several services. */
+function checkStoreOf(file: StoreKeys): string {
+  const owners = [file, ...Object.values(file.services ?? {})];
+  const used = STORE_NAMES.filter((name) => owners.some((owner) => owner[name])).map((name) => STORES[name]);
+  const preferred = used.find(({ checkStore }) => checkStore)?.checkStore;
+  return preferred === undefined || used.some(({ isSql }) => isSql) ? DEFAULT_SQL_STORE : preferred;
+}
+
+function contentOf(
+  value: ServiceFile[StoreName],
+  { isSql, isEmbedded }: StoreTraits,
+): Pick<StoreSpec, 'path' | 'schema'> {
+  if (typeof value === 'boolean') return {};
+  if (typeof value === 'object' && !Array.isArray(value))
+    return { path: value.path, schema: value.schema === undefined ? undefined : schemaOf(value.schema) };
+  if (isEmbedded && typeof value === 'string' && /^\S+\.(?:db3?|sqlite3?)$/i.test(value)) return { path: value };
+  return { schema: isSql ? schemaOf(value) : { command: value } };
+}
+
+function schemaOf(value: ServiceCommand): StoreSpec['schema'] {
+  return typeof value === 'string' && /^\S+(?:\.(?:sql(?:\.gz)?|dump|pgdump|backup|tar)|\/toc\.dat)$/i.test(value)
+    ? { file: value }
+    : { command: value };
+}

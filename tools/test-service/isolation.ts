@@ -1,0 +1,68 @@
+/** The isolation of a service test as its user sees it: the keys of the test file, explained errors and masked secrets. */
+import * as z from 'zod';
+import { findEscapeObstacle } from '../../src/engines/services/oracles/escapes.ts';
+import { FailureError } from '../../src/kernel/failure.ts';
+import { createSecretMask, maskDeep } from '../../src/kernel/secret-mask.ts';
+import type { IsolatedTestbeds, IsolationSpec } from '../../src/kernel/testbed.ts';
+
+const HOST = /^(?:[\w.-]+|\[[\da-f:]+\])(?::\d{1,5})?$/;
+const REFUSAL = /^(?:[/@].+|(?:[\w.*-]+|\[[\da-f:]+\])(?::\d{1,5})?)$/;
+/** A pattern that matches everything would switch the protection off, which only the operator may do. */
+const path = z.string().regex(/[^*./]/, 'a path with a name, e.g. uploads or tmp/*.csv');
+
+export const isolationFields = {
+  external_ports: z
+    .array(z.int().min(1).max(65_535))
+    .default([])
+    .describe('Ports that the service may reach without a proxy.'),
+  external_hosts: z
+    .array(z.string().regex(HOST, 'a host with an optional port, e.g. search.internal:9200'))
+    .default([])
+    .describe('Hosts that it may reach, as HOST or HOST:PORT.'),
+  external_sockets: z.array(path).default([]).describe('Unix sockets that it may reach.'),
+  expected_refusals: z
+    .array(
+      z.string().regex(REFUSAL, 'a host with an optional port, e.g. "*.sentry.io", or the absolute path of a socket'),
+    )
+    .default([])
+    .describe('Hosts and sockets whose refusal does not affect the verdict, such as telemetry.'),
+  writable_paths: z
+    .array(path)
+    .default([])
+    .describe('Disposable files and folders, which the test may change and does not reset.'),
+};
+
+export function isolationOf(file: z.output<z.ZodObject<typeof isolationFields>>): IsolationSpec {
+  return {
+    ports: file.external_ports,
+    hosts: file.external_hosts,
+    sockets: file.external_sockets,
+    expectedRefusals: file.expected_refusals,
+    writablePaths: file.writable_paths,
+  };
+}
+
+export function isolationNotes({ isIsolated }: IsolatedTestbeds): string[] {
+  return isIsolated ? [] : ['Isolation was off, so outside connections and files were neither protected nor checked.'];
+}
+
+/** Mask a result before it is rendered, because rendering truncates, wraps and escapes its text. */
+export function maskSecrets<Value>(value: Value, testbeds: IsolatedTestbeds): Value {
+  return maskDeep(value, createSecretMask(testbeds.secrets()));
+}
+
+/** After a refusal, a failed migration, startup or check is most likely its consequence. */
+export function explainError(error: unknown, testbeds: IsolatedTestbeds): unknown {
+  if (error instanceof FailureError) {
+    const { failure } = error;
+    const cause = findEscapeObstacle(testbeds.escapes());
+    const explained = cause && {
+      message: `the test blocked an outside access, and then ${failure.message.replace(/^(?:The|A) /, (word) => word.toLowerCase())}`,
+      nextStep: cause,
+    };
+    return new FailureError(maskSecrets({ ...failure, ...explained }, testbeds));
+  }
+  return error instanceof Error
+    ? Object.assign(error, maskSecrets({ message: error.message, stack: error.stack }, testbeds))
+    : error;
+}

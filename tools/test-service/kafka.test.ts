@@ -1,0 +1,60 @@
+/** Verdicts on a consumer with librdkafka, which gives up its session after a long jump of the clock. */
+import { dirname } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { IS_FULL_SIZE } from '../../scripts/testdata/test-size.ts';
+import { installClients } from '../../src/runtime/services/stores/testdata/broker-clients.ts';
+import { run } from './testdata/project.ts';
+
+const CONSUMER = `
+import os, urllib.request
+from confluent_kafka import Consumer, Producer
+common = {"bootstrap.servers": os.environ["KAFKA_BROKERS"]}
+if os.environ["MODE"] == "transaction": Producer({**common, "transactional.id": "t"}).init_transactions()
+consumer = Consumer({**common, "group.id": "g", "auto.offset.reset": "earliest", "enable.auto.commit": False})
+consumer.subscribe(["in"])
+while True:
+    record = consumer.poll(1)
+    if record is None or record.error(): continue
+    try: urllib.request.urlopen(os.environ["MAIL_URL"], b"{}")
+    except OSError: continue
+    if os.environ["MODE"] == "commit": consumer.commit(record, asynchronous=False)
+`;
+const MESSAGE = { publish: 'in', body: 'a' };
+const SENT = { finally: { unsent: 'unsent.mjs' } };
+
+function search(MODE: string, keys: object, input = {}) {
+  const env = { MODE, PYTHONPATH: dirname(installClients('kafka').python[1]!) };
+  const workers = { consumer: 'python3 consumer.py' };
+  const common = { service: undefined, workers, kafka: true, stubs: ['mail'], env, actions: [MESSAGE], faults: [] };
+  return run({ ...common, ...keys }, { depth: 'quick', ...input }, { 'consumer.py': CONSUMER });
+}
+
+describe.runIf(IS_FULL_SIZE)('Kafka', () => {
+  test('the clock does not cause a redelivery', async () => {
+    const { findings, exercised } = await search('no commit', { never: { twice: 'twice.ts' } }, { schedules: 1 });
+    expect(findings).toEqual([]);
+    expect(exercised).toMatchObject({ schedules: 1, round_trips: 2 });
+  });
+
+  test('the clock does not repair a skipped record', async () => {
+    expect(await search('commit', { ...SENT, faults: ['outage'] })).toMatchObject({ verdict: 'violated' });
+  });
+
+  test('a misspelled topic and an idle copy are reported', async () => {
+    const { verdict, summary } = await search('commit', {
+      ...SENT,
+      workers: { consumer: { run: 'python3 consumer.py', times: 2 } },
+      actions: [MESSAGE, { publish: 'inn', body: 'a' }],
+    });
+    expect(verdict).toBe('unknown');
+    expect(summary).toContain('No consumer received the messages to "inn"');
+    expect(summary).toContain('give each a message or a partition');
+  });
+
+  test('transactions are unknown', async () => {
+    expect(await search('transaction', SENT)).toMatchObject({
+      verdict: 'unknown',
+      summary: expect.stringContaining('a transactional producer'),
+    });
+  });
+});

@@ -1,0 +1,116 @@
+/** Explains the reported run: its conflict, its key steps and its page. */
+
+import { type Conflict, checkedResources, findConflict } from '../../../src/engines/services/findings/conflict.ts';
+import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
+import type { Check } from '../../../src/engines/services/plans/service-plan.ts';
+import type { Exchange, RowChanges, ServiceRun } from '../../../src/engines/services/schedule.ts';
+import { plural } from '../../../src/kernel/format.ts';
+import type { Row } from '../../../src/kernel/testbed.ts';
+import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
+import type { PageStep } from '../../../src/render/diagrams/sequence-page.ts';
+import type { TestReport } from '../../testing/schema.ts';
+import { describeEvent, LENGTHS, type Step, stepsOf } from './describe-run.ts';
+import { keySteps } from './key-steps.ts';
+
+const ROWS_MAX = 5;
+const ROW_LENGTH_MAX = 240;
+
+export interface Explanation {
+  readonly all: readonly Step[];
+  readonly key: readonly Step[];
+  readonly conflict: TestReport['conflict'];
+  readonly check: Check | undefined;
+}
+
+export function explainRun(run: ServiceRun, checks: readonly Check[]): Explanation {
+  const all = stepsOf(run);
+  const check = checks.find(({ name }) => name === run.violation?.check);
+  const checked = checkedResources(run, checks);
+  const conflict = run.violation && findConflict(run, checked);
+  const needsAllActors =
+    check !== undefined && (!('sql' in check) || readsView(check, 'responses') || readsView(check, 'attempts'));
+  if (conflict?.staleRead) checked.add(conflict.staleRead.resource);
+  const key = keySteps(all, { conflict, checked, needsAllActors });
+  return { all, key, check, conflict: conflict && describeConflict(conflict, all) };
+}
+
+/** Replaces the cause of a violation if its one preemption is at a statement that has no part in the conflict. */
+export function describeRace(run: ServiceRun, checks: readonly Check[]): string | undefined {
+  const [held, second] = run.events.filter((event) => event.kind === 'deviation');
+  if (held?.deviation.kind !== 'switch' || second !== undefined) return undefined;
+  const conflict = findConflict(run, checkedResources(run, checks));
+  if (conflict?.staleRead === undefined) return undefined;
+  const { resource, next } = conflict.staleRead;
+  const { role, name, writes } = held.message;
+  if (role !== 'round-trip' || name === next.name || writes?.includes(resource)) return undefined;
+  const [read, missed] = conflict.statements;
+  return `${missed.actor} changed ${resource} after ${read.actor} had read it`;
+}
+
+function describeConflict(
+  { anomaly, statements, staleRead }: Conflict,
+  steps: readonly Step[],
+): TestReport['conflict'] {
+  const numberOf = (exchange: Exchange): number => steps.find(({ event }) => event === exchange)?.number ?? 0;
+  const [first, second] = statements;
+  let text = `step ${numberOf(second)} repeated the effect of step ${numberOf(first)}`;
+  if (anomaly === 'deadlock')
+    text = `${first.actor} and ${second.actor} waited for locks, and ${second.target} aborted ${second.actor}`;
+  if (staleRead !== undefined) {
+    const { resource, next } = staleRead;
+    const verb = next.isStubCall ? `called ${next.target}` : 'wrote';
+    const result = next === first ? 'in the same statement' : `at step ${numberOf(next)}`;
+    text = `${first.actor} read ${resource} without seeing ${second.actor}'s write, and ${next.isError ? 'failed' : verb} ${result}`;
+  }
+  return {
+    ...(anomaly && { anomaly }),
+    text: `${anomaly ? `${anomaly.charAt(0).toUpperCase()}${anomaly.slice(1)}: ` : ''}${text}.`,
+    statements: statements.map((exchange) => ({
+      step: numberOf(exchange),
+      text: describeEvent(exchange, LENGTHS.conflict),
+      ...(exchange.source && { source: sourceOf(exchange) }),
+    })),
+  };
+}
+
+export function conflictLines({ text, statements }: NonNullable<TestReport['conflict']>): string[] {
+  return [
+    text,
+    ...statements.flatMap((each) => [`${each.step}. ${each.text}`, ...(each.source ? [`    at ${each.source}`] : [])]),
+  ];
+}
+
+export function pageSteps({ all, key, conflict }: Explanation): PageStep[] {
+  return all.map((step) => {
+    const { number, event } = step;
+    return {
+      number,
+      text: describeEvent(event, LENGTHS.page),
+      isKey: key.includes(step),
+      isMarked: conflict?.statements.some((each) => each.step === number) === true,
+      source: event.kind === 'exchange' ? sourceOf(event) : '',
+      changes: event.kind === 'exchange' ? (event.changes ?? []).flatMap(describeChanges) : [],
+    };
+  });
+}
+
+function sourceOf({ source }: Exchange): string {
+  return source === undefined ? '' : `${source.file}:${source.line}`;
+}
+
+/** An update of a row with an id or key shows only the columns that changed. */
+function describeChanges({ table, added, removed }: RowChanges): string[] {
+  const json = JSON.stringify;
+  const idOf = (row: Row): string => json(row.id ?? row.key ?? row);
+  const old = new Map(removed.map((row) => [idOf(row), row]));
+  const lines = added.map((row) => {
+    const before = old.get(idOf(row));
+    old.delete(idOf(row));
+    if (before === undefined) return `+ ${table} ${json(row)}`;
+    const columns = Object.keys(row).filter((column) => json(row[column]) !== json(before[column]));
+    return `~ ${table} ${idOf(row)}: ${columns.map((column) => `${column} ${json(before[column])} → ${json(row[column])}`).join(', ')}`;
+  });
+  const all = [...[...old.values()].map((row) => `- ${table} ${json(row)}`), ...lines];
+  const more = all.length > ROWS_MAX ? [`and ${plural(all.length - ROWS_MAX, 'more row')} of ${table}`] : [];
+  return [...all.slice(0, ROWS_MAX).map((line) => oneLine(line, ROW_LENGTH_MAX)), ...more];
+}

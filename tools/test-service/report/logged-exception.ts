@@ -1,0 +1,36 @@
+/** Finds the exception that a process logged in a run in which it failed. */
+import { exchangesOf, type ServiceRun } from '../../../src/engines/services/schedule.ts';
+import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
+
+const LENGTH_MAX = 180;
+const QUOTE_LENGTH = 30;
+/** In order of preference: the first line of an exception in most languages, and any line at the level error. */
+const PATTERNS = [/^(?!\s).*?(?:(?:Error|Exception)(?: \[\w+\])?: |\bpanic: )|^error: /, /^(?!\s).*\berror\b/i];
+
+export function loggedException({ events, attempts, log }: ServiceRun): string | undefined {
+  const failed = new Set([
+    ...attempts.flatMap(({ ok, status, actor }) =>
+      ok || (status !== null && status >= 400 && status < 500) ? [] : actor,
+    ),
+    ...events.flatMap((event) =>
+      event.kind === 'exit' ||
+      event.kind === 'unheld-error' ||
+      (event.kind === 'exchange' && (event.isError || event.fault))
+        ? event.actor
+        : [],
+    ),
+  ]);
+  if (failed.size === 0) return undefined;
+  const quote = exchangesOf(events)
+    .find(({ isError }) => isError)
+    ?.reply?.replace(/^ERR\w*:? /, '')
+    .slice(0, QUOTE_LENGTH);
+  // A shared replica logs under the name of the first action.
+  const candidates = PATTERNS.flatMap((pattern) => [
+    log.findLast(({ text }) => quote !== undefined && text.includes(quote) && pattern.test(text)),
+    log.findLast(({ actor, text }) => failed.has(actor) && pattern.test(text)),
+    log.findLast(({ text }) => pattern.test(text)),
+  ]);
+  const line = candidates.find((each) => each !== undefined);
+  return line && oneLine(`${line.actor}: ${line.text}`, LENGTH_MAX);
+}

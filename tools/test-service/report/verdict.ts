@@ -1,0 +1,199 @@
+/** The verdict of a service test. */
+import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
+import { serviceRequirements, unusedServiceInput } from '../../../src/engines/services/oracles/requirements.ts';
+import { coverageNotes, replicaRequirements } from '../../../src/engines/services/oracles/vacuity.ts';
+import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import { type DeviationKind, isFault, type ServiceRun } from '../../../src/engines/services/schedule.ts';
+import { STAGE } from '../../../src/engines/services/search/frontier.ts';
+import type { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
+import { formatList, plural } from '../../../src/kernel/format.ts';
+import type { Escape } from '../../../src/kernel/testbed.ts';
+import {
+  holdsIfExercised,
+  type Requirement,
+  unknown,
+  type Verdict,
+  violated,
+  withNotes,
+} from '../../../src/kernel/verdict.ts';
+import { describeCause, describeIncomplete } from './describe-run.ts';
+import { describeRace } from './explain-run.ts';
+
+export interface ServiceResult {
+  readonly plan: ServicePlan;
+  readonly record: SearchRecord;
+  readonly escapes: readonly Escape[];
+  readonly isSearch: boolean;
+  /** The deviations of the faults that the caller named, each of which must take effect. */
+  readonly required: readonly (readonly DeviationKind[])[];
+  /** Present if other shards run the rest of the plan, e.g. `2/8`. */
+  readonly shard?: string | undefined;
+  readonly stoppedBy: 'interrupt' | 'deadline' | undefined;
+}
+
+const NOUNS: Readonly<Record<DeviationKind, string>> = {
+  switch: 'preemption',
+  split: 'held commit',
+  overtake: 'reordering',
+  'lose-response': 'lost response',
+  pause: 'pause',
+  error: 'error',
+  'lose-request': 'lost request',
+  'error-after-effect': 'gateway error',
+  outage: 'outage',
+  late: 'late request',
+  'client-timeout': 'client timeout',
+  'early-webhook': 'early webhook',
+  outcome: 'stub outcome',
+  evict: 'eviction',
+  kill: 'kill',
+};
+
+const PLAN_LENGTH = 8;
+
+const STOP_REMEDIES = {
+  budget: 'raise or remove seconds and schedules',
+  interrupt: 'it was interrupted',
+  deadline: 'the call reached its time limit, so repeat it, or use the command line',
+};
+
+export function serviceVerdict(result: ServiceResult): Verdict {
+  const { plan, record, isSearch, required, stoppedBy } = result;
+  const { failure, obstacle, schedules, planned, levels } = record;
+  const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replace(' ', '_')}s`, count]);
+  const exercised = { schedules, round_trips: record.coverage.roundTrips, ...Object.fromEntries(counts) };
+  const escaped = findEscapeObstacle(failure?.run.escapes ?? result.escapes);
+  if (escaped !== undefined) return unknown({ basis: 'observed', exercised, summary: escaped });
+  if (failure !== undefined)
+    return violated({
+      summary: describeViolation(failure.run, plan.checks) + describeReplicas(failure.run, result),
+      basis: 'observed',
+      exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
+    });
+  const evidence = { basis: isSearch ? (result.shard ? 'sampled' : 'exhaustive') : 'observed', exercised } as const;
+  if (obstacle !== undefined && stoppedBy === undefined) return unknown({ ...evidence, summary: obstacle });
+  const [suspect] = record.unconfirmed;
+  if (suspect !== undefined)
+    return unknown({
+      ...evidence,
+      summary: `A check failed once, but no second run confirmed it. ${describeViolation(suspect, plan.checks)} Repeat its scenario with runs, to see how often it fails.`,
+    });
+  if (!levels[isSearch ? 1 : 0]?.isExhausted) {
+    const undecided = levels.find((level) => level?.firstIncomplete)?.firstIncomplete;
+    const note = undecided ? ` One schedule gave no result: ${describeIncomplete(undecided)}.` : '';
+    const share = `${schedules}${planned === undefined ? '' : ` of ${planned}`}`;
+    return unknown({
+      ...evidence,
+      summary: `The test stopped after ${share} schedules, without a ${undecided ? 'confirmed ' : ''}violation: ${STOP_REMEDIES[stoppedBy ?? 'budget']}.${note}`,
+    });
+  }
+  const verdict = holdsIfExercised({
+    ...evidence,
+    summary: isSearch
+      ? describeBound(result)
+      : `No check failed in ${plural(schedules, 'run')} of the scenario${record.shown ? `, in which ${describeCause(record.shown)}` : ''}.`,
+    requires: [
+      ...serviceRequirements(plan, record, isSearch),
+      ...escapeRequirements(result.escapes),
+      ...completeness(result),
+      ...required.map((kinds) => ({
+        isMet: kinds.some((kind) => record.deviations.has(kind) || record.delegated.has(kind)),
+        missing: `No round trip allowed any ${formatList(
+          kinds.map((kind) => NOUNS[kind]),
+          'or',
+        )}`,
+        remedy: 'remove that fault',
+      })),
+    ],
+    unused: unusedServiceInput(plan, record),
+  });
+  return withNotes(verdict, [...coverageNotes(plan, record.coverage), ...notesOf(record)]);
+}
+
+export function describeViolation(run: ServiceRun, checks: ServicePlan['checks']): string {
+  return `${run.violation?.check}: ${describeRace(run, checks) ?? describeCause(run)}.`;
+}
+
+function describeReplicas({ schedule }: ServiceRun, { plan, record }: ServiceResult): string {
+  const sessions = replicaRequirements(plan, record.coverage).map(({ missing, remedy }) => ` ${missing}: ${remedy}.`);
+  if (schedule.isShared) return ` The actions shared one process.${sessions.join('')}`;
+  return record.needsTwoReplicas ? ' This schedule needs two processes: if only one is deployed, set replicas: 1.' : '';
+}
+
+function completeness({ record, isSearch }: ServiceResult): Requirement[] {
+  return record.levels.slice(0, 2).flatMap(({ incomplete, firstIncomplete: run }) => {
+    if (run === undefined) return [];
+    const problem = run.pending === undefined ? 'diverged' : 'ended with work pending';
+    const ifDiverged = isSearch
+      ? 'make the service send the same statements in every run, for example by seeding its randomness'
+      : 'compare it with the steps, or search again if the code has changed';
+    return {
+      isMet: false,
+      missing: `${isSearch ? `${plural(incomplete, 'schedule')} gave no result, and the first` : 'The scenario'} ${problem} (${describeIncomplete(run)})`,
+      remedy:
+        run.pending === undefined ? ifDiverged : 'look for a wait without a timeout or an endless retry in the steps',
+    };
+  });
+}
+
+function describeBound({ plan, record, shard }: ServiceResult): string {
+  if (shard !== undefined)
+    return `Shard ${shard} found no violation in its ${plural(record.covered.length, 'schedule')}. That is only a part of the ${record.lastStage === STAGE.likely ? 'quick ' : ''}search, which holds if all shards pass with the plan ${record.planDigest.slice(0, PLAN_LENGTH)}.`;
+  const second = record.level(2);
+  const kinds = (Object.keys(NOUNS) as DeviationKind[]).filter((kind) => record.deviations.has(kind));
+  const nouns = formatList([...new Set(kinds.map((kind) => NOUNS[isFault({ kind }) ? kind : 'switch']))], 'or');
+  const count = record.schedules - second.schedules;
+  const remaining = record.frontier.count(STAGE.cold);
+  const actors = [plural(plan.actions.length, 'action'), plural(plan.workers.length, 'worker')].filter(
+    (text) => !text.startsWith('0 '),
+  );
+  const passed = second.schedules - second.incomplete;
+  const isAll = second.isExhausted && second.incomplete === 0;
+  return [
+    plan.checks.length > 0 ? 'No check failed' : 'The final state never differed from that of a serial order',
+    remaining > 0
+      ? ` in the ${count} quick schedules of ${formatList(actors)}, which have at most one ${nouns} at a request boundary, a conflicting statement, a durable write or an outside call. A full search adds at least ${remaining} at the other round trips`
+      : ` in all ${count} schedules of ${formatList(actors)} with at most one ${nouns}`,
+    passed === 0 ? '.' : `, nor in ${isAll ? `all ${passed}` : `${passed} of those`} with one more preemption.`,
+    ' The serial orders ran for a virtual day.',
+    plan.hasOneReplica &&
+    Object.values(plan.testbed.stores).some(({ isEmbedded, isExposed }) => isEmbedded && isExposed)
+      ? ' The service ran as one process: if several share the database, set replicas: separate.'
+      : '',
+    plan.checks.length > 0 ? '' : ' No faults were injected: they need a check under never or finally.',
+  ].join('');
+}
+
+function notesOf(record: SearchRecord): string[] {
+  const {
+    levels: [, , second],
+    artifacts,
+    realTimePrograms,
+    shown,
+    restartReason,
+    restarts,
+  } = record;
+  const exit = shown?.events.find((event) => event.kind === 'exit');
+  return [
+    exit ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
+    second?.firstIncomplete
+      ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
+      : '',
+    restartReason ? `Each schedule restarted the processes, because ${restartReason}.` : '',
+    ...[...restarts].map(
+      ([reason, count]) => `The processes restarted for ${plural(count, 'schedule')}, because ${reason}.`,
+    ),
+    record.missedPolls > 0
+      ? `In ${plural(record.missedPolls, 'schedule')}, the heartbeat or empty poll that was to get the fault did not recur.`
+      : '',
+    record.clockArtifacts > 0
+      ? `${plural(record.clockArtifacts, 'schedule')} failed when the clock jumped over timers, and passed when each timer fired on time.`
+      : '',
+    artifacts > 0
+      ? `${plural(artifacts, 'schedule')} failed on processes that had run earlier schedules, and passed twice on fresh ones.`
+      : '',
+    realTimePrograms.size > 0
+      ? `The timers of ${formatList([...realTimePrograms])} run in real time, so only the short ones fired.`
+      : '',
+  ];
+}

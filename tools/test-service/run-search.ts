@@ -1,0 +1,110 @@
+/** Runs a search or scenario until it ends, or until its budget, an interrupt or the deadline of the call stops it. */
+
+import type { ServicePlan } from '../../src/engines/services/plans/service-plan.ts';
+import { type SearchOptions, searchService } from '../../src/engines/services/search/search.ts';
+import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
+import type { IsolatedTestbeds } from '../../src/kernel/testbed.ts';
+import type { TestContext } from '../testing/context.ts';
+import type { TestRequest } from '../testing/schema.ts';
+import { maskSecrets } from './isolation.ts';
+import type { ServiceResult } from './report/verdict.ts';
+import type { SavedSearch } from './saved-search.ts';
+import { SearchProgress } from './search-progress.ts';
+
+/** Without a budget, the search finishes the first deviation, and tries a second until this time has passed. */
+const SECONDS_DEFAULT = 15;
+/** One thread drives all testbeds, and cannot keep more of them busy. */
+const TESTBEDS_DEFAULT_MAX = 8;
+const REPORT_RESERVE_MS = 1_500;
+const SAVE_INTERVAL_MS = 5_000;
+
+export type SearchSettings = Pick<SearchOptions, 'faults' | 'depth' | 'shard' | 'scenario' | 'runs'> &
+  Pick<TestRequest, 'seconds' | 'schedules' | 'threads'>;
+
+interface SearchOutcome extends Pick<ServiceResult, 'record' | 'stoppedBy'> {
+  readonly notes: readonly string[];
+}
+
+export async function runSearch(
+  plan: ServicePlan,
+  testbeds: IsolatedTestbeds,
+  { seconds, schedules, threads = TESTBEDS_DEFAULT_MAX, ...options }: SearchSettings,
+  saved: SavedSearch | undefined,
+  context: TestContext,
+): Promise<SearchOutcome> {
+  const { programs } = context;
+  const progress = new SearchProgress({ ...context, notice: options.scenario ? undefined : context.notice });
+  const startMs = programs.nowMs();
+  let savedMs = startMs;
+  let latest: SearchRecord | undefined;
+  let stoppedBy: ServiceResult['stoppedBy'];
+  // A schedule must run again if it escaped the test, or if the testbeds closed during it.
+  const save = async (): Promise<string> => {
+    savedMs = programs.nowMs();
+    const isReliable = stoppedBy === undefined && testbeds.escapes().length === 0;
+    return (await saved?.save(isReliable ? maskSecrets(latest?.checkpoint(), testbeds) : undefined)) ?? '';
+  };
+  const stopListening = onStop(context, (reason) => {
+    void save();
+    stoppedBy ??= reason;
+    testbeds.close();
+  });
+  try {
+    const record = await searchService(plan, testbeds, {
+      ...options,
+      resume: saved?.resume,
+      threads: Math.min(threads, testbeds.cores),
+      hasBudget: (deviations, started) => {
+        const limit = seconds ?? (deviations > 1 && schedules === undefined ? SECONDS_DEFAULT : Infinity);
+        // The schedules of earlier calls count, so that a number of schedules gives a repeatable result.
+        return started + (latest?.resumed ?? 0) < (schedules ?? Infinity) && programs.nowMs() - startMs < 1_000 * limit;
+      },
+      sleep: (ms) => new Promise((resolve) => programs.after(ms, resolve)),
+      onProgress: (current) => {
+        latest = current;
+        // The time of a confirmation would distort the estimate.
+        if (current.failure === undefined) progress.update(current, saved?.describeStart(current.planDigest) ?? '');
+        if (programs.nowMs() - savedMs >= SAVE_INTERVAL_MS) void save();
+      },
+    });
+    const isFinished = record.failure !== undefined || record.level(1).isExhausted;
+    if (isFinished) await saved?.discard();
+    return {
+      record,
+      stoppedBy,
+      notes: [
+        saved?.describeStart(record.planDigest) ?? '',
+        isFinished ? '' : await save(),
+        stoppedBy === 'deadline' ? deadlineNote(context) : '',
+      ],
+    };
+  } finally {
+    progress.close();
+    stopListening();
+  }
+}
+
+function deadlineNote({ programs }: TestContext): string {
+  const seconds = Math.round((programs.nowMs() - programs.calledMs) / 1_000);
+  return `The operator's limit call_seconds ended the test after ${seconds} s.`;
+}
+
+/** Returns a function that removes the listeners. */
+export function onStop(
+  { programs, signal, abortOnInterrupt }: TestContext,
+  stop: (reason: ServiceResult['stoppedBy']) => void,
+): () => void {
+  const { deadlineMs } = programs;
+  const cancelTimeout =
+    deadlineMs === undefined
+      ? undefined
+      : programs.after(deadlineMs - REPORT_RESERVE_MS - programs.nowMs(), () => stop('deadline'));
+  const interrupt = (): void => stop('interrupt');
+  abortOnInterrupt?.();
+  signal.addEventListener('abort', interrupt);
+  if (signal.aborted) interrupt();
+  return () => {
+    cancelTimeout?.();
+    signal.removeEventListener('abort', interrupt);
+  };
+}

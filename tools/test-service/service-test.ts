@@ -1,0 +1,154 @@
+/** Runs the test file of a service within the budget of the call. */
+
+import { handlerOf, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
+import { FAULT_KINDS, type FaultKind } from '../../src/engines/harness/faults/kinds.ts';
+import { SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
+import { describeUndefinedVariables } from '../../src/engines/services/oracles/undefined-variables.ts';
+import { type DeviationKind, isFault } from '../../src/engines/services/schedule.ts';
+import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
+import { fingerprint } from '../../src/kernel/canonical-json.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { formatList } from '../../src/kernel/format.ts';
+import { invariant } from '../../src/kernel/invariant.ts';
+import type { TestFile } from '../../src/kernel/server-services.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
+import { checkDocument } from '../../src/runtime/registry/check-input.ts';
+import type { TestContext } from '../testing/context.ts';
+import { rejectUnsupportedFaults, requestedFaults } from '../testing/driver-support.ts';
+import type { TestReport, TestRequest } from '../testing/schema.ts';
+import { hasArgument, rejectArguments } from '../testing/test-mode.ts';
+import { loadPlan } from './file/load-plan.ts';
+import { rethrowWithField } from './file/refused-command.ts';
+import { EXAMPLE } from './file/reject-field.ts';
+import { serviceFileSchema } from './file/service-file-schema.ts';
+import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
+import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
+import { reportService } from './report/report.ts';
+import { runSearch, type SearchSettings } from './run-search.ts';
+import { SavedSearch } from './saved-search.ts';
+import { toSchedule } from './scenario.ts';
+
+export async function runServiceTest(
+  source: TestFile,
+  request: TestRequest,
+  context: TestContext,
+): Promise<TestReport> {
+  const { programs, providedArguments = [] } = context;
+  const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
+  invariant(programs.testbeds !== undefined, 'a call that can read a test file can open testbeds');
+  const plan = await loadPlan(file, source.directory, programs.testbeds);
+  const written = request.scenario ?? request.replay?.scenario;
+  const scenario = written && toSchedule(written, plan);
+  const isSearch = scenario === undefined;
+  const provided = [...providedArguments, ...Object.keys(written ?? {}).filter((name) => name !== 'steps')];
+  rejectArguments(SERVICE_MODE, request, provided);
+  const notes = argumentNotes(request, provided, isSearch).concat(describeUndefinedVariables(plan) ?? []);
+  const {
+    faults = file.faults,
+    seconds = file.seconds,
+    depth = file.depth ?? 'full',
+    schedules,
+    threads,
+    runs,
+  } = request;
+  const named = requestedFaults({ ...request, faults });
+  rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, named, 'faults');
+  if (plan.checks.length === 0 && (scenario?.deviations.some(isFault) ?? named.length > 0)) failWithoutChecks();
+  const shard = request.shard === undefined ? undefined : parseShard(request.shard);
+  const deviations = plan.checks.length === 0 ? [] : faultDeviations({ ...request, faults });
+  const settings = { faults: deviations, depth, shard, scenario, runs, seconds, schedules, threads };
+  const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
+  const testbeds = await programs.testbeds
+    .openTestbeds(plan.testbed)
+    .catch((error: unknown) => rethrowWithField(error, file));
+  try {
+    const { record, stoppedBy, notes: searchNotes } = await runSearch(plan, testbeds, settings, saved, context);
+    const result = {
+      plan,
+      ...maskSecrets({ record, escapes: testbeds.escapes() }, testbeds),
+      isSearch,
+      stoppedBy,
+      shard: shard?.count === 1 ? undefined : request.shard,
+      required: isSearch ? named.map((kind) => deviationsOf([kind])) : [],
+    };
+    const report = { ...reportService(result, request), ...searchField(record, settings, request) };
+    return withNotes(report, [...searchNotes, ...notes, ...isolationNotes(testbeds)]);
+  } catch (error) {
+    throw explainError(error, testbeds);
+  } finally {
+    testbeds.close();
+  }
+}
+
+function parseShard(text: string): SearchSettings['shard'] {
+  const [, index = 0, count = 0] = /^(\d{1,6})\/(\d{1,6})$/.exec(text)?.map(Number) ?? [];
+  if (index >= 1 && index <= count) return { index, count };
+  return fail('input/invalid', {
+    message: 'there is no such shard',
+    path: 'shard',
+    received: renderReceived(text),
+    expected: 'INDEX/COUNT, with an index from 1 to COUNT',
+    nextStep: 'For the second of eight shards: "shard":"2/8".',
+  });
+}
+
+/** Each depth and shard of a test file has its own checkpoint, so that they can run side by side. */
+async function openSavedSearch(
+  { directory, name, document }: TestFile,
+  { depth, shard, faults }: SearchSettings,
+  { restart }: TestRequest,
+  { programs: { testbeds }, checkpoints, outputPaths = [] }: TestContext,
+): Promise<SavedSearch | undefined> {
+  if (checkpoints === undefined || testbeds === undefined) return undefined;
+  const slot = checkpoints.slot(JSON.stringify(['service search 1', directory, name.split('/').at(-1), depth, shard]));
+  return SavedSearch.open(slot, restart !== true, (earlierOutputs) => ({
+    ...testbeds.projectState(name, [...earlierOutputs, ...outputPaths]),
+    file: fingerprint(JSON.stringify(document)),
+    faults: faults.toSorted().join(),
+  }));
+}
+
+function searchField(
+  { planDigest: plan, planned = 0, resumed, covered }: SearchRecord,
+  { depth }: SearchSettings,
+  { shard, response_format: format }: TestRequest,
+): Pick<TestReport, 'search'> {
+  if (plan === '') return {};
+  return {
+    search: { depth, shard, plan, planned, resumed, ...(format === 'detailed' && { covered: covered.toSorted() }) },
+  };
+}
+
+/** The deviations of the requested faults, or of the default ones. */
+export function faultDeviations(request: TestRequest): DeviationKind[] {
+  const isDefault = (kind: FaultKind): boolean =>
+    whyUnsupported(SERVICE_FAULTS, kind) === undefined && !handlerOf(SERVICE_FAULTS, kind).isOptIn;
+  const kinds = request.faults === undefined ? FAULT_KINDS.filter(isDefault) : requestedFaults(request);
+  rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, kinds, 'faults');
+  return deviationsOf(kinds);
+}
+
+function deviationsOf(kinds: readonly FaultKind[]): DeviationKind[] {
+  return kinds.flatMap((kind) => handlerOf(SERVICE_FAULTS, kind).deviations);
+}
+
+function argumentNotes({ trace }: TestRequest, provided: readonly string[], isSearch: boolean): string[] {
+  const unused: readonly string[] = isSearch ? ['runs'] : SEARCH_ARGUMENTS;
+  const filters = Object.keys(trace ?? {}).filter((name) => name !== 'offset' && name !== 'limit');
+  const ignored = [
+    ...provided.filter((name) => unused.includes(name) || !hasArgument(SERVICE_MODE, name)),
+    ...filters.map((name) => `trace.${name}`),
+  ];
+  return ignored.length === 0
+    ? []
+    : [`${formatList(ignored)} had no effect on the ${isSearch ? 'search' : 'scenario'} of a service.`];
+}
+
+function failWithoutChecks(): never {
+  return fail('input/conflict', {
+    message: 'a fault may change the final state of a correct service, so faults need a check',
+    path: 'faults',
+    received: 'a test file without never and finally',
+    nextStep: 'For example: never: { charged twice: select from quorate.calls where not replayed having count(*) > 1 }',
+  });
+}

@@ -1,0 +1,39 @@
+/** Runs test files for `service.cjs` with real stores. */
+import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { onTestFinished } from 'vitest';
+import { createPrograms } from '../../../src/runtime/programs/programs.ts';
+import { type ToolCaller, toolCaller } from '../../testdata/tool-caller.ts';
+import type { TestReport } from '../../testing/schema.ts';
+
+const FILES = {
+  'schema.sql': 'create table counters (id int primary key, n int); insert into counters values (1, 0), (2, 0);',
+  'twice.ts': 'export default ({ calls }: any) => calls.filter((call: any) => !call.replayed).slice(1);',
+  'unsent.mjs': "export default ({ calls }) => (calls.length === 0 ? 'no call' : undefined);",
+};
+
+/** A test with only a stub starts no store, and is fast. */
+export const CHARGE = { stubs: ['provider'], actions: [{ post: '/charge' }], never: { 'charged twice': 'twice.ts' } };
+
+export function projectWith(document: object, files: Readonly<Record<string, string>> = {}): string {
+  const root = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-service-')));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  cpSync(new URL('service.cjs', import.meta.url), join(root, 'service.cjs'));
+  symlinkSync(fileURLToPath(new URL('../../../node_modules', import.meta.url)), join(root, 'node_modules'));
+  const texts = { ...FILES, ...files, 'quorate.yaml': JSON.stringify({ service: 'node service.cjs', ...document }) };
+  for (const [name, text] of Object.entries(texts)) writeFileSync(join(root, name), text);
+  return root;
+}
+
+/** The clock of the budget stands still, so a search ends only when it is exhausted or reaches `schedules`. */
+export function callerIn(directory: string, isConfined = false): ToolCaller<TestReport> {
+  const programs = createPrograms({ directory, isConfined, path: process.env.PATH ?? '', simulator: { threadsMax: 1 } });
+  onTestFinished(() => programs.close());
+  return toolCaller('test_implementation', { programs: { ...programs, nowMs: () => 0 } });
+}
+
+export function run(document: object, input: object = {}, files = {}): Promise<TestReport> {
+  return callerIn(projectWith(document, files)).resultOf({ file: 'quorate.yaml', ...input });
+}

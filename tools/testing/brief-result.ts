@@ -1,0 +1,69 @@
+/** The brief format of a test result. */
+import type * as z from 'zod';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
+import type { testResultSchema } from './schema.ts';
+
+type TestResult = z.output<typeof testResultSchema>;
+
+export function briefTestResult({
+  mode,
+  network,
+  verdict,
+  disk_model,
+  tested,
+  leader_changes,
+  history,
+  findings,
+  faults,
+  conflict,
+  steps,
+  rows,
+  exception,
+  scenario,
+  trace,
+  statistics,
+  repeats,
+  never_ran,
+  lcov,
+  recorded,
+  log,
+  timeline_svg,
+  page_html,
+}: TestResult): BriefResult<TestResult> {
+  return {
+    mode,
+    network,
+    disk_model,
+    tested: verdict === 'violated' ? tested : undefined,
+    leader_changes,
+    history,
+    findings: findings.slice(0, 3).map(({ kind, blame, text, operation, nodes, log_lines: lines }) => ({
+      kind,
+      blame,
+      text,
+      operation,
+      nodes,
+      log_lines: lines.slice(-2),
+    })),
+    // The steps already describe the faults.
+    faults:
+      steps === undefined
+        ? faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected }))
+        : [],
+    conflict,
+    steps,
+    rows,
+    exception,
+    scenario,
+    trace,
+    statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },
+    repeats,
+    never_ran: never_ran?.slice(0, 10),
+    // Present only if `include` names them.
+    lcov,
+    recorded,
+    log,
+    timeline_svg,
+    page_html,
+  };
+}

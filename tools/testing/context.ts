@@ -1,0 +1,32 @@
+/** The context of a tool that runs the user's programs. */
+import { fail } from '../../src/kernel/failure.ts';
+import type { Programs } from '../../src/kernel/programs.ts';
+import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
+import type { HistoryContext } from '../check-history/history-case.ts';
+
+/** The user's program may do anything. */
+export const TEST_ANNOTATIONS = {
+  readOnlyHint: false,
+  destructiveHint: false,
+  idempotentHint: false,
+  openWorldHint: true,
+} as const;
+
+export interface TestContext
+  extends HistoryContext,
+    Partial<Pick<ToolContext, 'checkpoints' | 'notice' | 'outputPaths'>> {
+  readonly programs: Programs;
+  readonly signal: AbortSignal;
+  /** Makes Ctrl-C abort the signal, so that the test can report a partial result. */
+  readonly abortOnInterrupt?: (() => void) | undefined;
+  readonly providedArguments?: readonly string[];
+}
+
+export function requireServers({ servers }: Programs): NonNullable<Programs['servers']> {
+  if (servers !== undefined) return servers;
+  return fail('program/not_allowed', {
+    message: 'starting programs is not allowed on this server',
+    expected: 'Linux or macOS, and permission to start programs',
+    nextStep: 'The operator can allow it with quorate serve --run FOLDER. On Windows, run quorate inside WSL.',
+  });
+}
