@@ -1,7 +1,8 @@
 /**
  * The contract that every tool must satisfy: the rules that hosts and models impose, checked against the real registry.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import { countTokens } from 'gpt-tokenizer/encoding/o200k_base';
@@ -86,7 +87,7 @@ describe.each(tools)('%s', (name, tool) => {
   test('is defined in a folder with its name, and has a test', () => {
     expect(name).toMatch(/^[a-z][a-z0-9_]*$/);
     expect(existsSync(FOLDER + file), `tools/${file}`).toBe(true);
-    expect(existsSync(FOLDER + file.replace(/\.ts$/, '.test.ts')), `tools/${file} has a test`).toBe(true);
+    expect(readdirSync(dirname(FOLDER + file))).toContainEqual(expect.stringMatching(/^tool\.(?:\w+\.)?test\.ts$/));
     expect(readFileSync(FOLDER + file, 'utf8')).toContain(`name: '${name}'`);
   });
 

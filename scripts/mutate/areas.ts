@@ -29,7 +29,7 @@ export const AREAS: readonly Area[] = [
       /^src\/engines\/model-checker\/([^/]*$|(explore|liveness|actors|cluster)\/|expressions\/(compile-|evaluation|functions|values))|^tools\/check-model\/(requirements|.*verdict)/,
     excludedSources: /\/(path|shorten-path)\.ts$/,
     tests: /^(src\/engines\/model-checker\/|tools\/check-model)/,
-    excludedTests: /\/(seeded-bug-checks|replay)\.test\.ts$/,
+    excludedTests: /\/(seeded-bug-checks|replay)\.long\.test\.ts$/,
   },
   {
     name: 'histories',
@@ -46,7 +46,7 @@ export const AREAS: readonly Area[] = [
     sources:
       /^src\/engines\/harness\/(checks\/|causality)|^tools\/test-implementation\/(check-|explain-by-client|requirements|.*verdict)/,
     tests: /^(src\/engines\/harness\/|tools\/test-implementation\/(?!tool))/,
-    excludedTests: /\/seeded-bugs\.test\.ts$/,
+    excludedTests: /\/seeded-bugs\.long\.test\.ts$/,
   },
   {
     name: 'services',
