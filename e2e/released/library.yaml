@@ -13,7 +13,7 @@ quorate/quorum:
   values: [analyzeQuorum]
   types: [QuorumInput, QuorumResult]
 quorate/test:
-  values: [VerdictError, assertHolds, defineWorkload, testNode, testService]
+  values: [VerdictError, assertHolds, defineStub, defineWorkload, testNode, testService]
   types:
     [CheckResult, CheckedRun, Entry, Instruction, NodeTest, NodeTestResult, RequestBody, RequestError, ResponseBody, Scenario, Script,
-    ScriptContext, ServiceTest, SuccessfulEntry, UnsuccessfulEntry, WorkloadDefinition]
+    ScriptContext, ServiceTest, StubCall, StubContext, StubHandler, StubRequest, StubResponse, SuccessfulEntry, UnsuccessfulEntry, WorkloadDefinition]

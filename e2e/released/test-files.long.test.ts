@@ -1,33 +1,16 @@
-/** The test files, scenarios, workload modules and exports of d08a1168 keep their meaning. */
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
+import { expect, test } from 'vitest';
 import type { TestReport } from '../../tools/testing/schema.ts';
 import { missingPaths, pathsOf } from './fields.ts';
+import { copyOfRelease } from './testdata/copy-of-release.ts';
 
 const TESTDATA = fileURLToPath(new URL('d08a1168/testdata', import.meta.url));
 
-let root: string;
-beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'quorate-released-'));
-  cpSync(TESTDATA, root, { recursive: true });
-  symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), join(root, 'node_modules'));
-});
-afterEach(() => rmSync(root, { recursive: true }));
+const { pathOf, quorate } = copyOfRelease<TestReport>('d08a1168');
 
-async function quorate(folder: string, command: string): Promise<TestReport> {
-  const args = [join(await builtProgram(), 'quorate.mjs'), ...command.split(' '), '--json'];
-  const env = { ...process.env, QUORATE_STATE_DIR: join(root, 'state') };
-  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: join(root, folder), env, encoding: 'utf8' });
-  expect(stdout, stderr).not.toBe('');
-  return JSON.parse(stdout);
-}
-
-const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+const read = (path: string): string => readFileSync(pathOf(path), 'utf8');
 const SCENARIOS = readdirSync(join(TESTDATA, 'service/scenarios')).map((file) => basename(file, '.yaml'));
 
 test.each(SCENARIOS)('the service scenario %s violates the same check with the same rows', async (name) => {

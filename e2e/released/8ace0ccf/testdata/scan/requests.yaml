@@ -1,0 +1,5 @@
+- { post: /users, wait_seconds: 1 }
+- { post: /vouchers }
+- { post: /labels, headers: { Idempotency-Key: k1 } }
+- { post: /pickups }
+- { post: /deposits, headers: { X-Api-Key: key-of-the-teller } }
