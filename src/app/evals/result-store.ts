@@ -73,7 +73,9 @@ export function openResultStore(path?: string): ResultStore {
   return {
     find: (key) => {
       const result = results.get(key);
-      const isAnswered = result?.outcome !== 'error' || result.fields.some(({ unchecked }) => unchecked);
+      const isAnswered =
+        result?.outcome !== 'error' ||
+        (result.answer !== undefined && result.fields.some(({ unchecked }) => unchecked));
       return isAnswered ? result : undefined;
     },
     add: (result) => {

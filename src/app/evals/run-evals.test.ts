@@ -204,3 +204,11 @@ test('an answer that cannot be checked counts as an error and is not requested a
     process.env.PATH = PATH;
   }
 });
+
+test('a case that needs a missing library is unchecked, and the next run asks it again', async () => {
+  const options = { cases: CASES.slice(0, 1), store: openResultStore() };
+  const without = await run({ ...options, arms: [armOf('offline', { one: { missing: 'no yjs' } }, false)] });
+  expect(without.results).toMatchObject([{ outcome: 'error', fields: [{ unchecked: true, why: 'no yjs' }] }]);
+  const installed = await run({ ...options, arms: [armOf('offline', { one: { answer: { n: 1 } } }, false)] });
+  expect(installed.results).toMatchObject([{ outcome: 'passed' }]);
+});

@@ -201,12 +201,16 @@ const STORED_CHARACTERS_MAX = 2_000;
 
 async function grade(
   evalCase: EvalCase,
-  { answer, failure, isInfrastructure, notCovered, steps, tokens, costUsd, effort }: ArmAnswer,
+  { answer, failure, isInfrastructure, notCovered, missing, steps, tokens, costUsd, effort }: ArmAnswer,
   simulator: ToolExecutor | undefined,
 ): Promise<Omit<EvalResult, 'key' | 'arm' | 'case' | 'topic' | 'family' | 'repeat' | 'ms'>> {
   const calls = steps.filter((step) => 'tool' in step);
-  const fields = notCovered === undefined ? await gradeAnswer(answer ?? {}, evalCase, simulator) : [];
-  const unanswered = isInfrastructure === true ? 'error' : 'failed';
+  const graded = notCovered === undefined ? await gradeAnswer(answer ?? {}, evalCase, simulator) : [];
+  const fields =
+    missing === undefined
+      ? graded
+      : graded.map(({ field }): FieldGrade => ({ field, passed: false, unchecked: true, why: missing }));
+  const unanswered = isInfrastructure === true || missing !== undefined ? 'error' : 'failed';
   return {
     outcome: notCovered !== undefined ? 'not_covered' : answer === undefined ? unanswered : outcomeOf(fields),
     fields,

@@ -71,7 +71,8 @@ export function addEvalCommand(program: Command, cli: CommandContext): void {
       'Runs questions with known answers against one or more arms, and grades the answers automatically. The arm `offline` uses the ' +
       'tools without a model; it costs nothing and reports which questions it does not cover. `quorate eval run --help` lists the ' +
       'options.\n\n' +
-      'Exit codes: 0 every answer is correct, 1 an answer is wrong, 2 bad input, 3 some questions were skipped or not graded, 70 internal error.',
+      'Exit codes: 0 every answer is correct, 1 an answer is wrong, 2 bad input, 3 some questions were skipped or not graded, 70 internal error. ' +
+      'The default run lists the answers that need a missing optional library, and still exits with 0.',
   });
   addRunCommand(command, cli);
   addCompareCommand(command, cli);
@@ -159,7 +160,8 @@ async function run(cli: CliContext, names: readonly string[], flags: EvalFlags):
       ? outcome.results.map((result) => `${JSON.stringify(result)}\n`).join('')
       : renderEvalOutcome(outcome, pageFor(terminal.out, terminal.environment));
   terminal.out.write(text);
-  return exitCodeOfOutcome(outcome);
+  const isSelfTest = names.length === 0 && flags.cases === CASES && !isLarge && outcome.results.every(({ arm }) => arm === 'offline');
+  return exitCodeOfOutcome(outcome, isSelfTest);
 }
 
 interface EvalServices extends ArmServices {

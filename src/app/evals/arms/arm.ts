@@ -30,6 +30,8 @@ export interface ArmAnswer {
   readonly isInfrastructure?: boolean;
   /** The reason why the arm does not cover this question. */
   readonly notCovered?: string;
+  /** Names the optional library without which the arm cannot answer. */
+  readonly missing?: string;
   readonly steps: readonly Step[];
   readonly tokens?: { readonly input: number; readonly output: number };
   readonly costUsd?: number;

@@ -45,6 +45,8 @@ async function answerByCalls(
     toolCalls.push({ tool: call.tool, input: call.input, output });
     if (!outcome.ok && call.tool === 'test_service' && lacksPrerequisite(outcome.failure))
       return { notCovered: outcome.failure.message, steps: toolCalls };
+    if (!outcome.ok && outcome.failure.code === 'library/not_installed')
+      return { missing: outcome.failure.message, steps: toolCalls };
     if (!outcome.ok && !expectsFailure(call)) return { failure: renderFailure(outcome.failure), steps: toolCalls };
     for (const [field, selector] of Object.entries(call.finds))
       answer[field] = merge(answer[field], find(output, selector));
