@@ -12,7 +12,7 @@ const EXPECTED = [
 /** `quorate` must be in the PATH of `options`. */
 export async function followReadme(path: string, options: ProgramOptions): Promise<string> {
   const [firstScreen = ''] = readFileSync(path, 'utf8').split(/^## /m);
-  const lines = firstScreen.split('\n').map((line) => line.trim());
+  const lines = firstScreen.split('\n').map((line) => line.trim().replace(/^\$ /, ''));
   for (const [start, exitCode, pattern] of EXPECTED) {
     const command = lines.find((line) => line.startsWith(start));
     expectThat(command !== undefined, `the first screen of ${path} has no command "${start}…"`);
