@@ -160,7 +160,8 @@ async function run(cli: CliContext, names: readonly string[], flags: EvalFlags):
       ? outcome.results.map((result) => `${JSON.stringify(result)}\n`).join('')
       : renderEvalOutcome(outcome, pageFor(terminal.out, terminal.environment));
   terminal.out.write(text);
-  const isSelfTest = names.length === 0 && flags.cases === CASES && !isLarge && outcome.results.every(({ arm }) => arm === 'offline');
+  const isSelfTest =
+    names.length === 0 && flags.cases === CASES && !isLarge && outcome.results.every(({ arm }) => arm === 'offline');
   return exitCodeOfOutcome(outcome, isSelfTest);
 }
 
