@@ -94,6 +94,7 @@ export interface CannedResponse {
 /**
  * `defer-commit` needs `canDeferCommit`: the statement executes, and unless it fails, its commit is held next.
  * `error-after-effect` needs `isStubCall`: the call executes, and the caller gets a gateway error.
+ * `saved-error` needs `canSaveError`: the call executes, and it and every retry with its idempotency key get a 500.
  * `hold-response` is for a call to a stub: it executes, and its response is held next.
  */
 export type Fate =
@@ -103,6 +104,7 @@ export type Fate =
   | 'error'
   | 'defer-commit'
   | 'error-after-effect'
+  | 'saved-error'
   | 'hold-response';
 
 export interface Statement {
@@ -124,8 +126,9 @@ export interface Statement {
   /** Row locks count as writes. The end of a transaction has the writes of the whole transaction. */
   readonly writes?: readonly string[];
   readonly isCommit?: true;
-  /** The statement may write, and would commit implicitly. */
+  /** The statement may write, and would commit implicitly. A call to a stub commits by releasing its idempotency key. */
   readonly canDeferCommit?: true;
+  readonly canSaveError?: true;
   readonly isSubscription?: true;
   /** The line of the application that sent the statement, if sources are traced and it is certain. */
   readonly source?: SourceLocation;

@@ -28,6 +28,7 @@ const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
   'lose-request': { do: 'drop', actor: 'from' },
   error: { do: 'drop', actor: 'from', outcome: 'error' },
   'error-after-effect': { do: 'drop', actor: 'to', outcome: 'error' },
+  'saved-error': { do: 'drop', actor: 'to', outcome: 'error', type: 'saved' },
   outage: { do: 'partition', actor: 'from', options: ['ms'] },
   late: { do: 'delay', actor: 'from', options: ['ms'] },
   'client-timeout': { do: 'timeout', actor: 'node' },

@@ -1,7 +1,7 @@
 /** Tests fixed hosts, webhooks, mock servers and SMTP with real processes. Every host is under the reserved `.example`. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { stubsOf } from './file/load-stubs.ts';
+import { resolveStubRequest, stubsOf } from './file/load-stubs.ts';
 import { serviceFileSchema } from './file/service-file-schema.ts';
 import { CHARGE, run } from './testdata/project.ts';
 
@@ -117,6 +117,16 @@ test.each([
   [{ stripe: { webhook: { to: '/events', header: 'X' } } }, 'plain HMAC'],
 ])('%j is rejected', (stubs, message) => {
   expect(() => load(stubs)).toThrow(message);
+});
+
+test('renew is a request to the Stripe stub', () => {
+  const file = serviceFileSchema.parse({ service: 'node shop.js', stubs: { stripe: { webhook: '/' } } });
+  expect(resolveStubRequest({ renew: '$id' }, 'actions', file)).toEqual({
+    stub: 'stripe',
+    post: '/test/renew',
+    json: { id: '$id' },
+  });
+  expect(() => resolveStubRequest({ pay: '$id', renew: '$id' }, 'actions', file)).toThrow('separate steps');
 });
 
 test('webhooks are signed with the secret that env gives the service', () => {

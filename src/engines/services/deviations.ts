@@ -26,6 +26,7 @@ export const APPLIES_TO: Readonly<Record<DeviationKind, (message: Message) => bo
   'lose-request': isRemote,
   error: ({ canFail }) => canFail,
   'error-after-effect': ({ isStubCall, isRead }) => isStubCall === true && !isRead,
+  'saved-error': ({ canSaveError }) => canSaveError === true,
   pause: isRoundTrip,
   outage: isRemote,
   late: (message) => (isRemote(message) && !message.isRead) || isWebhookRequest(message),
@@ -41,7 +42,7 @@ const FIXED_PROCESSES = { unsupported: 'a process is only killed and restarted' 
 export const SERVICE_FAULTS: FaultTable<{ readonly deviations: readonly DeviationKind[]; readonly isOptIn?: true }> = {
   loss: { deviations: ['lose-response', 'lose-request'] },
   error: { deviations: ['error'] },
-  'error-after-effect': { deviations: ['error-after-effect'] },
+  'error-after-effect': { deviations: ['error-after-effect', 'saved-error'] },
   outage: { deviations: ['outage'] },
   delay: { deviations: ['late'] },
   duplicate: { deviations: ['client-timeout'] },

@@ -30,6 +30,7 @@ export type DeviationKind =
   | 'lose-request'
   | 'error'
   | 'error-after-effect'
+  | 'saved-error'
   | 'outage'
   | 'late'
   | 'client-timeout'

@@ -42,11 +42,17 @@ export function stubsOf(file: ServiceFile): Required<Pick<TestbedSpec, 'stubs' |
   return { stubs, stubOptions };
 }
 
-/** Checks the stub that a request names, and turns `pay` into a request to the Stripe stub. */
-export function resolveStubRequest({ pay, ...request }: FileRequest, field: string, file: ServiceFile): FileRequest {
-  if ((pay ?? request.stub) === undefined) return request;
+/** Checks the stub that a request names, and turns `pay` or `renew` into a request to the Stripe stub. */
+export function resolveStubRequest(
+  { pay, renew, ...request }: FileRequest,
+  field: string,
+  file: ServiceFile,
+): FileRequest {
+  const id = pay ?? renew;
+  if (pay && renew) reject(field, 'pay and renew are separate steps', { pay, renew }, '[{ pay: $id }, { renew: $id }]');
+  if ((id ?? request.stub) === undefined) return request;
   const { stubs, stubOptions } = stubsOf(file);
-  const types = pay === undefined ? ['http', 'stripe'] : ['stripe'];
+  const types = id === undefined ? ['http', 'stripe'] : ['stripe'];
   const names = Object.keys(stubs).filter((name) => types.includes(stubOptions.get(name)?.type ?? 'http'));
   const { stub = names[0] ?? 'stripe', json = {}, body, form } = request;
   if (!names.includes(stub))
@@ -57,14 +63,16 @@ export function resolveStubRequest({ pay, ...request }: FileRequest, field: stri
       names.join(', ') || 'e.g. stubs: { stripe: { webhook: /webhooks/stripe } }',
     );
   const hasMethod = METHODS.some((method) => method in request);
-  if (pay === undefined ? !hasMethod : hasMethod || (form ?? body) !== undefined || !isPlainObject(json))
+  if (id === undefined ? !hasMethod : hasMethod || (form ?? body) !== undefined || !isPlainObject(json))
     reject(
       field,
       'this is no request to a stub',
       request,
-      'e.g. { stub: carrier, post: /deliveries }, or { pay: $id } with an optional json object',
+      'e.g. { stub: carrier, post: /deliveries }, or { pay: $id } or { renew: $id } with an optional json object',
     );
-  return pay === undefined ? request : { ...request, stub, post: '/test/pay', json: { id: pay, ...(json as object) } };
+  return id === undefined
+    ? request
+    : { ...request, stub, post: pay ? '/test/pay' : '/test/renew', json: { id, ...(json as object) } };
 }
 
 function isRoutes(stub: object): stub is StubSpec {

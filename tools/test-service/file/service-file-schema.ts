@@ -45,7 +45,12 @@ const request = z.strictObject({
   stub: name.optional().describe('Sends the request to this stub instead of the service.'),
   pay: text
     .optional()
-    .describe('The customer pays this Stripe checkout session or payment intent: its id, URL or client secret.'),
+    .describe(
+      'The customer pays this Stripe checkout session, payment intent or invoice: its id, URL or client secret.',
+    ),
+  renew: text
+    .optional()
+    .describe('Waits for the next billing date of this Stripe subscription, customer or checkout session.'),
   run: command.optional().describe('A command instead of an HTTP request. It succeeds with exit code 0.'),
   publish: z
     .union([text, fields])

@@ -54,6 +54,7 @@ const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, 
   'early-webhook': (actor, statement) => `a webhook arrived before the response to ${actor}'s ${statement}`,
   outcome: (actor, statement, outcome) => `${actor}'s ${statement} had the outcome ${outcome}`,
   'error-after-effect': (actor, statement) => `${actor}'s ${statement} took effect, but got a 5xx`,
+  'saved-error': (actor, statement) => `${actor}'s ${statement} took effect, but a 500 was saved for its key`,
   outage: (actor, statement) => `an outage began at ${actor}'s ${statement}`,
   late: (actor, statement) => `${actor}'s ${statement} arrived late`,
   'client-timeout': (actor, statement) => `a request timed out before ${actor}'s ${statement}`,
@@ -98,6 +99,8 @@ export function describeDeviation(
   ]);
   const statement = message.role === 'response' && kind === 'kill' ? `its response ${message.name}` : nameOf(message);
   const cause = CAUSES[kind](senderOf(message), statement, deviation.outcome ?? (others || 'no other actor'));
+  if (kind === 'split' && message.isStubCall)
+    return `${others || 'no other actor'} ran while ${senderOf(message)}'s ${statement} was in progress`;
   if (isWebhook(actor) && message.role === 'request' && kind === 'late') return `the webhook ${actor} arrived late`;
   if (isWebhook(actor) && kind === 'client-timeout')
     return `the webhook ${actor} arrived again before its ${statement}`;

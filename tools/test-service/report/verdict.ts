@@ -40,6 +40,7 @@ const NOUNS: Readonly<Record<DeviationKind, string>> = {
   error: 'error',
   'lose-request': 'lost request',
   'error-after-effect': 'gateway error',
+  'saved-error': 'saved error',
   outage: 'outage',
   late: 'late request',
   'client-timeout': 'client timeout',

@@ -152,13 +152,13 @@ export async function runClient(
   const { progress, events } = scheduler;
   const client = new Client(actor, requests, session, scheduler);
   scheduler.clients.set(actor, client);
-  while (progress.quietMs < QUIET_MS_MAX && events.length < STEPS_MAX) {
+  while ((progress.quietMs < QUIET_MS_MAX || client.redirect) && events.length < STEPS_MAX) {
     const point = scheduler
       .runnable()
       .find((each) => scheduler.clients.has(each.actor) || progress.quietMs >= REAL_WAIT.afterMs);
     if (point !== undefined) await scheduler.release(point);
     else if ([...scheduler.clients.values()].every(({ state }) => state === 'done')) break;
-    else await scheduler.advance(progress.nextStepMs('working') - progress.quietMs);
+    else await scheduler.advance(scheduler.jumpMs('working'));
   }
   return client;
 }

@@ -20,7 +20,8 @@ const STUB_CALL_WAIT_MS = 20 * MINUTE_MS;
 export type Point = Message & Pick<RoundTrip, 'release'>;
 
 /** The client of an action, or the delivery of a webhook. */
-export type Sender = Pick<Client, 'actor' | 'service' | 'state' | 'problem' | 'point' | 'canRetry' | 'timeOut'>;
+export type Sender = Pick<Client, 'actor' | 'service' | 'state' | 'problem' | 'point' | 'canRetry' | 'timeOut'> &
+  Partial<Pick<Client, 'redirect'>>;
 
 export interface ClientContext {
   readonly plan: ServicePlan;
@@ -61,6 +62,8 @@ export class Client {
   problem: string | undefined;
   /** The response to the last HTTP attempt. */
   response: HttpResponse | undefined;
+  /** Present while a stub makes the current request wait for a date, such as that of a renewal. */
+  redirect: { readonly path: string; readonly atMs: number } | undefined;
   private readonly requests: readonly ClientRequest[];
   private readonly context: ClientContext;
   private index = 0;
@@ -195,7 +198,7 @@ export class Client {
     }
     testbed.send(
       this.context.processOf(this.actor, request.service),
-      buildRequest(request, this.session),
+      buildRequest({ ...request, path: this.redirect?.path ?? request.path }, this.session),
       (response) => {
         this.response = response;
         if (response === undefined) return onResult(NO_RESPONSE);
@@ -212,6 +215,7 @@ export class Client {
   }
 
   private receive(request: ClientRequest, result: Result): void {
+    if (this.followRedirect(request, result)) return;
     const { isOk, isRetried, status, error, body = '', cookies = [] } = result;
     const { plan, nowMs, responses, attempts } = this.context;
     const { method, path, body: sent = '' } = this.describe(request);
@@ -248,6 +252,19 @@ export class Client {
     }
     this.unsaved = { result, name: `${method} ${path}`, untilMs: nowMs + STUB_CALL_WAIT_MS };
     this.saveAndContinue(this.unsaved);
+  }
+
+  /** Follows a stub's 307 after its `Retry-After` (RFC 9110, section 10.2.3), without counting an attempt. */
+  private followRedirect(request: ClientRequest, { status, headers = {} }: Result): boolean {
+    const { location: path, 'retry-after': seconds } = headers;
+    this.redirect = undefined;
+    if (!('stub' in request && request.stub && status === 307 && path && Number(seconds) > 0)) return false;
+    this.readyMs = this.context.nowMs + 1_000 * Number(seconds);
+    this.redirect = { path, atMs: this.readyMs };
+    this.attempts -= 1;
+    this.state = 'sending';
+    this.prepare();
+    return true;
   }
 
   /** Leaves `unsaved` in place while a worker may still make a stub call that `save` reads. */

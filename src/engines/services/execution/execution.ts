@@ -15,7 +15,7 @@ import {
 import { choose, type Decision, type Offer } from '../search/strategy.ts';
 import type { Session } from './build-request.ts';
 import { Client } from './client.ts';
-import { Completion, type End } from './completion.ts';
+import { Completion, type End, QUIET_MS } from './completion.ts';
 import type { Housekeeping } from './housekeeping.ts';
 import { Injector } from './injector.ts';
 import { BUDGETS, Pacing } from './pacing.ts';
@@ -178,9 +178,9 @@ export class Execution {
       if (scheduler.nowMs >= pauseEndMs) progress.quietMs = 0;
     } else if ([...supervisor.starting].some(isAsleep) && this.startupSteps++ < STARTUP.stepsMax)
       await this.advance(STARTUP.stepMs);
-    else if (awaited) await this.advance(Math.min(this.jumpMs('working'), awaited.untilMs - nowMs), awaited.actor);
+    else if (awaited) await this.advance(Math.min(scheduler.jumpMs('working'), awaited.untilMs - nowMs), awaited.actor);
     else if (keepsTurn && isAsleep(current) && progress.quietMs < this.sleepLimitMs(current))
-      await this.advance(this.jumpMs('working'), current);
+      await this.advance(scheduler.jumpMs('working'), current);
     else return false;
     return true;
   }
@@ -209,19 +209,15 @@ export class Execution {
       return undefined;
     }
     if (await injector.endDue()) return undefined;
-    const end = injector.isActive
-      ? undefined
-      : await this.completion.checkEnd(this.unreached[0]?.position !== undefined);
+    const end =
+      injector.isActive || this.scheduler.waitMs < Infinity
+        ? undefined
+        : await this.completion.checkEnd(this.unreached[0]?.position !== undefined);
     if (end !== undefined) return end;
     const isWorking = injector.remainingMs < Infinity || this.isAnyoneWorking();
     this.running = undefined;
-    await this.advance(Math.min(this.jumpMs(isWorking ? 'working' : 'idle'), injector.remainingMs));
+    await this.advance(Math.min(this.scheduler.jumpMs(isWorking ? 'working' : 'idle'), injector.remainingMs));
     return undefined;
-  }
-
-  private jumpMs(state: 'working' | 'idle'): number {
-    const { progress } = this.scheduler;
-    return progress.nextStepMs(state) - progress.quietMs;
   }
 
   /** Moves the clock by at most `ms`. The timers of `awake` fire even if its process has a held round trip. */
@@ -245,7 +241,8 @@ export class Execution {
     const isAtRest =
       options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
     const isPastSuspect = isAtRest && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
-    const isBrief = isPastSuspect && this.completion.isPassing;
+    const isWaiting = scheduler.waitMs < Infinity && progress.quietMs >= QUIET_MS.withFault.end;
+    const isBrief = isWaiting || (isPastSuspect && this.completion.isPassing);
     // Tracing would double the cost of the thousands of polls that follow.
     if (isPastSuspect && this.completion.failingCheck !== undefined) testbed.traceSources(false);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));

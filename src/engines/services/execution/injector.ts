@@ -80,6 +80,7 @@ export class Injector {
       case 'lose-response':
       case 'error':
       case 'error-after-effect':
+      case 'saved-error':
         return release(kind);
       case 'kill':
         return release('deliver', () => this.restarts.kill(scheduler.processAt(point)));

@@ -118,9 +118,15 @@ export class Progress {
 
   onJump(ms: number): void {
     this.quietMs += ms;
-    this.delayMs = this.quietMs;
+    this.delayMs = Math.min(this.quietMs, QUIET_MS_MAX);
     this.repeats.clear();
     this.recent = [];
+  }
+
+  /** A client has waited for a date, so the work that follows is not delayed work of the service. */
+  onWaitEnd(): void {
+    this.quietMs = 0;
+    this.delayMs = 0;
   }
 
   private onProgress(exchange: Exchange): void {

@@ -17,7 +17,7 @@ import {
 import { Attribution } from './attribution.ts';
 import type { ClientContext, Point, Sender } from './client.ts';
 import { Housekeeping } from './housekeeping.ts';
-import { MINUTE_MS, Progress } from './progress.ts';
+import { MINUTE_MS, Progress, QUIET_MS_MAX } from './progress.ts';
 import { Routing } from './routing.ts';
 import type { Supervisor } from './supervisor.ts';
 import { Webhooks } from './webhooks.ts';
@@ -167,9 +167,23 @@ export class Scheduler implements ClientContext {
     const last = this.events.at(-1);
     if (last?.kind === 'clock') this.events[this.events.length - 1] = { ...last, ms: last.ms + ms };
     else this.events.push({ kind: 'clock', atMs: this.nowMs, ms });
-    this.nowMs += ms;
     this.progress.onJump(ms);
+    if (ms >= this.waitMs) this.progress.onWaitEnd();
+    this.nowMs += ms;
     await this.testbed.advance(ms, suspended);
+  }
+
+  /** The time until the first date for which a client waits, or Infinity. */
+  get waitMs(): number {
+    const waits = [...this.clients.values()].map(({ redirect }) => (redirect?.atMs ?? 0) - this.nowMs);
+    return Math.min(...waits.filter((ms) => ms > 0));
+  }
+
+  /** The length of the next jump. After a quiet day, one jump covers the rest of a client's wait. */
+  jumpMs(state: 'working' | 'idle'): number {
+    const { progress, waitMs } = this;
+    if (waitMs < Infinity && progress.quietMs >= QUIET_MS_MAX) return waitMs;
+    return Math.min(waitMs, progress.nextStepMs(state) - progress.quietMs);
   }
 
   heldProcesses(): string[] {

@@ -21,6 +21,7 @@ const FAULT_TIERS = {
     'lose-response': 1,
     outage: 2,
     'error-after-effect': 2,
+    'saved-error': 2,
     pause: 2,
     kill: 2,
     late: 4,

@@ -1,0 +1,51 @@
+/** A stub can make a client wait for a date, which may be far beyond the quiet period that ends a run. */
+import { expect, test } from 'vitest';
+import type { Testbed } from '../../../kernel/testbed.ts';
+import { every, increment, resultOf, steps } from '../testdata/programs.ts';
+import { action } from '../testdata/runs.ts';
+import { search } from '../testdata/search-in-memory.ts';
+
+const MONTH_MS = 30 * 86_400_000;
+const WAIT = { stub: 'api', path: '/wait' };
+
+/** Records how long each client has waited. */
+function stubbed(waitsMs = new Set<number>()): Partial<Testbed> {
+  return {
+    send(this: Testbed, _actor, { path }, onResponse) {
+      const headers = { location: `/${this.wallMs()}`, 'retry-after': String(MONTH_MS / 1_000) };
+      if (path !== WAIT.path) waitsMs.add(this.wallMs() - Number(path.slice(1)));
+      onResponse({ status: path === WAIT.path ? 307 : 200, headers, body: '', cookies: [] });
+    },
+  };
+}
+
+test.each([
+  ['an action', []],
+  ['the setup', action('A', WAIT).requests],
+])('%s waits for a month beside a polling worker', async (_, setup) => {
+  const waitsMs = new Set<number>();
+  const record = await search({
+    actions: [steps()],
+    workers: { poller: every(1_000, steps(['get', 'jobs'])) },
+    finally: ({ responses }) => responses.map(({ status }) => status).join() !== '200,200',
+    plan: { setup, actions: [action('A', WAIT, WAIT)] },
+    testbed: stubbed(waitsMs),
+  });
+  expect(resultOf(record)).toBe('holds');
+  expect([...waitsMs]).toEqual([MONTH_MS]);
+  expect(record.horizonMs).toBe(0);
+});
+
+test('a daily job runs on each day of the wait with the exact clock', async () => {
+  const record = await search(
+    {
+      actions: [steps()],
+      workers: { daily: every(MONTH_MS / 30, increment) },
+      never: ({ data, responses }) => responses.length > 0 && (data.n ?? 0) < 30,
+      plan: { actions: [action('A', WAIT)] },
+      testbed: stubbed(),
+    },
+    { scenario: { order: ['A'], deviations: [], isExact: true } },
+  );
+  expect(record.shown).toMatchObject({ violation: undefined, pending: undefined, responses: [{ ok: true }] });
+});
