@@ -84,10 +84,11 @@ export class Proxies {
     return {
       actor,
       stub: stub.name,
+      isStripe: stub.options.type === 'stripe',
       activity: this.activity,
       held: this.stubCalls,
       connectionOf: (socket) => this.connectionOf(socket),
-      answer: (request, caller, outcome) => stub.answer(request, caller, outcome),
+      answer: (...call) => stub.answer(...call),
     };
   }
 

@@ -14,6 +14,8 @@ export interface StubAnswer extends Pick<Reply, 'outcomes' | 'sendsWebhook'> {
   readonly response: StubResponse;
   /** False if the call was rejected before its execution. */
   readonly isRecorded: boolean;
+  /** The call is the first with its idempotency key, and its result is saved. */
+  readonly isSaved?: boolean;
 }
 
 /** Some clients label every body as a form, so JSON is tried first. */

@@ -43,7 +43,8 @@ export class Stub {
     this.options = options;
   }
 
-  async answer(call: HttpRequest, actor: string, outcome?: string): Promise<StubAnswer> {
+  /** `savedError` replaces the result that is saved for the call's idempotency key. */
+  async answer(call: HttpRequest, actor: string, outcome?: string, savedError?: StubResponse): Promise<StubAnswer> {
     const { name: stub, log, options } = this;
     const request = parseRequest(call);
     const { method, path, query, headers, body } = request;
@@ -65,6 +66,7 @@ export class Stub {
     const { response, idempotent = !isStripe || method === 'POST', events = [], outcomes = [] } = result;
     const replayed = original?.response.body === response.body;
     const expiresMs = log.wallMs() + (isStripe ? STRIPE_KEY_LIFETIME_MS : Infinity);
+    const isSaved = key !== null && idempotent && !original;
     log.addCall(
       {
         actor,
@@ -81,7 +83,7 @@ export class Stub {
         response: jsonOrText(response.body),
         ...(events.length > 0 && { events: events.map(({ type, json }) => ({ type, json })) }),
       },
-      key !== null && idempotent && !original ? { scope, parameters, response, expiresMs } : undefined,
+      isSaved ? { scope, parameters, response: savedError ?? response, expiresMs } : undefined,
     );
     return {
       response:
@@ -89,6 +91,7 @@ export class Stub {
           ? { ...response, headers: { ...response.headers, 'idempotent-replayed': 'true' } }
           : response,
       isRecorded: true,
+      isSaved,
       ...(this.publish(events) && { sendsWebhook: true }),
       ...(outcomes.length > 0 && options.outcomes !== false && { outcomes: [...new Set(outcomes)] }),
     };

@@ -1,37 +1,38 @@
-/** Stripe's payment intents, with their charges and refunds. Every payment is by card, without authentication. */
+/** Stripe's payment intents. A payment succeeds, is declined, requires authentication, or settles later. */
+import type { Account, Endpoints } from './account.ts';
 import {
-  type Account,
-  ApiError,
-  type Endpoints,
-  echo,
-  type Fields,
-  fieldsOf,
-  integer,
-  isTrue,
-  required,
-  type StripeObject,
-  textOf,
-  unsupported,
-  update,
-} from './account.ts';
+  approveCharge,
+  captureCharge,
+  cardError,
+  createCharge,
+  DECLINED,
+  type Decline,
+  declineCharge,
+  positiveAmount,
+} from './charges.ts';
+import { type Charge, type Intent, listOf, type PaymentMethod } from './objects.ts';
+import { ApiError, currencyOf, type Fields, fieldsOf, integer, isTrue, textOf, unsupported, update } from './params.ts';
+import { chooseOutcome, DEBIT_TYPES, type Outcome, paymentMethod, TEST_CARD } from './payment-methods.ts';
+
+export interface Payment {
+  readonly method: PaymentMethod;
+  readonly outcome: Outcome;
+}
 
 const FIRST_VERSION_WITHOUT_CHARGES = '2022-11-15';
-const UNCONFIRMED = ['requires_payment_method', 'requires_confirmation'];
-/** Stripe's own wording, which applications show to the customer. */
-const DECLINE_MESSAGE = 'Your card was declined.';
-const DECLINE = {
-  type: 'card_error',
-  code: 'card_declined',
-  decline_code: 'generic_decline',
-  message: DECLINE_MESSAGE,
+export const UNCONFIRMED: readonly string[] = ['requires_payment_method', 'requires_confirmation', 'requires_action'];
+/** A real debit takes days. This one settles before the quiet minute that ends a passing schedule. */
+const SETTLEMENT_MS = 30_000;
+const NOT_AUTHENTICATED: Decline = {
+  ...DECLINED,
+  code: 'authentication_required',
+  decline_code: 'authentication_required',
 };
-const SHARED_WITH_CHARGE = {
-  customer: null,
-  description: null,
-  payment_method: null,
-  receipt_email: null,
-  shipping: null,
-  transfer_group: null,
+const DEBIT_FAILED: Decline = {
+  ...DECLINED,
+  code: 'insufficient_funds',
+  decline_code: 'insufficient_funds',
+  message: 'The account has insufficient funds.',
 };
 
 export const PAYMENT_ENDPOINTS: Endpoints = {
@@ -42,162 +43,179 @@ export const PAYMENT_ENDPOINTS: Endpoints = {
   'POST /v1/payment_intents/:id': (account, params, id) => {
     const intent = account.get('payment_intent', id);
     if (params.amount ?? params.currency ?? params.payment_method) requireStatus(intent, UNCONFIRMED);
-    const amount = integer(params, 'amount', Number(intent.amount));
+    if (params.amount !== undefined) intent.amount = positiveAmount(params);
+    if (params.currency) intent.currency = currencyOf(params);
     if (params.payment_method) intent.status = 'requires_confirmation';
-    return update(intent, { ...params, amount });
+    return update(intent, params);
   },
   'POST /v1/payment_intents/:id/confirm': (account, params, id) =>
     confirmIntent(account, account.get('payment_intent', id), params),
   'POST /v1/payment_intents/:id/capture': (account, params, id) => {
     const intent = requireStatus(account.get('payment_intent', id), ['requires_capture']);
-    const amount = integer(params, 'amount_to_capture', Number(intent.amount));
-    if (amount > Number(intent.amount))
-      throw new ApiError('amount_too_large', 'The amount exceeds the capturable amount.');
-    account.emit(
-      'charge.captured',
-      Object.assign(account.get('charge', intent.latest_charge), { captured: true, amount_captured: amount }),
-    );
+    const amount = integer(params, 'amount_to_capture', intent.amount);
+    captureCharge(account, account.get('charge', intent.latest_charge), amount);
     return succeed(account, intent, amount);
   },
   'POST /v1/payment_intents/:id/cancel': (account, params, id) =>
     cancelIntent(account, account.get('payment_intent', id), params),
-  'POST /v1/refunds': createRefund,
-  'POST /v1/refunds/:id': (account, params, id) =>
-    account.emit('refund.updated', update(account.get('refund', id), params)),
 };
 
-export function createIntent(account: Account, params: Fields): StripeObject {
-  const amount = integer(params, 'amount');
-  if (amount === 0) throw new ApiError('parameter_invalid_integer', 'The amount must be at least 1.');
+export function createIntent(account: Account, params: Fields): Intent {
+  const amount = positiveAmount(params);
   if (params.customer) account.get('customer', params.customer);
-  const intent = account.create('payment_intent', {
-    status: params.payment_method ? 'requires_confirmation' : 'requires_payment_method',
-    amount,
-    currency: textOf(required(params, 'currency')).toLowerCase(),
-    ...echo(params, {
-      ...SHARED_WITH_CHARGE,
-      capture_method: 'automatic',
-      confirmation_method: 'automatic',
-      payment_method_types: ['card'],
-      setup_future_usage: null,
-    }),
-    amount_capturable: 0,
-    amount_received: 0,
-    canceled_at: null,
-    cancellation_reason: null,
-    last_payment_error: null,
-    latest_charge: null,
-    next_action: null,
-    ...((account.apiVersion ?? '') < FIRST_VERSION_WITHOUT_CHARGES && {
-      charges: { object: 'list', data: [], has_more: false },
-    }),
-  });
+  const intent = account.create(
+    'payment_intent',
+    {
+      status: params.payment_method ? 'requires_confirmation' : 'requires_payment_method',
+      amount,
+      currency: currencyOf(params),
+      latest_charge: null,
+      invoice: textOf(params.invoice) || null,
+    },
+    params,
+  );
+  if ((account.apiVersion ?? '') < FIRST_VERSION_WITHOUT_CHARGES) intent.charges = listOf([], '/v1/charges');
+  intent.payment_method_types = intent.allowed_payment_method_types ?? intent.payment_method_types;
   intent.client_secret = `${intent.id}_secret_test`;
   return account.emit('payment_intent.created', intent);
 }
 
-export function confirmIntent(account: Account, intent: StripeObject, params: Fields): StripeObject {
+function confirmIntent(account: Account, intent: Intent, params: Fields): Intent {
   requireStatus(intent, UNCONFIRMED);
-  const method = textOf(params.payment_method ?? intent.payment_method);
-  if (method === '' && (intent.customer ?? params.payment_method_data ?? params.confirmation_token))
+  const id = textOf(params.payment_method ?? intent.payment_method);
+  if (id === '' && (intent.customer ?? params.payment_method_data ?? params.confirmation_token))
     unsupported('a confirmation without payment_method');
-  if (method === '')
+  if (id === '')
     throw new ApiError('payment_intent_unexpected_state', 'The PaymentIntent is missing a payment method.');
-  if (/threeDSecure|authenticationRequired/.test(method)) unsupported('3D Secure');
-  const isPaid = !/declined/i.test(method) && account.context.choose('approved', 'declined') === 'approved';
-  const charge = createCharge(
-    account,
-    update(intent, { ...params, amount: Number(intent.amount), currency: textOf(intent.currency) }),
-    isPaid,
-    fieldsOf(params.billing_details),
-  );
-  if (intent.charges) intent.charges = { object: 'list', data: [charge], has_more: false };
-  Object.assign(intent, { latest_charge: charge.id, last_payment_error: isPaid ? null : DECLINE });
-  if (!isPaid) {
-    account.emit(
-      'payment_intent.payment_failed',
-      Object.assign(intent, { status: 'requires_payment_method', payment_method: null }),
-    );
-    throw new ApiError(DECLINE.code, DECLINE.message, 402, { ...DECLINE, charge: charge.id, payment_intent: intent });
-  }
-  if (charge.captured) return succeed(account, intent, Number(intent.amount));
-  Object.assign(intent, { status: 'requires_capture', amount_capturable: intent.amount });
-  return account.emit('payment_intent.amount_capturable_updated', intent);
+  const method = paymentMethod(account, id, defaultType(intent.payment_method_types));
+  const canRequireAction =
+    method.type === 'card' && canAuthenticate(params) && (Boolean(params.return_url) || isTrue(params.use_stripe_sdk));
+  attemptPayment(account, intent, { method, outcome: chooseOutcome(account, id, canRequireAction) }, params);
+  return throwIfDeclined(intent);
 }
 
-export function cancelIntent(
+/** The customer selects one of the offered types in the browser, and completes any authentication there. */
+export function customerPayment(account: Account, types: readonly string[], entered: string): Payment {
+  const [type, debit] = [defaultType(types), types.find((each) => DEBIT_TYPES.includes(each))];
+  const method = paymentMethod(account, entered || (type === 'card' ? TEST_CARD : `pm_${type}`), type);
+  if (entered || debit === undefined || debit === type)
+    return { method, outcome: chooseOutcome(account, method.id, false) === 'declined' ? 'declined' : 'approved' };
+  const outcome = account.context.choose('approved', 'declined', 'debit_approved', 'debit_declined');
+  if (outcome === 'approved' || outcome === 'declined') return { method, outcome };
+  return {
+    method: paymentMethod(account, `pm_${debit}`, debit),
+    outcome: outcome === 'debit_approved' ? 'approved' : 'declined',
+  };
+}
+
+/** A second payment succeeds without a charge, as in a second browser tab. */
+export function payIntent(account: Account, intent: Intent, entered: Fields): Intent {
+  if (['succeeded', 'requires_capture', 'processing'].includes(intent.status)) return intent;
+  requireStatus(intent, UNCONFIRMED);
+  const isAuthenticating = intent.status === 'requires_action';
+  if (isAuthenticating && intent.confirmation_method === 'manual')
+    unsupported('authentication with confirmation_method=manual');
+  const method = textOf(entered.payment_method ?? (isAuthenticating ? intent.payment_method : ''));
+  attemptPayment(account, intent, customerPayment(account, intent.payment_method_types, method), entered);
+  return throwIfDeclined(intent);
+}
+
+export function attemptPayment(
   account: Account,
-  intent: StripeObject,
-  { cancellation_reason = null }: Fields,
-): StripeObject {
+  intent: Intent,
+  { method, outcome }: Payment,
+  params: Fields = {},
+): void {
+  update(intent, { ...params, payment_method: method.id });
+  intent.last_payment_error = null;
+  intent.next_action = null;
+  if (outcome === 'requires_action' && canAuthenticate(params)) {
+    requireAction(account, intent, textOf(params.return_url));
+    return;
+  }
+  const charge = createCharge(account, { ...fieldsOf(intent), billing_details: params.billing_details ?? {} }, method);
+  charge.payment_intent = intent.id;
+  charge.invoice = intent.invoice;
+  intent.latest_charge = charge.id;
+  if (intent.charges) intent.charges = listOf([charge], intent.charges.url);
+  if (DEBIT_TYPES.includes(method.type)) {
+    intent.status = 'processing';
+    account.emit('charge.pending', charge);
+    account.emit('payment_intent.processing', intent);
+    account.context.after(SETTLEMENT_MS, () =>
+      settle(account, intent, charge, outcome === 'approved' ? undefined : DEBIT_FAILED),
+    );
+  } else
+    settle(
+      account,
+      intent,
+      charge,
+      { approved: undefined, declined: DECLINED, requires_action: NOT_AUTHENTICATED }[outcome],
+    );
+}
+
+export function throwIfDeclined(intent: Intent): Intent {
+  if (intent.last_payment_error === null) return intent;
+  throw cardError(DECLINED, { ...intent.last_payment_error, payment_intent: intent });
+}
+
+export function cancelIntent(account: Account, intent: Intent, { cancellation_reason = null }: Fields): Intent {
   requireStatus(intent, [...UNCONFIRMED, 'requires_capture']);
-  Object.assign(intent, { status: 'canceled', amount_capturable: 0, canceled_at: account.now, cancellation_reason });
+  Object.assign(intent, {
+    status: 'canceled',
+    amount_capturable: 0,
+    canceled_at: account.now,
+    cancellation_reason,
+    next_action: null,
+  });
   return account.emit('payment_intent.canceled', intent);
 }
 
-function createCharge(account: Account, intent: StripeObject, paid: boolean, billing: Fields): StripeObject {
-  const status = paid ? 'succeeded' : 'failed';
-  const captured = paid && intent.capture_method !== 'manual';
-  const charge = account.create('charge', {
-    status,
-    ...echo(intent, { amount: 0, currency: null, ...SHARED_WITH_CHARGE }),
-    payment_intent: intent.id,
-    paid,
-    captured,
-    amount_captured: captured ? Number(intent.amount) : 0,
-    amount_refunded: 0,
-    refunded: false,
-    failure_code: paid ? null : DECLINE.code,
-    failure_message: paid ? null : DECLINE.message,
-    billing_details: { address: null, email: intent.receipt_email ?? null, name: null, phone: null, ...billing },
-    payment_method_details: { type: 'card', card: { brand: 'visa', last4: '4242' } },
-    receipt_url: null,
-  });
-  return account.emit(`charge.${status}`, charge);
+/** A card stands for every type that is not a bank debit. */
+function defaultType(types: readonly string[]): string {
+  return types.every((type) => DEBIT_TYPES.includes(type)) ? (types[0] ?? 'card') : 'card';
 }
 
-function succeed(account: Account, intent: StripeObject, amount: number): StripeObject {
+/** `off_session` also accepts `one_off` and `recurring`. */
+function canAuthenticate({ off_session = false, error_on_requires_action }: Fields): boolean {
+  return textOf(off_session).toLowerCase() === 'false' && !isTrue(error_on_requires_action);
+}
+
+function requireAction(account: Account, intent: Intent, returnUrl: string): void {
+  const url = `https://hooks.stripe.com/3d_secure/${intent.id}`;
+  intent.status = 'requires_action';
+  intent.next_action = returnUrl
+    ? { type: 'redirect_to_url', redirect_to_url: { url, return_url: returnUrl } }
+    : { type: 'use_stripe_sdk', use_stripe_sdk: {} };
+  account.emit('payment_intent.requires_action', intent);
+  account.onPayment.get(intent.id)?.();
+}
+
+function settle(account: Account, intent: Intent, charge: Charge, decline: Decline | undefined): void {
+  if (decline !== undefined) {
+    declineCharge(account, charge, decline);
+    intent.status = 'requires_payment_method';
+    intent.payment_method = null;
+    intent.last_payment_error = { ...decline, charge: charge.id };
+    account.emit('payment_intent.payment_failed', intent);
+  } else if (approveCharge(account, charge, intent.capture_method !== 'manual').captured)
+    succeed(account, intent, intent.amount);
+  else {
+    intent.status = 'requires_capture';
+    intent.amount_capturable = intent.amount;
+    account.emit('payment_intent.amount_capturable_updated', intent);
+  }
+  account.onPayment.get(intent.id)?.();
+}
+
+function succeed(account: Account, intent: Intent, amount: number): Intent {
   Object.assign(intent, { status: 'succeeded', amount_capturable: 0, amount_received: amount });
   return account.emit('payment_intent.succeeded', intent);
 }
 
-function createRefund(account: Account, params: Fields): StripeObject {
-  const id = params.charge ?? account.get('payment_intent', required(params, 'payment_intent')).latest_charge;
-  const charge =
-    id === null
-      ? undefined
-      : account.get('charge', id ?? unsupported('a refund of a listed object without latest_charge'));
-  if (charge === undefined || charge.captured === false)
-    throw new ApiError(null, 'There is no captured charge to refund.');
-  const refunded = Number(charge.amount_refunded ?? 0);
-  const remaining =
-    Number(charge.amount_captured ?? charge.amount ?? unsupported('a refund of a listed charge without amount')) -
-    refunded;
-  const amount = integer(params, 'amount', remaining);
-  if (remaining === 0) throw new ApiError('charge_already_refunded', `Charge ${charge.id} has already been refunded.`);
-  if (amount === 0 || amount > remaining)
-    throw new ApiError(null, `The refund amount must be between 1 and ${remaining}.`, 400, { param: 'amount' });
-  const { currency = null, payment_intent = null } = charge;
-  const refund = account.create('refund', {
-    status: 'succeeded',
-    amount,
-    currency,
-    charge: charge.id,
-    payment_intent,
-    ...echo(params, { reason: null }),
-  });
-  account.emit('refund.created', refund);
-  account.emit(
-    'charge.refunded',
-    Object.assign(charge, { amount_refunded: refunded + amount, refunded: amount === remaining }),
-  );
-  return refund;
-}
-
-function requireStatus(intent: StripeObject, allowed: readonly string[]): StripeObject {
-  const status = textOf(intent.status);
-  if (allowed.includes(status)) return intent;
-  throw new ApiError('payment_intent_unexpected_state', `This PaymentIntent has a status of ${status}.`, 400, {
+function requireStatus(intent: Intent, allowed: readonly string[]): Intent {
+  if (allowed.includes(intent.status)) return intent;
+  throw new ApiError('payment_intent_unexpected_state', `This PaymentIntent has a status of ${intent.status}.`, 400, {
     payment_intent: intent,
   });
 }
