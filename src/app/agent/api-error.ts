@@ -26,7 +26,7 @@ export const STATUS_OF_TYPE: Readonly<Record<string, number>> = {
 
 /**
  * Whether the connection dropped while a response body was being read. Node's fetch reports that as `TypeError:
- * terminated`, which the SDK does not wrap. Any other `TypeError` is a bug.
+ * terminated`, which the SDK may not wrap. Any other `TypeError` is a bug.
  */
 export function isDroppedConnection(error: unknown): boolean {
   return error instanceof TypeError && error.message === 'terminated';
@@ -57,7 +57,9 @@ export function delayOf({ headers }: ApiError, attempt: number, random: number, 
 /** A one-clause description of the error for the user. */
 export function reasonOf(error: ApiError): string {
   const status = statusOf(error);
-  if (status === undefined) return `the connection failed (${error.message.slice(0, 200)})`;
+  // The SDK gives every connection error the same message.
+  const { message } = 'cause' in error && error.cause instanceof Error ? error.cause : error;
+  if (status === undefined) return `the connection failed (${message.slice(0, 200)})`;
   if (status === 429) return 'the API is rate limiting requests (429)';
   return status === 529 ? 'the API is overloaded (529)' : `the API failed (${status})`;
 }
