@@ -27,7 +27,7 @@ test.each([
   const record = await search({
     actions: [steps()],
     workers: { poller: every(1_000, steps(['get', 'jobs'])) },
-    finally: ({ responses }) => responses.map(({ status }) => status).join() !== '200,200',
+    finally: ({ responses }) => responses.map(({ status }) => Number(status)).join() !== '200,200',
     plan: { setup, actions: [action('A', WAIT, WAIT)] },
     testbed: stubbed(waitsMs),
   });

@@ -170,3 +170,9 @@ test('of the concurrent statements of one process, only a write is likely to be 
   );
   expect([byKind(likely), byKind(rest)]).toEqual([{ overtake: 'declare' }, { overtake: 'select' }]);
 });
+
+test('only a call whose key saves its result gets a saved error, and can be preempted in progress', () => {
+  const keyed = statement('A', 'post /intent', 'api', { ...STUB, canSaveError: true, canDeferCommit: true });
+  const candidates = Object.values(planOf(CHECKOUT.toSpliced(-1, 0, keyed), ['saved-error'])).flat();
+  expect(byKind(candidates)).toMatchObject({ 'saved-error': 'post /intent', split: 'post /intent' });
+});
