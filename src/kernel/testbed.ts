@@ -251,14 +251,14 @@ export type Views = Readonly<Record<string, readonly Row[]>>;
 /** The views of the schema `quorate`. */
 export type Observations = Views & Readonly<Record<'calls' | 'responses', readonly Row[]>>;
 
-/** An attempt to reach outside the test, or state that the test neither schedules nor resets. */
+/** An attempt to reach outside the test, or an interaction that the test does not schedule. */
 export interface Escape {
-  readonly kind: 'connection' | 'protected-file' | 'file-state' | 'actor-call' | 'uninspectable';
+  readonly kind: 'connection' | 'protected-file' | 'shared-file' | 'actor-call' | 'uninspectable';
   /** For example `The migration (node)`. */
   readonly process: string;
   /** An address, a host name or a path. */
   readonly target: string;
-  /** The actor that was called. */
+  /** The actor that was called, or that used the file too. */
   readonly peer?: string | undefined;
   /** The variable or `.env` line that holds the address. */
   readonly source?: string | undefined;
@@ -300,6 +300,8 @@ export interface Testbed {
   publish(actor: string, message: BrokerMessage, onResult: (error: string | undefined) => void): void;
   /** Announces a pause, during which a broker may miss the actor's heartbeats. */
   onPause(actor: string, pauseMs: number): void;
+  /** The process now works for this actor, to which its file accesses belong. */
+  onStep?(actor: string, process: string): void;
 
   /** Waits until every process is idle. */
   settle(): Promise<void>;
@@ -338,7 +340,7 @@ export interface Testbed {
 
   /** The output of the actors since the last `recreate` or `restore`. */
   log(): readonly { readonly actor: string; readonly text: string }[];
-  /** The refused or uncontrolled accesses since the testbed opened. Call it after a schedule, when temporary files are gone. */
+  /** The refused or uncontrolled accesses since the testbed opened. Call it after a schedule, before the files are reset. */
   escapes(): readonly Escape[];
   /** The names of running programs that do not follow the virtual clock. */
   realTimePrograms(): readonly string[];
@@ -394,6 +396,8 @@ export interface IsolatedTestbeds extends Testbeds {
   readonly isIsolated: boolean;
   /** The escapes of all testbeds, including those that failed to open. */
   escapes(): readonly Escape[];
+  /** The existing files of which the processes overwrote, renamed or deleted private copies. */
+  preservedFiles(): readonly string[];
   /** The secret values of the environment and of `.env` files. */
   secrets(): readonly string[];
 }

@@ -5,6 +5,7 @@ import { FailureError } from '../../src/kernel/failure.ts';
 import { createSecretMask, maskDeep } from '../../src/kernel/secret-mask.ts';
 import type { IsolatedTestbeds, IsolationSpec } from '../../src/kernel/testbed.ts';
 
+const NAMED_FILES_MAX = 3;
 const HOST = /^(?:[\w.-]+|\[[\da-f:]+\])(?::\d{1,5})?$/;
 const REFUSAL = /^(?:[/@].+|(?:[\w.*-]+|\[[\da-f:]+\])(?::\d{1,5})?)$/;
 /** A pattern that matches everything would switch the protection off, which only the operator may do. */
@@ -42,8 +43,15 @@ export function isolationOf(file: z.output<z.ZodObject<typeof isolationFields>>)
   };
 }
 
-export function isolationNotes({ isIsolated }: IsolatedTestbeds): string[] {
-  return isIsolated ? [] : ['Isolation was off, so outside connections and files were neither protected nor checked.'];
+export function isolationNotes(testbeds: IsolatedTestbeds): string[] {
+  if (!testbeds.isIsolated)
+    return ['Isolation was off, so outside connections and files were neither protected nor checked.'];
+  const files = maskSecrets(testbeds.preservedFiles(), testbeds);
+  if (files.length === 0) return [];
+  const rest = files.length > NAMED_FILES_MAX ? ` and ${files.length - NAMED_FILES_MAX} more` : '';
+  return [
+    `The test changed or deleted only private copies of ${files.slice(0, NAMED_FILES_MAX).join(', ')}${rest}; the originals are still in place.`,
+  ];
 }
 
 /** Mask a result before it is rendered, because rendering truncates, wraps and escapes its text. */

@@ -56,6 +56,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     },
     isIsolated: isolation.supervisor !== undefined,
     escapes: () => testbeds.flatMap((testbed) => testbed.isolation.recorded()),
+    preservedFiles: () => [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
     secrets: () => readVariables(process.env, isolation.envFiles, spec.directory).flatMap(secretsOf),
     close: () => {
       if (!isClosed) for (const testbed of testbeds) testbed.close();

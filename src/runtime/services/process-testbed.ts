@@ -98,7 +98,7 @@ export class ProcessTestbed implements Testbed {
     for (const actor of this.spec.actors) this.kill(actor);
     await this.activity.idle();
     this.time.reset(this.stores.wallMs);
-    this.isolation.files.state.onStartup();
+    this.isolation.files.store.recreate();
     this.sources.setStarting(true);
     this.stubs.clear();
     this.proxies.outages.clear();
@@ -108,7 +108,7 @@ export class ProcessTestbed implements Testbed {
 
   async snapshot(): Promise<void> {
     this.time.snapshot();
-    this.isolation.files.state.onSnapshot();
+    this.isolation.files.store.snapshot();
     this.sources.setStarting(false);
     this.stubs.snapshot();
     await this.stores.snapshot();
@@ -125,7 +125,7 @@ export class ProcessTestbed implements Testbed {
         if (!(await this.time.restore(mayBeStale)))
           return `${this.time.schedulers[0]} remembers the time of its next scheduled job`;
         this.lines = [];
-        return this.stubs.restore();
+        return this.isolation.files.store.restore() ?? this.stubs.restore();
       },
     );
   }
@@ -161,6 +161,7 @@ export class ProcessTestbed implements Testbed {
     const onLine = (text: string): void => {
       if (this.lines.push({ actor, text }) > LOG_LINES_MAX) this.lines.shift();
     };
+    this.isolation.files.store.onStart(actor);
     void this.launcher.start(actor, this.sources.instrument(actor, this.stubs.instrument(spec)), onLine).then(onExit);
   }
 
@@ -202,6 +203,10 @@ export class ProcessTestbed implements Testbed {
       .named(message.store)
       ?.publish?.(actor, message)
       .then(onResult, (error: Error) => onResult(error.message));
+  }
+
+  onStep(actor: string, process: string): void {
+    this.isolation.files.store.onStep(actor, process);
   }
 
   onPause(actor: string, pauseMs: number): void {
@@ -284,7 +289,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   escapes(): ReturnType<Testbed['escapes']> {
-    this.isolation.files.recordUncontrolledState();
+    this.isolation.files.recordSharedFiles();
     return this.isolation.recorded();
   }
 

@@ -180,13 +180,14 @@ describe('a service that cannot be tested', () => {
       /x, the address in \.env:1, and was refused: add `env` to/,
       [access('connection', { source: '.env:1', replacement: 'env' })],
     ],
-    [/^A tried to change x.* uncontrolled: y\.$/, [access('protected-file'), access('file-state', { target: 'y' })]],
+    [/^A tried to change x.* refused: y\.$/, [access('protected-file'), access('connection', { target: 'y' })]],
     [
-      /^A keeps state.*: 1, 2, 3, 4, 5 and 1 more\.$/,
-      [0, 1, 2, 3, 4, 5, 6].map((n) => access('file-state', { target: `${n}` })),
+      /^A tried to change.*: 1, 2, 3, 4, 5 and 1 more\.$/,
+      [0, 1, 2, 3, 4, 5, 6].map((n) => access('protected-file', { target: `${n}` })),
     ],
     [/^A could not be inspected/, [access('uninspectable')]],
     [/^serial$/, [access('actor-call')]],
+    [/^serial$/, [access('shared-file')]],
   ])('with a violation and an escape gives %s', async (expected, escapes) => {
     expect(
       resultOf(await search({ actions: [enqueue], finally: notCalled, testbed: { escapes: () => escapes } })),

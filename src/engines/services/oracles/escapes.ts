@@ -5,17 +5,17 @@ import type { Requirement } from '../../../kernel/verdict.ts';
 const TARGETS_MAX = 5;
 
 /**
- * Returns an explanation if not even a violation could be trusted: production has neither the refusal nor the files of
- * earlier schedules. A call between actors only lacks faults, so a violation stands.
+ * Returns an explanation if not even a violation could be trusted: production has no refusals. A call between actors only
+ * lacks faults, and a shared file only lacks schedules, so a violation stands.
  */
 export function findEscapeObstacle(escapes: readonly Escape[]): string | undefined {
-  const [first, ...others] = escapes.filter(({ kind }) => kind !== 'actor-call');
+  const [first, ...others] = escapes.filter(({ kind }) => kind !== 'actor-call' && kind !== 'shared-file');
   if (first === undefined) return undefined;
   const { missing, remedy } = explain(first);
   const targets = [...new Set(others.map(({ target }) => target))].filter((target) => target !== first.target);
   const rest = targets.length > TARGETS_MAX ? ` and ${targets.length - TARGETS_MAX} more` : '';
   const list = `${targets.slice(0, TARGETS_MAX).join(', ')}${rest}`;
-  return `${missing}: ${remedy}.${list && ` Also refused or uncontrolled: ${list}.`}`;
+  return `${missing}: ${remedy}.${list && ` Also refused: ${list}.`}`;
 }
 
 /** Every escape withholds `holds`. */
@@ -32,12 +32,12 @@ function explain({ kind, process, target, peer, source, replacement, allowance }
       };
     case 'protected-file':
       return {
-        missing: `${process} tried to change ${target}, which existed before the test, and was refused`,
+        missing: `${process} tried to change ${target}, and was refused because the file is too large for a private copy or its name is not UTF-8`,
         remedy: `${keepInStore(target)}. Only if it is disposable, like a log or build output, add \`${allowance}\``,
       };
-    case 'file-state':
+    case 'shared-file':
       return {
-        missing: `${process} keeps state in the file ${target}, which the test neither schedules nor resets`,
+        missing: `${process} wrote the file ${target}, which ${peer} used too, and the test does not schedule file accesses`,
         remedy: `${keepInStore(target)}. Only if it is disposable and affects no check, add \`${allowance}\``,
       };
     case 'actor-call':

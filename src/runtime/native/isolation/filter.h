@@ -11,6 +11,9 @@
 #ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
 #define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
 #endif
+#ifndef __NR_fchmodat2
+#define __NR_fchmodat2 452
+#endif
 #ifndef SECCOMP_IOCTL_NOTIF_SET_FLAGS
 #define SECCOMP_IOCTL_NOTIF_SET_FLAGS SECCOMP_IOW(4, __u64)
 #define SECCOMP_USER_NOTIF_FD_SYNC_WAKE_UP 1UL
@@ -22,6 +25,8 @@
 #define ON(name, action) UNLESS_EQUAL_SKIP(__NR_##name, 1), RETURN(action)
 #define ON_ARGUMENT(name, index, value, if_equal, otherwise) \
   UNLESS_EQUAL_SKIP(__NR_##name, 4), LOAD(args[index]), UNLESS_EQUAL_SKIP(value, 1), RETURN(if_equal), RETURN(otherwise)
+#define ALLOW_WITH_FLAG(name, index, flag, otherwise) \
+  UNLESS_EQUAL_SKIP(__NR_##name, 4), LOAD(args[index]), BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, flag, 0, 1), RETURN(ALLOW), RETURN(otherwise)
 #define ALLOW SECCOMP_RET_ALLOW
 #define NOTIFY SECCOMP_RET_USER_NOTIF
 #define UNSUPPORTED (SECCOMP_RET_ERRNO | ENOSYS)
@@ -30,7 +35,7 @@ static int guards_files, traces_files;
 
 /* Returns the listener, or -1. */
 static int install_filter(void) {
-  unsigned files = guards_files ? NOTIFY : ALLOW, trace = traces_files ? NOTIFY : ALLOW;
+  unsigned files = guards_files ? NOTIFY : ALLOW;
   struct sock_filter rules[] = {
     LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ARCHITECTURE, 1, 0), RETURN(UNSUPPORTED),
     LOAD(nr),
@@ -38,14 +43,17 @@ static int install_filter(void) {
     ON(bind, files),
     /* io_uring operations bypass seccomp. Runtimes fall back to ordinary system calls. */
     ON(io_uring_setup, UNSUPPORTED),
-    ON(openat, files), ON(openat2, files), ON(truncate, files), ON(unlinkat, files), ON(renameat, files),
-    ON(renameat2, files), ON(mkdirat, files), ON(symlinkat, files), ON(linkat, files),
-    ON_ARGUMENT(fcntl, 1, F_SETLK, files, ALLOW),
-    ON(newfstatat, trace), ON(statx, trace), ON(faccessat, trace), ON(faccessat2, trace),
+    /* These variants of fstat need no path lookup. */
+    ALLOW_WITH_FLAG(newfstatat, 3, AT_EMPTY_PATH, files), ALLOW_WITH_FLAG(statx, 2, AT_EMPTY_PATH, files),
+    ON(openat, files), ON(openat2, files), ON(unlinkat, files), ON(renameat, files), ON(renameat2, files),
+    ON(mkdirat, files), ON(symlinkat, files), ON(linkat, files), ON(getdents64, files), ON(getcwd, files),
 #ifdef __x86_64__
-    ON(open, files), ON(creat, files), ON(unlink, files), ON(rename, files), ON(mkdir, files), ON(symlink, files),
-    ON(link, files), ON(stat, trace), ON(lstat, trace), ON(access, trace),
+    ON(open, files), ON(creat, files), ON(unlink, files), ON(rmdir, files), ON(rename, files), ON(mkdir, files),
+    ON(symlink, files), ON(link, files),
 #endif
+#define CALL(name, ...) UNLESS_EQUAL_SKIP(__NR_##name, 1), RETURN(files),
+#include "path-calls.h"
+#undef CALL
     RETURN(ALLOW),
   };
   struct sock_fprog program = {sizeof rules / sizeof *rules, rules};

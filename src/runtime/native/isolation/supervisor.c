@@ -1,5 +1,5 @@
 /*
- * Usage: supervisor network|files|trace WATCHED_NAMES PROGRAM [ARGUMENT...]
+ * Usage: supervisor network|files|trace VIEW_FOLDER PROGRAM [ARGUMENT...]
  *
  * Runs a program under a seccomp filter, and lets quorate decide each connection and each change of a file; see
  * seccomp_unotify(2). If the supervisor dies, these calls fail. `network` ignores files, and `trace` reports every path.
@@ -7,6 +7,7 @@
  * The supervisor stays an ancestor of every process, because Yama lets only ancestors read a process's memory.
  */
 #define _GNU_SOURCE
+#include <elf.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -24,23 +25,34 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/mman.h>
 #include <sys/param.h>
 #include <sys/prctl.h>
+#include <sys/ptrace.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
+#include <sys/un.h>
+#include <sys/user.h>
 #include <sys/wait.h>
 #include <sys/xattr.h>
 #include <unistd.h>
 
 #include "filter.h"
+#include "channel.h"
+#include "view.h"
+#include "restart-call.h"
+#include "file-calls.h"
 #include "system-calls.h"
 
 /* quorate sends this signal instead of SIGKILL, so that the program is reaped even in a container without init. */
 #define KILL_REQUEST SIGPWR
 
 static pid_t program;
+static int handover[2];
 static sigset_t original_mask;
 
 static void fail(const char *what) {
@@ -49,11 +61,11 @@ static void fail(const char *what) {
   _exit(126);
 }
 
-/* The child shares the supervisor's memory and descriptors until exec, which is how the listener is handed over. */
+/* The child shares the supervisor's descriptors until exec, which is how the listener is handed over. */
 static int start_program(void *command) {
   char **words = command;
   listener = install_filter();
-  if (listener < 0) fail("seccomp user notification");
+  if (write(handover[1], &listener, sizeof listener) < 0 || listener < 0) fail("seccomp user notification");
   sigprocmask(SIG_SETMASK, &original_mask, NULL);
   execvp(words[0], words);
   fail(words[0]);
@@ -71,12 +83,9 @@ static void require_kernel_support(void) {
 static void handle_call(void) {
   memset(&call, 0, sizeof call);
   if (ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &call) < 0) return;
+  decision.action = 0;
   long result = on_call();
-  struct seccomp_notif_resp response = {.id = call.id};
-  if (result == PROCEED) response.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
-  else if (result < 0) response.error = result;
-  else response.val = result;
-  ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
+  if (result != ANSWERED) respond(result);
 }
 
 static void exit_like(int status) {
@@ -106,15 +115,16 @@ int main(int count, char **args) {
   traces_files = strcmp(args[1], "trace") == 0;
   fcntl(CHANNEL, F_SETFD, FD_CLOEXEC);
   fcntl(CHANNEL, F_SETFL, 0);
-  if (guards_files && (watched_names = open(args[2], O_PATH | O_CLOEXEC)) < 0) fail(args[2]);
+  if (guards_files && !open_view(args[2])) fail(args[2]);
   sigset_t all;
   sigfillset(&all);
   sigprocmask(SIG_SETMASK, &all, &original_mask);
   int signals = signalfd(-1, &all, SFD_CLOEXEC);
   if (signals < 0) fail("signalfd");
   prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);
-  program = clone(start_program, stack + sizeof stack, CLONE_VM | CLONE_VFORK | CLONE_FILES | SIGCHLD, args + 3);
-  if (program < 0) fail("clone");
+  if (pipe2(handover, O_CLOEXEC) < 0) fail("pipe");
+  program = clone(start_program, stack + sizeof stack, CLONE_FILES | SIGCHLD, args + 3);
+  if (program < 0 || read(handover[0], &listener, sizeof listener) < 0) fail("clone");
   if (listener >= 0) require_kernel_support();
   /* Since Linux 6.6, a call can switch directly to the supervisor and back. */
   ioctl(listener, SECCOMP_IOCTL_NOTIF_SET_FLAGS, SECCOMP_USER_NOTIF_FD_SYNC_WAKE_UP);

@@ -10,7 +10,7 @@ const BYTES_MAX = 2 * 1024 ** 3;
 const MANIFEST = 'manifest.json';
 
 export interface Image {
-  /** Has one entry per store. */
+  /** Has one entry per store, and the files that the migration wrote. */
   readonly folder: string;
   /** The end of the migration. Each deployment starts at this time of day, so that seeded times do not age. */
   readonly wallMs: number;

@@ -2,11 +2,11 @@
 import { readdirSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import type { ProcessSpec } from '../../processes/start-process.ts';
-import { classifyFile } from '../host/isolation/paths.ts';
 
 /** Python examines the source of each compiled file, and npm lists its logs only to delete old ones. */
 const IRRELEVANT = /^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)|\/(?:__pycache__|_logs)(?:\/|$)/;
-const LOG = /\.log$/;
+/** A log differs in each run, and would prevent every reuse. */
+export const LOG = /\.log$/;
 
 /** A signature for each path. For a folder, it covers its existence; with `/`, its list; and with `/.`, its times. */
 export type Inputs = readonly (readonly [path: string, signature: string])[];
@@ -31,25 +31,16 @@ export class FileTrace {
   };
 
   /**
-   * The files that the migration wrote count as inputs too, since a run that skips it needs them unchanged. Returns
-   * undefined if an input changed meanwhile, or if an output belongs to one testbed.
+   * The files that the migration wrote count as inputs too: a private copy starts from the original, and a run that skips
+   * the migration needs the `outputs` in `writable_paths` unchanged. Returns undefined if an input changed meanwhile.
    */
-  finish(
-    project: string,
-    temporaryFolder: string,
-  ): { readonly inputs: Inputs; readonly outputs: readonly string[] } | undefined {
+  finish(temporaryFolder: string): { readonly inputs: Inputs; readonly outputs: readonly string[] } | undefined {
     const writtenFolders = new Set([...this.written].map((path) => `${dirname(path)}/`));
     const [inputs, outputs]: [[string, string][], string[]] = [[], []];
     for (const [path, first] of this.seen) {
       const [last, isWritten] = [signatureOf(path), this.written.has(path)];
-      const isTemporary = path.startsWith(dirname(temporaryFolder));
-      if (isWritten && LOG.test(path)) continue;
-      if (isWritten && last.startsWith('file')) {
-        // A write to an existing file that left it unchanged went to the testbed's private copy.
-        if ((isTemporary || first === last) && classifyFile(path, project) !== 'disposable') return undefined;
-        if (!isTemporary) outputs.push(path);
-      }
-      if (isTemporary) continue;
+      if (path.startsWith(dirname(temporaryFolder)) || (isWritten && LOG.test(path))) continue;
+      if (isWritten && first !== last && last.startsWith('file')) outputs.push(path);
       if (first !== last && !isWritten && !writtenFolders.has(path)) return undefined;
       inputs.push([path, last]);
     }

@@ -57,12 +57,18 @@ test('testbeds and runs share a migration and its time of day until one of its i
   expect(await run()).toMatchObject([{ value: 'bcde' }]);
 });
 
-test('a migration runs again if a file that it wrote is gone', async () => {
-  migrateWith('echo 1 > client.js');
-  await run();
-  rmSync(join(project.directory, 'client.js'));
-  await run();
-  expect(readdirSync(project.directory)).toContain('client.js');
+test('the files of a migration stay private, and are cached with its result', async () => {
+  migrateWith('rm old; mkdir client; cat /proc/sys/kernel/random/uuid > client/id');
+  project.write('old', '');
+  const filesOfRun = async (): Promise<string> => {
+    const testbed = await (await project.startRun('postgres', { command: ['sh', 'migrate.sh'] })).open();
+    await testbed.recreate();
+    return (await testbed.runCheck('cat client/id; ls', NO_OBSERVATIONS)).output;
+  };
+  const first = await filesOfRun();
+  expect(first).toMatch(/^[\w-]{36}\nclient\nmigrate.sh\nvalue.sh$/);
+  expect(await filesOfRun()).toBe(first);
+  expect(readdirSync(project.directory)).toEqual(['migrate.sh', 'old', 'value.sh']);
 });
 
 test.each(['echo $PORT', 'echo 1 > $TMPDIR/key'])('each testbed runs a migration with: %s', async (value) => {

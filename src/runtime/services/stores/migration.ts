@@ -7,11 +7,11 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { StoreSpec } from '../../../kernel/testbed.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
-import { FileTrace, type Inputs } from './migration-inputs.ts';
+import { FileTrace, type Inputs, LOG } from './migration-inputs.ts';
 import { type Database, readSchema, type Store } from './store.ts';
 
 /** Raise it when the content of an image changes. */
-const IMAGE_FORMAT = 2;
+const IMAGE_FORMAT = 3;
 /** The shell changes these by itself. */
 const SHELL_VARIABLES = ['_', 'SHLVL', 'PWD', 'OLDPWD'];
 /** The commands with which a schema file reads other files, variables or the output of programs. */
@@ -88,13 +88,14 @@ async function applySchema(
   const remedy = `It must set up the empty database at ${schema.urlVariable}, without TLS; env maps other variable names.`;
   await launcher.prepare('The migration', isTraced ? { ...spec, onFile } : spec, remedy);
   if (!isTraced || launcher.isolation.recorded().length > 0) return undefined;
-  const files = trace.finish(spec.directory, spec.env.TMPDIR ?? '');
-  if (files === undefined) return undefined;
+  const files = trace.finish(spec.env.TMPDIR ?? '');
+  const outputs = launcher.isolation.files.migrationOutputs()?.filter((path) => !LOG.test(path));
+  if (files === undefined || outputs === undefined) return undefined;
   const ports = Object.values(variables)
     .flatMap((value) => /(?:^|:)(\d{4,5})(?:\/|$)/.exec(value)?.[1] ?? [])
     .map(Number);
   const dumps = await Promise.all(stores.map((store) => store.dumpText().catch(() => undefined)));
-  for (const path of [...dumps, ...files.outputs])
+  for (const path of [...dumps, ...files.outputs, ...outputs])
     if (path === undefined || (await mentionsTestbed(path, ports, spec.env.TMPDIR ?? ''))) return undefined;
   return files.inputs;
 }

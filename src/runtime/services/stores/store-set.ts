@@ -115,6 +115,7 @@ export class StoreSet {
   private async openFrom(image: Image | undefined, connect: Connect, key?: string): Promise<Image | undefined> {
     if (image === undefined) return this.createImage(connect, key);
     this.loaded = image;
+    this.context.launcher.isolation.files.loadMigrated(join(image.folder, 'files'));
     await this.load(this.all);
     await connect();
     return image;
@@ -129,6 +130,7 @@ export class StoreSet {
     await activity.idle(stores.map(({ name }) => name));
     const image = { folder: launcher.host.dataFolder('image'), wallMs: Date.now(), batch: this.batch };
     for (const store of stores) await store.seal(join(image.folder, store.name));
+    launcher.isolation.files.saveMigrated(join(image.folder, 'files'));
     const isWorthCaching = schemasOf(launcher).some(
       (schema) => 'command' in schema || this.batch !== undefined || Date.now() - startMs >= CACHED_SCHEMA_MS_MIN,
     );

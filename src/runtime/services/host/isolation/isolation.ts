@@ -4,9 +4,9 @@ import { basename, resolve } from 'node:path';
 import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Activity } from '../activity.ts';
+import { FilePolicy } from '../files/file-policy.ts';
 import { readProcLink } from '../proc-files.ts';
 import { decodeAddress, parseAddress } from './addresses.ts';
-import { FilePolicy } from './file-policy.ts';
 import { NetworkPolicy } from './network-policy.ts';
 import { Redirects } from './redirects.ts';
 import type { IsolationSetup } from './setup.ts';
@@ -20,6 +20,8 @@ const NO_TELEMETRY = {
   NEXT_TELEMETRY_DISABLED: '1',
   npm_config_update_notifier: 'false',
 };
+const NETWORK_CALLS = ['connect', 'send', 'bind'];
+const READ_CALLS = ['trace', 'examine', 'list', 'execute', 'watch'];
 const WRITE_FLAGS = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT;
 
 export interface IsolatedSpec extends ProcessSpec {
@@ -39,7 +41,7 @@ export class Isolation {
 
   constructor(setup: IsolationSetup, activity: Activity, isTestbedPort: (port: number) => boolean) {
     this.isOn = setup.supervisor !== undefined;
-    this.files = new FilePolicy(setup);
+    this.files = new FilePolicy(setup, activity.monitor);
     this.network = new NetworkPolicy(setup, activity, isTestbedPort, this.redirects);
     this.setup = setup;
     this.spec = setup.spec;
@@ -67,7 +69,7 @@ export class Isolation {
     const scope = spec.onFile ? 'trace' : projects.includes(spec.directory) ? 'files' : 'network';
     return {
       ...spec,
-      command: [supervisor, scope, this.files.watchedNames, ...spec.command],
+      command: [supervisor, scope, this.files.view.folder, ...spec.command],
       wrappers: 1,
       onChannel: (channel) =>
         serveSupervisor(this.activity.watch(channel, owner), async (call) => {
@@ -89,11 +91,14 @@ export class Isolation {
 
   close(): void {
     this.network.close();
+    this.files.close();
   }
 
   private decide(call: SystemCall, launch: Launch): Decision | Promise<Decision> {
     const { operation, thread, first } = call;
-    if (operation === 'examine') return 'proceed';
+    if (operation === 'trace') return 'proceed';
+    if (NETWORK_CALLS.includes(operation) && decodeAddress(first, thread).port !== undefined)
+      this.files.store.onNetwork(launch);
     if (operation === 'bind') {
       const sinkPort = this.redirects.listenerPortFor(launch.owner, decodeAddress(first, thread));
       return sinkPort === undefined ? 'proceed' : { sinkPort };
@@ -107,7 +112,7 @@ export class Isolation {
       this.uninspectable = [{ kind: operation, process: caller.process, target: launch.owner }];
       return { error: 'EPERM' };
     }
-    if (ENV_FILE.test(first.toString())) this.setup.envFiles.add(absolutePath(first));
+    if (operation === 'open' && ENV_FILE.test(first.toString())) this.setup.envFiles.add(resolve(first.toString()));
     return this.files.decide(call, caller);
   }
 }
@@ -118,12 +123,9 @@ function reportFiles(
 ): void {
   const program = readProcLink(`${thread}/exe`);
   if (program !== '') onFile(program, false, false);
-  if (operation === 'connect' || operation === 'send' || operation === 'bind') return;
-  const isWrite = operation === 'open' ? (number & WRITE_FLAGS) !== 0 : operation !== 'examine';
-  for (const path of [first, second])
-    if (path.length > 0) onFile(absolutePath(path), isWrite, operation === 'open' || (!isWrite && number === 1));
-}
-
-function absolutePath(path: Buffer): string {
-  return resolve(path.toString().replace(/^\/proc\/(\d+\/(?:cwd|fd\/\d+))/, (_, link: string) => readProcLink(link)));
+  if (NETWORK_CALLS.includes(operation)) return;
+  const isWrite = operation === 'open' ? (number & WRITE_FLAGS) !== 0 : !READ_CALLS.includes(operation);
+  const isOpen = operation === 'open' || (operation === 'trace' && number === 1);
+  for (const path of operation === 'rename' || operation === 'link' ? [first, second] : [first])
+    if (path.length > 0) onFile(resolve(path.toString()), isWrite, isOpen);
 }

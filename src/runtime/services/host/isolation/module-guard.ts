@@ -1,4 +1,8 @@
 /** The module of a check or stub runs inside quorate, where no supervisor watches it, so it gets no API that reaches outside. */
+import { fileURLToPath } from 'node:url';
+import { hasPrivateVersion } from '../files/file-policy.ts';
+
+const FILE_READS = /^(?:read(?:File|dir|link)|l?stat|exists|access|createReadStream)/;
 const FILE_CHANGES = /^(?:write|append|truncate|rm|unlink|rename|copy|cp|open|createWriteStream|WriteStream)/;
 const HTTP_CALLS = /^(?:request|get|connect|ClientRequest)$/;
 const SOCKET_CALLS = /^(?:connect|createConnection|createSocket|(?:TLS)?Socket)$/;
@@ -48,9 +52,21 @@ function guard(name: string, value: unknown, explain: (call: string) => string):
     get: (target, key) => {
       if (refused.test(String(key))) return refusalOf(explain(`${name}.${String(key)}`));
       const member: unknown = Reflect.get(target, key);
+      if (refused === FILE_CHANGES && FILE_READS.test(String(key)) && typeof member === 'function')
+        return new Proxy(member, {
+          apply: (read, self, args) => Reflect.apply(read, self, requireRealFile(args, explain)),
+        });
       return key === 'promises' && member ? guard(name, member, explain) : member;
     },
   });
+}
+
+/** A module would see the original of a file that the service has changed in its private view. */
+function requireRealFile(args: readonly unknown[], explain: (call: string) => string): readonly unknown[] {
+  const path = args[0] instanceof URL ? fileURLToPath(args[0]) : args[0];
+  if (typeof path === 'string' && hasPrivateVersion(path))
+    throw new Error(explain(`${path}, which the test has changed`));
+  return args;
 }
 
 /** The result is no arrow function, so that it can stand for a class. */

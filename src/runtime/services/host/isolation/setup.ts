@@ -22,7 +22,7 @@ export interface IsolationSetup {
   readonly supervisor: string | undefined;
   /** The listed hosts and sockets. Each name is resolved once, so the processes get exactly the allowed addresses. */
   readonly external: readonly (Address & { readonly ips: readonly string[] })[];
-  /** The files and folders that the test has created. */
+  /** The entries that the test has added to compiler caches. */
   readonly created: Set<string>;
   /** The `.env` files beside the test file, and those that a process has opened. */
   readonly envFiles: Set<string>;
@@ -61,7 +61,7 @@ async function buildSupervisor(folder: string): Promise<string> {
   const path = join(folder, 'quorate-isolation');
   copyFileSync(await compileC(SUPERVISOR, programEnvironment(process.env), folder), path);
   chmodSync(path, 0o755);
-  await runCommand(path, ['files', folder, path], folder, {});
+  await runCommand(path, ['network', folder, path], folder, {});
   return path;
 }
 

@@ -14,19 +14,27 @@ export interface SystemCall {
     | 'send'
     | 'open'
     | 'examine'
-    | 'create'
+    | 'trace'
+    | 'list'
+    | 'execute'
+    | 'watch'
+    | 'set-attribute'
+    | 'set-times'
+    | 'mkdir'
+    | 'mknod'
+    | 'symlink'
+    | 'rmdir'
     | 'truncate'
     | 'unlink'
     | 'rename'
     | 'link'
-    | 'sqlite-write'
     | 'uninspectable';
   readonly thread: number;
-  /** The flags of `open` and `rename`, the length of `truncate`, or 1 for a UDP socket. */
+  /** The flags of a file call, the mode of `mkdir`, the cursor of `list`, or 1 for a UDP socket or a traced open. */
   readonly number: number;
   /** A socket address or a path. */
   readonly first: Buffer;
-  /** The start of a datagram, or the destination of `rename` and `link`. */
+  /** The start of a datagram, the destination of `rename` and `link`, the target of `symlink`, or the capacity of `list`. */
   readonly second: Buffer;
 }
 
@@ -41,12 +49,13 @@ export interface Caller extends Pick<Escape, 'process'> {
   readonly launch: Launch;
 }
 
-/** `skip` reports success without executing the call. */
+/** `skip` reports success without executing the call. `location` replaces its path, and a new file gets the call's mode. */
 export type Decision =
   | 'proceed'
   | 'skip'
   | { readonly error: keyof typeof constants.errno }
-  | { readonly openInstead: string }
+  | { readonly location: string; readonly isNew?: boolean }
+  | { readonly records: Buffer; readonly cursor: number }
   | { readonly sinkPort: number };
 
 export function serveSupervisor(channel: Socket, decide: (call: SystemCall) => Promise<Decision>): void {
@@ -77,5 +86,7 @@ function encode(decision: Decision): string {
   if (decision === 'proceed') return 'p';
   if (decision === 'skip') return 'r 0';
   if ('error' in decision) return `r -${constants.errno[decision.error]}`;
-  return 'sinkPort' in decision ? `s ${decision.sinkPort}` : `o 0 ${decision.openInstead}`;
+  if ('sinkPort' in decision) return `s ${decision.sinkPort}`;
+  if ('records' in decision) return `l ${decision.cursor} ${decision.records.toString('hex')}`;
+  return `o ${decision.isNew ? 1 : 0} ${Buffer.from(decision.location).toString('hex')}`;
 }

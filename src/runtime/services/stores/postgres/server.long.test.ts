@@ -32,6 +32,7 @@ beforeAll(() => {
 
 describe('dumps', () => {
   beforeAll(async () => {
+    project.writablePaths.push('folder', ...Object.keys(DUMPS));
     const testbed = await project.open('postgres', ORIGINAL);
     const script = Object.entries(DUMPS).map(([file, command]) => `${command} ${file}`);
     expect(await testbed.runCheck(['sh', '-ec', script.join('\n')], NO_OBSERVATIONS)).toMatchObject({

@@ -91,8 +91,8 @@ class Postgres implements Database {
   }
 
   async loadSchema(path: string): Promise<void> {
-    const { host, spec } = this.context.launcher;
-    const copy = join(host.folder('schema'), basename(path));
+    const { host, spec, isolation } = this.context.launcher;
+    const copy = join(isolation.files.addStoreFolder(host.folder('schema')), basename(path));
     let text = readSchema(resolve(spec.directory, path)).toString('latin1');
     // The custom, directory and tar formats of pg_dump.
     if (/^(?:PGDMP|toc\.dat\0)/.test(text)) {
@@ -113,7 +113,8 @@ class Postgres implements Database {
   }
 
   async dumpText(): Promise<string> {
-    const path = join(this.context.launcher.host.folder('dump'), 'dump.sql');
+    const { host, isolation } = this.context.launcher;
+    const path = join(isolation.files.addStoreFolder(host.folder('dump')), 'dump.sql');
     await this.runClient('pg_dumpall', ['--no-sync', '-f', path]);
     return path;
   }

@@ -42,6 +42,7 @@ export const CLIENTS: Record<StoreName, Connect> = {
 export class StoreProject {
   readonly root = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-store-')));
   readonly directory = join(this.root, 'project');
+  readonly writablePaths: string[] = [];
   private stop = (): void => {};
 
   write(name: string, text: string): void {
@@ -55,7 +56,8 @@ export class StoreProject {
     const { directory } = this;
     const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' });
     const stores = { [name]: { ...STORES[name], isExposed: true, schema, path } };
-    const testbeds = await programs.testbeds!.openTestbeds({ directory, actors: ['A'], commands: [], env: {}, stores, stubs: {}, timeoutMs: 300_000 });
+    const isolation = { ports: [], hosts: [], sockets: [], expectedRefusals: [], writablePaths: this.writablePaths };
+    const testbeds = await programs.testbeds!.openTestbeds({ directory, actors: ['A'], commands: [], env: {}, stores, stubs: {}, timeoutMs: 300_000, isolation });
     this.stop = () => {
       testbeds.close();
       programs.close();

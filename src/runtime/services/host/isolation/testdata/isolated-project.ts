@@ -28,7 +28,7 @@ export function folderWith(files: Readonly<Record<string, string>> = {}): string
   return root;
 }
 
-export async function openProject(directory: string, listed: Partial<IsolationSpec> = {}): Promise<Project> {
+export async function openProject(directory: string, listed: Partial<IsolationSpec> = {}, hasSnapshot = true): Promise<Project> {
   const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' });
   onTestFinished(() => programs.close());
   invariant(programs.testbeds !== undefined, 'Linux has testbeds');
@@ -37,7 +37,7 @@ export async function openProject(directory: string, listed: Partial<IsolationSp
   const testbeds = await programs.testbeds.openTestbeds(spec);
   onTestFinished(() => testbeds.close());
   const testbed = await testbeds.open();
-  await testbed.snapshot();
+  if (hasSnapshot) await testbed.snapshot();
   return {
     testbed,
     run: (command, actor = 'A') => new Promise((resolve) => testbed.start(actor, command, resolve)),

@@ -1,0 +1,256 @@
+/** Routes the file calls of a testbed to its private view, apart from the paths that the test may really change. */
+import { constants, existsSync, mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import type { Escape } from '../../../../kernel/testbed.ts';
+import { wildcardPattern } from '../isolation/paths.ts';
+import type { IsolationSetup } from '../isolation/setup.ts';
+import type { Caller, Decision, Launch, SystemCall } from '../isolation/supervisor-channel.ts';
+import type { ThreadMonitor } from '../thread-monitor.ts';
+import { canonicalPath, failCall, isWithin, statOf } from './entries.ts';
+import { type CallRules, FileCall } from './file-call.ts';
+import { FileStore } from './file-store.ts';
+import { type Entry, FileView, type ResolvedEntry } from './file-view.ts';
+import { applyLayer, saveLayer } from './layers.ts';
+import { Listings } from './listings.ts';
+import { canWrite } from './open-files.ts';
+import { ToolchainFiles } from './toolchain-files.ts';
+
+const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW } = constants;
+const PSEUDO_FILE = /^\/(?:dev\/(?!shm(?:\/|$))|sys\/|proc\/)/;
+/** Each of these variables names a file in a folder that quorate shares with its libraries in the process. */
+const HOOK_VARIABLES = ['VIRTUAL_CLOCK', 'VIRTUAL_WALL_CLOCK', 'SOURCE_TRACE_LOG'];
+
+const openPolicies = new Set<FilePolicy>();
+
+/** Whether a running test has changed the file, or an entry of the folder, in a way that quorate's own process cannot see. */
+export function hasPrivateVersion(name: string): boolean {
+  const path = canonicalPath(resolve(name));
+  return [...openPolicies].some(({ view }) => view.lookUp(path).location !== path || existsSync(view.root + path));
+}
+
+export class FilePolicy {
+  readonly view: FileView;
+  readonly store: FileStore;
+  readonly escapes = new Map<string, Escape>();
+  /** The existing files that the processes have overwritten, renamed or deleted in the view. */
+  readonly preserved = new Set<string>();
+  private readonly listings: Listings;
+  private readonly project: string;
+  private readonly writable: readonly RegExp[];
+  private readonly created: Set<string>;
+  private readonly substitutes = new Map<string, string>();
+  private readonly reserved = new Map<string, (process: string) => void>();
+  private readonly storeFolders: string[] = [];
+  private readonly temporaryFolders = new Set<string>();
+  private readonly environments = new WeakMap<
+    Launch,
+    { readonly toolchain: ToolchainFiles; readonly hooks: readonly string[] }
+  >();
+  /** The paths that migrations have changed. */
+  private readonly migrated = new Set<string>();
+
+  constructor({ spec: { directory, isolation }, created, folder }: IsolationSetup, monitor: ThreadMonitor) {
+    this.project = realpathSync(directory);
+    this.writable = (isolation?.writablePaths ?? []).map((path) =>
+      wildcardPattern(path.startsWith('$TMPDIR') ? path : canonicalPath(resolve(this.project, path))),
+    );
+    this.created = created;
+    this.view = new FileView(mkdtempSync(`${folder}-view-`));
+    this.listings = new Listings(this.view);
+    this.store = new FileStore(this.view, monitor, (path) => this.displayName(path));
+    openPolicies.add(this);
+  }
+
+  /** An embedded store redirects `path` into `folder`, so a process that still opens it has bypassed the store. */
+  reserve(path: string, folder: string, onBypass: (process: string) => void): void {
+    this.reserved.set(canonicalPath(path), onBypass);
+    this.addStoreFolder(folder);
+    for (const name of [path, canonicalPath(path)]) this.view.names.add(name);
+  }
+
+  /** Keeps a temporary folder out of the view, so that quorate can read what a store's client writes there. */
+  addStoreFolder(folder: string): string {
+    this.storeFolders.push(realpathSync(folder));
+    return folder;
+  }
+
+  isStoreFile(path: string): boolean {
+    return this.storeFolders.some((folder) => isWithin(folder, path));
+  }
+
+  /** A process that reads or appends to any file with this base name gets `path` instead. */
+  substitute(name: string, path: string): void {
+    this.substitutes.set(name, path);
+    this.view.names.add(name);
+  }
+
+  decide({ operation, thread, number, first, second }: SystemCall, caller: Caller): Decision {
+    const [name, other] = [first.toString(), second.toString()];
+    const { toolchain, hooks } = this.environmentOf(caller.launch);
+    if (other === '' && (this.isStoreFile(dirname(name)) || hooks.includes(dirname(name)))) return 'proceed';
+    const call = new FileCall(this.view, this.rulesFor(caller));
+    const entry = (path = name): ResolvedEntry => this.view.resolve(path, false, thread);
+    const target = (): ResolvedEntry => this.view.resolve(name, !(number & O_NOFOLLOW) || name.endsWith('/'), thread);
+    // A name that is not UTF-8 cannot be looked up, so it may be any file.
+    if (`${name}${operation === 'list' ? '' : other}`.includes('\ufffd')) return this.refuse(name, caller);
+    switch (operation) {
+      case 'open': {
+        const file = number & O_CREAT && number & O_EXCL ? entry() : target();
+        return this.intercept(name, file, number, caller) ?? call.open(file, number);
+      }
+      case 'list':
+        this.rulesFor(caller).onAccess(entry(), 'list');
+        return this.listings.read(entry(), number, second.readUInt32LE());
+      case 'execute':
+        this.store.onExecute(caller.launch);
+        return call.read(target(), 'read');
+      case 'set-times':
+        // Go marks each cache entry that it uses, which is not worth a copy.
+        return toolchain.isCompilerCache(name) ? 'skip' : call.setAttribute(target(), 'write');
+      case 'set-attribute':
+        return call.setAttribute(target(), 'append');
+      case 'truncate':
+      case 'watch':
+      case 'mknod':
+        return call[operation](target());
+      case 'mkdir':
+        return call.mkdir(entry(), number);
+      case 'symlink':
+        return call.symlink(entry(), other);
+      case 'link':
+        return call.link(target(), entry(other));
+      case 'unlink':
+      case 'rmdir':
+        return call.remove(entry(), operation === 'rmdir');
+      case 'rename':
+        return call.rename(entry(), entry(other), number);
+      default:
+        return call.read(target(), 'examine');
+    }
+  }
+
+  /** The private files of the migrations so far. Undefined if one is in a temporary folder, whose name is the testbed's own. */
+  migrationOutputs(): string[] | undefined {
+    const files = [...this.migrated].map((path) => this.view.lookUp(path)).filter(({ stats }) => stats?.isFile());
+    return files.some(({ path }) => this.isTemporary(path)) ? undefined : files.map(({ location }) => location);
+  }
+
+  saveMigrated(folder: string): void {
+    saveLayer(
+      this.view,
+      [...this.migrated].filter((path) => !this.isTemporary(path)),
+      folder,
+    );
+    this.migrated.clear();
+  }
+
+  loadMigrated(folder: string): void {
+    applyLayer(this.view, folder);
+  }
+
+  /** Call it at the end of a schedule. */
+  recordSharedFiles(): void {
+    for (const { path, writer, peer } of this.store.sharedFiles())
+      this.record({ kind: 'shared-file', process: writer, peer }, path);
+  }
+
+  close(): void {
+    openPolicies.delete(this);
+  }
+
+  private intercept(name: string, entry: Entry, flags: number, { process }: Caller): Decision | undefined {
+    if (this.reserved.has(entry.path)) {
+      this.reserved.get(entry.path)?.(process);
+      return { error: 'EROFS' };
+    }
+    const location = this.substitutes.get(basename(name));
+    const isUnchanged = entry.stats?.isFile() && entry.location === entry.path;
+    return location !== undefined && isUnchanged && (flags & O_APPEND || !canWrite(flags)) ? { location } : undefined;
+  }
+
+  private rulesFor(caller: Caller): CallRules {
+    const { launch } = caller;
+    const { store } = this;
+    const { toolchain } = this.environmentOf(launch);
+    const isState = (path: string): boolean => !toolchain.has(path) && !this.isDeclared(path);
+    const notePreserved = ({ path }: Entry): void => {
+      if (isState(path) && statOf(path)?.isFile()) this.preserved.add(this.displayName(path));
+    };
+    return {
+      isInPlace: (entry) => this.isInPlace(entry, launch),
+      requireRealFolder: (path) => void mkdirSync(path, { recursive: true }),
+      onAccess: (entry, access) => {
+        if (access === 'write') notePreserved(entry);
+        if (isState(entry.path)) store.onAccess(entry.path, launch, access);
+      },
+      onChange: ({ path }) => {
+        if (store.isMigrating && isState(path)) this.migrated.add(path);
+        store.onChange(path, launch, isState(path));
+      },
+      onOpen: (entry, flags, file) => {
+        if (flags & constants.O_TRUNC) notePreserved(entry);
+        if (isState(entry.path)) store.onOpen(entry, launch, flags, file);
+      },
+      refuse: (path) => this.refuse(path, caller),
+    };
+  }
+
+  private isInPlace({ path, location, stats }: Entry, launch: Launch): boolean {
+    if (location !== path) return false;
+    const { toolchain, hooks } = this.environmentOf(launch);
+    const isOurs = [this.view.folder, ...hooks, ...this.storeFolders].some((folder) => isWithin(folder, path));
+    if (isOurs || PSEUDO_FILE.test(path) || this.isDeclared(path)) return true;
+    if (this.isTemporary(path) && toolchain.has(path)) return true;
+    if (!toolchain.isCompilerCache(path)) return false;
+    if (stats === undefined && existsSync(dirname(path))) this.created.add(path);
+    return this.created.has(path) && !stats?.isDirectory();
+  }
+
+  private isDeclared(path: string): boolean {
+    if (this.writable.length === 0) return false;
+    // A journal must be where its database is.
+    const names = [path, this.portablePath(path)].flatMap((name) => [
+      name,
+      name.replace(/(?:-journal|-wal|-shm|\.wal)$/, ''),
+    ]);
+    return this.writable.some((pattern) => names.some((name) => pattern.test(name)));
+  }
+
+  private isTemporary(path: string): boolean {
+    return isWithin(dirname(this.view.folder), path);
+  }
+
+  private environmentOf(launch: Launch): NonNullable<ReturnType<FilePolicy['environments']['get']>> {
+    const { env } = launch;
+    const known = this.environments.get(launch);
+    if (known !== undefined) return known;
+    if (env.TMPDIR) this.temporaryFolders.add(canonicalPath(resolve(this.project, env.TMPDIR)));
+    const hooks = HOOK_VARIABLES.flatMap((name) => env[name] || []).map((path) => canonicalPath(dirname(path)));
+    const environment = { toolchain: new ToolchainFiles(env, this.project), hooks };
+    this.environments.set(launch, environment);
+    return environment;
+  }
+
+  private refuse(path: string, { process }: Caller): never {
+    this.record({ kind: 'protected-file', process }, path);
+    return failCall('EROFS');
+  }
+
+  private record(access: Pick<Escape, 'kind' | 'process' | 'peer'>, path: string): void {
+    const target = this.displayName(path);
+    const key = `${access.kind} ${dirname(path)}`;
+    // One file stands for its folder, because generated names differ in each schedule.
+    if (!this.escapes.has(key))
+      this.escapes.set(key, { ...access, target, allowance: `writable_paths: [${JSON.stringify(target)}]` });
+  }
+
+  private displayName(path: string): string {
+    return isWithin(this.project, path) ? relative(this.project, path) : this.portablePath(path);
+  }
+
+  /** The temporary folder has another name in each run. */
+  private portablePath(path: string): string {
+    const folder = [...this.temporaryFolders].find((each) => isWithin(each, path));
+    return folder === undefined ? path : join('$TMPDIR', relative(folder, path));
+  }
+}

@@ -1,0 +1,51 @@
+/** Finds the files that two actors use in one schedule while one of them writes. No schedule orders these accesses. */
+import { dirname } from 'node:path';
+
+/** `examine` is a call such as stat, and `list` reads a folder. */
+export type Access = 'examine' | 'list' | 'read' | 'append' | 'write';
+/** What a descriptor was used for is known only at the end of the schedule. */
+export type Use = Access | (() => readonly Access[]);
+
+interface SharedFile {
+  readonly path: string;
+  readonly writer: string;
+  readonly peer: string;
+}
+
+export class Sharing {
+  private readonly uses = new Map<string, Map<string, Set<Use>>>();
+
+  add(path: string, actor: string, use: Use): void {
+    const users = this.uses.get(path) ?? new Map<string, Set<Use>>();
+    this.uses.set(path, users.set(actor, (users.get(actor) ?? new Set<Use>()).add(use)));
+  }
+
+  clear(): void {
+    this.uses.clear();
+  }
+
+  sharedFiles(): SharedFile[] {
+    return [...this.uses].flatMap(([path, users]) => {
+      const listers = [...(this.uses.get(dirname(path)) ?? [])].flatMap(([actor, uses]) =>
+        uses.has('list') ? actor : [],
+      );
+      const actors = [...new Set([...users.keys(), ...listers])].sort();
+      if (actors.length < 2) return [];
+      const accesses = actors.map((actor) => ({
+        actor,
+        kinds: [...(users.get(actor) ?? [])].flatMap((use) => (typeof use === 'string' ? use : use())),
+      }));
+      for (const writer of accesses) {
+        const peer = accesses.find((each) => each !== writer && affects(writer.kinds, each.kinds));
+        if (peer !== undefined) return { path, writer: writer.actor, peer: peer.actor };
+      }
+      return [];
+    });
+  }
+}
+
+/** Appends commute unless the file is read. A logger examines its file to create or rotate it. */
+function affects(writer: readonly Access[], peer: readonly Access[]): boolean {
+  const observes = peer.includes('read') || (peer.includes('examine') && !peer.includes('append'));
+  return writer.includes('write') || (writer.includes('append') && observes);
+}
