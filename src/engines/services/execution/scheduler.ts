@@ -147,6 +147,7 @@ export class Scheduler implements ClientContext {
       if (flags.hasEffect && !exchange.isPoll) this.lastEffectMs = this.nowMs;
       onDone?.(exchange);
     };
+    if (point.role !== 'response') this.testbed.onStep?.(point.actor, callee ?? process);
     release(fate, onReply, point.actor, callee, outcome);
     const awaitsReply = point.role === 'round-trip' && fate !== 'lose-request';
     if (!awaitsReply) {
