@@ -171,7 +171,9 @@ export class ScanSession {
   private async save(): Promise<string> {
     const { progress } = this.result;
     const checkpoint = progress && structuredClone({ ...progress, undecided: progress.undecided.map(this.mask) });
-    return (await this.settings.saved?.save(checkpoint)) ?? '';
+    // A resumed scan would not know of the escapes, and could grant `holds`.
+    const isReliable = this.testbeds.escapes().length === 0;
+    return (await this.settings.saved?.save(isReliable ? checkpoint : undefined)) ?? '';
   }
 }
 
