@@ -91,7 +91,10 @@ export class FileStore {
     if (schedule === undefined || this.obstacle !== undefined) return this.obstacle;
     if (schedule - first > RETAINED_CHANGES_MAX) return 'restarts have replaced many files';
     // A process that was restarted between two schedules needs the files of its own startup.
-    if (this.stopped.some((actor) => this.restarted.has(actor))) return void this.snapshot();
+    if (this.stopped.some((actor) => this.restarted.has(actor))) {
+      this.snapshot();
+      return undefined;
+    }
     try {
       this.obstacle = this.rollBack(schedule);
     } catch (error) {
