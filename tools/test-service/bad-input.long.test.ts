@@ -112,6 +112,7 @@ test('no process or file outlives a killed command', async () => {
     postgres: true,
     redis: true,
     workers: { busy: 'touch started; while :; do :; done' },
+    writable_paths: ['started'],
   });
   const command = spawn(process.execPath, [`${await builtProgram()}/quorate.mjs`, 'test'], {
     cwd,
