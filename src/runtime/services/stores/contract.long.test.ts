@@ -110,6 +110,14 @@ describe.each(SUITES)('%s', (_, suite) => {
     expect(await observe()).toBe(initial);
   });
 
+  test('restore still undoes each write after a recreate', async () => {
+    await redeploy();
+    for (const write of writes) {
+      await apply(write);
+      expect([await testbed.restore(), await observe()], write).toEqual([true, initial]);
+    }
+  });
+
   test.each(unrestorable)('only recreate undoes %s', async (change) => {
     // Only the comparison after the first reset finds a write that bypasses the log.
     const isLogged = !change.includes('sql_log_bin');

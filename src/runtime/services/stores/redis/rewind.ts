@@ -40,6 +40,7 @@ export class Rewinder {
   async load({ keys, settings }: State): Promise<void> {
     const { client } = this;
     await client.attempt(['CLIENT', 'TRACKING', 'OFF']);
+    this.isTracking = false;
     await client.attempt(['FUNCTION', 'FLUSH']);
     for (const user of stringsOf(await client.attempt(['ACL', 'USERS'])))
       if (user !== 'default') await client.call(['ACL', 'DELUSER', user]);
