@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { openTestbed, outputOf, runToExit } from '../testdata/open-testbed.ts';
 import { PendingCalls } from './pending-calls.ts';
@@ -20,9 +21,10 @@ async def main():
     await asyncio.to_thread(urllib.request.urlopen, os.environ['API_URL'] + '/unknown')
 asyncio.run(main())`;
 
-test('round trips get their lines on request, and the user keeps NODE_OPTIONS and sitecustomize', async () => {
+test('round trips get their original lines on request, and the user keeps NODE_OPTIONS and sitecustomize', async () => {
   const files = {
-    'app.cjs': NODE_APP,
+    'app.ts': NODE_APP,
+    'app.cjs': transformSync(NODE_APP, { minify: true, sourcemap: 'inline', sourcefile: 'app.ts' }).code,
     'app.py': PYTHON_APP,
     'node_modules/knex/index.js': BUILDER,
     'own/hook.cjs': "console.log('node')",
@@ -35,7 +37,7 @@ test('round trips get their lines on request, and the user keeps NODE_OPTIONS an
   testbed.traceSources(true);
   const traced = await runToExit(testbed, 'node app.cjs && python3 app.py');
   expect(traced.map(({ source }) => source && `${source.file}:${source.line}`)).toEqual([
-    ...[3, 4, 5, 6, 7].map((line) => `app.cjs:${line}`),
+    ...[3, 4, 5, 6, 7].map((line) => `app.ts:${line}`),
     'app.py:3',
     undefined,
   ]);

@@ -3,10 +3,10 @@
  * Stack traces end at thenables and at calls without `await`, so each promise remembers the location that led to it.
  */
 'use strict';
-const { existsSync, openSync, writeSync } = require('node:fs');
+const { existsSync, openSync, readFileSync, writeSync } = require('node:fs');
 const { Agent } = require('node:http');
 const Module = require('node:module');
-const { fileURLToPath } = require('node:url');
+const { fileURLToPath, pathToFileURL } = require('node:url');
 const { promiseHooks } = require('node:v8');
 
 const FRAMES_MAX = 30;
@@ -38,6 +38,7 @@ const DRIVERS = [
 
 const origins = new WeakMap();
 const seen = new WeakSet();
+const sourceMaps = new Map();
 let currentOrigin;
 let logFile;
 let isStarting = true;
@@ -144,12 +145,32 @@ function originOf(sites) {
 /** A loader that compiles in memory registers source maps (tsx), or formats stack traces itself (ts-node). */
 function locate(site) {
   const name = site.getFileName();
-  const entry = Module.findSourceMap(name)?.findEntry(site.getLineNumber() - 1, site.getColumnNumber() - 1);
+  const entry = (Module.findSourceMap(name) ?? sourceMapOf(name))?.findEntry(
+    site.getLineNumber() - 1,
+    site.getColumnNumber() - 1,
+  );
   if (entry?.originalSource) return { file: toPath(entry.originalSource), line: entry.originalLine + 1 };
   const formatted = Error.prepareStackTrace?.(new Error('location'), [site]);
   const [, file, line] = /[( ]((?:file:)?\/.*):(\d+):\d+\)?$/.exec(formatted) ?? [];
   if (file) return { file: toPath(file), line: Number(line) };
   return /\.[cm]?tsx?$/.test(name) ? undefined : { file: toPath(name), line: site.getLineNumber() };
+}
+
+/** Node.js reads the map of a compiled file only with --enable-source-maps, which would slow the whole startup. */
+function sourceMapOf(name) {
+  if (sourceMaps.has(name)) return sourceMaps.get(name);
+  sourceMaps.set(name, undefined);
+  quietly(() => {
+    const file = pathToFileURL(toPath(name));
+    const [, reference] = /\/\/# sourceMappingURL=(\S+)\s*$/.exec(readFileSync(file, 'utf8'));
+    const isInline = reference.startsWith('data:');
+    const base = isInline ? file : new URL(reference, file);
+    const map = JSON.parse(isInline ? Buffer.from(reference.split(',')[1], 'base64') : readFileSync(base));
+    const sources = map.sources.map((source) => new URL([map.sourceRoot, source].filter(Boolean).join('/'), base));
+    if (sources.some((source) => existsSync(source)))
+      sourceMaps.set(name, new Module.SourceMap({ ...map, sources: sources.map(String) }));
+  });
+  return sourceMaps.get(name);
 }
 
 function toPath(name) {
