@@ -34,6 +34,7 @@ export interface TestFile {
   /** The working directory of the file's commands. */
   readonly directory: string;
   readonly document: unknown;
+  readonly text: string;
 }
 
 /** Options for starting a command of a server test. */

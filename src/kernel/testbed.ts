@@ -28,6 +28,8 @@ export interface TestbedSpec {
   /** The limit in real time for a migration, a check, or a process that stays busy. */
   readonly timeoutMs: number;
   readonly isolation?: IsolationSpec;
+  /** Extends the names that `SecretDetector` knows. */
+  readonly secretNames?: readonly string[];
 }
 
 /** One of several services. The `stores` of the testbed list its stores too, as `SERVICE.KIND` and without a schema. */
@@ -67,7 +69,7 @@ export interface ViewSpec {
   /** The columns that a report shows. */
   readonly shown: readonly string[];
   /** The columns by which two states are compared. The `ttl` of an entry that never expires is null. */
-  readonly entry: { readonly key: string; readonly value: string; readonly ttl?: string };
+  readonly entry: { readonly key: string; readonly value: string; readonly ttl?: string; readonly isDocument?: true };
   /** For a broker, the columns with the destination of a message and the number of its deliveries. */
   readonly message?: { readonly destination: string; readonly deliveries: string };
 }
@@ -232,8 +234,7 @@ export interface Exit {
 
 export interface Table {
   readonly rows: readonly Row[];
-  /** Columns that hold serial numbers, references to them, times or UUIDs. */
-  readonly generated: readonly string[];
+
   /** For each serial column and each reference to one, that serial column as `table.column`. */
   readonly serials?: Readonly<Record<string, string>>;
 }
@@ -317,6 +318,8 @@ export interface Testbed {
   setAvailable(target: string, isAvailable: boolean): void;
   /** Moves the clock, fires the timers of all but the `suspended` actors, and settles. */
   advance(ms: number, suspended: readonly string[]): Promise<void>;
+  /** Moves only the time of day, until the next `restore`. */
+  shiftWallClock(ms: number): void;
   /** Returns the part of a jump that no client of a store takes for a failure. */
   limitJump(ms: number): number;
   /** Advancing by the smallest `remainingMs` skips no timer. Includes the timers of suspended actors. */

@@ -10,7 +10,7 @@ import { runServiceTest } from './service-test.ts';
 const INLINE_DOCUMENT = /\n|^\s*(?:\{.*:|\w+: )/;
 
 export async function handleTestService(input: ServiceRequest, context: TestContext): Promise<TestReport | ScanReport> {
-  const { scan, ...test } = input;
+  const { scan, only: _, ...test } = input;
   const { file } = test;
   if (INLINE_DOCUMENT.test(file)) failOnInlineTest(file);
   const source = await requireServers(context.programs).readTestFile({ file });

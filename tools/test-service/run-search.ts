@@ -1,8 +1,9 @@
 /** Runs a search or scenario until it ends, or until its budget, an interrupt or the deadline of the call stops it. */
 
 import type { ServicePlan } from '../../src/engines/services/plans/service-plan.ts';
-import { type SearchOptions, searchService } from '../../src/engines/services/search/search.ts';
 import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
+import type { TestOptions } from '../../src/engines/services/search/search-service.ts';
+import { searchService } from '../../src/engines/services/search/search-service.ts';
 import type { IsolatedTestbeds } from '../../src/kernel/testbed.ts';
 import type { TestContext } from '../testing/context.ts';
 import type { TestRequest } from '../testing/schema.ts';
@@ -14,11 +15,11 @@ import { SearchProgress } from './search-progress.ts';
 /** Without a budget, the search finishes the first deviation, and tries a second until this time has passed. */
 const SECONDS_DEFAULT = 15;
 /** One thread drives all testbeds, and cannot keep more of them busy. */
-const TESTBEDS_DEFAULT_MAX = 8;
+export const TESTBEDS_DEFAULT_MAX = 8;
 const REPORT_RESERVE_MS = 1_500;
 const SAVE_INTERVAL_MS = 5_000;
 
-export type SearchSettings = Pick<SearchOptions, 'faults' | 'depth' | 'shard' | 'scenario' | 'runs'> &
+export type SearchSettings = Pick<TestOptions, 'onSerialResults' | 'faults' | 'depth' | 'shard' | 'scenario' | 'runs'> &
   Pick<TestRequest, 'seconds' | 'schedules' | 'threads'>;
 
 interface SearchOutcome extends Pick<ServiceResult, 'record' | 'stoppedBy'> {

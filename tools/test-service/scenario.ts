@@ -39,9 +39,9 @@ const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
 const EXPECTED =
   'start(nodes, where) first, then hold(node, from or to, at, nodes), release(from, at, type), drop(to or from, at, outcome), partition(from, at, ms), delay(from, at, ms), timeout(node, at), pause(node, at, ms) or crash(node, at)';
 /** The settings of a `start` step. */
-const WHERE: Readonly<Record<string, string | number>> = { replicas: 1, clock: 'exact' };
+const WHERE: Readonly<Record<string, string | number>> = { replicas: 1, clock: 'exact', jobs: 'first' };
 
-export function toScenario({ order, deviations, isShared, isExact }: ServiceSchedule): Scenario {
+export function toScenario({ order, deviations, isShared, isExact, isSpaced }: ServiceSchedule): Scenario {
   const steps = deviations.map(({ kind, actor, at, occurrence, first, pauseMs, outcome, isOptional }): Step => {
     const form = FORMS[kind];
     const options = {
@@ -54,8 +54,12 @@ export function toScenario({ order, deviations, isShared, isExact }: ServiceSche
     };
     return { do: form.do, [form.actor]: actor, at, ...defined(options) };
   });
-  const where = { ...(isShared && { replicas: 1 }), ...(isExact && { clock: 'exact' }) };
-  return { steps: [{ do: 'start', nodes: [...order], ...((isShared || isExact) && { where }) }, ...steps] };
+  const where = {
+    ...(isShared && { replicas: 1 }),
+    ...(isExact && { clock: 'exact' }),
+    ...(isSpaced && { jobs: 'first' }),
+  };
+  return { steps: [{ do: 'start', nodes: [...order], ...((isShared || isExact || isSpaced) && { where }) }, ...steps] };
 }
 
 export function toSchedule({ steps }: Scenario, plan: ServicePlan): ServiceSchedule {
@@ -75,6 +79,7 @@ export function toSchedule({ steps }: Scenario, plan: ServicePlan): ServiceSched
   return {
     ...('replicas' in where && { isShared: true }),
     ...('clock' in where && { isExact: true }),
+    ...('jobs' in where && { isSpaced: true }),
     order: [start?.node ?? [], start?.nodes ?? []].flat(),
     deviations: steps.flatMap((step, index) => (step === start ? [] : toDeviation(step, index))),
   };

@@ -25,6 +25,9 @@ export const serviceRequestSchema = z.strictObject({
     .describe(
       "Finds races without actions or checks, from a HAR file or a YAML list of requests. true: the file's scan: {recording: a command that calls $SERVICE_URL}.",
     ),
+  only: z.string().min(1).optional().describe('Scans only the routes with this text.'),
+  strict: shape.strict,
+  update_serial: shape.update_serial,
   depth: shape.depth.describe("Default: the file's, or quick (the likely schedules)."),
   seconds: shape.seconds.describe('Search budget.'),
   schedules: shape.schedules,

@@ -11,10 +11,7 @@ describe.each(['postgres', 'mysql'])('%s', (kind) => {
   test('a lost update differs from every serial order', async () => {
     const { verdict, rows } = await run({ ...database, actions: [{ post: '/increment', times: 2 }] });
     expect(verdict).toBe('violated');
-    expect(rows).toEqual([
-      'only in this run: counters {"id":"1","n":"1"}',
-      'only in the closest serial order: counters {"id":"1","n":"2"}',
-    ]);
+    expect(rows).toEqual(['counters: n is "1" instead of "2"']);
   });
 
   test('row locks, deadlocks and injected errors lose no update', async () => {

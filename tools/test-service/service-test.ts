@@ -1,10 +1,12 @@
 /** Runs the test file of a service within the budget of the call. */
 
+import { parseDocument } from 'yaml';
 import { handlerOf, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { FAULT_KINDS, type FaultKind } from '../../src/engines/harness/faults/kinds.ts';
 import { SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
 import { describeUndefinedVariables } from '../../src/engines/services/oracles/undefined-variables.ts';
-import { type DeviationKind, isFault } from '../../src/engines/services/schedule.ts';
+import type { ServicePlan } from '../../src/engines/services/plans/service-plan.ts';
+import { type DeviationKind, hasDiverged, isFault } from '../../src/engines/services/schedule.ts';
 import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
 import { fingerprint } from '../../src/kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
@@ -14,6 +16,7 @@ import type { TestFile } from '../../src/kernel/server-services.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import { checkDocument } from '../../src/runtime/registry/check-input.ts';
 import type { TestContext } from '../testing/context.ts';
+import { requireServers } from '../testing/context.ts';
 import { rejectUnsupportedFaults, requestedFaults } from '../testing/driver-support.ts';
 import type { TestReport, TestRequest } from '../testing/schema.ts';
 import { hasArgument, rejectArguments } from '../testing/test-mode.ts';
@@ -36,7 +39,7 @@ export async function runServiceTest(
   const { programs, providedArguments = [] } = context;
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   invariant(programs.testbeds !== undefined, 'a call that can read a test file can open testbeds');
-  const plan = await loadPlan(file, source.directory, programs.testbeds);
+  const plan = await loadPlan({ ...file, strict: request.strict ?? file.strict }, source.directory, programs.testbeds);
   const written = request.scenario ?? request.replay?.scenario;
   const scenario = written && toSchedule(written, plan);
   const isSearch = scenario === undefined;
@@ -53,16 +56,30 @@ export async function runServiceTest(
   } = request;
   const named = requestedFaults({ ...request, faults });
   rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, named, 'faults');
-  if (plan.checks.length === 0 && (scenario?.deviations.some(isFault) ?? named.length > 0)) failWithoutChecks();
+  if (plan.checks.length === 0 && !plan.isAtomic && (scenario?.deviations.some(isFault) ?? named.length > 0))
+    failWithoutChecks();
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
-  const deviations = plan.checks.length === 0 ? [] : faultDeviations({ ...request, faults });
-  const settings = { faults: deviations, depth, shard, scenario, runs, seconds, schedules, threads };
+  const deviations =
+    plan.checks.length === 0 ? deviationsOf(plan.isAtomic ? ['kill'] : []) : faultDeviations({ ...request, faults });
+  const onSerialResults = request.update_serial ? serialUpdater(source, plan, context, notes) : undefined;
+  const settings = { faults: deviations, onSerialResults, depth, shard, scenario, runs, seconds, schedules, threads };
   const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
   const testbeds = await programs.testbeds
     .openTestbeds(plan.testbed)
     .catch((error: unknown) => rethrowWithField(error, file));
   try {
     const { record, stoppedBy, notes: searchNotes } = await runSearch(plan, testbeds, settings, saved, context);
+    if (
+      !isSearch &&
+      file.finding &&
+      !stoppedBy &&
+      record.failure === undefined &&
+      record.shown &&
+      hasDiverged(record.shown)
+    ) {
+      testbeds.close();
+      return await searchInstead(source, request, context);
+    }
     const result = {
       plan,
       ...maskSecrets({ record, escapes: testbeds.escapes() }, testbeds),
@@ -80,7 +97,37 @@ export async function runServiceTest(
   }
 }
 
-function parseShard(text: string): SearchSettings['shard'] {
+/** A fix usually changes the statement that the scenario of a finding names. */
+async function searchInstead(source: TestFile, request: TestRequest, context: TestContext): Promise<TestReport> {
+  const report = await runServiceTest(source, { ...request, scenario: undefined, replay: undefined }, context);
+  return withNotes(report, ['The scenario no longer applies to the code, so its test was searched instead.']);
+}
+
+/** Returns a function that rewrites `finding.serial` in the test file, and says so in `notes`. */
+function serialUpdater(
+  { directory, name, text }: TestFile,
+  plan: ServicePlan,
+  { programs }: TestContext,
+  notes: string[],
+): SearchSettings['onSerialResults'] {
+  const file = /[^/]*\.ya?ml$/i.exec(name)?.[0];
+  if (plan.serialResults === undefined || file === undefined)
+    return fail('input/conflict', {
+      message: 'the test file remembers no serial results',
+      path: 'update_serial',
+      received: name,
+      expected: 'a test that quorate scan has saved',
+      nextStep: 'Remove this argument, or name a file such as quorate-finding-ID.yaml.',
+    });
+  return (serial) => {
+    const edited = parseDocument(text);
+    edited.setIn(['finding', 'serial'], serial);
+    requireServers(programs).writeFile(directory, file, edited.toString({ lineWidth: 0 }));
+    notes.push(`${file} now remembers the current serial results.`);
+  };
+}
+
+export function parseShard(text: string): SearchSettings['shard'] {
   const [, index = 0, count = 0] = /^(\d{1,6})\/(\d{1,6})$/.exec(text)?.map(Number) ?? [];
   if (index >= 1 && index <= count) return { index, count };
   return fail('input/invalid', {

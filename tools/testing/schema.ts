@@ -333,6 +333,10 @@ export const testRequestSchema = setup.extend({
   restart: terse(
     z.boolean().optional().describe('true to start over instead of resuming the stopped search of a service.'),
   ),
+  strict: terse(z.boolean().optional().describe('true to fail a service for anomalies that are probably harmless.')),
+  update_serial: terse(
+    z.boolean().optional().describe('true to rewrite the serial results that a saved finding remembers.'),
+  ),
   nodes_min: terse(
     z
       .int()
@@ -356,6 +360,12 @@ export const testRequestSchema = setup.extend({
 
 const count = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
 const measurement = z.number().min(0);
+
+const conflictStatement = z.object({
+  step: count.describe('Its number in `steps`.'),
+  text: z.string().describe('The statement and its reply.'),
+  source: z.string().optional().describe('The file and line that sent it.'),
+});
 
 export const testResultSchema = z.object({
   summary: summaryField,
@@ -451,15 +461,8 @@ export const testResultSchema = z.object({
     .object({
       anomaly: z.enum(ANOMALIES).optional().describe('Present if the steps show its whole pattern.'),
       text: z.string().describe('The conflict in one sentence.'),
-      statements: z
-        .array(
-          z.object({
-            step: count.describe('Its number in `steps`.'),
-            text: z.string().describe('The statement and its reply.'),
-            source: z.string().optional().describe('The file and line that sent it.'),
-          }),
-        )
-        .describe('The two statements.'),
+      statements: z.array(conflictStatement).describe('The two statements.'),
+      write: conflictStatement.optional().describe('The write that followed a stale read.'),
     })
     .optional()
     .describe("The conflict that best explains a service's violation."),

@@ -5,18 +5,10 @@
  */
 import { SECRET_MASK } from '../../kernel/secret-mask.ts';
 import { replicaName } from '../../kernel/service-names.ts';
-import type {
-  CallRow,
-  Reply,
-  ResponseRow,
-  Row,
-  Statement,
-  TableChanges,
-  Testbed,
-  UnheldError,
-} from '../../kernel/testbed.ts';
+import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError } from '../../kernel/testbed.ts';
 import type { AttemptRow } from './oracles/client-views.ts';
-import type { Entry } from './oracles/store-views.ts';
+import type { Outcome } from './oracles/outcome.ts';
+import type { Violation } from './oracles/violation.ts';
 
 /**
  * A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first.
@@ -62,9 +54,11 @@ export interface Deviation {
 export interface ServiceSchedule {
   readonly order: readonly string[];
   readonly deviations: readonly Deviation[];
-  /** Each action also waits for the background work of its predecessor. */
+  /** Each action, or each request of the only action, also waits for the background work of its predecessor. */
   readonly isSpaced?: true;
-  /** Each action sends only this many of its requests. */
+  /** The time of day is later by this much. */
+  readonly shiftMs?: number;
+  /** Each action sends this many requests, and begins again after its last. */
   readonly requestCounts?: Readonly<Record<string, number>>;
   /** All actions use one replica. */
   readonly isShared?: true;
@@ -112,6 +106,8 @@ export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
   wasBlocked?: boolean;
   /** The rows that the exchange committed. Only a confirming run records them. */
   changes?: readonly RowChanges[];
+  /** How a read of a failing run compares with the serial order in which its actor is last. */
+  inSerial?: 'same' | 'different' | 'present' | 'absent';
   /** The idle period had the same statement and reply. */
   isRoutine?: boolean;
   /** False for polling that found nothing new. */
@@ -132,23 +128,6 @@ export type ServiceEvent =
       | ({ readonly kind: 'unheld-error' } & UnheldError)
       | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
     ));
-
-export interface Violation {
-  readonly check: string;
-  readonly when: 'never' | 'finally' | 'serial';
-  readonly rows: readonly string[];
-  /** Present if the violation is an error that `allow_errors` can accept. */
-  readonly errors?: readonly (number | 'deadlock')[];
-}
-
-/** The final state of a run. */
-export interface Outcome {
-  readonly tables: Readonly<Record<string, TableChanges>>;
-  readonly entries: readonly Entry[];
-  /** The number of successful requests of each action. */
-  readonly successes: Readonly<Record<string, number>>;
-  readonly wallMs: number;
-}
 
 /** An update removes one row and adds another. */
 export interface RowChanges {
@@ -183,6 +162,10 @@ export interface ServiceRun {
 
 export function exchangesOf(events: readonly ServiceEvent[]): Exchange[] {
   return events.filter((event) => event.kind === 'exchange');
+}
+
+export function effectsOf(work: readonly Exchange[]): Exchange[] {
+  return work.filter(({ hasEffect, isRead }) => hasEffect && !isRead);
 }
 
 export function isFault({ kind }: Pick<Deviation, 'kind'>): boolean {

@@ -3,13 +3,14 @@ import { chmodSync, copyFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { SecretDetector } from '../../kernel/secret-detector.ts';
 import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../kernel/testbed.ts';
 import { isAllowed, isDirectory, isFile } from '../files/find-program.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
 import { PRELOAD } from './host/clock/page-layout.ts';
 import { setUpIsolation } from './host/isolation/setup.ts';
-import { readVariables, secretsOf } from './host/isolation/variables.ts';
+import { readVariables } from './host/isolation/variables.ts';
 import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
 import { readProc } from './host/proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
@@ -20,6 +21,7 @@ import type { SharedMigrations } from './stores/store-sets.ts';
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {
   const env = programEnvironment(process.env);
+  const detector = new SecretDetector(spec.secretNames);
   requireFiles(spec, host, env);
   for (const [name, service] of Object.entries(spec.services ?? {})) {
     requireFolder(name, service.directory, host);
@@ -57,7 +59,10 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     isIsolated: isolation.supervisor !== undefined,
     escapes: () => testbeds.flatMap((testbed) => testbed.isolation.recorded()),
     preservedFiles: () => [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
-    secrets: () => readVariables(process.env, isolation.envFiles, spec.directory).flatMap(secretsOf),
+    secrets: () =>
+      readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
+        detector.secretsOf(name, value),
+      ),
     close: () => {
       if (!isClosed) for (const testbed of testbeds) testbed.close();
       recorder?.close();

@@ -243,6 +243,10 @@ export class ProcessTestbed implements Testbed {
     this.stubs.onIdle();
   }
 
+  shiftWallClock(ms: number): void {
+    this.time.shiftWall(ms);
+  }
+
   limitJump(ms: number): number {
     return Math.min(ms, ...this.stores.all.map((store) => store.limitJump?.(ms) ?? ms));
   }

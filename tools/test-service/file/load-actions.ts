@@ -1,11 +1,12 @@
 /** Reads the actions and requests of a service's test file. */
 
 import type { Action, ClientRequest, SaveSource } from '../../../src/engines/services/plans/service-plan.ts';
+import { METHODS } from '../../../src/engines/services/plans/service-plan.ts';
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import { messageOf } from './load-message.ts';
 import { resolveStubRequest } from './load-stubs.ts';
 import { reject } from './reject-field.ts';
-import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile, serverNames } from './service-file-schema.ts';
+import { ACTIONS_MAX, type FileRequest, type ServiceFile, serverNames } from './service-file-schema.ts';
 
 export function actionsOf(file: ServiceFile): Action[] {
   const { actions } = file;

@@ -1,7 +1,7 @@
 /** Turns a service's test file into a plan, and rejects combinations of fields that could not work. */
 
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
-import type { Check, ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import type { Action, Check, ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import type { TestbedServices } from '../../../src/kernel/testbed.ts';
 import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../src/runtime/services/stores/catalog.ts';
 import { isolationOf } from '../isolation.ts';
@@ -37,6 +37,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     ...checks,
     ...Object.values(stores).flatMap(({ schema }) => schema ?? []),
   ];
+  const secrets = secretsOf(file, services);
   const plan: ServicePlan = {
     testbed: {
       directory,
@@ -53,11 +54,12 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
       stubOptions,
       timeoutMs: 1_000 * file.timeout_seconds,
       isolation: isolationOf(file),
+      secretNames: [...Object.keys(secrets), ...file.secret_names],
     },
     processes: new Map(processes.map(({ name, run }) => [name, run])),
     workers: processes.flatMap(({ name, isWorker }) => (isWorker ? name : [])),
     setup,
-    secrets: Object.fromEntries(file.secrets.map((name) => [name, services.variable(name) ?? rejectUnset(name)])),
+    secrets,
     actions,
     checks,
     allowedErrors: file.allow_errors,
@@ -67,13 +69,50 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     outageMs: 1_000 * file.outage_seconds,
     hasOneReplica: hasOneReplica(file) && processes.some(({ isWorker }) => !isWorker),
     hasSeparateReplicas: file.replicas === 'separate',
+    isReplicaCountAssumed: hasOneReplica(file) && file.replicas === undefined,
+    isStrict: file.strict === true,
+    ...findingOf(file, actions, checks),
   };
   validate(plan, file);
   return plan;
 }
 
-function rejectUnset(name: string): never {
-  return reject('secrets', 'a secret is not set', name, `its value in the environment: ${name}=VALUE quorate test`);
+function secretsOf({ secrets }: ServiceFile, services: TestbedServices): Record<string, string | number> {
+  const entries = secrets.map((secret) => {
+    const name = typeof secret === 'string' ? secret : secret.number;
+    const value =
+      services.variable(name) ??
+      reject('secrets', 'a secret is not set', name, `its value in the environment: ${name}=VALUE quorate test`);
+    if (name !== secret && !Number.isFinite(Number(value)))
+      reject('secrets', 'a secret is not a number', name, `e.g. ${name}=1234`);
+    return [name, name === secret ? value : Number(value)];
+  });
+  return Object.fromEntries(entries);
+}
+
+function findingOf(
+  { finding }: ServiceFile,
+  actions: readonly Action[],
+  checks: readonly Check[],
+): Partial<ServicePlan> {
+  const requests = actions.flatMap((action) => action.requests).length;
+  if (checks.length > 0 && (finding?.atomic ?? finding?.serial))
+    reject(
+      'finding',
+      'checks replace the comparison with the serial orders',
+      'never or finally',
+      'either the checks or the key finding',
+    );
+  if (finding === undefined || checks.length > 0) return {};
+  const { atomic = false, unread, minor, serial } = finding;
+  if (atomic && requests !== 1)
+    reject('finding.atomic', 'this applies to one request', requests, 'one action with one request');
+  const actors = actions.map(({ actor }) => actor);
+  const stale = Object.keys(serial ?? {}).find(
+    (order) => order.replace(/,.*/, '').split(' ').sort().join() !== actors.toSorted().join(),
+  );
+  if (stale !== undefined) reject('finding.serial', 'the actions have no such order', stale, actors.join(' '));
+  return { isAtomic: atomic, usage: { unread, minor, incidental: minor }, serialResults: serial };
 }
 
 function checksOf(file: ServiceFile, directory: string, services: TestbedServices): Promise<Check[]> {

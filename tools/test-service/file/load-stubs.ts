@@ -1,4 +1,6 @@
 /** Reads the stubs of a service's test file. A stub with only routes is a plain one, whatever its name. */
+
+import { METHODS } from '../../../src/engines/services/plans/service-plan.ts';
 import { isPlainObject } from '../../../src/kernel/javascript-values.ts';
 import {
   type FixedHost,
@@ -9,7 +11,7 @@ import {
 import type { StubSpec, TestbedSpec } from '../../../src/kernel/testbed.ts';
 import { isLocalhost, matchesAddress } from '../../../src/runtime/services/host/isolation/addresses.ts';
 import { reject } from './reject-field.ts';
-import { type FileRequest, METHODS, type ServiceFile, serverNames } from './service-file-schema.ts';
+import { type FileRequest, type ServiceFile, serverNames } from './service-file-schema.ts';
 import type { StubSettings } from './stub-schema.ts';
 
 const HOST = /^(?:(?:http|smtp)(s?):\/\/)?((?:\*\.)?[\w-]+(?:\.[\w-]+)*)(?::([1-9]\d{0,4}))?\/?$/;

@@ -8,12 +8,12 @@ import { isolationFields } from '../isolation.ts';
 import { stubSettings } from './stub-schema.ts';
 
 export const ACTIONS_MAX = 6;
-export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
 const REQUESTS_MAX = 100;
 const SETUP_REQUESTS_MAX = 1_000;
 
 const text = z.string().trim().min(1);
 const name = z.string().regex(/^[A-Za-z][\w-]{0,39}$/);
+const variable = z.string().regex(/^[A-Za-z_]\w*$/);
 const scalar = z.union([z.string(), z.number(), z.boolean()]).transform(String);
 const fields = z.record(z.string(), scalar);
 const token = z.string().regex(/^[\w!#$%&'*+.^`|~-]+$/);
@@ -64,7 +64,7 @@ const request = z.strictObject({
   status: status.optional().describe('The status that counts as success; default any below 400.'),
   expect: json.optional().describe('Text or JSON that the body must contain to count as success.'),
   save: z
-    .record(z.string().regex(/^[A-Za-z_]\w*$/), z.union([text, saveSource]))
+    .record(variable, z.union([text, saveSource]))
     .optional()
     .describe('Variables from the response, e.g. { id: order.id, csrf: { cookie: csrftoken } }.'),
 });
@@ -82,6 +82,15 @@ const scan = z.strictObject({
     .optional()
     .describe('The address of the service in a HAR file, or of each service.'),
   accepted: z.array(text).default([]).describe('The ids of findings that do not fail a scan.'),
+});
+const finding = z.strictObject({
+  atomic: z.boolean().optional().describe('Kills the only request between its writes.'),
+  unread: z.array(text).default([]).describe('Tables in which a refused request may log its refusal.'),
+  minor: z.array(text).default([]).describe('Tables and keys in which a difference is only a note.'),
+  serial: z
+    .record(z.string(), z.record(z.string(), z.record(z.string(), json)))
+    .optional()
+    .describe('The results that a fix must keep, by serial order, table and field.'),
 });
 const sequence = z.array(request).min(1).max(REQUESTS_MAX);
 const setup = z
@@ -191,9 +200,15 @@ export const serviceFileSchema = z.strictObject({
     .describe('The APIs that the service calls, at NAME_URL or at a fixed host.'),
   env,
   secrets: z
-    .array(z.string().regex(/^[A-Za-z_]\w*$/))
+    .array(z.union([variable, z.strictObject({ number: variable })]))
     .default([])
-    .describe('Environment variables that requests use.'),
+    .describe('Environment variables that requests use. { number: NAME } is sent as a JSON number.'),
+  secret_names: z
+    .array(text)
+    .default([])
+    .describe('Further variables, headers and fields with secrets, e.g. x-acme-*; !NAME has none.'),
+  strict: z.boolean().optional().describe('true to fail for anomalies that are probably harmless.'),
+  finding: finding.optional().describe('Written by quorate scan into the test of a finding.'),
   scan: scan.optional().describe('The settings of quorate scan.'),
   setup: z
     .array(setupRequest)

@@ -53,7 +53,14 @@ function describeConflict(
 ): TestReport['conflict'] {
   const numberOf = (exchange: Exchange): number => steps.find(({ event }) => event === exchange)?.number ?? 0;
   const [first, second] = statements;
+  const describe = (exchange: Exchange): NonNullable<TestReport['conflict']>['statements'][number] => ({
+    step: numberOf(exchange),
+    text: describeEvent(exchange, LENGTHS.conflict),
+    ...(exchange.source && { source: sourceOf(exchange) }),
+  });
   let text = `step ${numberOf(second)} repeated the effect of step ${numberOf(first)}`;
+  if (second.role === 'response')
+    text = `The write of step ${numberOf(first)} outlived the kill, and nothing completed or undid it`;
   if (anomaly === 'deadlock')
     text = `${first.actor} and ${second.actor} waited for locks, and ${second.target} aborted ${second.actor}`;
   if (staleRead !== undefined) {
@@ -65,18 +72,17 @@ function describeConflict(
   return {
     ...(anomaly && { anomaly }),
     text: `${anomaly ? `${anomaly.charAt(0).toUpperCase()}${anomaly.slice(1)}: ` : ''}${text}.`,
-    statements: statements.map((exchange) => ({
-      step: numberOf(exchange),
-      text: describeEvent(exchange, LENGTHS.conflict),
-      ...(exchange.source && { source: sourceOf(exchange) }),
-    })),
+    statements: statements.map(describe),
+    ...(staleRead && staleRead.next !== first && { write: describe(staleRead.next) }),
   };
 }
 
-export function conflictLines({ text, statements }: NonNullable<TestReport['conflict']>): string[] {
+export function conflictLines({ text, statements, write }: NonNullable<TestReport['conflict']>): string[] {
   return [
     text,
-    ...statements.flatMap((each) => [`${each.step}. ${each.text}`, ...(each.source ? [`    at ${each.source}`] : [])]),
+    ...statements
+      .concat(write ?? [])
+      .flatMap((each) => [`${each.step}. ${each.text}`, ...(each.source ? [`    at ${each.source}`] : [])]),
   ];
 }
 

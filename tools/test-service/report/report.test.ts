@@ -42,13 +42,16 @@ const RACE = runWith(
     statement('C', 'select n from stock', 'stock'),
     ...noise('C'),
   ],
-  { violation: { check: 'oversold', when: 'never', rows: ['<b>'] }, log: [{ actor: 'A', text: 'started <b>' }] },
+  {
+    violation: { kind: 'check', check: 'oversold', when: 'never', rows: ['<b>'] },
+    log: [{ actor: 'A', text: 'started <b>' }],
+  },
 );
 
 function report(run: ServiceRun, request: object = {}): TestReport {
   const record = new SearchRecord(PLAN, 'full');
   record.shown = run;
-  record.add(run, 1, 0);
+  record.apply({ type: 'schedule', run, cost: 1, index: 0 });
   const result = { plan: PLAN, record, isSearch: true, escapes: [], required: [] } as unknown as ServiceResult;
   return reportService(result, testRequestSchema.parse({ file: 'my test.yaml', ...request }));
 }

@@ -12,6 +12,7 @@ import { renderSequencePage, renderSequenceSvg } from '../../../src/render/diagr
 import { SECONDS_MAX, type TestReport, type TestRequest } from '../../testing/schema.ts';
 import { toScenario } from '../scenario.ts';
 import { describeDeviation, describeEvent, formatDuration, sequenceOf } from './describe-run.ts';
+import { rowsOf } from './describe-violation.ts';
 import { conflictLines, explainRun, pageSteps } from './explain-run.ts';
 import { loggedException } from './logged-exception.ts';
 import { describeViolation, type ServiceResult, serviceVerdict } from './verdict.ts';
@@ -42,7 +43,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
   const steps = shown.map(({ number, event }) => `${number}. ${describeEvent(event)}`);
   const diagram = sequenceOf(shown, conflict?.statements.map(({ step }) => step) ?? []);
   const isShown = run !== undefined && (isExplained || !isSearch || isTraced);
-  const rows = run?.violation?.rows.map((row) => oneLine(row, ROW_LENGTH_MAX)) ?? [];
+  const rows = rowsOf(run?.violation).map((row) => oneLine(row, ROW_LENGTH_MAX));
   const log = run?.log.map(({ actor, text }) => `${actor}: ${text}`) ?? [];
   const exception = isExplained && run && loggedException(run);
   const { include } = request;
@@ -183,7 +184,11 @@ function latenciesOf(events: ServiceRun['events']): TestReport['statistics']['la
 }
 
 function nextSteps({ record, isSearch, stoppedBy }: ServiceResult, { seconds = 0 }: TestRequest): string[] {
-  const { when, errors } = record.failure?.run.violation ?? {};
+  const violation = record.failure?.run.violation;
+  const when = violation?.when;
+  const errors = violation?.kind === 'error' && [...new Set(violation.errors.map(({ code }) => code))];
+  if (violation?.kind === 'regression')
+    return ['If this change is intended, run the test once with "update_serial":true.'];
   if (when === undefined)
     return isSearch &&
       stoppedBy !== 'deadline' &&

@@ -17,6 +17,7 @@ import {
   withNotes,
 } from '../../../src/kernel/verdict.ts';
 import { describeCause, describeIncomplete } from './describe-run.ts';
+import { describeNote, rowsOf, titleOf } from './describe-violation.ts';
 import { describeRace } from './explain-run.ts';
 
 export interface ServiceResult {
@@ -112,7 +113,9 @@ export function serviceVerdict(result: ServiceResult): Verdict {
 }
 
 export function describeViolation(run: ServiceRun, checks: ServicePlan['checks']): string {
-  return `${run.violation?.check}: ${describeRace(run, checks) ?? describeCause(run)}.`;
+  const { violation } = run;
+  if (violation?.kind === 'regression') return `${titleOf(violation)}: ${rowsOf(violation).join('; ')}.`;
+  return `${violation && titleOf(violation)}: ${describeRace(run, checks) ?? describeCause(run)}.`;
 }
 
 function describeReplicas({ schedule }: ServiceRun, { plan, record }: ServiceResult): string {
@@ -140,6 +143,8 @@ function completeness({ record, isSearch }: ServiceResult): Requirement[] {
 function describeBound({ plan, record, shard }: ServiceResult): string {
   if (shard !== undefined)
     return `Shard ${shard} found no violation in its ${plural(record.covered.length, 'schedule')}. That is only a part of the ${record.lastStage === STAGE.likely ? 'quick ' : ''}search, which holds if all shards pass with the plan ${record.planDigest.slice(0, PLAN_LENGTH)}.`;
+  if (plan.usage !== undefined && record.deviations.size === 0)
+    return `The serial orders passed, and no request has a point between two ${plan.isAtomic ? 'durable writes' : 'conflicting statements'}.`;
   const second = record.level(2);
   const kinds = (Object.keys(NOUNS) as DeviationKind[]).filter((kind) => record.deviations.has(kind));
   const nouns = formatList([...new Set(kinds.map((kind) => NOUNS[isFault({ kind }) ? kind : 'switch']))], 'or');
@@ -157,11 +162,12 @@ function describeBound({ plan, record, shard }: ServiceResult): string {
       : ` in all ${count} schedules of ${formatList(actors)} with at most one ${nouns}`,
     passed === 0 ? '.' : `, nor in ${isAll ? `all ${passed}` : `${passed} of those`} with one more preemption.`,
     ' The serial orders ran for a virtual day.',
-    plan.hasOneReplica &&
-    Object.values(plan.testbed.stores).some(({ isEmbedded, isExposed }) => isEmbedded && isExposed)
+    plan.isReplicaCountAssumed
       ? ' The service ran as one process: if several share the database, set replicas: separate.'
       : '',
-    plan.checks.length > 0 ? '' : ' No faults were injected: they need a check under never or finally.',
+    plan.checks.length > 0 || plan.isAtomic
+      ? ''
+      : ' No faults were injected: they need a check under never or finally.',
   ].join('');
 }
 
@@ -176,6 +182,9 @@ function notesOf(record: SearchRecord): string[] {
   } = record;
   const exit = shown?.events.find((event) => event.kind === 'exit');
   return [
+    ...[...record.notes].map(
+      ([reason, violation]) => `Note, which fails only with strict: ${describeNote(reason, violation)}.`,
+    ),
     exit ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
     second?.firstIncomplete
       ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`

@@ -1,12 +1,13 @@
 /** Finds out whether the recording is a HAR file, a list of requests or a command, and reads it. */
+
+import { readHar } from '../../../src/engines/services/recording/har.ts';
+import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import { requestOf } from '../file/load-actions.ts';
 import { reject } from '../file/reject-field.ts';
 import { type FileRequest, type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
-import { readHar } from './har.ts';
-import { Recording } from './recording.ts';
 
 const FILE_NAME = /\.(?:har|har\.gz|json|ya?ml)$/i;
 export const USAGE =

@@ -1,4 +1,6 @@
 /** Records the requests that a command sends to `$SERVICE_URL`. */
+
+import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { Player } from '../../../src/engines/services/recording/replay.ts';
 import { toAction } from '../../../src/engines/services/recording/request-fields.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';
@@ -6,7 +8,6 @@ import { fail } from '../../../src/kernel/failure.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/testbed.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
-import { Recording } from './recording.ts';
 
 const OUTPUT_LENGTH_MAX = 300;
 

@@ -1,11 +1,16 @@
 /** Builds the result of a scan. */
 
-import { FINDING_KINDS } from '../../../src/engines/services/findings/cause.ts';
+import { covers, findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
+import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
-import type { ScanProgress } from '../../../src/engines/services/scan/scan.ts';
+import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
+import type { Occurrence, ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
+import { emptyProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
+import { groupBy } from '../../../src/kernel/group-by.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
+import type { UnusedInput } from '../../../src/kernel/verdict.ts';
 import {
   describeUnused,
   holdsIfExercised,
@@ -15,46 +20,43 @@ import {
   withNotes,
 } from '../../../src/kernel/verdict.ts';
 import type { TestReport } from '../../testing/schema.ts';
-import type { ScanDetails, ScanFinding } from './schema.ts';
+import { describeNote } from '../report/describe-violation.ts';
+import type { SavedFinding } from './save-finding.ts';
+import type { ScanDetails } from './schema.ts';
+import type { Selection } from './select-cases.ts';
 
 const ASSUMPTIONS = [
   'two requests race at a time, in the likely schedules with one preemption',
-  'a request races with itself, and with the next conflicting request of each route',
-  'the serial orders are correct, and only the stored data, the outside calls and the success of each request are compared',
-  'faults are injected only into requests that change something at a stub',
+  `a request races with itself, also at a limit that ${REPEATS_MAX} repetitions reach and for another user, and with the next conflicting request or job of each operation`,
+  'the serial orders are correct',
+  'a request is killed between its writes, and gets the other faults only if it changes something at a stub',
 ];
 
-export interface ScanResult {
-  readonly hasOneReplica: boolean;
+export interface ScanResult extends Selection {
+  readonly plan: ServicePlan;
   steps: readonly Step[];
   notReplayed: string[];
   ignored: string[];
-  progress?: ScanProgress<ScanFinding> | undefined;
+  progress?: ScanProgress<SavedFinding> | undefined;
   /** A sentence that says why the scan ended early. */
-  obstacle?: string;
+  obstacle?: string | undefined;
 }
 
 export type ScanReport = Verdict &
   Pick<TestReport, 'evidence' | 'assumptions' | 'references' | 'next_steps'> & { scan: ScanDetails };
 
 export function reportScan(result: ScanResult, accepted: readonly string[], escapes: readonly Escape[]): ScanReport {
-  const { findings = [], causes = {}, undecided = [], ignored = [] } = result.progress ?? {};
-  const scan = {
-    findings: findings
-      .map((finding) => ({ ...finding, requests: causes[finding.id] ?? [] }))
-      .sort(
-        (a, b) =>
-          FINDING_KINDS.indexOf(a.kind) - FINDING_KINDS.indexOf(b.kind) || b.requests.length - a.requests.length,
-      ),
-    accepted: accepted.filter((id) => Object.hasOwn(causes, id)),
-    not_replayed: result.notReplayed,
-    undecided: [...new Set(undecided)],
-    ignored: [...result.ignored, ...ignored],
-  };
-  const stale = result.obstacle === undefined ? accepted.filter((id) => !scan.accepted.includes(id)) : [];
+  const scan = detailsOf(result, accepted);
+  const { findings } = scan;
+  const isWhole = (result.obstacle ?? result.only ?? result.shard) === undefined;
+  const stale = isWhole ? accepted.filter((id) => !scan.accepted.includes(id)) : [];
   const notes = [
+    scan.notes.length > 0 ? `${plural(scan.notes.length, 'note')} would fail only a strict scan.` : '',
     scan.accepted.length > 0 ? `${plural(scan.accepted.length, 'accepted finding')} occurred.` : '',
     stale.length > 0 ? `scan.accepted lists ${formatList(stale)}, which did not occur.` : '',
+    scan.broad_ids.length > 0
+      ? `Replace ${formatList(scan.broad_ids.map(({ id }) => id))} by the narrower ids, or other bugs may hide behind the same statement.`
+      : '',
   ];
   return {
     ...withNotes(verdictOf(result, scan, escapes), notes),
@@ -71,23 +73,75 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
   };
 }
 
+function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails {
+  const progress = result.progress ?? emptyProgress('', []);
+  const idOf = ({ symptom, subject }: Occurrence): string => findingId(symptom.kind, subject, [symptom]);
+  const broad = progress.accepted.filter(({ id, symptom }) => !covers(id, symptom));
+  return {
+    findings: progress.findings
+      .toSorted((a, b) => a.rank - b.rank || b.cases.length - a.cases.length)
+      .map(({ kind, subject, symptoms, cases, details }) => ({
+        id: findingId(kind, subject, symptoms),
+        kind,
+        requests: cases,
+        ...details,
+      })),
+    accepted: accepted.filter((id) => progress.accepted.some((each) => each.id === id)),
+    broad_ids: [...groupBy(broad, ({ id }) => id)].map(([id, group]) => ({
+      id,
+      covers: group.map((each) => [each.case, each.symptom.details.join(', ')].filter(Boolean).join(': ')),
+      narrower: group.map(idOf),
+    })),
+    notes: progress.notes.map((note) => `${note.case}: ${describeNote(note.reason, note.violation)} [${idOf(note)}]`),
+    not_compared: [
+      ...progress.inexact.random.toSorted(),
+      ...progress.inexact.time.toSorted().map((field) => `${field} (time)`),
+    ],
+    not_reached: [...new Set(progress.cases.filter((_, index) => !progress.finished.includes(index)))],
+    not_replayed: result.notReplayed,
+    undecided: progress.undecided,
+    ignored: [...result.ignored, ...progress.ignored],
+  };
+}
+
+/** The stubs and stores of the test file that a whole scan never used. */
+function unusedTargets({ plan: { testbed }, steps, progress, only, shard }: ScanResult): UnusedInput[] {
+  const used = [...(progress?.targets ?? []), ...steps.flatMap(({ work }) => work.map(({ target }) => target))];
+  const stores = Object.keys(testbed.stores).filter((name) => testbed.stores[name]?.isExposed);
+  const idle = [...Object.keys(testbed.stubs), ...stores].filter((name) => !used.includes(name));
+  if (idle.length === 0 || (only ?? shard) !== undefined) return [];
+  return [
+    {
+      what: `No request or job used ${formatList(idle)}`,
+      harmlessBecause: 'that code was not scanned, so record it or add its worker',
+    },
+  ];
+}
+
 function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[]): Verdict {
-  const { steps, progress, obstacle } = result;
-  const { cases = 0, finished = 0, inapplicable = 0, schedules = 0 } = progress ?? {};
+  const { plan, steps, progress, obstacle, only, shard } = result;
+  const { inapplicable = 0, schedules = 0, faults = 0 } = progress ?? {};
+  const [cases = 0, finished = 0] = [progress?.cases.length, progress?.finished.length];
   const writes = steps.filter(isWriting).length;
-  const exercised = { requests: steps.length, writing_requests: writes, cases: finished - inapplicable, schedules };
+  const exercised = {
+    requests: steps.length,
+    writing_requests: writes,
+    cases: finished - inapplicable,
+    schedules,
+    faults,
+  };
   const evidence = { basis: 'sampled', exercised } as const;
   const skipped = inapplicable === 0 ? '' : `; ${inapplicable} of these cases did not apply`;
   const extent =
     progress === undefined
       ? ''
-      : `The scan replayed ${plural(steps.length, 'request')}, of which ${writes} wrote, and finished ${finished} of ${plural(cases, 'case')} in ${plural(schedules, 'schedule')}${skipped}.`;
+      : `The scan replayed ${plural(steps.length, 'request')}, of which ${writes} wrote, and finished ${finished} of ${plural(cases, 'case')} in ${plural(schedules, 'schedule')} with ${plural(faults, 'fault')}${skipped}.`;
   const unused = [
     {
       count: scan.not_replayed.length,
       noun: 'part',
       what: 'of the recording could not be replayed',
-      remedy: 'record from the state after the migration and setup, including the login',
+      remedy: 'correct the first that is listed, since later ones may depend on it',
     },
     { count: scan.undecided.length, noun: 'case', what: 'had no result', remedy: 'see the undecided cases' },
   ].flatMap(({ count, noun, what, remedy }) => (count === 0 ? [] : { what: `${plural(count, noun)} ${what}`, remedy }));
@@ -95,7 +149,10 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
   const [first] = scan.findings;
   if (first !== undefined) {
     const summary = `${plural(scan.findings.length, 'new finding')}; the most severe is in ${first.requests[0]}.`;
-    return withNotes(violated({ ...evidence, summary }), [...notes, obstacle ?? '']);
+    return withNotes(violated({ ...evidence, summary }), [
+      ...notes,
+      obstacle ?? unusedTargets(result).map(describeUnused).join(''),
+    ]);
   }
   if (obstacle !== undefined) return withNotes(unknown({ ...evidence, summary: obstacle }), notes);
   const hasWrite = {
@@ -103,9 +160,15 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
     missing: 'No replayed request wrote to a store or stub',
     remedy: 'record a session that changes data',
   };
-  const summary = `No new finding in a quick search: two requests at a time on ${result.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption or fault.`;
+  const scope = `${only === undefined ? '' : ` of ${only}`}${shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`}`;
+  const summary = `No new finding in a quick search${scope}: two requests at a time on ${plan.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption${faults > 0 ? ' or fault' : ''}.`;
   return withNotes(
-    holdsIfExercised({ ...evidence, summary, requires: [hasWrite, ...escapeRequirements(escapes)], unused }),
+    holdsIfExercised({
+      ...evidence,
+      summary,
+      requires: [hasWrite, ...escapeRequirements(escapes)],
+      unused: [...unused, ...unusedTargets(result)],
+    }),
     [extent],
   );
 }

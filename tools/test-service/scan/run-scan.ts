@@ -1,7 +1,8 @@
 /** Prepares a scan from the environment of a test file and a recording, and runs it. */
 
 import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
-import type { ScanProgress } from '../../../src/engines/services/scan/scan.ts';
+import { Recording } from '../../../src/engines/services/recording/recording.ts';
+import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
@@ -17,18 +18,30 @@ import { rethrowWithField } from '../file/refused-command.ts';
 import { EXAMPLE } from '../file/reject-field.ts';
 import { type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
 import { explainError, isolationNotes } from '../isolation.ts';
+import { TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
 import { SavedSearch } from '../saved-search.ts';
 import type { ServiceRequest } from '../schema.ts';
-import { faultDeviations } from '../service-test.ts';
+import { faultDeviations, parseShard } from '../service-test.ts';
 import { loadRecording, USAGE } from './load-recording.ts';
-import { Recording } from './recording.ts';
 import type { ScanReport } from './report.ts';
+import type { SavedFinding } from './save-finding.ts';
 import { ScanSession } from './scan-session.ts';
-import type { ScanFinding } from './schema.ts';
 
 const SECONDS_DEFAULT = 240;
-const ARGUMENTS = ['file', 'scan', 'seconds', 'schedules', 'faults', 'restart', 'response_format'];
-const TEST_KEYS = ['actions', 'never', 'finally'];
+const ARGUMENTS = [
+  'file',
+  'scan',
+  'seconds',
+  'schedules',
+  'faults',
+  'restart',
+  'strict',
+  'only',
+  'shard',
+  'threads',
+  'response_format',
+];
+const TEST_KEYS = ['actions', 'never', 'finally', 'finding'];
 
 export async function runScan(source: TestFile, request: ServiceRequest, context: TestContext): Promise<ScanReport> {
   const { programs, checkpoints, outputPaths = [], providedArguments = [] } = context;
@@ -37,15 +50,28 @@ export async function runScan(source: TestFile, request: ServiceRequest, context
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
   const faults = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
-  const plan = await loadEnvironment(file, source.directory, services, faults.length > 0);
+  const { only, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
+  const shard = request.shard === undefined ? undefined : parseShard(request.shard);
+  const plan = await loadEnvironment(
+    { ...file, strict, finding: undefined },
+    source.directory,
+    services,
+    faults.length > 0,
+  );
   const recording = await loadRecording(argument, file, plan.testbed, services);
   if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
   const slot = checkpoints?.slot(
-    JSON.stringify(['service scan 1', source.directory, source.name.split('/').at(-1), argument]),
+    JSON.stringify([
+      'service scan 1',
+      source.directory,
+      source.name.split('/').at(-1),
+      argument,
+      ...[only, shard, strict].filter(Boolean),
+    ]),
   );
   const saved =
     slot &&
-    (await SavedSearch.open<ScanProgress<ScanFinding>>(slot, request.restart !== true, (earlierOutputs) => ({
+    (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, (earlierOutputs) => ({
       ...services.projectState(source.name, [...earlierOutputs, ...outputPaths]),
       file: fingerprint(JSON.stringify([source.document, recording])),
       faults: faults.join(),
@@ -59,7 +85,17 @@ export async function runScan(source: TestFile, request: ServiceRequest, context
     ...keys.flatMap(([key]) => (TEST_KEYS.includes(key) ? key : [])),
   ];
   const { seconds = file.seconds ?? SECONDS_DEFAULT, schedules = Infinity } = request;
-  const settings = { plan, faults, seconds, schedules, saved, accepted: file.scan?.accepted ?? [] };
+  const settings = {
+    plan,
+    faults,
+    seconds,
+    schedules,
+    threads,
+    only,
+    shard,
+    saved,
+    accepted: file.scan?.accepted ?? [],
+  };
   const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
   try {
     const session = new ScanSession(

@@ -1,17 +1,29 @@
 /** Describes a finding, and saves it beside the test file as an ordinary test with its scenario. */
 import { stringify } from 'yaml';
+import { Counter } from '../../../src/engines/services/counter.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
-import type { ClientRequest, ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
+import { MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
+import { noteOf } from '../../../src/engines/services/oracles/notes.ts';
+import { subjectOf } from '../../../src/engines/services/oracles/outcome.ts';
+import { differencesOf } from '../../../src/engines/services/oracles/violation.ts';
+import type { ClientRequest } from '../../../src/engines/services/plans/service-plan.ts';
+import type { OpaqueValue } from '../../../src/engines/services/recording/secrets.ts';
+import { basicCredentials, OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { variablesOf } from '../../../src/engines/services/recording/step.ts';
-import type { Evidence } from '../../../src/engines/services/scan/case-search.ts';
-import { type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
+import type { Reduction } from '../../../src/engines/services/scan/reduce.ts';
+import { portable } from '../../../src/engines/services/scan/reduce.ts';
+import type { Evidence } from '../../../src/engines/services/scan/scan.ts';
+import { itemAt } from '../../../src/kernel/invariant.ts';
+import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import type { ServerServices, TestFile } from '../../../src/kernel/server-services.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
+import type { ServiceFile } from '../file/service-file-schema.ts';
+import { rowsOf } from '../report/describe-violation.ts';
 import { explainRun } from '../report/explain-run.ts';
 import { loggedException } from '../report/logged-exception.ts';
 import { describeViolation } from '../report/verdict.ts';
 import { toScenario } from '../scenario.ts';
-import { describeDifferences } from './differences.ts';
 import type { ScanFinding } from './schema.ts';
 
 const ROW_LENGTH_MAX = 300;
@@ -21,65 +33,134 @@ export interface Destination {
   /** Its document has only the environment and the setup. */
   readonly source: TestFile;
   readonly mask: Mask;
+  readonly values: OpaqueValues;
+  readonly placeholders: ReadonlySet<string>;
   readonly writeFile: ServerServices['writeFile'];
 }
 
-export function saveFinding({ id, kind }: Cause, evidence: Evidence, destination: Destination): ScanFinding {
-  const { source, mask, writeFile } = destination;
-  const { plan, needsTwoReplicas } = evidence;
+type SavedTest = Pick<ScanFinding, 'secrets' | 'kept' | 'reduced' | 'test_file' | 'scenario_file'>;
+export type SavedFinding = Omit<ScanFinding, 'id' | 'kind' | 'requests'>;
+
+export function describeFinding(
+  { plan, needsTwoReplicas, ...evidence }: Evidence,
+  mask: Mask,
+): Omit<SavedFinding, keyof SavedTest> {
   const run = maskDeep(evidence.run, mask);
-  const text = describeViolation(run, plan.checks) + (needsTwoReplicas ? TWO_REPLICAS : '');
-  const test = testFileOf(plan, source.document as { setup?: unknown[] });
-  const finding = {
-    id,
-    kind,
-    text,
-    requests: [],
+  return {
+    text: describeViolation(run, plan.checks) + (needsTwoReplicas ? TWO_REPLICAS : ''),
     conflict: explainRun(run, plan.checks).conflict,
-    rows: describeDifferences(run.violation?.rows ?? []).map((row) => oneLine(row, ROW_LENGTH_MAX)),
+    rows: rowsOf(run.violation).map((row) => oneLine(row, ROW_LENGTH_MAX)),
     exception: loggedException(run),
-    secrets: test.secrets ?? [],
   };
-  const folder = /\.(?:ya?ml|json)$/i.test(source.name) ? source.name.replace(/[^/]*$/, '') : `${source.name}/`;
-  const [testName, scenarioName] = [`quorate-finding-${id}.yaml`, `quorate-finding-${id}.scenario.yaml`];
-  const write = (name: string, document: object): void =>
-    writeFile(source.directory, name, stringify(document, { aliasDuplicateObjects: false, lineWidth: 0 }));
-  try {
-    write(testName, { description: text, ...test });
-    write(scenarioName, { file: folder + testName, ...toScenario(run.schedule) });
-  } catch {
-    // A read-only folder must not hide the finding.
-    return finding;
-  }
-  return { ...finding, test_file: folder + testName, scenario_file: folder + scenarioName };
 }
 
-function testFileOf(
-  plan: ServicePlan,
-  environment: { setup?: unknown[]; secrets?: string[] },
-): Record<string, unknown> & { secrets?: string[] } {
-  const { setup: own = [], ...rest } = environment;
-  const setup = [...plan.setup, ...(plan.prelude ?? [])];
-  const actions = plan.actions.flatMap(({ requests }) => requests);
-  const used = new Set([...setup, ...actions].flatMap(variablesOf));
-  const secrets = Object.keys(plan.secrets ?? {}).filter((name) => used.has(name));
+/** A test that is not completely reduced takes every opaque value from the environment. */
+export function saveTest(
+  { symptom, subject }: Cause,
+  evidence: Evidence & Partial<Reduction>,
+  destination: Destination,
+): SavedTest {
+  const { source, values, placeholders, writeFile } = destination;
+  const { plan, run, isComplete: reduced = false } = evidence;
+  const {
+    setup: ownSetup = [],
+    secrets: ownSecrets = [],
+    ...environment
+  } = source.document as Pick<ServiceFile, 'setup' | 'secrets'>;
+  const setup = [...plan.setup.slice(ownSetup.length), ...(plan.prelude ?? [])];
+  const requests = [...setup, ...plan.actions.flatMap((action) => action.requests)];
+  const recorded = values
+    .find(requests)
+    .filter(({ text, field }) => !placeholders.has(basicCredentials(field)?.[1] ?? text));
+  const hidden = nameSecrets(
+    recorded.filter(({ isSecret }) => isSecret || !reduced),
+    Object.keys(plan.secrets ?? {}),
+  );
+  const references = new Map(hidden.map(({ text, name }) => [text, `\${${name}}`]));
+  const written = (request: ClientRequest): object => fileRequestOf(values.replace(request, references));
+  const maskHidden = createSecretMask(hidden.map(plainText));
+  const mask: Mask = (text) => maskHidden(destination.mask(text));
+  const used = new Set(
+    [...plan.setup, ...requests.map((request) => values.replace(request, references))].flatMap(variablesOf),
+  );
+  const nameOf = (secret: ServiceFile['secrets'][number]): string =>
+    typeof secret === 'string' ? secret : secret.number;
+  const secrets = [
+    ...ownSecrets,
+    ...hidden.map(({ name, field }) => (field.type === 'number' ? { number: name } : name)),
+  ].filter((secret) => used.has(nameOf(secret)));
+  const isSecret = (text: string): boolean => references.has(text) || mask(text) !== text;
+  const test = {
+    description: describeViolation(maskDeep(run, mask), plan.checks),
+    ...environment,
+    ...(secrets.length > 0 && { secrets }),
+    depth: 'quick',
+    retry: plan.retry,
+    setup: [...ownSetup, ...setup.map(written)],
+    actions: plan.actions.map(({ requests: all }) => (all.length === 1 ? written(itemAt(all, 0)) : all.map(written))),
+    ...oracleOf(evidence, isSecret),
+  };
+  const kept = [
+    ...requests
+      .flatMap((request) => ('headers' in request ? Object.keys(request.headers) : []))
+      .map((name) => `header ${name}`),
+    ...recorded.filter(({ text }) => !references.has(text)).map(({ field }) => `${field.place} ${field.name}`),
+  ];
+  const saved = { secrets: secrets.map(nameOf), kept: [...new Set(kept)], reduced };
+
+  const folder = /\.(?:ya?ml|json)$/i.test(source.name) ? source.name.replace(/[^/]*$/, '') : `${source.name}/`;
+  const name = `quorate-finding-${findingId(symptom.kind, subject, [symptom])}`;
+  const write = (file: string, document: object): string => {
+    writeFile(source.directory, file, stringify(document, { aliasDuplicateObjects: false, lineWidth: 0 }));
+    return folder + file;
+  };
+  try {
+    const file = write(`${name}.yaml`, test);
+    return {
+      ...saved,
+      test_file: file,
+      scenario_file: write(`${name}.scenario.yaml`, { file, ...toScenario(maskDeep(portable(run.schedule), mask)) }),
+    };
+  } catch {
+    // A read-only folder must not hide the finding.
+    return saved;
+  }
+}
+
+function nameSecrets(
+  values: readonly OpaqueValue[],
+  taken: readonly string[],
+): (OpaqueValue & { readonly name: string })[] {
+  const counts = new Counter();
+  return values.map((value) => {
+    const base = `SECRET_${(value.field.place === 'path' ? 'path' : value.field.name).toUpperCase().replaceAll(/\W/g, '_')}`;
+    while (taken.includes(`${base}_${counts.add(base)}`));
+    return { ...value, name: `${base}_${counts.of(base)}` };
+  });
+}
+
+/** The keys that say when the test fails. */
+function oracleOf({ plan, run, serialResults }: Evidence, isSecret: (text: string) => boolean): object {
   const checksOf = (when: string): object | undefined => {
     const queries = plan.checks.flatMap((check) =>
       check.when === when && 'sql' in check ? [[check.name, check.sql]] : [],
     );
     return queries.length === 0 ? undefined : Object.fromEntries(queries);
   };
+  if (plan.checks.length > 0) return { never: checksOf('never'), finally: checksOf('finally'), finding: {} };
+  const { unread = [], incidental = [], minor = [] } = plan.usage ?? {};
+  const own = differencesOf(run.violation).map(subjectOf);
+  // A race on the session must not fail the test of another finding after its fix.
+  const unrelated = own.length > 0 && own.every((subject) => incidental.includes(subject)) ? [] : incidental;
+  const lists = Object.entries({ unread, minor: [...new Set([...minor, ...unrelated])] }).filter(
+    ([, { length }]) => length > 0,
+  );
+  const serial = maskDeep(serialResults, (text) => (isSecret(text) ? MASKED : text));
   return {
-    ...rest,
     // A test without checks rejects faults.
-    ...(plan.checks.length === 0 && { faults: undefined }),
-    ...(secrets.length > 0 && { secrets }),
-    depth: 'quick',
-    retry: plan.retry,
-    setup: [...own, ...setup.slice(own.length).map(fileRequestOf)],
-    actions: actions.map(fileRequestOf),
-    never: checksOf('never'),
-    finally: checksOf('finally'),
+    faults: undefined,
+    strict: noteOf(run, plan) === undefined ? undefined : true,
+    finding: { atomic: plan.isAtomic, ...Object.fromEntries(lists), serial },
   };
 }
 

@@ -1,34 +1,55 @@
-/** Replays a recording and scans it, until the scan ends or its budget, an interrupt or the call's deadline stops it. */
+/** Replays a recording, scans it and reduces its findings, until the budget, an interrupt or the call's deadline stops it. */
 
 import { Explorer } from '../../../src/engines/services/execution/explorer.ts';
-import { findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
-import type { ClientRequest, ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import { Housekeeping } from '../../../src/engines/services/execution/housekeeping.ts';
+import type { Cause } from '../../../src/engines/services/findings/cause.ts';
+import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
+import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
+import { planCases } from '../../../src/engines/services/plans/cases.ts';
+import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
 import { Player } from '../../../src/engines/services/recording/replay.ts';
-import { findSecrets, removeSecrets, type Secret } from '../../../src/engines/services/recording/secrets.ts';
-import { isWriting } from '../../../src/engines/services/recording/step.ts';
-import { type ScanOptions, type ScanProgress, scanSteps } from '../../../src/engines/services/scan/scan.ts';
-import { plural } from '../../../src/kernel/format.ts';
+import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
+import { isGet } from '../../../src/engines/services/recording/step.ts';
+import { changedSubjects, usageOf } from '../../../src/engines/services/recording/usage.ts';
+import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
+import type { Evidence, ScanOptions } from '../../../src/engines/services/scan/scan.ts';
+import { Scan } from '../../../src/engines/services/scan/scan.ts';
+import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
+import { effectsOf } from '../../../src/engines/services/schedule.ts';
+import { openAdditional } from '../../../src/engines/services/search/search-service.ts';
+import { formatList, plural } from '../../../src/kernel/format.ts';
+import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
-import { Inconclusive, type IsolatedTestbeds, type ServiceCommand } from '../../../src/kernel/testbed.ts';
+import type { IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
+import { Inconclusive } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import type { TestContext } from '../../testing/context.ts';
+import type { Step } from '../../../src/engines/services/recording/step.ts';
 import { onStop } from '../run-search.ts';
-import type { SavedSearch } from '../saved-search.ts';
-import { recordCommand } from './record-command.ts';
-import type { Recording } from './recording.ts';
-import { reportScan, type ScanReport, type ScanResult } from './report.ts';
-import { type Destination, saveFinding } from './save-finding.ts';
-import type { ScanFinding } from './schema.ts';
+import { SavedSearch } from '../saved-search.ts';
+import type { RecordingInput } from './replay-recording.ts';
+import { replayRecording } from './replay-recording.ts';
+import type { ScanReport, ScanResult } from './report.ts';
+import { reportScan } from './report.ts';
+import type { Destination, SavedFinding } from './save-finding.ts';
+import { describeFinding, saveTest } from './save-finding.ts';
+import type { Selection } from './select-cases.ts';
+import { selectCases } from './select-cases.ts';
 
 const SAVE_INTERVAL_MS = 20_000;
+/** A shorter scan ends before another testbed could help. */
+const CASES_PER_TESTBED = 8;
+/** The reduction of the saved tests may exceed the budget by this share of it, and gets this share of a call's time. */
+const REDUCTION = { share: 1 / 3, secondsMin: 60 };
 
-type Input = Recording | { readonly command: ServiceCommand };
-
-interface Settings extends Omit<Destination, 'mask'>, Pick<ScanOptions<ScanFinding>, 'faults' | 'accepted'> {
-  readonly plan: ServicePlan;
+interface Settings
+  extends Pick<Destination, 'source' | 'writeFile'>,
+    Pick<ScanOptions<SavedFinding>, 'plan' | 'faults' | 'accepted'>,
+    Selection {
   readonly seconds: number;
   readonly schedules: number;
-  readonly saved: SavedSearch<ScanProgress<ScanFinding>> | undefined;
+  readonly threads: number;
+  readonly saved: SavedSearch<ScanProgress<SavedFinding>> | undefined;
 }
 
 export class ScanSession {
@@ -36,23 +57,32 @@ export class ScanSession {
   private readonly testbeds: IsolatedTestbeds;
   private readonly context: TestContext;
   private readonly result: ScanResult;
+  private readonly detector: SecretDetector;
+  private readonly values: OpaqueValues;
+  /** The findings of this call whose tests are not reduced yet. */
+  private readonly unreduced: { readonly cause: Cause; readonly evidence: Evidence; readonly details: SavedFinding }[] =
+    [];
   private readonly startMs: number;
   private savedMs: number;
   private mask = createSecretMask([]);
 
   constructor(settings: Settings, testbeds: IsolatedTestbeds, context: TestContext) {
+    const { plan, source, only, shard } = settings;
+    const testFile = JSON.stringify(source.document);
     this.settings = settings;
     this.testbeds = testbeds;
     this.context = context;
-    this.result = { hasOneReplica: settings.plan.hasOneReplica, steps: [], notReplayed: [], ignored: [] };
+    this.result = { plan, only, shard, steps: [], notReplayed: [], ignored: [] };
+    this.detector = new SecretDetector(plan.testbed.secretNames);
+    this.values = new OpaqueValues(this.detector, (text) => testFile.includes(`:${JSON.stringify(text)}`));
     this.startMs = context.programs.nowMs();
     this.savedMs = this.startMs;
   }
 
-  async run(input: Input): Promise<ScanReport> {
+  async run(input: RecordingInput): Promise<ScanReport> {
     const { result, testbeds } = this;
     const { saved, accepted } = this.settings;
-    const earlier = saved?.resume?.finished;
+    const earlier = saved?.resume?.finished.length;
     const stopListening = onStop(this.context, (reason) => {
       result.obstacle =
         reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.';
@@ -62,121 +92,212 @@ export class ScanSession {
     });
     try {
       await this.scan(input);
-      await saved?.discard();
     } catch (error) {
       if (error instanceof Inconclusive) result.obstacle ??= error.message;
       else if (result.obstacle === undefined) throw error;
     } finally {
       stopListening();
     }
+    if (result.obstacle === undefined) await saved?.discard();
     const digest = result.progress?.planDigest ?? '';
     const start =
       saved?.resume?.planDigest === digest
         ? `It resumed after ${plural(earlier ?? 0, 'case')}.`
         : saved?.describeStart(digest);
-    const { findings = [], causes = {} } = result.progress ?? {};
-    const masked = maskDeep({ ...result, steps: [] }, this.mask);
-    // The findings are already masked, and their ids and paths must stay intact.
-    const progress = masked.progress && { ...masked.progress, findings, causes };
-    const report = reportScan({ ...masked, steps: result.steps, progress }, accepted, testbeds.escapes());
-    return withNotes(report, [start ?? '', result.obstacle === undefined ? '' : await this.save()]);
+    const { notReplayed, ignored, obstacle } = result;
+    const masked = {
+      ...result,
+      ...maskDeep({ notReplayed, ignored, obstacle }, this.mask),
+      progress: this.maskedProgress(),
+    };
+    return withNotes(reportScan(masked, accepted, testbeds.escapes()), [
+      start ?? '',
+      obstacle === undefined ? '' : await this.save(),
+    ]);
   }
 
-  private async scan(input: Input): Promise<void> {
+  private async scan(input: RecordingInput): Promise<void> {
     const { settings, testbeds, context, result } = this;
-    const { plan } = settings;
     context.progress(0, 1_000, 'starting the service and replaying the recording');
-    const sleep = (ms: number): Promise<void> => new Promise((resolve) => context.programs.after(ms, resolve));
-    const explorer = await Explorer.open(
-      { ...plan, retry: { attempts: 1, statuses: [] } },
-      await testbeds.open(),
+    const explorer = await this.openExplorer();
+    const housekeeping = await explorer.learnHousekeeping();
+    const { plan, cases } = await this.planScan(input, explorer, housekeeping);
+    const scan: Scan<SavedFinding> = new Scan({
+      ...settings,
+      plan,
+      cases,
+      housekeeping,
+      steps: result.steps,
+      resume: settings.saved?.resume,
+      hasBudget: () => this.hasBudget(),
+      onEvent: ({ index }) => this.onProgress(scan.progress, index),
+      describe: (cause, evidence, name) => {
+        const details = { ...describeFinding(evidence, this.mask), ...saveTest(cause, evidence, this.destination()) };
+        context.notice?.(
+          this.mask(`Found ${findingId(cause.symptom.kind, cause.subject, [cause.symptom])} in ${name}.`),
+        );
+        this.unreduced.push({ cause, evidence, details });
+        return details;
+      },
+    });
+    result.progress = scan.progress;
+    context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
+    const count = Math.min(
+      settings.threads,
+      testbeds.cores,
+      Math.ceil((cases.length - scan.progress.finished.length) / CASES_PER_TESTBED),
+    );
+    const explorers = [
+      Promise.resolve(explorer),
+      ...Array.from({ length: count - 1 }, () => openAdditional(() => this.openExplorer())),
+    ];
+    await onEach(explorers, (each) => scan.work(each));
+    await this.reduceTests(explorers, housekeeping);
+    if (scan.progress.finished.length < cases.length)
+      throw new Inconclusive('The budget ended before the last case: scan again, or raise the budget.');
+  }
+
+  private async openExplorer(): Promise<Explorer> {
+    const sleep = (ms: number): Promise<void> => new Promise((resolve) => this.context.programs.after(ms, resolve));
+    return Explorer.open(
+      { ...this.settings.plan, retry: { attempts: 1, statuses: [] } },
+      await this.testbeds.open(),
       sleep,
     );
-    const housekeeping = await explorer.learnHousekeeping();
+  }
+
+  private async planScan(
+    input: RecordingInput,
+    explorer: Explorer,
+    housekeeping: Housekeeping,
+  ): Promise<Pick<ScanOptions<never>, 'plan' | 'cases'>> {
+    const { settings, testbeds, context, result } = this;
+    const { plan, faults } = settings;
     const openPlayer = async (needsFresh = false): Promise<Player> =>
       new Player(await explorer.prepare(housekeeping, { needsFresh }), housekeeping);
-    await this.replay(input, openPlayer);
+    const { steps, failures, silent, ignored } = await replayRecording(input, testbeds, openPlayer, (requests) => {
+      this.mask = createSecretMask([
+        ...testbeds.secrets(),
+        ...this.values
+          .find(requests)
+          .filter(({ isSecret }) => isSecret)
+          .map(plainText),
+      ]);
+    });
+    const [names, usage] = [nameOperations(steps, this.detector), usageOf(steps)];
+    const faultyStubs = faults.length === 0 ? [] : Object.keys(plan.testbed.stubs);
+    const cases = planCases(steps, {
+      names,
+      usage,
+      faultyStubs,
+      hasWorkers: plan.workers.length > 0,
+      hasKills: faults.includes('kill'),
+    });
+    // A request that came too late for a job still gets its chance in the race with that job.
+    const idle = silent.filter((step) => !cases.some(({ kind, second }) => kind === 'job' && second === step));
+    const notReplayed = [
+      ...failures,
+      ...idle.map(
+        (step) =>
+          `${step.number}. ${names.get(step)}: it changed nothing; if that is right, give it its status or expect`,
+      ),
+    ];
+    Object.assign(result, { steps, notReplayed, ignored });
+    for (const step of steps.filter((each) => !isGet(each)))
+      context.notice?.(
+        this.mask(
+          `${step.number}. ${names.get(step)}: ${step.status ?? 'done'}, changed ${formatList(changedTargets(step)) || 'nothing'}.`,
+        ),
+      );
     const obstacle = findEscapeObstacle(explorer.testbed.escapes());
     if (obstacle !== undefined) throw new Inconclusive(obstacle);
-    const found = this.secretsOf(result.steps.map(({ request }) => request));
-    const { steps, required } = await removeSecrets(result.steps, found, async (entries) =>
-      (await openPlayer()).replay(entries),
-    );
-    const secrets = {
-      ...plan.secrets,
-      ...Object.fromEntries(required.map((secret) => [secret.name, plainText(secret)])),
-    };
-    await scanSteps({ ...plan, secrets }, steps, {
-      ...settings,
-      explorer,
-      housekeeping,
-      resume: settings.saved?.resume,
-      onProgress: (progress, current) => this.onProgress(progress, current),
-      describe: (cause, evidence, current) => {
-        context.notice?.(`Found ${cause.id} in ${current}.`);
-        return saveFinding(cause, evidence, { ...settings, mask: this.mask });
-      },
+    return { plan: { ...plan, usage }, cases: selectCases(cases, settings) };
+  }
+
+  /** The most severe finding goes first. */
+  private async reduceTests(
+    explorers: readonly Promise<Explorer | undefined>[],
+    housekeeping: Housekeeping,
+  ): Promise<void> {
+    const { settings, context, unreduced, values } = this;
+    const { seconds, plan } = settings;
+    const endMs =
+      Math.max(this.startMs + 1_000 * seconds, context.programs.nowMs()) +
+      1_000 * Math.max(REDUCTION.secondsMin, REDUCTION.share * seconds);
+    const hasTime = (): boolean => this.result.obstacle === undefined && context.programs.nowMs() < endMs;
+    const reducer = new Reducer({ setup: plan.setup, housekeeping, values, hasTime });
+    if (unreduced.length > 0) context.notice?.(`Reducing the tests of ${plural(unreduced.length, 'finding')}.`);
+    unreduced.sort((a, b) => a.cause.rank - b.cause.rank);
+    await onEach(explorers, async (explorer) => {
+      for (let next = unreduced.shift(); next !== undefined && hasTime(); next = unreduced.shift()) {
+        const reduction = await reducer.reduce(explorer, next.evidence);
+        if (reduction !== undefined)
+          Object.assign(next.details, saveTest(next.cause, reduction, this.destination(reducer.placeholders)));
+      }
     });
   }
 
-  private async replay(input: Input, openPlayer: (needsFresh?: boolean) => Promise<Player>): Promise<void> {
-    const { testbeds, result } = this;
-    const { recording, writers } =
-      'command' in input
-        ? await recordCommand(input.command, testbeds, await openPlayer())
-        : { recording: input, writers: [] };
-    const entries = recording.replayable();
-    const secrets = this.secretsOf(
-      entries.map((entry) => ('request' in entry ? entry.request : { ...entry.action, save: {} })),
+  private destination(placeholders: ReadonlySet<string> = new Set()): Destination {
+    return { ...this.settings, mask: this.mask, values: this.values, placeholders };
+  }
+
+  private hasBudget(): boolean {
+    const { result, settings, startMs } = this;
+    const { nowMs, deadlineMs = Infinity } = this.context.programs;
+    const limitMs = this.unreduced.length > 0 ? (1 - REDUCTION.share) * (deadlineMs - startMs) : Infinity;
+    return (
+      result.obstacle === undefined &&
+      nowMs() - startMs < Math.min(1_000 * settings.seconds, limitMs) &&
+      (result.progress?.schedules ?? 0) < settings.schedules
     );
-    this.mask = createSecretMask([...testbeds.secrets(), ...secrets.map(plainText)]);
-    let replay = await (await openPlayer()).replay(entries);
-    const silent = (): number[] =>
-      replay.steps.flatMap((step) => (writers.includes(step.number) && !isWriting(step) ? step.number : []));
-    // The processes may remember the command's own run, as a rate limiter or a cache does.
-    if ('command' in input && replay.failures.length + silent().length > 0)
-      replay = await (await openPlayer(true)).replay(entries);
-    result.steps = replay.steps;
-    result.notReplayed = [
-      ...recording.unused,
-      ...replay.failures,
-      ...silent().map((number) => `${number}. The request wrote only when it was recorded`),
-    ];
-    result.ignored = recording.describeIgnored();
   }
 
-  private secretsOf(requests: readonly ClientRequest[]): Secret[] {
-    const testFile = JSON.stringify(this.settings.source.document);
-    return findSecrets(requests, (text) => testFile.includes(`:${JSON.stringify(text)}`));
-  }
-
-  private onProgress(progress: ScanProgress<ScanFinding>, current: string | undefined): void {
-    const { context, result, settings } = this;
-    if (result.obstacle !== undefined) throw new Inconclusive(result.obstacle);
-    if (result.progress === undefined)
-      context.notice?.(`Plan: ${plural(progress.cases, 'case')} from ${plural(result.steps.length, 'request')}.`);
-    result.progress = progress;
-    if (current === undefined) return;
-    const nowMs = context.programs.nowMs();
-    const status = `case ${progress.finished + 1} of ${progress.cases}: ${current}`;
-    context.progress(Math.floor((1_000 * progress.finished) / progress.cases), 1_000, status);
-    if (nowMs - this.startMs >= 1_000 * settings.seconds || progress.schedules >= settings.schedules)
-      throw new Inconclusive('The budget ended before the last case: scan again, or raise the budget.');
-    if (nowMs - this.savedMs < SAVE_INTERVAL_MS) return;
-    this.savedMs = nowMs;
-    context.notice?.(`Scanning ${status}.`);
+  private onProgress({ cases, finished }: ScanProgress<SavedFinding>, index: number): void {
+    const { context } = this;
+    const status = this.mask(`${finished.length} of ${plural(cases.length, 'case')}; now ${cases[index]}`);
+    context.progress(Math.floor((999 * finished.length) / cases.length), 1_000, status);
+    if (context.programs.nowMs() - this.savedMs < SAVE_INTERVAL_MS) return;
+    this.savedMs = context.programs.nowMs();
+    context.notice?.(`Finished ${status}.`);
     void this.save();
   }
 
+  /** The findings are already masked, and their ids and paths must stay intact. */
+  private maskedProgress(): ScanResult['progress'] {
+    const progress = structuredClone(this.result.progress);
+    if (progress === undefined) return undefined;
+    const { undecided, ignored, notes, inexact } = progress;
+    return { ...progress, ...maskDeep({ undecided, ignored, notes, inexact }, this.mask) };
+  }
+
+  /** The next call may not repeat an escape, which must still withhold `holds`. */
   private async save(): Promise<string> {
-    const { progress } = this.result;
-    const checkpoint = progress && structuredClone({ ...progress, undecided: progress.undecided.map(this.mask) });
-    // A resumed scan would not know of the escapes, and could grant `holds`.
-    const isReliable = this.testbeds.escapes().length === 0;
-    return (await this.settings.saved?.save(isReliable ? checkpoint : undefined)) ?? '';
+    const progress = this.maskedProgress();
+    const escapes = escapeRequirements(this.testbeds.escapes()).map(({ missing, remedy }) =>
+      this.mask(`${missing}: ${remedy}`),
+    );
+    return (
+      (await this.settings.saved?.save(
+        progress && { ...progress, undecided: [...new Set([...progress.undecided, ...escapes])] },
+      )) ?? ''
+    );
   }
 }
 
-function plainText({ text }: Secret): string {
-  return text.replaceAll('$$', '$');
+/** Waits for all testbeds, also after one has failed. */
+async function onEach(
+  explorers: readonly Promise<Explorer | undefined>[],
+  work: (explorer: Explorer) => Promise<void>,
+): Promise<void> {
+  const results = await Promise.allSettled(
+    explorers.map((opening) => opening.then((explorer) => explorer && work(explorer))),
+  );
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
+}
+
+function changedTargets(step: Step): string[] {
+  return [
+    ...changedSubjects(step),
+    ...new Set(effectsOf(step.work).flatMap(({ isStubCall, target }) => (isStubCall ? target : []))),
+  ];
 }

@@ -3,10 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
-import { createPrograms } from '../../../src/runtime/programs/programs.ts';
-import { type ToolCaller, toolCaller } from '../../testdata/tool-caller.ts';
-import { projectWith } from '../testdata/project.ts';
-import type { ScanReport } from './report.ts';
+import { callerIn, projectWith, scanIn } from '../testdata/project.ts';
 import type { ScanFinding } from './schema.ts';
 
 const FILES = {
@@ -33,16 +30,6 @@ const PAYMENTS = {
   },
 };
 
-function callerIn(directory: string, isConfined = false): ToolCaller<ScanReport> {
-  const programs = createPrograms({ directory, isConfined, path: process.env.PATH ?? '' });
-  onTestFinished(() => programs.close());
-  return toolCaller('test_service', { programs: { ...programs, nowMs: () => 0 } });
-}
-
-function scan(directory: string, input: object = {}): Promise<ScanReport> {
-  return callerIn(directory).resultOf({ scan: true, ...input });
-}
-
 async function replay(directory: string, finding: ScanFinding): Promise<string> {
   const { file, steps } = parse(readFileSync(join(directory, finding.scenario_file!), 'utf8'));
   return (await callerIn(directory).resultOf({ file, scenario: { steps } })).verdict;
@@ -50,12 +37,12 @@ async function replay(directory: string, finding: ScanFinding): Promise<string> 
 
 test('the races of a command are grouped, ranked, saved without secrets, and can be accepted', async () => {
   const directory = projectWith(BANK, FILES);
-  const { findings, ...rest } = (await scan(directory)).scan;
+  const { findings, undecided, not_replayed: notReplayed } = (await scanIn(directory)).scan;
   expect(findings.map(({ kind, requests }) => [kind, requests.length])).toEqual([
     ['race', 2],
     ['error', 1],
   ]);
-  expect(Object.values(rest).flat()).toEqual([]);
+  expect([...undecided, ...notReplayed]).toEqual([]);
   const race = findings[0]!;
   expect(race).toMatchObject({ rows: ['accounts: balance is "5" instead of "10"'], secrets: ['SECRET_X_API_KEY_1'] });
   const saved = readFileSync(join(directory, race.test_file!), 'utf8');
@@ -66,12 +53,12 @@ test('the races of a command are grouped, ranked, saved without secrets, and can
   expect(await replay(directory, race)).toBe('violated');
 
   const accepted = findings.map(({ id }) => id);
-  const again = await scan(projectWith({ ...BANK, scan: { ...BANK.scan, accepted } }, FILES));
+  const again = await scanIn(projectWith({ ...BANK, scan: { ...BANK.scan, accepted } }, FILES));
   expect(again).toMatchObject({ verdict: 'holds', scan: { accepted } });
 });
 
 test('a correct service has no finding, but a command that fails withholds holds', async () => {
-  const result = await scan(projectWith({ ...BANK, env: { FIXED: 1 } }, FILES), { scan: 'node client.mjs 7' });
+  const result = await scanIn(projectWith({ ...BANK, env: { FIXED: 1 } }, FILES), { scan: 'node client.mjs 7' });
   expect(result).toMatchObject({
     verdict: 'unknown',
     exercised: { writing_requests: 4 },
@@ -82,23 +69,27 @@ test('a correct service has no finding, but a command that fails withholds holds
 
 test('a fault duplicates or loses an effect only if the request promised otherwise', async () => {
   const directory = projectWith(PAYMENTS, FILES);
-  const { findings } = (await scan(directory)).scan;
+  const { findings } = (await scanIn(directory)).scan;
   expect(findings.map(({ kind, requests }) => [kind, ...requests])).toEqual([
     ['duplicate-effect', 'POST /charges with a fault'],
     ['lost-effect', 'POST /receipts with a fault'],
   ]);
   for (const finding of IS_FULL_SIZE ? findings : []) expect(await replay(directory, finding)).toBe('violated');
-  expect((await scan(projectWith({ ...PAYMENTS, env: { FIXED: 1 } }, FILES))).verdict).toBe('holds');
+  expect((await scanIn(projectWith({ ...PAYMENTS, env: { FIXED: 1 } }, FILES))).verdict).toBe('holds');
 });
 
 test.each([
   [{ post: '/reveal' }, ['both-succeed'], []],
-  [{ delete: '/reveal' }, [], ['DELETE /reveal twice: both requests can succeed, which is idempotent']],
-])('a row that two requests both consume is reported or listed: %o', async (request, kinds, ignored) => {
+  [
+    { delete: '/reveal' },
+    [],
+    [expect.stringContaining('DELETE /reveal twice: both requests can succeed, which is idempotent')],
+  ],
+])('a row that two requests both consume is reported or listed: %o', async (request, kinds, notes) => {
   const files = { ...FILES, 'schema.sql': "create table notes as select 'read once' as text" };
-  const result = await scan(projectWith({ ...BANK, scan: { recording: [{ get: '/noop' }, request] } }, files));
+  const result = await scanIn(projectWith({ ...BANK, scan: { recording: [{ get: '/noop' }, request] } }, files));
   expect(result.exercised.writing_requests).toBe(1);
-  expect(result.scan).toMatchObject({ findings: kinds.map((kind) => ({ kind })), ignored });
+  expect(result.scan).toMatchObject({ findings: kinds.map((kind) => ({ kind })), notes });
 });
 
 test('a recording without a write gives no verdict, and names the request that failed', async () => {
@@ -117,7 +108,7 @@ test('a recording without a write gives no verdict, and names the request that f
     },
   );
   writeFileSync(join(directory, 'session.har'), `\ufeff${JSON.stringify({ log: { entries } })}`);
-  expect(await scan(directory, { scan: 'session.har' })).toMatchObject({
+  expect(await scanIn(directory, { scan: 'session.har' })).toMatchObject({
     verdict: 'unknown',
     summary: expect.stringContaining('No replayed request wrote'),
     scan: { not_replayed: ['2. POST /accounts: recorded 201, but got 200'] },
@@ -131,5 +122,5 @@ test.each([
   ['list.yaml', '- { post: /a, get: /b }', 'neither one HTTP request nor one command'],
   ['node client.mjs', '', 'a command must be in the test file'],
 ])('%s is rejected', async (name, text, message) => {
-  await expect(callerIn(projectWith(BANK, { [name]: text }), true).resultOf({ scan: name })).rejects.toThrow(message);
+  await expect(scanIn(projectWith(BANK, { [name]: text }), { scan: name }, true)).rejects.toThrow(message);
 });

@@ -16,14 +16,28 @@ const finding = z.object({
   test_file: z.string().optional().describe('The saved test; absent if it could not be written.'),
   scenario_file: z.string().optional().describe('Its failing schedule.'),
   secrets: lines.describe('The environment variables from which that test reads recorded secrets.'),
+  kept: lines.describe('The headers and opaque values of the recording that remain in that test.'),
+  reduced: z.boolean().describe('Whether that test has only what the failure needs.'),
 });
 
 export const scanSchema = z.object({
   findings: z.array(finding).describe('The new findings, the most severe first.'),
   accepted: lines.describe('The accepted findings that occurred.'),
+  broad_ids: z
+    .array(
+      z.object({
+        id: z.string().describe('An accepted id of version 0.3.'),
+        covers: lines.describe('The operations and columns that it covered.'),
+        narrower: lines.describe('The id of each of these.'),
+      }),
+    )
+    .describe('The accepted ids that cover every caller of a statement.'),
+  notes: lines.describe('The anomalies that are probably harmless. They are findings with strict.'),
+  not_compared: lines.describe('The fields with random values, and the times, which have a tolerance.'),
+  not_reached: lines.describe('The cases that a stopped scan did not finish.'),
   not_replayed: lines.describe('The requests that did not behave as recorded.'),
   undecided: lines.describe('The cases without a result.'),
-  ignored: lines.describe('The skipped requests and cases, and the outcomes that count as harmless.'),
+  ignored: lines.describe('The skipped requests and cases.'),
 });
 
 export type ScanFinding = z.output<typeof finding>;

@@ -1,5 +1,6 @@
 /** Runs test files for `service.cjs` with real stores. */
 import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import type { ScanReport } from '../scan/report.ts';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -28,12 +29,16 @@ export function projectWith(document: object, files: Readonly<Record<string, str
 }
 
 /** The clock of the budget stands still, so a search ends only when it is exhausted or reaches `schedules`. */
-export function callerIn(directory: string, isConfined = false): ToolCaller<TestReport> {
+export function callerIn<Report extends object = TestReport>(directory: string, isConfined = false, tool = 'test_implementation'): ToolCaller<Report> {
   const programs = createPrograms({ directory, isConfined, path: process.env.PATH ?? '', simulator: { threadsMax: 1 } });
   onTestFinished(() => programs.close());
-  return toolCaller('test_implementation', { programs: { ...programs, nowMs: () => 0 } });
+  return toolCaller(tool, { programs: { ...programs, nowMs: () => 0 } });
 }
 
 export function run(document: object, input: object = {}, files = {}): Promise<TestReport> {
   return callerIn(projectWith(document, files)).resultOf({ file: 'quorate.yaml', ...input });
+}
+
+export function scanIn(directory: string, input: object = {}, isConfined = false): Promise<ScanReport> {
+  return callerIn<ScanReport>(directory, isConfined, 'test_service').resultOf({ scan: true, threads: 1, ...input });
 }

@@ -8,7 +8,16 @@ import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { runCall } from './run-call.ts';
 import { faultsOf } from './test.ts';
 
-const FIELDS = { file: 'file', seconds: 'seconds', schedules: 'schedules', restart: 'restart' } as const;
+const FIELDS = {
+  file: 'file',
+  seconds: 'seconds',
+  schedules: 'schedules',
+  restart: 'restart',
+  strict: 'strict',
+  only: 'only',
+  shard: 'shard',
+  threads: 'threads',
+} as const;
 
 interface ScanFlags extends FieldFlags<typeof FIELDS> {
   readonly faults?: string;
@@ -17,8 +26,8 @@ interface ScanFlags extends FieldFlags<typeof FIELDS> {
 
 const DESCRIPTION =
   'Replays one ordinary sequence of requests against the service of quorate.yaml, which needs no actions or checks. ' +
-  'Each writing request then races with itself and with the requests that conflict with it, and gets faults if it calls a stub. ' +
-  'The scan reports outcomes that no serial order gives, 5xx responses, deadlocks, and duplicated or lost outside effects. ' +
+  'Each writing request then races with itself and with the requests that conflict with it. It is killed between its writes, and gets faults if it calls a stub. ' +
+  'The scan reports outcomes that no serial order gives, 5xx responses, deadlocks, partial writes, and duplicated or lost outside effects. ' +
   'It saves each finding as a test file with its scenario.\n\n' +
   'Exit codes: 0 no new finding, 1 a new finding, 2 bad input, 3 no verdict (e.g. a request could not be replayed), 70 internal error.';
 
@@ -40,6 +49,10 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--seconds <n>', 'the budget, after which the next scan resumes; default 240')
     .option('--schedules <n>', 'stop after this many schedules in total')
     .option('--faults <list>', 'the faults to inject, or none')
+    .option('--strict', 'also fail for the notes, which are probably harmless')
+    .option('--only <route>', 'scan only the routes that contain this text')
+    .option('--threads <n>', 'the number of copies of the service; default one per core')
+    .option('--shard <i/n>', 'scan one share of the cases, e.g. 2/4')
     .option('--restart', 'discard the progress of a stopped scan')
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON')

@@ -78,6 +78,8 @@ function addServiceOptions(command: Command): void {
     .option('--depth <depth>', 'quick or full; overrides --quick and the test file; default full')
     .option('--shard <index/count>', 'search one part of the schedules, e.g. 2/8; all parts together cover the bound')
     .option('--restart', 'start over instead of resuming a stopped search')
+    .option('--strict', 'also fail a service for anomalies that are probably harmless')
+    .option('--update-serial', 'rewrite the serial results that a saved finding remembers')
     .option(
       '--schedules <count>',
       'search this many schedules instead of for a time, which makes the result repeatable',

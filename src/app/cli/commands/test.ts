@@ -26,6 +26,8 @@ const FIELDS = {
   depth: 'depth',
   shard: 'shard',
   restart: 'restart',
+  strict: 'strict',
+  updateSerial: 'update_serial',
   invariants: 'invariants',
   spec: 'spec',
   specConfig: 'spec_config',

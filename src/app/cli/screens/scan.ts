@@ -12,7 +12,16 @@ import { conflictLines } from './service-violation.ts';
 const ITEMS_MAX = { finding: 3, list: 10 };
 
 export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, page: Page): string {
-  const { findings, not_replayed: notReplayed, undecided, ignored } = scan as ScanDetails;
+  const {
+    findings,
+    not_replayed: notReplayed,
+    undecided,
+    ignored,
+    notes,
+    broad_ids: broad,
+    not_reached: notReached,
+    not_compared: notCompared,
+  } = scan as ScanDetails;
   const inner = narrower(page);
   const section = (heading: string, lines: readonly string[]): Section[] =>
     lines.length === 0 ? [] : [{ lines: [page.paint('heading', heading), ...indented(lines)] }];
@@ -20,15 +29,24 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
   return joinSections([
     ...resultSections({ summary, verdict }, page),
     ...findings.flatMap((finding, index) => section(`${index + 1}. ${finding.id}`, findingLines(finding, inner))),
+    ...section('Notes', list(notes)),
+    ...broad.flatMap(({ id, covers, narrower: ids }) =>
+      section(`The accepted id ${id} covers`, list(covers.map((text, index) => `${text} [${ids[index]}]`))),
+    ),
+    ...section('Not reached', list(notReached)),
     ...section('Not replayed', list(notReplayed)),
     ...section('Undecided', list(undecided)),
     ...section('Ignored', list(ignored)),
+    ...section(
+      'Not compared exactly',
+      notCompared.length === 0 ? [] : wrapText(shorten(notCompared, ITEMS_MAX.list).join(', '), inner.columns),
+    ),
     ...resultSections({ next_steps }, page),
   ]);
 }
 
 function findingLines(finding: ScanFinding, page: Page): string[] {
-  const { requests, text, conflict, rows, exception, secrets, scenario_file: scenario } = finding;
+  const { requests, text, conflict, rows, exception, secrets, kept, reduced, scenario_file: scenario } = finding;
   const wrap = (line: string): string[] => wrapText(withoutControls(line), page.columns);
   return [
     ...wrap(shorten(requests, ITEMS_MAX.finding).join('; ')),
@@ -36,6 +54,8 @@ function findingLines(finding: ScanFinding, page: Page): string[] {
     ...bullets([...shorten(rows, ITEMS_MAX.finding), ...(exception ? [withoutControls(exception)] : [])], page),
     ...(conflict === undefined ? [] : conflictLines(conflict, page)),
     ...(secrets.length === 0 ? [] : wrap(`The saved test needs the recorded values in ${secrets.join(', ')}.`)),
+    ...(kept.length === 0 ? [] : wrap(`The saved test keeps the recorded ${kept.join(', ')}.`)),
+    ...(reduced ? [] : wrap('The saved test is not reduced: scan its route again with --only.')),
     scenario === undefined ? 'The test could not be written.' : `quorate test --scenario ${shellQuote(scenario)}`,
   ];
 }

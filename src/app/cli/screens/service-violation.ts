@@ -50,7 +50,11 @@ export function renderServiceViolation(overview: ToolResult, pinned: readonly st
   );
 }
 
-export function conflictLines({ text, statements }: NonNullable<TestReport['conflict']>, page: Page): string[] {
+export function conflictLines(
+  { text, statements: pair, write }: NonNullable<TestReport['conflict']>,
+  page: Page,
+): string[] {
+  const statements = pair.concat(write ?? []);
   const width = Math.max(...statements.map(({ step }) => `${step}. `.length));
   return [
     ...wrapText(withoutControls(text), page.columns),

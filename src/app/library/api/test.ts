@@ -38,7 +38,17 @@ export declare function testNode(test: NodeTest, options?: CallOptions): Promise
 export interface ServiceTest
   extends Pick<
     NodeTest,
-    'scenario' | 'faults' | 'seconds' | 'schedules' | 'depth' | 'shard' | 'restart' | 'threads' | 'runs' | 'include'
+    | 'scenario'
+    | 'faults'
+    | 'seconds'
+    | 'schedules'
+    | 'depth'
+    | 'shard'
+    | 'restart'
+    | 'strict'
+    | 'threads'
+    | 'runs'
+    | 'include'
   > {
   /** The test file of the service. A scenario file can supply it instead. */
   readonly file?: Path | undefined;

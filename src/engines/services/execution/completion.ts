@@ -1,8 +1,10 @@
 /** Evaluates the checks during a run, and decides when and how the run ends. */
 import { formatList } from '../../../kernel/format.ts';
-import { readOutcome } from '../oracles/outcome.ts';
+import type { StoredData } from '../oracles/outcome.ts';
+import { readStoredData } from '../oracles/read-outcome.ts';
 import { findViolation } from '../oracles/run-checks.ts';
-import type { ServiceRun, Violation } from '../schedule.ts';
+import type { Violation } from '../oracles/violation.ts';
+import type { ServiceRun } from '../schedule.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import type { Restarts } from './restarts.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -28,7 +30,8 @@ interface Evaluation {
 }
 
 export class Completion {
-  outcome: ServiceRun['outcome'];
+  /** Present if the test has no checks. */
+  finalData: StoredData | undefined;
   private readonly scheduler: Scheduler;
   private readonly restarts: Restarts;
   private readonly quietMs: { readonly check: number; readonly end: number };
@@ -95,11 +98,11 @@ export class Completion {
   }
 
   private async evaluate(): Promise<void> {
-    const { plan, testbed, responses, progress, writes, effects } = this.scheduler;
+    const { plan, testbed, progress, writes, effects } = this.scheduler;
     const checks = plan.checks.toSorted((a, b) => Number(a.when === 'finally') - Number(b.when === 'finally'));
     const violation = await findViolation(checks, testbed, this.scheduler);
     this.final = { version: progress.version, writes, effects, stepMs: progress.nextStepMs('idle'), violation };
-    if (checks.length === 0) this.outcome = await readOutcome(plan, testbed, responses);
+    if (checks.length === 0) this.finalData = await readStoredData(testbed);
   }
 
   /** A failed `finally` check is a violation only if no more work can follow. */

@@ -31,3 +31,7 @@ export function decodeCookie(value: string): string {
 export function encodeCookie(value: string): string {
   return value.replaceAll(/[^\x21-\x7e]+|[",;\\]/g, encodeURIComponent);
 }
+
+export function parseCookies(header: string): (readonly [name: string, value: string])[] {
+  return [...header.matchAll(/(?:^|;)\s*([^\s;=]+)=([^;]*)/g)].map(([, name = '', value = '']) => [name, value]);
+}

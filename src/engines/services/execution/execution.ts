@@ -1,8 +1,12 @@
 /** Runs one schedule to its end or its first violation. */
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { formatList } from '../../../kernel/format.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
 import { ChangeRecorder } from '../oracles/data-changes.ts';
+import type { StoredData } from '../oracles/outcome.ts';
+import { outcomeOf } from '../oracles/read-outcome.ts';
 import { readConsumed } from '../oracles/store-views.ts';
+import { isWebhook } from '../plans/service-plan.ts';
 import {
   type Deviation,
   exchangesOf,
@@ -83,14 +87,19 @@ export class Execution {
     );
     this.unreached = schedule.deviations;
     for (const { actor, requests } of supervisor.plan.actions) {
-      const sent = requests.slice(0, schedule.requestCounts?.[actor]);
+      const length = schedule.requestCounts?.[actor] ?? requests.length;
+      const sent = Array.from({ length }, (_, index) => itemAt(requests, index % requests.length));
       if (sent.length > 0) this.scheduler.clients.set(actor, new Client(actor, sent, session, this.scheduler));
     }
   }
 
-  async run(): Promise<ServiceRun> {
+  /** The run has an outcome only if it gets the `initialData`. */
+  async run(initialData?: StoredData): Promise<ServiceRun> {
+    const { plan, testbed } = this.scheduler;
+    if (this.schedule.shiftMs) testbed.shiftWallClock(this.schedule.shiftMs);
+    const startMs = testbed.wallMs();
     let end: End | undefined;
-    const changes = this.options.isConfirming ? new ChangeRecorder(this.scheduler.testbed) : undefined;
+    const changes = this.options.isConfirming ? new ChangeRecorder(testbed) : undefined;
     await changes?.record(this.scheduler.events);
     while (end === undefined) {
       if (!(await this.step())) end = await this.onIdle();
@@ -102,7 +111,10 @@ export class Execution {
         end ??= { pending: `the actors were still working after ${this.scheduler.events.length} steps` };
     }
     this.injector.isClosed = true;
-    return { ...this.resultOf(this.unlessSkipped(end)), consumed: await readConsumed(this.scheduler.testbed) };
+    const run = this.resultOf(this.unlessSkipped(end));
+    const { finalData } = this.completion;
+    const outcome = initialData && finalData && outcomeOf(plan, run, [initialData, finalData], startMs);
+    return { ...run, outcome, consumed: await readConsumed(testbed) };
   }
 
   processOf(actor: string, service?: string): string {
@@ -192,10 +204,18 @@ export class Execution {
 
   /** Until the first deviation, an action does not begin while another sleeps, or a serial order would not be serial. */
   private awaitsPredecessor({ actor, role }: Arrival): boolean {
-    const { clients, progress, plan } = this.scheduler;
-    if (role !== 'request' || clients.get(actor)?.state !== 'new' || this.reached.length > 0) return false;
-    const states = [...clients.values()].map(({ state }) => state).filter((state) => state !== 'new');
+    const { clients, progress, plan, responses } = this.scheduler;
+    if (role !== 'request' || this.reached.length > 0) return false;
     const isEarly = progress.quietMs < MINUTE_MS;
+    if (clients.get(actor)?.state !== 'new')
+      return (
+        this.schedule.isSpaced === true &&
+        isEarly &&
+        plan.actions.length === 1 &&
+        responses.length > 0 &&
+        !isWebhook(actor)
+      );
+    const states = [...clients.values()].map(({ state }) => state).filter((state) => state !== 'new');
     // An action may be waiting for this one, but such a run cannot be the reference of a test without checks.
     if (states.some((state) => state !== 'done')) return isEarly || plan.checks.length === 0;
     return this.schedule.isSpaced === true && isEarly && states.length > 0;
@@ -305,7 +325,7 @@ export class Execution {
   }
 
   /** A blocked statement is copied, because it can get its reply after the end of the run. */
-  private resultOf({ violation, pending, unanswered }: End): ServiceRun {
+  private resultOf({ violation, pending, unanswered }: End): Omit<ServiceRun, 'outcome'> {
     const { events, responses, attempts, testbed, progress } = this.scheduler;
     const deviations = [...this.reached, ...this.unreached];
     return {
@@ -318,7 +338,7 @@ export class Execution {
       pending,
       unanswered,
       missed: deviations.filter((deviation) => !this.injector.done.has(deviation)),
-      outcome: this.completion.outcome,
+
       longestDelayMs: progress.longestDelayMs,
       escapes: testbed.escapes(),
       realTimePrograms: testbed.realTimePrograms(),

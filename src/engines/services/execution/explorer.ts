@@ -1,6 +1,8 @@
 /** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
 import { FailureError, fail } from '../../../kernel/failure.ts';
 import type { Testbed } from '../../../kernel/testbed.ts';
+import type { StoredData } from '../oracles/outcome.ts';
+import { readStoredData } from '../oracles/read-outcome.ts';
 import { findViolation } from '../oracles/run-checks.ts';
 import { subtract } from '../oracles/state-difference.ts';
 import { storeViews } from '../oracles/store-views.ts';
@@ -14,6 +16,8 @@ import { Supervisor } from './supervisor.ts';
 
 export interface ExploredRun extends ServiceRun {
   readonly isFresh: boolean;
+  /** Equal for runs that began at the same snapshot. */
+  readonly snapshot: object;
   /** A clause, present if the previous schedule left the processes or the stores unfit for this one. */
   readonly restartReason: string | undefined;
 }
@@ -27,6 +31,7 @@ interface Deployment {
   /** The requests before the snapshot. Undefined once the processes have been replaced. */
   setup: ServicePlan['setup'] | undefined;
   isUsed?: true;
+  initialData?: StoredData | undefined;
   last?: { readonly run: ServiceRun; readonly execution: Execution };
 }
 
@@ -83,9 +88,9 @@ export class Explorer {
   ): Promise<ExploredRun> {
     const { isFresh, restartReason, ...deployment } = await this.prepare(housekeeping, options, !schedule.isExact);
     const execution = new Execution(deployment, housekeeping, schedule, options);
-    const run = await execution.run();
+    const run = await execution.run(await this.readInitialData());
     this.deployment.last = { run, execution };
-    return { ...run, isFresh, restartReason };
+    return { ...run, snapshot: this.deployment.session, isFresh, restartReason };
   }
 
   /** Returns to the state after the setup and prelude of the plan. */
@@ -116,6 +121,19 @@ export class Explorer {
     this.plan = plan;
     this.deployment.supervisor.plan = plan;
     this.deployment.isUsed = true;
+  }
+
+  /** Makes the next run start fresh processes. */
+  discardProcesses(): void {
+    this.deployment.setup = undefined;
+  }
+
+  private async readInitialData(): Promise<StoredData | undefined> {
+    const { plan, testbed, deployment } = this;
+    if (plan.checks.length > 0) return undefined;
+    if (plan.prelude?.length) return readStoredData(testbed);
+    deployment.initialData ??= await readStoredData(testbed);
+    return deployment.initialData;
   }
 
   /** Runs the part of the setup that the snapshot lacks. Returns the reason if that needs a new deployment. */

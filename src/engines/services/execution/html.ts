@@ -20,7 +20,11 @@ export function formValue(html: string, name: string): string | undefined {
 
 /** An error page often begins with more CSS than a report shows. */
 export function readableBody({ body, headers }: HttpResponse): string {
-  if (!headers?.['content-type']?.includes('html') || !body.trimStart().startsWith('<')) return body;
+  return headers?.['content-type']?.includes('html') ? visibleText(body) : body;
+}
+
+export function visibleText(body: string): string {
+  if (!body.trimStart().startsWith('<')) return body;
   let text = '';
   let isHidden = false;
   const onTag = (hides: boolean): void => {

@@ -1,67 +1,144 @@
-/** Classifies a violation by its cause, so that many schedules and requests yield one finding with a stable id. */
-import { fingerprint } from '../../../kernel/canonical-json.ts';
-import { slugify } from '../../../kernel/slugify.ts';
+/** Classifies a violation of a scan by its consequence and its cause. */
+
+import { invariant } from '../../../kernel/invariant.ts';
 import { maskValues } from '../masks.ts';
+import { isMinorDifference, isTimestampField, noteOf } from '../oracles/notes.ts';
+import { CALLS, RESPONSES, subjectOf } from '../oracles/outcome.ts';
+import type { Anomaly, Difference, Violation } from '../oracles/violation.ts';
+import { differencesOf, errorsOf } from '../oracles/violation.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
-import { routeOf } from '../recording/step.ts';
-import { type Exchange, exchangesOf, type ServiceRun } from '../schedule.ts';
+import type { ServiceRun } from '../schedule.ts';
+import { exchangesOf, labelOf } from '../schedule.ts';
 import { checkedResources, findConflict } from './conflict.ts';
 
 /** From the most severe to the least. */
 export const FINDING_KINDS = [
+  'leak',
   'race',
+  'both-succeed',
+  'wrong-effect',
   'duplicate-effect',
   'lost-effect',
   'hang',
   'deadlock',
   'error',
-  'both-succeed',
+  'partial-write',
+  'stale-cache',
+  'response',
 ] as const;
 export type FindingKind = (typeof FINDING_KINDS)[number];
 
-const SUBJECT_LENGTH_MAX = 40;
-const LOGOUT = /(?:log|sign)[_-]?out/i;
-const PRECONDITION = /"(?:if-[\w-]+|\w*version)":/i;
-const DIFFERING_TABLE = /^only in [^:]+: (?!successful request)(?:removal of )?(\S+)/;
+const KINDS: Readonly<Record<Anomaly['kind'], FindingKind>> = {
+  state: 'race',
+  refusal: 'race',
+  regression: 'race',
+  acknowledgement: 'both-succeed',
+  partial: 'partial-write',
+  expiring: 'stale-cache',
+  leak: 'leak',
+  response: 'response',
+  error: 'error',
+  hang: 'hang',
+};
+
+/** One way in which a case fails. It is plain JSON, and the unit that a user accepts. */
+export interface Symptom {
+  readonly kind: FindingKind;
+  /** The operations of the case. */
+  readonly operations: readonly string[];
+  /** The differing fields as `table.column`, the tables with other rows, the failing requests, or the failed check. */
+  readonly details: readonly string[];
+}
 
 export interface Cause {
-  readonly id: string;
-  readonly kind: FindingKind;
-  /** Two violations of one case are one finding if they share a symptom. */
-  readonly symptoms: readonly string[];
+  readonly symptom: Symptom;
+  /** The table, key, stub or operation that names the finding. */
+  readonly subject: string;
+  /** Two violations are one finding if they share a key. */
+  readonly keys: readonly string[];
+  /** Names the stale read by its line, or by its statement alone if the run has no lines. */
+readonly read: string | undefined;
+/** Lower is more severe. */
+  readonly rank: number;
 }
 
-export function createCause(kind: FindingKind, subject: string, details: unknown, symptoms: readonly string[]): Cause {
-  const id = slugify(`${kind} ${subject.slice(0, SUBJECT_LENGTH_MAX)} ${fingerprint(details).slice(0, 6)}`);
-  return { id, kind, symptoms };
+/** `operations` has the operations of each action. */
+export function causeOf(
+  run: ServiceRun,
+  plan: ServicePlan,
+  operations: Readonly<Record<string, readonly string[]>>,
+): Cause {
+  const { violation } = run;
+  invariant(violation !== undefined, 'only a violation has a cause');
+  const kind = kindOf(violation);
+  const names = [...new Set(Object.values(operations).flat())].sort();
+  const operationOf = (actor = ''): string => operations[actor]?.join() ?? 'a worker';
+  const all = differencesOf(violation).filter(({ source }) => source !== RESPONSES);
+  const { unread = [], incidental = [] } = plan.usage ?? {};
+  const differences = preferred(
+    preferred(all, (each) => !isMinorDifference(each, plan)),
+    (each) => !incidental.includes(subjectOf(each)),
+  );
+  const isImportant = (subject: string): boolean => !unread.includes(subject) && !incidental.includes(subject);
+  const subjects = preferred([...new Set(differences.map(subjectOf))], isImportant);
+  const failures = errorsOf(violation).map(({ actor, code }) => `${operationOf(actor)} ${code}`);
+  const failed = failures.length > 0 ? exchangesOf(run.events).find(({ isError }) => isError) : undefined;
+  const details = [
+    ...differences.flatMap(fieldNamesOf),
+    ...failures,
+    violation.check ?? [],
+    failed?.writes?.map(maskValues) ?? [],
+  ].flat();
+  const symptom = { kind, operations: names, details: [...new Set(details)].sort() };
+
+  const { statements: [read] = [], staleRead } = findConflict(run, checkedResources(run, plan.checks)) ?? {};
+  const resource = staleRead && maskValues(staleRead.resource);
+  // A stale read of a session, which every request renews, would merge different bugs.
+  const isCause =
+    read &&
+    resource &&
+    read.inSerial !== 'same' &&
+    (subjects.includes(resource) || (isImportant(resource) && !subjects.some((each) => incidental.includes(each))));
+  const keys: unknown[] =
+    failures.length > 0
+      ? [[failures.toSorted(), failed?.name]]
+      : [
+          ...(isCause ? [[resource, labelOf(read), operationOf(read.actor)]] : []),
+          ...subjects.map((subject) => [kind, names, operationOf(read?.actor), subject]),
+        ];
+  if (subjects.length > 0 && subjects.every((each) => incidental.includes(each))) keys.push(subjects);
+  const isPageView = plan.actions.every(({ requests }) =>
+    requests.every((each) => 'method' in each && each.method === 'GET'),
+  );
+  const isSideEffect = subjects.length > 0 && (isPageView || !subjects.some(isImportant));
+  return {
+    symptom,
+    subject: maskValues(
+      failed?.writes?.[0] ?? subjects[0] ?? run.calls.find(() => violation.check)?.stub ?? resource ?? names.join(),
+    ),
+    keys: [...keys, symptom].map((key) => JSON.stringify(key)),
+    read: isCause && failures.length === 0 ? JSON.stringify([resource, labelOf(read), read.source]) : undefined,
+rank: FINDING_KINDS.indexOf(kind) + (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
+  };
 }
 
-/** The cause is the write that failed or followed a stale read, or else the routes. */
-export function causeOfRace(run: ServiceRun, plan: ServicePlan): Cause | string {
-  const { rows = [], errors } = run.violation ?? {};
-  const tables = [...new Set(rows.flatMap((row) => DIFFERING_TABLE.exec(row)?.[1] ?? []))].sort();
-  let kind: FindingKind = tables.length > 0 ? 'race' : 'both-succeed';
-  if (errors !== undefined) kind = errors.includes('deadlock') ? 'deadlock' : 'error';
-  else if (run.unanswered !== undefined) kind = 'hang';
-  const routes = [...new Set(plan.actions.flatMap(({ requests }) => requests.map(routeOf)))].sort();
-  if (kind === 'both-succeed' && isIdempotent(plan, routes)) return 'both requests can succeed, which is idempotent';
-  const write = culpritOf(run);
-  const resource = write?.writes?.[0];
-  const subject = maskValues(resource ?? tables[0] ?? routes.join());
-  return createCause(kind, subject, resource === undefined ? routes : write?.name, kind === 'race' ? tables : [kind]);
+export function kindOf(violation: Violation): FindingKind {
+  if (violation.kind === 'check') return violation.when === 'never' ? 'duplicate-effect' : 'lost-effect';
+  if (errorsOf(violation).some(({ code }) => code === 'deadlock')) return 'deadlock';
+  const hasOtherArguments = ({ source, fields }: Difference): boolean =>
+    source === CALLS && fields.length > 0 && fields.every(({ name }) => name !== 'call');
+  return violation.kind === 'state' && violation.differences.every(hasOtherArguments)
+    ? 'wrong-effect'
+    : KINDS[violation.kind];
 }
 
-/** A conflict on unrelated data, such as a session that every request renews, would merge different bugs. */
-function culpritOf(run: ServiceRun): Exchange | undefined {
-  if (run.violation?.errors !== undefined) return exchangesOf(run.events).find(({ isError }) => isError);
-  const checked = checkedResources(run, []);
-  const { resource = '', next } = findConflict(run, checked)?.staleRead ?? {};
-  return [resource, ...(next?.writes ?? [])].some((name) => checked.has(name)) ? next : undefined;
+/** Whether a timestamp differs depends on the age of its row, so it is a detail only by itself. */
+function fieldNamesOf(difference: Difference): string[] {
+  const subject = subjectOf(difference);
+  const fields = preferred(difference.fields, (field) => !isTimestampField(field));
+  return fields.length === 0 ? [subject] : fields.map(({ name }) => `${subject}.${name.replaceAll(/\.\d+\b/g, '')}`);
 }
 
-/** Two requests that set or delete the same thing may both succeed, since each client gets the state that it asked for. */
-function isIdempotent({ actions }: ServicePlan, routes: readonly string[]): boolean {
-  if (routes.every((route) => route.startsWith('DELETE ') || LOGOUT.test(route))) return true;
-  const [first = '', second] = actions.map(({ identity }) => identity);
-  return first === second && routes.every((route) => route.startsWith('PUT ')) && !PRECONDITION.test(first);
+function preferred<Each>(items: readonly Each[], isPreferred: (item: Each) => boolean): readonly Each[] {
+  return items.some(isPreferred) ? items.filter(isPreferred) : items;
 }

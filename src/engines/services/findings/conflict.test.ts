@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Row } from '../../../kernel/testbed.ts';
-import type { Exchange, ServiceEvent, Violation } from '../schedule.ts';
+import type { Exchange, ServiceEvent } from '../schedule.ts';
 import { deviation, runWith, sqlCheck, statement } from '../testdata/runs.ts';
 import { checkedResources, findConflict } from './conflict.ts';
 
@@ -62,6 +62,18 @@ test.each<[string, ServiceEvent[]]>([
   ['unnamed 0 2 3', [a('select'), HOLD, b('insert'), a('insert', {}, 'u')]],
   ['unnamed 0 2 3', [a('select', {}, 'u'), HOLD, b('insert', {}, 'u'), a('insert', {}, 'u')]],
   ['check then insert 1 3 5', [a('select'), a('select'), HOLD, b('insert'), a('update'), a('insert', FAILED)]],
+  [
+    'check then insert 1 5 6',
+    [
+      a('select count(*)', { inSerial: 'different' }),
+      a('select', { inSerial: 'different' }),
+      a('select', { inSerial: 'same' }),
+      a('select count(*)', { inSerial: 'absent' }),
+      HOLD,
+      b('insert'),
+      a('insert'),
+    ],
+  ],
   ['check then insert 0 3 4', [a('select count(*)'), a('select'), HOLD, b('insert'), a('insert')]],
   [
     'check then insert 1 4 6',
@@ -115,10 +127,11 @@ test('a race is found in the middle of thousands of statements, and without know
   );
 });
 
-test.each<[Partial<Violation>, string[]]>([
+test.each<[object, string[]]>([
   [{ check: 'c' }, ['shop.orders', 'api']],
   [{ rows: ['quorate.kv {"key":"Cart:1"}'] }, ['Cart:1']],
-  [{ errors: [500] }, ['order']],
+  [{ kind: 'error' }, ['order']],
+  [{ kind: 'state', differences: [{ resource: 'orders' }] }, ['shop.orders']],
 ])('%j is about %j', (fields, expected) => {
   const events = [
     a('select', {}, 'shop.orders'),
@@ -126,6 +139,6 @@ test.each<[Partial<Violation>, string[]]>([
     a('set', {}, 'Cart:1'),
     a('POST', CALL, 'api'),
   ];
-  const run = runWith(events, { violation: { check: '', when: 'never', rows: [], ...fields } });
+  const run = runWith(events, { violation: { kind: 'check', check: '', when: 'never', rows: [], ...fields } });
   expect([...checkedResources(run, [sqlCheck('select from Orders, quorate.calls')])]).toEqual(expected);
 });

@@ -4,12 +4,15 @@
  */
 import { maskValues } from '../masks.ts';
 import { baseName } from '../oracles/check-inputs.ts';
+import { differencesOf, errorsOf } from '../oracles/violation.ts';
 import type { Check } from '../plans/service-plan.ts';
 import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
+import { resourcesOf } from '../search/conflicts.ts';
 
 /** The search for a stale read is quadratic, so it covers this many statements on each side of the first deviation. */
 const WINDOW = 600;
 const INSERT = /^\s*insert\b/i;
+const MODIFICATION = /^\s*(?:insert|update|delete)\b/i;
 const OVERWRITE = /^\s*(?:update|h?set|setex)\b/i;
 /** An assignment such as `n = n + 1` loses nothing. */
 const RELATIVE = /(\w+)["`]?\s*=\s*\(?[\w"`.]*?\b\1["`]?\s*[-+|]|"\$(?:inc|push)"/;
@@ -44,7 +47,8 @@ interface StaleRead {
 export function findConflict(run: ServiceRun, checked: ReadonlySet<string>): Conflict | undefined {
   const { deviations } = run.schedule;
   const steps = stepsOf(run);
-  if (run.violation?.errors?.includes('deadlock')) return findDeadlock(steps);
+  if (errorsOf(run.violation).some(({ code }) => code === 'deadlock')) return findDeadlock(steps);
+  if (run.violation?.kind === 'partial') return findInterruption(run);
   const canOverlap = deviations.some((each) => !isFault(each) || each.kind === 'pause');
   const stale = canOverlap ? findStaleRead(steps, checked) : undefined;
   if (stale?.staleRead !== undefined && checked.has(stale.staleRead.resource)) return stale;
@@ -54,9 +58,14 @@ export function findConflict(run: ServiceRun, checked: ReadonlySet<string>): Con
 /** The tables, keys and stubs that the violation is about. */
 export function checkedResources({ violation, events }: ServiceRun, checks: readonly Check[]): Set<string> {
   const exchanges = exchangesOf(events).filter(({ isSignificant }) => isSignificant);
-  if (violation?.errors) return new Set(exchanges.flatMap(({ isError, writes = [] }) => (isError ? writes : [])));
-  const check = checks.find(({ name }) => name === violation?.check);
-  const text = [check && 'sql' in check ? check.sql : '', ...(violation?.rows ?? [])].join(' ').toLowerCase();
+  if (violation?.kind === 'error')
+    return new Set(exchanges.flatMap(({ isError, writes = [] }) => (isError ? writes : [])));
+  if (violation?.kind !== 'check') {
+    const differing = new Set(differencesOf(violation).map(({ resource }) => baseName(resource)));
+    return new Set(exchanges.flatMap(resourcesOf).filter((name) => differing.has(baseName(name))));
+  }
+  const check = checks.find(({ name }) => name === violation.check);
+  const text = [check && 'sql' in check ? check.sql : '', ...violation.rows].join(' ').toLowerCase();
   const words = new Set(text.match(/[\p{L}\w]+/gu));
   const isMentioned = (name: string): boolean =>
     words.has(baseName(name)) || (/\W/.test(name) && text.includes(name.toLowerCase()));
@@ -65,6 +74,15 @@ export function checkedResources({ violation, events }: ServiceRun, checks: read
       [...reads, ...writes].filter((name) => (isStubCall ? text.includes('quorate.calls') : isMentioned(name))),
     ),
   );
+}
+
+/** The writes that followed a stale read of one of the `checked` tables. */
+export function staleWrites(run: ServiceRun, checked: ReadonlySet<string>): Exchange[] {
+  return [...staleReads(stepsOf(run))].flatMap(({ resource, next }) => (checked.has(resource) ? next.exchange : []));
+}
+
+export function isQuery({ isRead, template }: Exchange): boolean {
+  return isRead || /\bselect\b/i.test(template);
 }
 
 function stepsOf({ events }: ServiceRun): Step[] {
@@ -82,6 +100,14 @@ function stepsOf({ events }: ServiceRun): Step[] {
     step.end = ends.get(step.exchange.connection);
   }
   return steps;
+}
+
+/** The last write before the kill, and the response that the client ended with. */
+function findInterruption({ events }: ServiceRun): Conflict | undefined {
+  const exchanges = exchangesOf(events);
+  const write = exchanges.find(({ fault }) => fault === 'kill');
+  const response = exchanges.findLast(({ role, actor }) => role === 'response' && actor === write?.actor);
+  return write && response && { anomaly: undefined, statements: [write, response] };
 }
 
 function findDeadlock(steps: readonly Step[]): Conflict | undefined {
@@ -134,8 +160,13 @@ function findStaleRead(steps: readonly Step[], checked: ReadonlySet<string>): Co
 /** Yields each read that missed a write of another actor, if that write began before the reader's own was committed. */
 function* staleReads(steps: readonly Step[]): Generator<StaleRead> {
   const committed = steps.filter(isCommittedWrite);
-  const attempted = steps.filter((step) => isCommittedWrite(step) || step.exchange.isError);
-  for (const read of steps.filter(({ exchange }) => exchange.isRead || /\bselect\b/i.test(exchange.template))) {
+  const attempted = steps.filter(
+    (step) =>
+      isCommittedWrite(step) ||
+      step.exchange.isError ||
+      (step.exchange.hasEffect === false && MODIFICATION.test(step.exchange.template)),
+  );
+  for (const read of steps.filter(({ exchange }) => isQuery(exchange))) {
     const { actor, target, isLocal, template } = read.exchange;
     // An embedded store also lists the tables that its transaction may read.
     const reads =
@@ -162,10 +193,16 @@ function* staleReads(steps: readonly Step[]): Generator<StaleRead> {
 /** Each criterion outweighs all later ones. */
 function scoreOf(race: StaleRead, checked: ReadonlySet<string>): number {
   const { resource, read, missed, next } = race;
+  const { inSerial, template } = read.exchange;
   return [
+    // A read that the serial run lacks only follows from the wrong decision.
+    inSerial !== 'same' && inSerial !== 'absent',
+    inSerial !== 'same',
     checked.has(resource),
     next.exchange.isError,
-    PREDICATE_READ.test(read.exchange.template),
+    inSerial === undefined && PREDICATE_READ.test(template),
+    // A commit has no line of its own.
+    !missed.exchange.isCommit,
     next.exchange.name === missed.exchange.name,
     next.shape === missed.shape,
     read.exchange.isRead,
@@ -197,9 +234,12 @@ function isCommittedWrite({ exchange, end }: Step): boolean {
   const isLock = /^\s*select\b.*\bfor (?:no key )?(?:update|share)\b/is.test(exchange.template);
   const isBareCommit =
     exchange.isCommit && !exchange.isLocal && /^\s*(?:implicit )?(?:commit|end)\b/i.test(exchange.template);
-  return exchange.hasEffect === true && !isLock && !isBareCommit && end?.exchange.hasEffect === true;
+  // An embedded store skips the commit of a write that stores the same values again.
+  return (
+    exchange.hasEffect === true && !isLock && !isBareCommit && (exchange.isLocal ?? end?.exchange.hasEffect) === true
+  );
 }
 
-function endOf({ end }: Step): number {
-  return end?.index ?? Infinity;
+function endOf({ end, exchange, index }: Step): number {
+  return end?.index ?? (exchange.isLocal ? index : Infinity);
 }

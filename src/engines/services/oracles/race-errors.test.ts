@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import { action, attempt, deviation, planWith, runWith, statement } from '../testdata/runs.ts';
 import { RaceErrors } from './race-errors.ts';
+import { errorsOf } from './violation.ts';
 
 const events = [
   deviation('switch'),
@@ -19,13 +20,12 @@ const attempts = [
 
 test('a successful retry hides neither a deadlock nor a 5xx', () => {
   expect(new RaceErrors(planWith()).judge(runWith(events, { attempts }))).toEqual({
-    check: 'A race causes a deadlock',
+    kind: 'error',
     when: 'serial',
-    errors: ['deadlock', 500, 503],
-    rows: [
-      'db aborted the transaction of A to end a deadlock',
-      "A's POST /pay got 500, and a retry succeeded",
-      "B's POST /pay got 503",
+    errors: [
+      { code: 'deadlock', actor: 'A', store: 'db' },
+      { code: 500, actor: 'A', request: 'POST /pay', isRepaired: true },
+      { code: 503, actor: 'B', request: 'POST /pay', isRepaired: false },
     ],
   });
 });
@@ -33,9 +33,10 @@ test('a successful retry hides neither a deadlock nor a 5xx', () => {
 test.each<[NonNullable<ServicePlan['allowedErrors']>, unknown]>([
   [['5xx'], ['deadlock']],
   [['deadlock', 503], [500]],
-  [['deadlock', '5xx'], undefined],
+  [['deadlock', '5xx'], []],
 ])('allowing %j leaves %j', (allowedErrors, expected) => {
-  expect(new RaceErrors(planWith({ allowedErrors })).judge(runWith(events, { attempts }))?.errors).toEqual(expected);
+  const violation = new RaceErrors(planWith({ allowedErrors })).judge(runWith(events, { attempts }));
+  expect(errorsOf(violation).map(({ code }) => code)).toEqual(expected);
 });
 
 test.each([deviation('kill'), deviation('switch', undefined, { pauseMs: 1_000 })])(

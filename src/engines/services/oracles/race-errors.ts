@@ -1,14 +1,8 @@
 /** Finds the deadlocks and 5xx responses that only concurrency causes. A successful retry would otherwise hide them. */
 
 import { programOf, type ServicePlan } from '../plans/service-plan.ts';
-import { exchangesOf, isFault, type ServiceRun, type Violation } from '../schedule.ts';
-
-interface RaceError {
-  readonly kind: number | 'deadlock';
-  /** Equal for the same error in copies of an action. */
-  readonly key: string;
-  readonly text: string;
-}
+import { exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
+import type { RaceError, Violation } from './violation.ts';
 
 export class RaceErrors {
   private readonly plan: ServicePlan;
@@ -25,32 +19,27 @@ export class RaceErrors {
   judge(run: ServiceRun): Violation | undefined {
     // A hold during which time passes may cause a legitimate timeout.
     if (run.schedule.deviations.some((each) => isFault(each) || each.pauseMs !== undefined)) return undefined;
-    const errors = this.errorsOf(run).filter(({ key, kind }) => !this.serialKeys.has(key) && !this.isAllowed(kind));
-    const kinds = [...new Set(errors.map(({ kind }) => kind))];
-    if (kinds.length === 0) return undefined;
-    const rows = [...new Set(errors.map(({ text }) => text))];
-    return { check: `A race causes a ${kinds[0]}`, when: 'serial', rows, errors: kinds };
+    const errors = this.errorsOf(run).flatMap(({ key, error }) =>
+      this.serialKeys.has(key) || this.isAllowed(error) ? [] : error,
+    );
+    const distinct = [...new Map(errors.map((error) => [JSON.stringify(error), error])).values()];
+    return errors.length === 0 ? undefined : { kind: 'error', when: 'serial', errors: distinct };
   }
 
-  private isAllowed(kind: RaceError['kind']): boolean {
-    return this.plan.allowedErrors?.some((each) => each === kind || (each === '5xx' && kind !== 'deadlock')) === true;
+  private isAllowed({ code }: RaceError): boolean {
+    return this.plan.allowedErrors?.some((each) => each === code || (each === '5xx' && code !== 'deadlock')) === true;
   }
 
-  private errorsOf({ events, attempts }: ServiceRun): RaceError[] {
+  /** The key is equal for the same error in copies of an action. */
+  private errorsOf({ events, attempts }: ServiceRun): { readonly key: string; readonly error: RaceError }[] {
     const deadlocks = exchangesOf(events)
       .filter(({ isDeadlock }) => isDeadlock)
-      .map(
-        ({ actor, target, name }): RaceError => ({
-          kind: 'deadlock',
-          key: name,
-          text: `${target} aborted the transaction of ${actor} to end a deadlock`,
-        }),
-      );
+      .map(({ actor, target, name }) => ({ key: name, error: { code: 'deadlock' as const, actor, store: target } }));
     const responses = attempts.flatMap(({ actor, step, method, path, status, ok }) => {
       if (ok || status === null || status < 500) return [];
       const isRepaired = attempts.some((each) => each.actor === actor && each.step === step && each.ok);
-      const text = `${actor}'s ${method} ${path} got ${status}${isRepaired ? ', and a retry succeeded' : ''}`;
-      return { kind: status, key: `${programOf(this.plan, actor)} ${step} ${status}`, text };
+      const error = { code: status, actor, request: `${method} ${path}`, isRepaired };
+      return { key: `${programOf(this.plan, actor)} ${step} ${status}`, error };
     });
     return [...deadlocks, ...responses];
   }

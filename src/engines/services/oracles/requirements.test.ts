@@ -9,7 +9,6 @@ import { isNearMatch, tablesOf } from './check-inputs.ts';
 import { Coverage } from './coverage.ts';
 import type { DataSample } from './data-changes.ts';
 import { findObstacle, serviceRequirements, unusedServiceInput } from './requirements.ts';
-import { SerialOutcomes } from './serial-outcomes.ts';
 import { coverageNotes } from './vacuity.ts';
 
 const READS = [statement('A', 'select', 'orders'), statement('B', 'select', 'orders')];
@@ -24,10 +23,18 @@ const sample = (rows: Row[]): DataSample =>
     ['hits', { rows: [], removed: [] }],
   ]);
 
-function recordOf(plan: ServicePlan, runs: readonly ServiceRun[]): SearchRecord {
+const COMPARISON = { mismatch: undefined, inexact: { random: ['t.pid'], time: ['t.sent'] } };
+
+function recordOf(plan: ServicePlan, runs: readonly ServiceRun[], isCompared = true): SearchRecord {
   const record = new SearchRecord(plan, 'full');
   record.coverage.addData(sample([{ n: 1 }]), sample([{ n: 1 }]));
-  for (const run of runs) record.add(run, 0, 0);
+  if (isCompared)
+    record.apply({
+      type: 'compared',
+      comparison: { mismatch: undefined, inexact: { random: [], time: [] } },
+      doubtfulKeys: [],
+    });
+  for (const run of runs) record.apply({ type: 'schedule', run, cost: 0, index: 0 });
   return record;
 }
 
@@ -127,11 +134,10 @@ test('holds needs active actors, successes, a change and a comparison', () => {
   expect(unmet(plan, [run])).toMatch(
     /^B made no round trip.*DB_URL, KV_URL and the stubs' URLs.*\nThe action B succeeded in no schedule: correct.*\nNo action changed any data.*\nNo schedule had an interleaving or a fault: add.*$/,
   );
-  const record = recordOf(planWith(), [PASSED, write('orders')]);
-  record.serial = new SerialOutcomes(planWith(), [], []);
+  const record = recordOf(planWith(), [PASSED, write('orders')], false);
+
   expect(unmet(planWith(), record)).toMatch(/^No interleaving could be compared.*: add a check.*$/);
-  record.serial.compared = 1;
-  record.serial.doubtfulKeys.add('k');
+  record.apply({ type: 'compared', comparison: COMPARISON, doubtfulKeys: ['k'] });
   expect(unmet(planWith(), record)).toMatch(/^An interleaving left a value in the expiring key k .* on quorate.kv /);
 });
 
@@ -200,13 +206,12 @@ test('an unused store, stub or route is harmless only if it cannot affect a chec
 
 test('the summary names what the comparison left out', () => {
   const record = recordOf(planWith(), [PASSED, write('k', { target: 'kv' }), write('api', { target: 'api' })]);
-  record.serial = new SerialOutcomes(planWith(), [], []);
+
   expect(unusedServiceInput(planWith(), record)).toEqual([]);
-  record.serial.normalizer.unstable.add('t.pid');
-  record.serial.normalizer.unixTimes.add('t.sent');
-  record.serial.skipped = 2;
+  for (const comparison of [COMPARISON, undefined, undefined])
+    record.apply({ type: 'compared', comparison, doubtfulKeys: [] });
   expect(unusedServiceInput(planWith(), record).map(describeUnused).join(' ')).toMatch(
-    /t.pid: the values differ.* t.sent: the values are Unix times.* skipped 2 interleavings: the service refused/,
+    /t.pid: the values differ.* t.sent: the values move with the clock.* skipped 2 interleavings: the service refused/,
   );
 });
 
@@ -216,7 +221,9 @@ test('the first run can show that no result could be trusted', () => {
   const response = statement('A', '401 \n no ', '', { role: 'response', name: 'to POST /pay' });
   const responses = PASSED.attempts;
   expect(obstacle([response, ...READS], { responses })).toBeUndefined();
-  expect(obstacle([response, ...READS], { violation: { check: 'c', when: 'never', rows: [] } })).toBeUndefined();
+  expect(
+    obstacle([response, ...READS], { violation: { kind: 'check', check: 'c', when: 'never', rows: [] } }),
+  ).toBeUndefined();
   expect(obstacle(READS, { responses }, true)).toMatch(/demands TLS/);
   expect(obstacle(READS, { pending: 'A hung' })).toMatch(/^Without any fault, A hung/);
   expect(obstacle([response, ...READS], {})).toMatch(

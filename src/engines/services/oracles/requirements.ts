@@ -5,14 +5,14 @@ import type { Requirement, UnusedInput } from '../../../kernel/verdict.ts';
 import { TLS_REMEDY } from '../execution/boot.ts';
 import { actorsOf, type ServicePlan, WEBHOOK_REPLICA } from '../plans/service-plan.ts';
 import { exchangesOf, type ServiceRun } from '../schedule.ts';
-import type { SearchRecord } from '../search/search-record.ts';
+import type { Comparisons, SearchRecord } from '../search/search-record.ts';
 import { readsView } from './check-inputs.ts';
 
-import type { SerialOutcomes } from './serial-outcomes.ts';
 import { addressVariables, storeViews } from './store-views.ts';
 import { STANDBY_REMEDY, standbyWorkers, vacuityRequirements } from './vacuity.ts';
 
 const RESPONSE_LENGTH_MAX = 200;
+const FIELDS_MAX = 12;
 
 /** Returns a sentence if the first serial run shows that no result could be trusted, not even a violation. */
 export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boolean): string | undefined {
@@ -34,7 +34,7 @@ export function serviceRequirements(
   record: SearchRecord,
   isSearch: boolean,
 ): [Requirement, ...Requirement[]] {
-  const { coverage, serial, shown } = record;
+  const { coverage, comparisons, shown } = record;
   const publishers = plan.actions.filter(({ requests }) => requests.every((request) => 'message' in request));
   const idle = actorsOf(plan).filter(
     (actor) =>
@@ -45,7 +45,9 @@ export function serviceRequirements(
   // One schedule cannot show that each of two competing actions can succeed.
   const failing = plan.actions.filter(
     ({ identity }) =>
-      isSearch && !plan.actions.some((twin) => twin.identity === identity && coverage.has('success', twin.actor)),
+      isSearch &&
+      plan.usage === undefined &&
+      !plan.actions.some((twin) => twin.identity === identity && coverage.has('success', twin.actor)),
   );
   return [
     {
@@ -61,24 +63,20 @@ export function serviceRequirements(
       remedy: 'correct the request, or give it the status that you expect',
     })),
     ...vacuityRequirements(plan, coverage, isSearch),
-    ...(isSearch ? coverage.find('indivisible').slice(0, 1) : []).map(([name]) => ({
-      isMet: false,
-      missing: `No other actor could run before "${name}" had committed, so its races were not tested`,
-      remedy: 'send it inside a transaction',
-    })),
+    ...(isSearch ? interleavingRequirements(plan, record) : []),
     {
-      isMet: record.deviations.size + record.delegated.size > 0 || !isSearch,
+      isMet: record.deviations.size + record.delegated.size > 0 || !isSearch || plan.usage !== undefined,
       missing: 'No schedule had an interleaving or a fault',
       remedy: `add a second action or times: 2, or ${plan.checks.length === 0 ? 'add a check, which turns faults on' : 'allow more faults'}`,
     },
     {
-      isMet: serial === undefined || serial.compared > 0 || (isSearch && record.deviations.size === 0),
+      isMet: plan.checks.length > 0 || comparisons.compared > 0 || (isSearch && record.deviations.size === 0),
       missing: 'No interleaving could be compared with a serial order',
       remedy: 'add a check under never or finally',
     },
     {
-      isMet: !serial?.doubtfulKeys.size,
-      missing: `An interleaving left a value in the expiring key ${[...(serial?.doubtfulKeys ?? [])][0]} that no serial order gives it, as a stale cache does`,
+      isMet: comparisons.doubtfulKeys.length === 0,
+      missing: `An interleaving left a value in the expiring key ${comparisons.doubtfulKeys[0]} that no serial order gives it, as a stale cache does`,
       remedy: `add a check on ${storeViews(plan.testbed)
         .map(([view]) => `quorate.${view}`)
         .join(' or ')} that says which values are right`,
@@ -86,9 +84,31 @@ export function serviceRequirements(
   ];
 }
 
+/** Detects races that the search could not schedule. */
+export function interleavingRequirements(
+  { isReplicaCountAssumed }: ServicePlan,
+  { coverage }: SearchRecord,
+): Requirement[] {
+  return [
+    ...coverage
+      .find('indivisible')
+      .slice(0, 1)
+      .map(([name]) => ({
+        isMet: false,
+        missing: `No other actor could run before "${name}" had committed, so its races were not tested`,
+        remedy: 'send it inside a transaction',
+      })),
+    {
+      isMet: !isReplicaCountAssumed || coverage.has('overlap', 'ran') || !coverage.has('overlap', 'waited'),
+      missing: 'The requests never overlapped, because the one process handled them in turn',
+      remedy: 'set replicas: separate, or replicas: 1 if only one process is deployed',
+    },
+  ];
+}
+
 export function unusedServiceInput(
   { testbed, checks }: ServicePlan,
-  { coverage, serial }: SearchRecord,
+  { coverage, comparisons }: SearchRecord,
 ): UnusedInput[] {
   const stubs = Object.keys(testbed.stubs);
   const usedTargets = new Set(coverage.find('roundTrip').map(([, target]) => target));
@@ -136,7 +156,7 @@ export function unusedServiceInput(
       })),
     ...routes,
     ...undeliveredWebhooks(testbed, coverage),
-    ...(serial === undefined ? [] : uncompared(serial)),
+    ...uncompared(comparisons),
   ];
 }
 
@@ -160,16 +180,20 @@ function undeliveredWebhooks(
     }));
 }
 
-function uncompared({ normalizer, skipped }: SerialOutcomes): UnusedInput[] {
-  const ignored = (fields: ReadonlySet<string>, harmlessBecause: string): UnusedInput[] =>
-    fields.size === 0 ? [] : [{ what: `The comparison ignored ${formatList([...fields])}`, harmlessBecause }];
+function uncompared({ random, time, skipped }: Comparisons): UnusedInput[] {
+  const ignored = (fields: readonly string[], verb: string, harmlessBecause: string): UnusedInput[] => {
+    const rest = fields.length > FIELDS_MAX ? [`${fields.length - FIELDS_MAX} more`] : [];
+    return fields.length === 0
+      ? []
+      : [{ what: `The comparison ${verb} ${formatList([...fields.slice(0, FIELDS_MAX), ...rest])}`, harmlessBecause }];
+  };
   const refusals = {
     what: `The comparison skipped ${plural(skipped, 'interleaving')}`,
     harmlessBecause: 'the service refused a request, and the others do not all succeed without it',
   };
   return [
-    ...ignored(normalizer.unstable, 'the values differ between two runs of one order'),
-    ...ignored(normalizer.unixTimes, 'the values are Unix times near the clock'),
+    ...ignored(random, 'ignored', 'the values differ between two runs of one order'),
+    ...ignored(time, 'had a tolerance for', 'the values move with the clock'),
     ...(skipped > 0 ? [refusals] : []),
   ];
 }

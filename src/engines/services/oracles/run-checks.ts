@@ -3,11 +3,11 @@ import { fail } from '../../../kernel/failure.ts';
 import type { Observations, Row, ServiceCommand, Testbed } from '../../../kernel/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
 import type { Check } from '../plans/service-plan.ts';
-import type { Violation } from '../schedule.ts';
 import { readsView } from './check-inputs.ts';
 import type { ClientViews } from './client-views.ts';
 import { withLazyTables } from './lazy-tables.ts';
 import { storeViews } from './store-views.ts';
+import type { CheckViolation } from './violation.ts';
 
 const ROWS_MAX = 10;
 const ITERATIONS_MAX = 100_000_000;
@@ -24,7 +24,7 @@ export async function findViolation(
   checks: readonly Check[],
   testbed: Testbed,
   { responses, attempts }: ClientViews,
-): Promise<Violation | undefined> {
+): Promise<CheckViolation | undefined> {
   const queried = storeViews(testbed.spec).flatMap(([view]) =>
     checks.some((check) => readsView(check, view)) ? view : [],
   );
@@ -32,7 +32,8 @@ export async function findViolation(
   const observations = { calls: testbed.calls(), responses, attempts, ...views };
   for (const check of checks) {
     const rows = await offendingRows(check, testbed, observations);
-    if (rows !== undefined) return { check: check.name, when: check.when, rows: rows.slice(0, ROWS_MAX) };
+    if (rows !== undefined)
+      return { kind: 'check', check: check.name, when: check.when, rows: rows.slice(0, ROWS_MAX) };
   }
   return undefined;
 }

@@ -1,84 +1,140 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { Row, Testbed } from '../../../kernel/testbed.ts';
-import type { Outcome } from '../schedule.ts';
-import { action, attempt, planWith } from '../testdata/runs.ts';
-import { readOutcome } from './outcome.ts';
+import { fingerprint } from '../../../kernel/canonical-json.ts';
+import type { Row } from '../../../kernel/testbed.ts';
+import type { ServiceSchedule } from '../schedule.ts';
+import { attempt, planWith, runWith } from '../testdata/runs.ts';
+import { noteOf } from './notes.ts';
+import type { Delta, Item, Outcome, StoredData } from './outcome.ts';
+import { RESPONSES } from './outcome.ts';
+import { outcomeOf } from './read-outcome.ts';
 import { SerialOutcomes } from './serial-outcomes.ts';
-import { markId, type State, stateDifference } from './state-difference.ts';
+import { markId, stateDifference } from './state-difference.ts';
 
-type Tables = Record<string, Row[]>;
-const NOW = 1_800_000_000_000;
-const uuid = (digit: number): string => `${digit}2345678-1234-1234-1234-123456789abc`;
-const PLAN = planWith({ actions: ['A', 'B'].map((actor) => action(actor, { path: `/${uuid(9)}` })) });
+const START_MS = 1_800_000_000_000;
+const DAY_MS = 86_400_000;
+const PLAN = planWith();
+const SETUP = {};
 
-/** The key `-name` has the removed rows of a table. */
-function outcome(data: Tables, fields: Partial<Outcome> = {}): Outcome {
-  const tables = ['shop_orders', 'users', 'entries', 't'].map((name) => {
-    const serials = { id: `${name}.id`, parent: 'shop_orders.id' };
-    return [
-      name,
-      { rows: data[name] ?? [], removed: data[`-${name}`] ?? [], generated: ['id', 'parent', 'at', 'ref'], serials },
-    ];
-  });
-  return { tables: Object.fromEntries(tables), entries: [], successes: { A: 1, B: 1 }, wallMs: NOW, ...fields };
+/** The key `-name` has the removed rows of a table, and `~key` the value of an expiring key. */
+type Data = Record<string, Row[]>;
+type Reply = readonly [status: number, body: Json, writes: number];
+/** `run` counts the runs, and stands for randomness. `n` is the number of requests that take effect. */
+type Model = (inputs: { run: number; now: number; n: number }) => Data;
+
+const OK: Reply = [200, null, 1];
+const token = (run: number): string => fingerprint(run);
+const iso = (ms: number): string => new Date(ms).toISOString();
+
+function outcome(data: Data, replies: readonly Reply[], startMs: number): Outcome {
+  const itemsOf = (prefix: string): Item[] =>
+    Object.entries(data)
+      .filter(([name]) => name.replace(/\w+/, '') === prefix)
+      .flatMap(([name, rows]) =>
+        rows.map((row) => ({ source: name.slice(prefix.length), resource: name.slice(prefix.length), row })),
+      );
+  const responses = replies.map(([status, body, writes], index) => ({
+    source: RESPONSES,
+    resource: 'A or B',
+    row: { status, body },
+    actor: 'AB'[index]!,
+    isOk: status < 400,
+    writes: Array(writes).fill('update'),
+    reads: [],
+  }));
+  const serials = { orders: { id: 'orders.id' }, lines: { parent: 'orders.id' } };
+  return {
+    added: itemsOf(''),
+    removed: itemsOf('-'),
+    expiring: itemsOf('~'),
+    responses,
+    serials,
+    startMs,
+    endMs: startMs + 20,
+  };
 }
-const withKey = (key: string, value: Json, expires = false): Outcome =>
-  outcome({}, { entries: [{ view: 'quorate.kv', key, value, expires }] });
-const none = async (): Promise<Outcome[]> => [];
-const rowsOf = async (serial: Outcome, run: Outcome, repeated = serial) =>
-  (await new SerialOutcomes(PLAN, [serial], [repeated]).judge(run, none))?.rows;
 
-test.each<[string, Json, Json, boolean]>([
-  ['n', 100_000_010, 100_000_005, false],
-  ['n', '12345678901234567890', '12345678901234567891', false],
-  ['n', 0.123456789012, 0.123456789013, false],
-  ['n', NOW - 8 * 86_400_000, NOW, false],
-  ['n', NOW + 401 * 86_400_000, NOW, false],
-  ['n', NOW - 6 * 86_400_000, NOW + 399 * 86_400_000, true],
-  ['n', NOW / 1_000 + 0.25, NOW * 1_000, true],
-  ['n', `${NOW}-10`, `${NOW}000000-1`, true],
-  ['n', 'on 2026-01-01T10:00:00.1', 'on 2027-02-02 11:11:11', true],
-  ['n', `by ${uuid(1)}:12`, 'by AbCdEfGhijklmnop', true],
-  ['n', 'paymentWasSettled', 'paymentWasRefused', false],
-  ['n', 'PAYMENT_WAS_SETTLED', 'PAYMENT_WAS_REFUSED', false],
-  ['n', 'api_1', 'api_22', true],
-  ['n', '{"a":1,"b":2}', '{"b":2,"a":1}', true],
-  ['n', { [uuid(1)]: 1, [uuid(2)]: 2 }, { [uuid(3)]: 2, [uuid(4)]: 1 }, true],
-  ['n', { [uuid(1)]: 1, [uuid(2)]: 2 }, { [uuid(3)]: 1 }, false],
-  ['n', [1, 2], [2, 1], false],
-  ['n', uuid(9), uuid(1), false],
-  ['at', '10:00', '11:00', true],
-  ['at', '10:00', null, false],
-  ['ref', uuid(1), uuid(2), true],
-  ['ref', uuid(9), uuid(2), false],
-  ['parent', 1, 2, false],
-])('%s: %j equals %j: %s', async (column, a, b, isEqual) => {
-  expect((await rowsOf(outcome({ t: [{ [column]: a }] }), outcome({ t: [{ [column]: b }] }))) === undefined).toBe(
-    isEqual,
-  );
+async function judge(serial: Model, raced: Model, replies = { serial: [OK, OK], raced: [OK, OK] }) {
+  const oracle = new SerialOutcomes(PLAN);
+  let count = 0;
+  const run = async (schedule: ServiceSchedule) => {
+    const [now, n] = [START_MS + (schedule.shiftMs ?? 0), schedule.order.length];
+    oracle.add(
+      { schedule, setup: SETUP, outcome: outcome(serial({ run: ++count, now, n }), replies.serial.slice(0, n), now) },
+      false,
+    );
+  };
+  const order = { order: ['A', 'B'], deviations: [] };
+  await run(order);
+  const own = outcome(raced({ run: 99, now: START_MS + 1_007, n: 2 }), replies.raced, START_MS);
+  return (await oracle.judge({ schedule: order, setup: SETUP, outcome: own }, { run }))!;
+}
+
+test.each<[string, (inputs: Parameters<Model>[0]) => Json]>([
+  ['a number', ({ n }) => n],
+  ['a number near the Unix time', ({ n }) => START_MS / 1_000 + n],
+  ['a fixed time', ({ n }) => iso(START_MS + 1_000 * n)],
+  ['an expiry', ({ now, n }) => iso(now + 30 * n * DAY_MS)],
+  ['an expiry in seconds', ({ now, n }) => Math.floor(now / 1_000) + 60 * n],
+  ['an expiry in microseconds', ({ now, n }) => 1_000 * now + 60e6 * n],
+  ['a hash', ({ n }) => token(-n)],
+  ['text with a token and a time', ({ run, now, n }) => `${n} items at ${iso(now)}, see /r/${token(run)}`],
+  ['JSON beside a random field', ({ run, n }) => JSON.stringify({ pid: run, n })],
+  ['a map with random keys', ({ run, n }) => ({ [token(run)]: n, [token(-run)]: 0 })],
+  ['a list with a random element', ({ run, n }) => [100 + run, n]],
+])('a lost update is found in %s, and a correct run passes', async (_, valueFor) => {
+  const model: Model = (inputs) => ({ t: [{ value: valueFor(inputs) }] });
+  expect((await judge(model, model)).mismatch).toBeUndefined();
+  expect((await judge(model, (inputs) => model({ ...inputs, n: 1 }))).mismatch?.kind).toBe('state');
 });
 
-test.each<[(id: number) => Row, boolean]>([
-  [(id) => ({ parent: id }), true],
-  [(id) => ({ order_id: id }), true],
-  [(id) => ({ entry: id }), true],
-  [(id) => ({ objectId: id }), true],
-  [(id) => ({ payload: { order: id } }), true],
-  [(id) => ({ args: [id] }), true],
-  [(id) => ({ text: `Order #${id} is paid` }), true],
-  [(id) => ({ ref: uuid(id % 10) }), true],
-  [(id) => ({ cart_id: uuid(id % 10) }), true],
-  [(id) => ({ user_id: id }), false],
-  [(id) => ({ count: id }), false],
-  [(id) => ({ text: `seat ${id}` }), false],
-])('%s holds ids that may be renamed: %s', async (rowOf, isRenamed) => {
-  const state = (ids: number[], references = ids): Outcome => {
-    const rows = ids.map((id) => ({ id }));
-    return outcome({ shop_orders: rows, entries: rows, t: references.map(rowOf) });
+test('a comparison names the field that differs, and those that it left out', async () => {
+  const model: Model = ({ run, now, n }) => ({ t: [{ data: { pid: run, n }, sent: now }] });
+  expect(await judge(model, (inputs) => model({ ...inputs, n: 1 }))).toMatchObject({
+    inexact: { random: ['t.data.pid'], time: ['t.sent'] },
+    mismatch: { differences: [{ source: 't', fields: [{ name: 'data.n', got: '1', serial: '2' }] }] },
+  });
+});
+
+test('a row that only a cold process writes masks nothing', async () => {
+  const serial: Model = ({ run }) => ({ t: [...(run === 1 ? [{ name: 'schema' }] : []), { name: 'phone' }] });
+  const { mismatch, inexact } = await judge(serial, () => ({ t: [{ name: 'phone' }, { name: 'phone' }] }));
+  expect([mismatch?.kind, inexact.random]).toEqual(['state', []]);
+});
+
+test('a random value that a stale write restores is found, and an old timestamp is a note', async () => {
+  const old = { hash: token(0), at: iso(START_MS - DAY_MS), n: 0 };
+  const model =
+    (stale: Row): Model =>
+    ({ run, now }) => ({ '-t': [old], t: [{ hash: token(run), at: iso(now), n: 1, ...stale }] });
+  const noteFor = async (stale: Row) => {
+    const { mismatch } = await judge(model({}), model(stale));
+    return [mismatch?.kind, noteOf({ violation: { ...mismatch!, when: 'serial' }, outcome: undefined }, PLAN)];
   };
-  expect((await rowsOf(state([11, 12]), state([12, 13]))) === undefined).toBe(isRenamed);
-  expect(await rowsOf(state([11, 12]), state([11, 12], [11, 11]))).toBeDefined();
+  expect(await noteFor({ hash: old.hash })).toEqual(['state', undefined]);
+  expect(await noteFor({ at: old.at })).toEqual(['state', 'timestamp']);
+});
+
+test.each<(id: number) => Row>([
+  (id) => ({ parent: id }),
+  (id) => ({ any: id }),
+  (id) => ({ args: [id] }),
+  (id) => ({ text: `/things/${id}` }),
+])('the ids in %s are compared up to renaming', async (rowOf) => {
+  const state =
+    (ids: number[], references = ids): Model =>
+    () => ({ orders: ids.map((id) => ({ id })), lines: references.map(rowOf) });
+  expect((await judge(state([11, 12]), state([12, 13]))).mismatch).toBeUndefined();
+  expect((await judge(state([11]), state([12]))).mismatch).toBeUndefined();
+  expect((await judge(state([11, 12]), state([11, 12], [11, 11]))).mismatch).toBeDefined();
+  expect((await judge(state([11]), state([11, 12]))).mismatch?.differences[0]?.source).toBe('orders');
+});
+
+test('a counter that equals a new id is no reference, whatever its name', async () => {
+  const state =
+    (count: number): Model =>
+    () => ({ orders: [{ id: 1 }, { id: 2 }], t: [{ order_id: count }] });
+  expect((await judge(state(2), state(1))).mismatch).toBeDefined();
 });
 
 test('the comparison of ids agrees with brute force on all small states', () => {
@@ -94,91 +150,69 @@ test('the comparison of ids agrees with brute force on all small states', () => 
           .join(),
       )
       .sort()[0];
-  const state = (graph: number[][]): State => ({
-    added: graph.map((edge) => edge.map((id) => markId('t', String(id))).join()),
+  const state = (graph: number[][]): Delta => ({
+    added: graph.map((edge) => ({
+      source: 't',
+      resource: 't',
+      row: { edge: edge.map((id) => markId('t', String(id))) },
+    })),
     removed: [],
   });
-  const wrong = graphs.flatMap((a) =>
-    graphs.filter((b) => (stateDifference(state(a), state(b)).extra.length === 0) !== (canonical(a) === canonical(b))),
+  const wrong = graphs.flatMap((a, index) =>
+    graphs
+      .slice(index)
+      .filter((b) => (stateDifference(state(a), state(b)).length === 0) !== (canonical(a) === canonical(b))),
   );
   expect(wrong).toEqual([]);
 });
 
-test('seeded rows keep their ids, and a new time alone is no change', async () => {
-  const seed = { id: 1, n: 0, at: 'old' };
-  const updated = (n: number): Outcome => outcome({ t: [{ ...seed, n, at: 'new' }], '-t': [seed] });
-  expect(await rowsOf(updated(0), outcome({}))).toBeUndefined();
-  expect(await rowsOf(updated(2), outcome({}))).toEqual([
-    'only in this run: t {"id":"1","n":"0","at":"?"}',
-    'only in the closest serial order: t {"id":"1","n":"2","at":"?"}',
-  ]);
-});
-
-test('observed variation masks one field, and not its neighbors', async () => {
-  const state = (pid: number, n: number): Outcome => outcome({ t: [{ data: { pid, n }, sent: NOW + pid }] });
-  const serial = new SerialOutcomes(PLAN, [state(1, 2)], [state(7, 2)]);
-  expect([[...serial.normalizer.unstable], [...serial.normalizer.unixTimes]]).toEqual([['t.data.pid'], ['t.sent']]);
-  expect(await serial.judge(state(9, 2), none)).toBeUndefined();
-  expect(await serial.judge(state(9, 1), none)).toMatchObject({
-    check: 'The final state matches no serial order',
-    when: 'serial',
-  });
-});
-
-test('keys are compared without the order of lists, and random keys by their values', async () => {
-  expect(await rowsOf(withKey('k', ['a', 'b']), withKey('k', ['b', 'a']))).toBeUndefined();
-  expect(await rowsOf(withKey('k', ['a']), withKey('k', ['a', 'a']))).toEqual([
-    'only in this run: quorate.kv {"key":"k","value":"a"}',
-  ]);
-  expect(await rowsOf(withKey('x', 2), withKey('z', 2), withKey('y', 2))).toBeUndefined();
-  expect(await rowsOf(withKey('x', 2), withKey('z', 1), withKey('y', 2))).toHaveLength(2);
-});
-
 test.each([
-  ['k', 1, []],
-  ['other', 2, []],
-  ['k', 2, ['k']],
-])('the expiring key %s with %i is doubtful: %j', async (key, value, expected) => {
-  const serial = new SerialOutcomes(PLAN, [withKey('k', 1, true)], []);
-  expect(await serial.judge(withKey(key, value, true), none)).toBeUndefined();
-  expect([...serial.doubtfulKeys]).toEqual(expected);
+  ['k', 1, undefined],
+  ['other', 2, undefined],
+  ['k', 2, 'expiring'],
+])('the expiring key %s with %i: %s', async (key, value, kind) => {
+  expect(
+    (
+      await judge(
+        () => ({ '~kv': [{ key: 'k', value: 1 }] }),
+        () => ({ '~kv': [{ key, value }] }),
+      )
+    ).mismatch?.kind,
+  ).toBe(kind);
 });
 
-test('a refused request must leave no effect', async () => {
-  const state = (charges: number, A: number, B: number): Outcome =>
-    outcome({ t: Array(charges).fill({}) }, { successes: { A, B } });
-  const serial = new SerialOutcomes(PLAN, [state(9, 1, 1), state(2, 1, 1)], []);
-  const runOnly = vi.fn(async () => [state(1, 0, 1)]);
-  expect(await serial.judge(state(2, 1, 1), runOnly)).toBeUndefined();
-  expect(await serial.judge(state(1, 0, 1), runOnly)).toBeUndefined();
-  expect((await serial.judge(state(2, 0, 1), runOnly))?.check).toMatch(/of the requests that succeeded$/);
-  expect(runOnly.mock.calls).toEqual([[{ A: 0, B: 1 }]]);
-  expect(await serial.judge(state(2, 1, 0), async () => [state(0, 0, 0)])).toBeUndefined();
-  expect(serial).toMatchObject({ compared: 3, skipped: 1 });
-  expect(await rowsOf(state(1, 1, 0), state(1, 0, 1))).toBeUndefined();
-  expect(await rowsOf(state(1, 1, 0), state(1, 1, 1))).toEqual([
-    'only in this run: successful request {"actor":"A or B"}',
-  ]);
-});
+test.each<[Reply]>([[[409, null, 0]], [[200, { error: 'no' }, 0]]])(
+  'the refusal %j must leave no effect, and must not become a success',
+  async (refusal) => {
+    const charges: Model = ({ n }) => ({ t: Array(n).fill({ amount: 5 }) });
+    const once: Model = (inputs) => charges({ ...inputs, n: 1 });
+    const kindWith = async (...inputs: Parameters<typeof judge>) => (await judge(...inputs)).mismatch?.kind;
+    expect(await kindWith(charges, once, { serial: [OK, OK], raced: [refusal, OK] })).toBeUndefined();
+    expect(await kindWith(charges, charges, { serial: [OK, OK], raced: [refusal, OK] })).toBe(
+      refusal[0] === 200 ? 'response' : 'refusal',
+    );
+    expect(await kindWith(once, once, { serial: [OK, refusal], raced: [refusal, OK] })).toBeUndefined();
+    expect(await kindWith(once, once, { serial: [OK, refusal], raced: [OK, OK] })).toBe('acknowledgement');
+  },
+);
 
-test('an outcome has the calls with an effect, the keys and the successes', async () => {
-  const call = { stub: 'api', method: 'POST', path: '/v1/orders/12' };
-  const testbed = {
-    spec: PLAN.testbed,
-    calls: () => [call, { ...call, replayed: true }, { ...call, method: 'GET' }],
-    changes: async () => ({}),
-    views: async () => ({
-      kv: [
-        { key: 'k', json: 1, ttl_ms: null },
-        { key: 'e', json: 2, ttl_ms: 5 },
-      ],
-    }),
-    wallMs: () => NOW,
-  } as unknown as Testbed;
-  expect(await readOutcome(PLAN, testbed, [attempt('A', 200), attempt('B', 422)])).toEqual({
-    tables: { 'quorate.calls': { rows: [{ call: 'api POST /v1/orders/?' }], removed: [], generated: [] } },
-    entries: [...withKey('k', 1).entries, ...withKey('e', 2, true).entries],
-    successes: { A: 1, B: 0 },
-    wallMs: NOW,
+test('an outcome has the changes of its run, and the calls with an effect', () => {
+  const call = { stub: 'api', method: 'POST', path: '/orders', route: null, body: { total: 5 } };
+  const run = runWith([], {
+    calls: [call, { ...call, replayed: true }, { ...call, method: 'GET' }],
+    responses: [attempt('B', 422)],
+  });
+  const data = (n: number, list: string[]): StoredData => ({
+    tables: { t: { rows: [{ from: 'setup' }, { n }], removed: [{ n: 0 }] } },
+    entries: [
+      { view: 'kv', key: 'list', value: list, expires: false },
+      { view: 'kv', key: 'e', value: 1, expires: true },
+    ],
+  });
+  expect(outcomeOf(PLAN, run, [data(1, ['a', 'b']), data(2, ['b', 'a'])], 0)).toMatchObject({
+    added: [{ row: { n: 2 } }, { row: { call: 'api POST /orders', body: { total: 5 } } }],
+    removed: [{ row: { n: 1 } }],
+    expiring: [{ resource: 'e' }],
+    responses: [{ resource: 'A or B', isOk: false }],
   });
 });

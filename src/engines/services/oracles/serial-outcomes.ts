@@ -1,84 +1,277 @@
-/** The check of a test that has none: an interleaving must end in the same state as some serial order of the actions. */
+/**
+ * The oracle of a test without checks: a run must end as some serial order of its actions does. Serial runs are added only
+ * while a mismatch remains, since each can only explain more: another order, a shifted clock, or a repetition.
+ */
+
+import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
-import type { Outcome, Violation } from '../schedule.ts';
-import { Normalizer, type NormalOutcome } from './normalizer.ts';
-import { type Difference, stateDifference, subtract } from './state-difference.ts';
+import type { ServiceSchedule } from '../schedule.ts';
+import { isFault } from '../schedule.ts';
+import { serialOrders } from '../search/branching.ts';
+import { closestState, compareOutcomes, successesOf } from './compare-outcomes.ts';
+import type { InexactFields } from './normalizer.ts';
+import { Normalizer } from './normalizer.ts';
+import { isMinorDifference } from './notes.ts';
+import type { Answer, Item, Outcome } from './outcome.ts';
+import { responseShape, subjectOf } from './outcome.ts';
+import { contentOf, subtract } from './state-difference.ts';
+import type { Repetition } from './variation.ts';
+import { Variation } from './variation.ts';
+import type { Difference, Mismatch } from './violation.ts';
+import { differencesOf } from './violation.ts';
 
-const DIFFERENCES_MAX = 5;
+/** The shift of the clock, beyond the duration of the suspect run. */
+const SHIFT_MS = 5_000;
+const REPETITIONS = 3;
+/** A field with two random values passes for a constant in this many runs with a probability of 1 in 256. */
+const CONFIRMING_RUNS = 9;
 
-interface Reference extends NormalOutcome {
-  readonly successes: readonly string[];
+export interface Sample {
+  readonly schedule: ServiceSchedule;
+  readonly outcome: Outcome;
+  /** Equal for runs that began with the same data. Undefined if each run has its own. */
+  readonly setup: object | undefined;
+}
+
+export interface Comparison {
+  readonly mismatch: Mismatch | undefined;
+  readonly inexact: InexactFields;
+  /** No two runs of one order made the same writes, so random values could not be told from others. */
+  readonly isUnrepeatable?: boolean;
+}
+
+export interface Experiments {
+  /** Runs a serial schedule, and passes it to `add`. */
+  readonly run: (schedule: ServiceSchedule) => Promise<unknown>;
+  /** Present for a confirming run: the outcome that it should reproduce. */
+  readonly suspect?: Outcome | undefined;
 }
 
 export class SerialOutcomes {
-  readonly normalizer: Normalizer;
-  /** The expiring keys that had a value that no serial order gives them. Only the user knows whether that is a bug. */
-  readonly doubtfulKeys = new Set<string>();
-  compared = 0;
-  /** The interleavings with a refusal, whose other requests do not all succeed in any serial order. */
-  skipped = 0;
   private readonly plan: ServicePlan;
-  private readonly references: readonly Reference[];
-  /** The serial outcomes without the refused requests, by the requests that succeeded. */
-  private readonly partial = new Map<string, readonly Reference[]>();
+  private readonly samples: Sample[] = [];
+  private variation: Variation | undefined;
+  private hasBackgroundWork = false;
 
-  /** `repeated` has a second run of the first orders. */
-  constructor(plan: ServicePlan, outcomes: readonly Outcome[], repeated: readonly Outcome[]) {
+  constructor(plan: ServicePlan) {
     this.plan = plan;
-    this.normalizer = new Normalizer(
-      plan,
-      repeated.map((second, index) => [itemAt(outcomes, index), second]),
-    );
-    this.references = [...outcomes, ...repeated].map((outcome) => this.referenceOf(outcome));
   }
 
-  /** `runOnly` runs the serial orders of the given number of requests of each action. */
-  async judge(
-    outcome: Outcome,
-    runOnly: (requests: Outcome['successes']) => Promise<Outcome[]>,
-  ): Promise<Violation | undefined> {
-    const own = this.referenceOf(outcome);
-    const covering = this.references.filter(({ successes }) => subtract(own.successes, successes).length === 0);
-    const isRefused = covering.length > 0 && covering.every(({ successes }) => successes.length > own.successes.length);
-    if (!isRefused) return this.compare(own, this.references, 'The final state matches no serial order');
-    const key = JSON.stringify(outcome.successes);
-    const partial = this.partial.get(key) ?? (await runOnly(outcome.successes)).map((each) => this.referenceOf(each));
-    this.partial.set(key, partial);
-    const comparable = partial.filter(({ successes }) => successes.length === own.successes.length);
-    if (comparable.length > 0)
-      return this.compare(own, comparable, 'The final state matches no serial order of the requests that succeeded');
-    this.skipped += 1;
-    return undefined;
+  add(sample: Sample, hasBackgroundWork: boolean): void {
+    this.samples.push(sample);
+    this.hasBackgroundWork ||= hasBackgroundWork;
+    this.variation = undefined;
   }
 
-  private compare(own: Reference, references: readonly Reference[], check: string): Violation | undefined {
-    this.compared += 1;
-    for (const [key, value] of own.expiring) {
-      const known = [...this.references, ...references].flatMap(({ expiring }) => expiring.get(key) ?? []);
-      if (known.length > 0 && !known.includes(value)) this.doubtfulKeys.add(key);
-    }
-    const sizeOf = ({ extra, missing }: Difference): number => extra.length + missing.length;
-    const differences = references.map((reference) => stateDifference(own, reference));
-    const { extra, missing } = itemAt(
-      differences.sort((a, b) => sizeOf(a) - sizeOf(b)),
-      0,
-    );
-    const rows = [
-      ...extra.slice(0, DIFFERENCES_MAX).map((line) => `only in this run: ${line}`),
-      ...missing.slice(0, DIFFERENCES_MAX).map((line) => `only in the closest serial order: ${line}`),
-    ];
-    return rows.length === 0 ? undefined : { check, when: 'serial', rows };
-  }
-
-  private referenceOf(outcome: Outcome): Reference {
+  /** Returns undefined if the run had a refusal, and its other requests do not all succeed in any serial order. */
+  async judge(sample: Sample, experiments: Experiments): Promise<Comparison | undefined> {
     const { actions } = this.plan;
-    const successes = actions.flatMap(({ actor, identity }) => {
-      const copies = actions.filter((action) => action.identity === identity).map((action) => action.actor);
-      const line = `successful request ${JSON.stringify({ actor: copies.join(' or ') })}`;
-      return Array.from({ length: outcome.successes[actor] ?? 0 }, () => line);
-    });
-    const normal = this.normalizer.normalize(outcome);
-    return { ...normal, added: [...normal.added, ...successes], successes };
+    const { outcome, schedule } = sample;
+    if (schedule.deviations.some(isFault)) return this.judgeFault(sample, experiments);
+    const complete = this.ordersOf(schedule);
+    const countsOf = (isAccepted: (answer: Answer) => boolean): Record<string, number> =>
+      Object.fromEntries(
+        actions.map(({ actor }) => [
+          actor,
+          outcome.responses.filter((each) => each.actor === actor && isAccepted(each)).length,
+        ]),
+      );
+    const own = successesOf(outcome);
+    const covering = this.outcomesOf(complete)
+      .map(successesOf)
+      .filter((each) => subtract(own, each).length === 0);
+    if (covering.length > 0 && covering.every(({ length }) => length > own.length))
+      return this.judgeRefusal(
+        sample,
+        countsOf(({ isOk }) => isOk),
+        experiments,
+      );
+
+    const comparison = await this.refine(sample, complete, experiments, (normal, references) =>
+      compareOutcomes(normal, references, this.isMinor),
+    );
+    // A response of a shape that no serial order has may be a refusal with the status of a success.
+    const shapeOf = ({ resource, row }: Answer): string => resource + responseShape(row.status, row.body);
+    const shapes = this.outcomesOf(complete).flatMap(({ responses }) => responses.map(shapeOf));
+    const isUsual = (answer: Answer): boolean => shapes.includes(shapeOf(answer));
+    if (comparison?.mismatch?.kind !== 'state' || outcome.responses.every(isUsual)) return comparison;
+    return (
+      (await this.judgeRefusal(
+        sample,
+        countsOf((each) => each.isOk && isUsual(each)),
+        experiments,
+      )) ?? comparison
+    );
   }
+
+  /** The outcome of a serial schedule, without its incidental values. */
+  async normalized(schedule: ServiceSchedule, { run }: Experiments): Promise<Outcome | undefined> {
+    if (!this.samplesOf(schedule).some((each) => each.schedule.shiftMs)) await run({ ...schedule, shiftMs: SHIFT_MS });
+    if (this.samplesOf(schedule).length < 2) await run(schedule);
+    const outcomes = this.outcomesOf([schedule]);
+    const last = outcomes.at(-1);
+    return last && new Normalizer(this.learn(), outcomes, last).normalize(last);
+  }
+
+  /** Such a difference must not hide another. */
+  private readonly isMinor = (difference: Difference): boolean =>
+    isMinorDifference(difference, this.plan) || this.plan.usage?.incidental.includes(subjectOf(difference)) === true;
+
+  /** A refused request must leave no effect. */
+  private async judgeRefusal(
+    sample: Sample,
+    requestCounts: Record<string, number>,
+    experiments: Experiments,
+  ): Promise<Comparison | undefined> {
+    const count = Object.values(requestCounts).reduce((sum, each) => sum + each);
+    const compare: Compare = (own, references, normalizer) => {
+      const complete = this.outcomesOf(this.ordersOf(sample.schedule));
+      const usual = complete.flatMap((each) => normalizer.normalize(each).added.map(contentOf));
+      const differences = closestState(own, references, this.isMinor).differences.map((each) => ({
+        ...each,
+        isOnlyOnRefusal:
+          each.got !== undefined && each.serial === undefined && !usual.includes(contentOf({ ...each, row: each.got })),
+      }));
+      return differences.length === 0 ? undefined : { kind: 'refusal', differences };
+    };
+    const orders = this.ordersOf(sample.schedule, requestCounts);
+    return this.refine(sample, orders, experiments, compare, (each) => successesOf(each).length === count);
+  }
+
+  /** A client that retries may execute its request twice, and one that gets no success may not have executed it. */
+  private judgeFault(sample: Sample, experiments: Experiments): Promise<Comparison | undefined> {
+    const { actor } = itemAt(this.plan.actions, 0);
+    const hasSucceeded = successesOf(sample.outcome).length > 0;
+    const counts = [undefined, { [actor]: 2 }, ...(hasSucceeded ? [] : [{ [actor]: 0 }])];
+    const orders = counts.flatMap((each) => this.ordersOf(sample.schedule, each));
+    return this.refine(sample, orders, experiments, (own, references) => {
+      // A restarted process may register itself.
+      const { differences } = closestState(hasSucceeded ? restrictTo(own, references) : own, references, this.isMinor);
+      return differences.length === 0 ? undefined : { kind: 'partial', differences };
+    });
+  }
+
+  private async refine(
+    sample: Sample,
+    orders: readonly ServiceSchedule[],
+    { run, suspect }: Experiments,
+    compare: Compare,
+    isComparable: (outcome: Outcome) => boolean = () => true,
+  ): Promise<Comparison | undefined> {
+    const evaluate = (): Comparison | undefined => {
+      const references = this.outcomesOf(orders).filter(isComparable);
+      if (references.length === 0) return undefined;
+      // Only a fresh process fills its registries and caches.
+      const own = suspect ? restrictTo(sample.outcome, [suspect, ...references]) : sample.outcome;
+      const normalizer = new Normalizer(this.learn(), references, own);
+      const normal = references.map((each) => normalizer.normalize(each));
+      return { mismatch: compare(normalizer.normalize(own), normal, normalizer), inexact: normalizer.inexactFields() };
+    };
+    let comparison = evaluate();
+    const isOpen = (): boolean => comparison === undefined || comparison.mismatch !== undefined;
+    const mayBeChance = (): boolean =>
+      suspect !== undefined &&
+      sample.setup !== undefined &&
+      differencesOf(comparison?.mismatch).every(({ fields }) => fields.length > 0);
+    for (const schedule of this.experimentsFor(sample, orders, mayBeChance)) {
+      if (!isOpen()) break;
+      await run(schedule);
+      comparison = evaluate();
+    }
+    const isUnrepeatable = isOpen() && this.repetitions(orders.flatMap((order) => this.samplesOf(order))).length === 0;
+    return comparison && { ...comparison, isUnrepeatable };
+  }
+
+  /** Yields the runs that the samples lack, the most informative first. */
+  private *experimentsFor(
+    { outcome, setup }: Sample,
+    orders: readonly ServiceSchedule[],
+    mayBeChance: () => boolean,
+  ): Generator<ServiceSchedule> {
+    const spanMs = outcome.endMs - outcome.startMs;
+    const shiftMs = SHIFT_MS + 1_000 * Math.floor(spanMs / 1_000);
+    const lacks = (order: ServiceSchedule, isWanted: (sample: Sample) => boolean): boolean =>
+      !this.samplesOf(order).some(isWanted);
+    for (const order of orders) if (lacks(order, (each) => each.setup === setup)) yield order;
+    for (const order of orders)
+      if (lacks(order, ({ schedule }) => (schedule.shiftMs ?? 0) > spanMs)) yield { ...this.mirrored(order), shiftMs };
+    for (const order of orders) if (this.samplesOf(order).length < REPETITIONS) yield order;
+    for (let runs = this.outcomesOf(orders).length; runs < CONFIRMING_RUNS && mayBeChance(); runs++)
+      yield itemAt(orders, runs % orders.length);
+  }
+
+  /** Swaps the copies of each action, which shows the values that only name a process. */
+  private mirrored(schedule: ServiceSchedule): ServiceSchedule {
+    const copies = groupBy(schedule.order, (actor) => this.identityOf(actor, schedule));
+    return {
+      ...schedule,
+      order: schedule.order.map((actor) => copies.get(this.identityOf(actor, schedule))?.pop() ?? actor),
+    };
+  }
+
+  private ordersOf({ isShared }: ServiceSchedule, requestCounts?: ServiceSchedule['requestCounts']): ServiceSchedule[] {
+    const hasOwnOrders = isShared && this.samples.some(({ schedule }) => schedule.isShared);
+    const base = { deviations: [], ...(requestCounts && { requestCounts }), ...(hasOwnOrders && { isShared }) };
+    const actions = this.plan.actions.filter(({ actor }) => requestCounts?.[actor] !== 0);
+    const orders = serialOrders(actions, ({ actor }) => this.identityOf(actor, base)).map((order) => ({
+      ...base,
+      order,
+    }));
+    const sent = actions.reduce((sum, { actor, requests }) => sum + (requestCounts?.[actor] ?? requests.length), 0);
+    return [
+      ...orders,
+      ...(this.hasBackgroundWork && sent > 1 ? orders.map((order) => ({ ...order, isSpaced: true as const })) : []),
+    ];
+  }
+
+  private identityOf(actor: string, { requestCounts }: Pick<ServiceSchedule, 'requestCounts'>): string {
+    const { actions } = this.plan;
+    const identity = actions.find((each) => each.actor === actor)?.identity;
+    return `${actions.findIndex((each) => each.identity === identity)}x${requestCounts?.[actor]}`;
+  }
+
+  private keyOf(schedule: ServiceSchedule): string {
+    return [
+      schedule.isShared,
+      schedule.isSpaced,
+      ...schedule.order.map((actor) => this.identityOf(actor, schedule)),
+    ].join();
+  }
+
+  private samplesOf(order: ServiceSchedule): Sample[] {
+    return this.samples.filter(({ schedule }) => this.keyOf(schedule) === this.keyOf(order));
+  }
+
+  private outcomesOf(orders: readonly ServiceSchedule[]): Outcome[] {
+    return orders.flatMap((order) => this.samplesOf(order).map(({ outcome }) => outcome));
+  }
+
+  private learn(): Variation {
+    this.variation ??= new Variation(Object.keys(this.plan.testbed.stubs), this.repetitions(this.samples));
+    return this.variation;
+  }
+
+  /** Two runs are equally warm if each request got the same status after the same number of writes. */
+  private repetitions(samples: readonly Sample[]): Repetition[] {
+    const groups = groupBy(samples, ({ schedule, outcome }) => {
+      const work = outcome.responses.map(({ row, writes }) => JSON.stringify([row.status, writes.length]));
+      return `${this.keyOf(schedule)} ${schedule.isExact} ${work.sort().join()}`;
+    });
+    return [...groups.values()].flatMap((group) =>
+      group.slice(1).map(({ outcome, setup }, index) => {
+        const previous = itemAt(group, index);
+        return { outcomes: [previous.outcome, outcome] as const, hasSameSetup: previous.setup === setup };
+      }),
+    );
+  }
+}
+
+type Compare = (own: Outcome, references: readonly Outcome[], normalizer: Normalizer) => Mismatch | undefined;
+
+/** Removes the changes to tables and keys that none of the `others` changes. */
+function restrictTo(outcome: Outcome, others: readonly Outcome[]): Outcome {
+  const subjects = new Set(others.flatMap(({ added, removed }) => [...added, ...removed].map(subjectOf)));
+  const isKept = (item: Item): boolean => subjects.has(subjectOf(item));
+  return { ...outcome, added: outcome.added.filter(isKept), removed: outcome.removed.filter(isKept) };
 }

@@ -1,26 +1,23 @@
 /**
- * Compares two states up to a renaming of their ids, by color refinement (Weisfeiler and Leman, 1968). Equivalent states
- * never differ. Different states can look equal only if their references form regular graphs.
+ * Compares two deltas up to a renaming of their ids, by color refinement (Weisfeiler and Leman, 1968). Equivalent ones
+ * never differ. Different ones can look equal only if their references form regular graphs.
  */
-import { fingerprint } from '../../../kernel/canonical-json.ts';
+
+import type { Json } from '../../../kernel/canonical-json.ts';
+import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
+import type { Row } from '../../../kernel/testbed.ts';
+import type { Delta, Item } from './outcome.ts';
+import { subjectOf } from './outcome.ts';
+import type { Difference, FieldDifference } from './violation.ts';
 
 const ROUNDS = 3;
+/** Matching rows is quadratic, so further rows of one source are listed without a partner. */
+const PAIRS_MAX = 100;
 /** Unicode reserves these delimiters for internal use. */
 const ID = /\ufdd0[^\ufdd1]*\ufdd1([^\ufdd2]*)\ufdd2/g;
 
-/** The rows that a run added to the seed and removed from it, as lines. */
-export interface State {
-  readonly added: readonly string[];
-  readonly removed: readonly string[];
-}
-
-export interface Difference {
-  readonly extra: readonly string[];
-  readonly missing: readonly string[];
-}
-
-/** Marks a value in a line as an id, which may be renamed within its namespace. */
+/** Marks a value as an id, which may be renamed within its namespace. */
 export function markId(namespace: string, value: string): string {
   return `\ufdd0${namespace}\ufdd1${value}\ufdd2`;
 }
@@ -29,21 +26,61 @@ export function eraseIds(line: string): string {
   return line.replace(ID, '?');
 }
 
-/** Differences in content take precedence, because one changes the colors of all related rows. */
-export function stateDifference(state: State, other: State): Difference {
-  const own = [...state.added, ...other.removed].map(eraseIds);
-  const others = [...other.added, ...state.removed].map(eraseIds);
-  const content = { extra: subtract(own, others), missing: subtract(others, own) };
-  if (content.extra.length + content.missing.length > 0) return content;
-  const [left, right] = [colored(state), colored(other)];
-  const only = (lines: typeof left, rest: typeof left): string[] =>
-    subtract(lines, rest, ({ color }) => color).map(({ line }) => line.replace(ID, '$1'));
-  return { extra: only(left, right), missing: only(right, left) };
+/** Equal for two items that differ only in their ids. */
+export function contentOf(item: Item): string {
+  return eraseIds(lineOf(item));
 }
 
-function colored({ added, removed }: State): { readonly line: string; readonly color: string }[] {
-  const lines = [...subtract(added, removed), ...subtract(removed, added).map((line) => `removal of ${line}`)];
-  let rows = lines.map((line) => ({ line, ids: [...(line.match(ID) ?? [])], color: eraseIds(line) }));
+/** Differences in content take precedence, because one changes the colors of all related rows. */
+export function stateDifference(own: Delta, serial: Delta): Difference[] {
+  const content = itemDifference([...own.added, ...serial.removed], [...serial.added, ...own.removed]);
+  if (content.length > 0) return content;
+  const [left, right] = [colored(own), colored(serial)];
+  const only = (rows: typeof left, rest: typeof left, isAdded: boolean): Item[] =>
+    subtract(rows, rest, ({ color }) => color).flatMap((row) => (row.isAdded === isAdded ? row.item : []));
+  const added = [only(left, right, true), only(right, left, true)] as const;
+  const [extra, missing] = added.flat().length > 0 ? added : [only(right, left, false), only(left, right, false)];
+  const rows = pairRows(extra, missing, (text) => text.replace(ID, '$1'));
+  const changed = rows.filter(({ fields }) => fields.length > 0);
+  return changed.length > 0 ? changed : rows;
+}
+
+export function itemDifference(own: readonly Item[], serial: readonly Item[]): Difference[] {
+  return pairRows(subtract(own, serial, contentOf), subtract(serial, own, contentOf), eraseIds);
+}
+
+/** The scalars of a row by their dotted path. */
+export function flatten(json: Json, path: readonly string[] = []): Row {
+  const members = typeof json === 'object' && json !== null ? Object.entries(json) : [];
+  if (members.length === 0) return { [path.join('.')]: json };
+  return Object.fromEntries(members.flatMap(([name, value]) => Object.entries(flatten(value, [...path, name]))));
+}
+
+/** The difference of two multisets. */
+export function subtract<Each>(
+  items: readonly Each[],
+  others: readonly Each[],
+  keyOf: (item: Each) => string = String,
+): Each[] {
+  const remaining = groupBy(others, keyOf);
+  return items.filter((item) => remaining.get(keyOf(item))?.pop() === undefined);
+}
+
+function lineOf({ source, row }: Item): string {
+  return `${source} ${canonicalJson(row)}`;
+}
+
+function colored({
+  added,
+  removed,
+}: Delta): { readonly item: Item; readonly isAdded: boolean; readonly color: string }[] {
+  const sides = [subtract(added, removed, lineOf), subtract(removed, added, lineOf)];
+  let rows = sides.flatMap((items, side) =>
+    items.map((item) => {
+      const line = `${side} ${lineOf(item)}`;
+      return { item, isAdded: side === 0, line, ids: [...(line.match(ID) ?? [])], color: eraseIds(line) };
+    }),
+  );
   for (let round = 0; round < ROUNDS; round++) {
     const uses = rows.flatMap(({ ids, color }) =>
       ids.map((id, index) => ({ id, use: `${index} ${ids.indexOf(id)} ${color}` })),
@@ -56,12 +93,40 @@ function colored({ added, removed }: State): { readonly line: string; readonly c
   return rows;
 }
 
-/** The difference of two multisets. */
-export function subtract<Item>(
-  items: readonly Item[],
-  others: readonly Item[],
-  keyOf: (item: Item) => string = String,
-): Item[] {
-  const remaining = groupBy(others, keyOf);
-  return items.filter((item) => remaining.get(keyOf(item))?.pop() === undefined);
+/** Matches each extra row with the most similar missing row of its table, and lists the fields in which they differ. */
+function pairRows(extra: readonly Item[], missing: readonly Item[], showIds: (text: string) => string): Difference[] {
+  const shown = ({ source, resource, row }: Item): Item => ({
+    source,
+    resource,
+    row: JSON.parse(showIds(JSON.stringify(row))),
+  });
+  const [own, serial] = [new Set(extra.map(shown)), new Set(missing.map(shown))];
+  const partners = groupBy(serial, subjectOf);
+  const candidates = [...groupBy(own, subjectOf)].flatMap(([subject, items]) =>
+    items
+      .slice(0, PAIRS_MAX)
+      .flatMap((item) =>
+        (partners.get(subject) ?? [])
+          .slice(0, PAIRS_MAX)
+          .map((partner) => ({ item, partner, fields: fieldDifference(item.row, partner.row) })),
+      ),
+  );
+  const paired: Difference[] = [];
+  for (const { item, partner, fields } of candidates.sort((a, b) => a.fields.length - b.fields.length)) {
+    if (!own.has(item) || !serial.delete(partner)) continue;
+    own.delete(item);
+    paired.push({ source: item.source, resource: item.resource, got: item.row, serial: partner.row, fields });
+  }
+  return [
+    ...paired,
+    ...[...own].map(({ row, ...place }) => ({ ...place, got: row, serial: undefined, fields: [] })),
+    ...[...serial].map(({ row, ...place }) => ({ ...place, got: undefined, serial: row, fields: [] })),
+  ];
+}
+
+function fieldDifference(own: Row, other: Row): FieldDifference[] {
+  const [left, right] = [flatten(own), flatten(other)];
+  return Object.keys({ ...left, ...right })
+    .map((name) => ({ name, got: left[name] ?? null, serial: right[name] ?? null }))
+    .filter(({ got, serial }) => JSON.stringify(got) !== JSON.stringify(serial));
 }

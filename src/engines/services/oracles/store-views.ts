@@ -18,6 +18,8 @@ export interface Entry {
   readonly key: string;
   readonly value: Json;
   readonly expires: boolean;
+  /** The key names a collection, and the value is one of its documents. */
+  readonly isDocument?: boolean | undefined;
 }
 
 export async function readEntries(testbed: Testbed): Promise<Entry[]> {
@@ -28,6 +30,7 @@ export async function readEntries(testbed: Testbed): Promise<Entry[]> {
       key: row[entry.key] as string,
       value: row[entry.value] ?? null,
       expires: entry.ttl !== undefined && row[entry.ttl] !== null,
+      isDocument: entry.isDocument,
     })),
   );
 }

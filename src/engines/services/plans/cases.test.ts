@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { usageOf } from '../recording/usage.ts';
 import type { Exchange } from '../schedule.ts';
 import { planCases } from './cases.ts';
 
@@ -8,10 +9,24 @@ function pairsOf(...requests: readonly string[]): string[] {
     const [authorization = '', path = '', table = '', saved] = line.split(' ');
     const write: Partial<Exchange> = { target: 'store', name: table, hasEffect: true, writes: [table] };
     const request = { method: 'POST', path, headers: { authorization }, save: saved ? { [saved]: 'id' } : {} };
-    return { number: index + 1, request, status: 200, setsCookie: false, work: [write as Exchange] };
+    return {
+      number: index + 1,
+      request,
+      status: 200,
+      cookies: [],
+      jobs: [],
+      delta: { added: [], removed: [] },
+      work: [write as Exchange],
+    };
   });
-  return planCases(steps, [])
-    .filter(({ first, second }) => first !== second)
+  return planCases(steps, {
+    names: new Map(),
+    usage: usageOf(steps),
+    faultyStubs: [],
+    hasWorkers: false,
+    hasKills: false,
+  })
+    .filter(({ first, second }) => first.number !== second?.number)
     .map(
       ({ first, second, prelude }) =>
         `${first.number}|${second?.number} after [${prelude.map(({ number }) => number).join()}]`,

@@ -2,108 +2,261 @@
  * Derives the test cases of a recording, as ACIDRain (Warszawski and Bailis, 2017) derives candidate races from a log:
  * two requests conflict if one writes a table or key that the other accesses.
  */
+
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import { variableText } from '../../../kernel/expand-variables.ts';
 import { Counter } from '../counter.ts';
-import {
-  credentialsOf,
-  effectsOf,
-  isGet,
-  isWriting,
-  routeOf,
-  type Step,
-  shapeOf,
-  variablesOf,
-} from '../recording/step.ts';
-import { affects } from '../search/conflicts.ts';
+import { maskValues } from '../masks.ts';
+import { subjectOf } from '../oracles/outcome.ts';
+import { itemDifference } from '../oracles/state-difference.ts';
+import { asTimeMs } from '../oracles/values.ts';
+import { CSRF_NAME } from '../recording/correlator.ts';
+import { statementsOf } from '../recording/operations.ts';
+import type { Field } from '../recording/request-fields.ts';
+import { fieldsOf, rewriteTexts } from '../recording/request-fields.ts';
+import { credentialNames, isGet, isWriting, routeOf, type Step, variablesOf } from '../recording/step.ts';
+import { changedSubjects, hasMainEffect } from '../recording/usage.ts';
+import type { Exchange } from '../schedule.ts';
+import { effectsOf, labelOf } from '../schedule.ts';
+import { affects, isDurable, isOpaque, resourcesOf } from '../search/conflicts.ts';
+import type { ClientRequest, DataUsage } from './service-plan.ts';
+
+/** The likely bugs come first, and cases that need a restart or conflict only on bookkeeping come last. */
+const PASS = { likely: 0, other: 1, crash: 2, incidental: 3 };
 
 export interface ScanCase {
+  /**
+   * - `race`: two requests race, which may be copies.
+   * - `limit`: a request is repeated until it is refused, and two copies race for its last success.
+   * - `job`: the second request races with the background job of the first.
+   * - `effects`: a request gets faults, and its outside calls are counted.
+   * - `crash`: a request is killed between its writes.
+   */
+  readonly kind: 'race' | 'limit' | 'job' | 'effects' | 'crash';
+  readonly name: string;
+  /** The operations of each action. */
+  readonly operations: Readonly<Record<string, readonly string[]>>;
   /** The case starts from the state before this request. */
   readonly first: Step;
-  /** The request that races with it, which may be the same. Undefined if the case injects faults. */
-  readonly second: Step | undefined;
+  readonly second?: Step;
   /** The requests between the two that `second` needs. */
   readonly prelude: readonly Step[];
+  /** Two users do the same thing, so a variable of one process could mix them up. */
+  readonly hasTwoUsers?: boolean;
+  readonly pass: number;
 }
 
-/**
- * Each pass walks the recording forward on the same processes, and the likely bugs are in the first. A request races
- * with the next conflicting request of each route, by the same user and by another. It gets faults if it changes
- * something at one of `faultyStubs`.
- */
-export function planCases(steps: readonly Step[], faultyStubs: readonly string[]): ScanCase[] {
-  const requests = steps.filter(({ request }) => 'method' in request);
-  const incidental = incidentalReads(requests);
-  const shapes = new Counter();
-  const cases = requests.filter(isWriting).flatMap((first) => {
-    const kinds = new Counter();
-    const rivals = requests
-      .filter((second) => second.number > first.number && !isSameRequest(first, second) && conflicts(first, second))
-      .flatMap((second) => {
-        const prelude = preludeOf(first, second, steps);
-        return prelude !== undefined && kinds.add(kindOf(first, second)) === 1 ? { first, second, prelude } : [];
-      });
-    const hasOutsideEffect = effectsOf(first.work).some(({ target }) => faultyStubs.includes(target));
-    const own = [first, ...(hasOutsideEffect ? [undefined] : [])].map((second) => ({ first, second, prelude: [] }));
-    return [...own, ...rivals];
-  });
-  const passOf = ({ first, second }: ScanCase): number => {
-    const route = routeOf(first.request);
-    const isRepeated = shapes.add(`${route} ${shapeOf(first)} ${second && kindOf(first, second)}`) > 1;
-    if (incidental.has(first) || (second && incidental.has(second))) return 2;
-    if (second === undefined || routeOf(second.request) === route) return Number(isRepeated);
-    return isWriting(second) && !isRepeated ? 1 : 2;
-  };
-  return cases
-    .map((each) => ({ each, pass: passOf(each) }))
-    .sort((a, b) => a.pass - b.pass)
-    .map(({ each }) => each);
+export interface CaseOptions {
+  readonly names: ReadonlyMap<Step, string>;
+  readonly usage: DataUsage;
+  /** The stubs whose calls get faults. */
+  readonly faultyStubs: readonly string[];
+  readonly hasWorkers: boolean;
+  readonly hasKills: boolean;
 }
 
-export function describeCase({ first, second }: ScanCase): string {
-  const route = routeOf(first.request);
-  if (second === undefined) return `${route} with a fault`;
-  return second === first ? `${route} twice` : `${route} and ${routeOf(second.request)}`;
+/** Within a pass, the cases have the order of the recording. */
+export function planCases(steps: readonly Step[], options: CaseOptions): ScanCase[] {
+  const planner = new CasePlanner(steps, options);
+  return planner.requests
+    .filter(isWriting)
+    .flatMap((first) => planner.casesOf(first))
+    .sort((a, b) => a.pass - b.pass);
 }
 
-/** The GET requests that write nothing new, as when each request renews its session. */
-function incidentalReads(steps: readonly Step[]): Set<Step> {
-  const seen = new Counter();
-  const countNewWrites = ({ work }: Step): number => effectsOf(work).filter(({ name }) => seen.add(name) === 1).length;
-  return new Set(steps.filter((step) => countNewWrites(step) === 0 && isGet(step) && !step.setsCookie));
-}
+class CasePlanner {
+  readonly requests: readonly Step[];
+  private readonly steps: readonly Step[];
+  private readonly options: CaseOptions;
+  private readonly users: ReadonlyMap<Step, string>;
+  private readonly credentials: ReadonlySet<string>;
+  private readonly planned = new Counter();
 
-function isSameRequest(first: Step, second: Step): boolean {
-  return JSON.stringify(first.request) === JSON.stringify(second.request);
-}
-
-function kindOf(first: Step, second: Step): string {
-  return second === first ? 'copy' : `${routeOf(second.request)} ${credentialsOf(first) === credentialsOf(second)}`;
-}
-
-function conflicts(first: Step, second: Step): boolean {
-  const changes = (writer: Step, other: Step): boolean =>
-    effectsOf(writer.work).some((write) => other.work.some((each) => affects(write, each)));
-  return changes(first, second) || changes(second, first);
-}
-
-/** Returns undefined if `second` needs a value from the response to `first`, so that no client could race them. */
-function preludeOf(first: Step, second: Step, steps: readonly Step[]): Step[] | undefined {
-  const known = new Set(
-    steps.flatMap(({ number, request }) => (number < first.number ? Object.keys(request.save) : [])),
-  );
-  const needed = new Set(variablesOf(second.request));
-  const provides = ({ request }: Step): boolean =>
-    Object.keys(request.save).some((name) => needed.has(name) && !known.has(name));
-  const user = credentialsOf(second);
-  const isOtherUser = user !== credentialsOf(first);
-  const prelude: Step[] = [];
-  for (const step of steps.filter(({ number }) => number > first.number && number < second.number).reverse()) {
-    const isPreparation = isOtherUser
-      ? credentialsOf(step) === user
-      : variablesOf(step.request).some((name) => needed.has(name) && !known.has(name));
-    const isSafe = isGet(step) && !isWriting(step);
-    if (!provides(step) && (!isPreparation || isSafe)) continue;
-    prelude.unshift(step);
-    for (const name of variablesOf(step.request)) needed.add(name);
+  constructor(steps: readonly Step[], options: CaseOptions) {
+    this.steps = steps;
+    this.options = options;
+    this.requests = steps.filter(({ request, hasFailed }) => 'method' in request && !hasFailed);
+    this.credentials = credentialNames(steps);
+    const userOf = ({ request }: Step): string =>
+      fieldsOf(request)
+        .filter((field) => this.isCredential(field))
+        .map(({ value }) => value)
+        .sort()
+        .join();
+    this.users = new Map(steps.map((step) => [step, userOf(step)]));
   }
-  return provides(first) ? undefined : prelude;
+
+  casesOf(first: Step): ScanCase[] {
+    const { faultyStubs, hasWorkers, hasKills, usage } = this.options;
+    const name = this.nameOf(first);
+    const isMain = hasMainEffect(first, usage);
+    const isNew = this.planned.add(this.operationOf(first)) === 1;
+    const pass = isMain ? PASS[isNew ? 'likely' : 'other'] : PASS.incidental;
+    const single = { first, prelude: [], operations: { A: [name] } };
+    const copies = { ...single, second: first, operations: { A: [name], B: [name] } };
+    const cases: ScanCase[] = [{ ...copies, kind: 'race', name: `${name} twice`, pass }];
+    const hasCall = effectsOf(first.work).some(({ target }) => faultyStubs.includes(target));
+    // A job may call a stub long after the replay has moved on.
+    if (hasCall || (isMain && isNew && hasWorkers && faultyStubs.length > 0))
+      cases.push({ ...single, kind: 'effects', name: `${name} with a fault`, pass: PASS.other });
+    if (isMain && isNew) {
+      cases.push(
+        { ...copies, kind: 'limit', name: `${name} twice at its limit`, pass: PASS.other },
+        ...this.byAnotherUser(first),
+      );
+      if (hasKills && first.work.filter((each) => each.actor === 'A' && isDurable(each)).length > 1)
+        cases.push({ ...single, kind: 'crash', name: `${name} with a kill`, pass: PASS.crash });
+    }
+    return [...cases, ...this.pairsOf(first)];
+  }
+
+  /** A request races with the next conflicting request of each operation, by the same user and by another. */
+  private pairsOf(first: Step): ScanCase[] {
+    const { usage } = this.options;
+    const seen = new Counter();
+    return this.requests
+      .filter(({ number }) => number > first.number)
+      .flatMap((second) => {
+        const isJobRival = !isGet(second) && effectsOf(first.jobs).length > 0 && conflicts(first.jobs, second.work);
+        const isRival =
+          JSON.stringify(first.request) !== JSON.stringify(second.request) && conflicts(first.work, second.work);
+        if (!isJobRival && !isRival) return [];
+        const [a, b] = [this.nameOf(first), this.nameOf(second)];
+        const isOtherUser = this.users.get(first) !== this.users.get(second);
+        const kind = `${this.operationOf(second)} ${isOtherUser}`;
+        const { prelude, needsFirst } = this.preludeOf(first, second, second.request);
+        const cases: ScanCase[] = [];
+        if (isJobRival && seen.add(`job ${kind}`) === 1)
+          cases.push({
+            kind: 'job',
+            name: `${b} and the job of ${a}`,
+            operations: { A: [a, b] },
+            first,
+            second,
+            prelude,
+            pass: PASS.other,
+          });
+        // No client can race a request with the one whose response it needs.
+        if (!isRival || needsFirst || seen.add(kind) > 1) return cases;
+        const [own = [], other = []] = [first, second].map(({ work }) =>
+          work.filter(
+            (each) =>
+              isOpaque(each) || resourcesOf(each).some((resource) => !usage.incidental.includes(maskValues(resource))),
+          ),
+        );
+        const isMain = conflicts(own, other);
+        // The conflict on a session is the same in all pairs that send the same statements for it.
+        const key = isMain
+          ? `${this.operationOf(first)} ${kind}`
+          : [first, second]
+              .map(({ work }) => work.filter((each) => !own.includes(each) && !other.includes(each)).map(labelOf))
+              .join(` ${isOtherUser} `);
+        const isRepeated = this.planned.add(key) > 1;
+        if (isRepeated && !isMain) return cases;
+        const areWrites = isMain && !isRepeated && hasMainEffect(first, usage) && hasMainEffect(second, usage);
+        const isLikely = changedSubjects(first).some(
+          (each) => !usage.incidental.includes(each) && changedSubjects(second).includes(each),
+        );
+        const pass = areWrites ? PASS[isLikely ? 'likely' : 'other'] : PASS.incidental;
+        return [
+          ...cases,
+          {
+            kind: 'race',
+            name: `${a} and ${b}`,
+            operations: { A: [a], B: [b] },
+            first,
+            second,
+            prelude,
+            pass,
+            hasTwoUsers: isOtherUser && a === b,
+          },
+        ];
+      });
+  }
+
+  /** The same request with the credentials of another user, preferably of one who also ran its operation. */
+  private byAnotherUser(first: Step): ScanCase[] {
+    const { users } = this;
+    const name = this.nameOf(first);
+    const others = this.requests.filter(
+      (step) => users.get(first) && users.get(step) && users.get(step) !== users.get(first),
+    );
+    const donor =
+      others.find((step) => this.nameOf(step) === name) ?? others.findLast((step) => !isGet(step)) ?? others.at(-1);
+    if (donor === undefined) return [];
+    const fields = fieldsOf(donor.request).filter((field) => this.isCredential(field) || CSRF_NAME.test(field.name));
+    const request = rewriteTexts(
+      first.request,
+      (own) => fields.find(({ place, name: each }) => place === own.place && each === own.name)?.value,
+    );
+    const isRecorded = [first, donor].some(
+      (step) => canonicalJson({ ...step.request, save: {} }) === canonicalJson({ ...request, save: {} }),
+    );
+    const { prelude, needsFirst } = this.preludeOf(first, donor, request);
+    if (isRecorded || needsFirst) return [];
+    return [
+      {
+        kind: 'race',
+        name: `${name} by two users`,
+        operations: { A: [name], B: [name] },
+        first,
+        second: { ...first, request },
+        prelude,
+        pass: PASS.other,
+        hasTwoUsers: true,
+      },
+    ];
+  }
+
+  /** The steps between the two that the user of `second` needs in order to send `request`. */
+  private preludeOf(
+    first: Step,
+    second: Step,
+    request: ClientRequest,
+  ): { readonly prelude: Step[]; readonly needsFirst: boolean } {
+    const { steps, users } = this;
+    const known = new Set(steps.flatMap((step) => (step.number < first.number ? Object.keys(step.request.save) : [])));
+    const needed = new Set(variablesOf(request));
+    const isMissing = (name: string): boolean => needed.has(name) && !known.has(name);
+    const provides = (step: Step): boolean => Object.keys(step.request.save).some(isMissing);
+    const user = users.get(second);
+    const prelude: Step[] = [];
+    for (const step of steps.filter(({ number }) => number > first.number && number < second.number).reverse()) {
+      const isPreparation =
+        user === users.get(first)
+          ? variablesOf(step.request).some((name) => isMissing(name) && !(name in first.request.save))
+          : users.get(step) === user;
+      const isSafe = isGet(step) && !isWriting(step);
+      if (!provides(step) && (!isPreparation || isSafe)) continue;
+      prelude.unshift(step);
+      for (const name of variablesOf(step.request)) needed.add(name);
+    }
+    return { prelude, needsFirst: provides(first) };
+  }
+
+  private isCredential({ place, name }: Field): boolean {
+    return (place === 'header' || place === 'cookie') && this.credentials.has(name);
+  }
+
+  private nameOf(step: Step): string {
+    return this.options.names.get(step) ?? routeOf(step.request);
+  }
+
+  /** Two requests with one name may still send other statements, or change other columns. */
+  private operationOf(step: Step): string {
+    const { incidental } = this.options.usage;
+    const changes = itemDifference(step.delta.added, step.delta.removed).filter(
+      (each) => !incidental.includes(subjectOf(each)),
+    );
+    const columns = changes.flatMap(({ fields }) =>
+      fields.filter(({ got }) => asTimeMs(variableText(got) ?? '') === undefined).map(({ name }) => maskValues(name)),
+    );
+    return `${this.nameOf(step)} ${statementsOf(step)} ${[...new Set(columns)].sort().join()}`;
+  }
+}
+
+function conflicts(first: readonly Exchange[], second: readonly Exchange[]): boolean {
+  const changes = (writer: readonly Exchange[], other: readonly Exchange[]): boolean =>
+    effectsOf(writer).some((write) => other.some((each) => affects(write, each)));
+  return changes(first, second) || changes(second, first);
 }

@@ -7,6 +7,8 @@ import type { UserModule } from '../../../kernel/user-module.ts';
 /** The replica that receives the webhooks, unless the actions share one. */
 export const WEBHOOK_REPLICA = 'webhook-replica';
 
+export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
+
 export interface ServicePlan {
   readonly testbed: TestbedSpec;
   /** The long-running command of each actor that has one. */
@@ -16,7 +18,7 @@ export interface ServicePlan {
   /** Continues the setup before each schedule, and is not part of the snapshot. */
   readonly prelude?: readonly ClientRequest[];
   /** The variables that requests take from the environment. */
-  readonly secrets?: Readonly<Record<string, string>>;
+  readonly secrets?: Readonly<Record<string, string | number>>;
   readonly actions: readonly Action[];
   readonly checks: readonly Check[];
   /** The errors that a race may cause without being a violation. */
@@ -28,7 +30,30 @@ export interface ServicePlan {
   readonly hasOneReplica: boolean;
   /** Each action needs its own replica, for example because the service reads `ACTOR`. */
   readonly hasSeparateReplicas?: boolean;
+  /** The one replica is a default, and not a statement of the test file. */
+  readonly isReplicaCountAssumed?: boolean;
+  /** Notes are violations. */
+  readonly isStrict?: boolean;
+  /** The only request must take effect completely or not at all, also after a kill. */
+  readonly isAtomic?: boolean;
+  /** Present for the cases of a scan, and for the tests that it saves. */
+  readonly usage?: DataUsage | undefined;
+  /** The results that a saved test remembers, by serial order. */
+  readonly serialResults?: Readonly<Record<string, SerialResult>> | undefined;
 }
+
+/** Tables and keys by how a recording uses them. */
+export interface DataUsage {
+  /** Requests only insert into these, as into an audit log. */
+  readonly unread: readonly string[];
+  /** Most requests write these, as they do a session. */
+  readonly incidental: readonly string[];
+  /** A difference in these alone is a note. */
+  readonly minor: readonly string[];
+}
+
+/** By table and field. A field has the values that the order gives it. */
+export type SerialResult = Readonly<Record<string, Readonly<Record<string, Json>>>>;
 
 export interface Action {
   readonly actor: string;

@@ -6,18 +6,19 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
 import { Counter } from '../counter.ts';
-import { decodeCookie } from '../execution/cookies.ts';
+import { decodeCookie, parseCookies } from '../execution/cookies.ts';
 import { maskValues } from '../masks.ts';
 import type { HttpAction, SaveSource } from '../plans/service-plan.ts';
 import { type Field, rewriteFields } from './request-fields.ts';
 import { type ResponseValue, readValue, valuesOf } from './response-values.ts';
-import { parseCookies, routeOf } from './step.ts';
+import { routeOf } from './step.ts';
 
 const ID_SUFFIX = /(?:(?:^|[_-])(?:ids?|pk|uuid|number|slug)|Ids?|IDs?)$/;
 const REFERENCE_NAME =
   /^(?:from|to|parent|owner|author|assignee|source|target|destination|sender|recipient)(?:$|[_A-Z])/;
-const CSRF_NAME = /[cx]srf|authenticity|^_token$/i;
+export const CSRF_NAME = /[cx]srf|authenticity|^_token$/i;
 const TOKEN_LENGTH_MIN = 6;
+const CONTEXT_LENGTHS = [8, 16, 32, 64, 128];
 
 export type CorrelatedRequest = HttpAction & { readonly save: Record<string, SaveSource> };
 
@@ -33,8 +34,10 @@ export class Correlator {
   /** The values in this replay. */
   readonly variables = new Map<string, Json>();
   private readonly byValue = new Map<string, Origin[]>();
-  /** The latest CSRF tokens by name, for a recording that lacks the response that issued them. */
-  private readonly csrfTokens = new Map<string, Origin>();
+  /** The latest cookies and CSRF tokens by name, for a recording that lacks the response that issued them. */
+  private readonly latest = new Map<string, Origin>();
+  /** The recorded bodies, the latest first. */
+  private readonly pages: (Pick<Origin, 'request' | 'live'> & { readonly recorded: HttpResponse })[] = [];
   private readonly sent = new Set<string>();
   private readonly names = new Counter();
 
@@ -53,15 +56,21 @@ export class Correlator {
           { ...value, text: decoded, source: { cookie: value.name }, request, live, isEcho: false },
         ]);
     }
-    for (const value of valuesOf(live).filter(({ name }) => CSRF_NAME.test(name)))
-      this.csrfTokens.set(value.name, { ...value, request, live, isEcho: false });
+    for (const value of valuesOf(live).filter(({ name, isCookie }) => isCookie ?? CSRF_NAME.test(name)))
+      this.latest.set(value.name, { ...value, request, live, isEcho: false });
+    this.pages.unshift({ request, live, recorded });
   }
 
   private referenceFor(field: Field): string | undefined {
     const text = field.value.replaceAll('$$', '$');
+    const isNew = !this.sent.has(text);
     this.sent.add(text);
     const origins = this.byValue.get(text) ?? this.byValue.get(decodeCookie(text));
-    const fallback = origins === undefined && isToken(text) ? this.csrfTokens.get(field.name) : undefined;
+    const latest = field.place === 'cookie' || CSRF_NAME.test(field.name) ? this.latest.get(field.name) : undefined;
+    const fallback =
+      origins === undefined && isToken(text)
+        ? ((isNew ? this.findInPages(field.name, text) : undefined) ?? latest)
+        : undefined;
     if (fallback !== undefined) this.byValue.set(text, [fallback]);
     const origin = fallback ?? selectOrigin(origins ?? [], field);
     const live = origin && liveValueOf(origin);
@@ -77,6 +86,20 @@ export class Correlator {
       this.variables.set(name, source === origin.source ? live : JSON.stringify(live));
     }
     return `\${${name}}`;
+  }
+
+  /** Derives a pattern from the shortest text before the value that selects it in an earlier body. */
+  private findInPages(name: string, text: string): Origin | undefined {
+    const page = /^[\w%.~+/=-]+$/.test(text)
+      ? this.pages.find(({ recorded }) => recorded.body.includes(text))
+      : undefined;
+    if (page === undefined || page.live.body.includes(text)) return undefined;
+    const end = page.recorded.body.indexOf(text);
+    const value = /^[\w%.~-]+$/.test(text) ? '([\\w%.~-]+)' : '([\\w%.~+/=-]+)';
+    return CONTEXT_LENGTHS.map((length): Origin => {
+      const before = page.recorded.body.slice(Math.max(0, end - length), end).replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+      return { ...page, source: { match: before + value }, name: name || 'id', owner: '', text, isEcho: false };
+    }).find((origin) => readValue(origin.source, page.recorded) === text && liveValueOf(origin) !== undefined);
   }
 
   /** A renewed cookie keeps its variable, so that the next request does not seem to depend on this response. */

@@ -1,22 +1,28 @@
 /** Sends the requests of a recording in order, and records what each one reads and writes. */
+
+import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
 import { runBackgroundWork, runClient } from '../execution/boot.ts';
 import type { Session } from '../execution/build-request.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
-import { readableBody } from '../execution/html.ts';
+import { readableBody, visibleText } from '../execution/html.ts';
 import { Scheduler } from '../execution/scheduler.ts';
 import type { Supervisor } from '../execution/supervisor.ts';
 import { maskValues } from '../masks.ts';
-import { readOutcome } from '../oracles/outcome.ts';
-import { isSuccess } from '../oracles/success.ts';
+import type { Delta, StoredData } from '../oracles/outcome.ts';
+import { responseShape } from '../oracles/outcome.ts';
+import { deltaOf, readStoredData } from '../oracles/read-outcome.ts';
+import { graphqlField, isSuccess } from '../oracles/success.ts';
 import type { ClientRequest, HttpAction } from '../plans/service-plan.ts';
-import { type Exchange, exchangesOf } from '../schedule.ts';
+import { type Exchange, effectsOf, exchangesOf } from '../schedule.ts';
 import { Correlator } from './correlator.ts';
-import { effectsOf, routeOf, type Step } from './step.ts';
+import { isWriting, routeOf, type Step } from './step.ts';
+import { hasMainEffect, usageOf } from './usage.ts';
 
 /** The virtual time in which workers can process the jobs of a request. */
 const WAIT_MS = 10_000;
 const BODY_LENGTH_MAX = 160;
+const NO_CHANGE: Delta = { added: [], removed: [] };
 
 /** A request with its recorded response, or one from a list, which has its own variables. */
 export type Entry = { readonly number: number } & (
@@ -28,6 +34,8 @@ export interface Replay {
   readonly steps: readonly Step[];
   /** One line for each request that did not behave as recorded. */
   readonly failures: readonly string[];
+  /** The writes of a list that changed nothing, although it does not say what they should return. */
+  readonly silent: readonly Step[];
 }
 
 interface Sent {
@@ -40,6 +48,7 @@ export class Player {
   private readonly supervisor: Supervisor;
   private readonly housekeeping: Housekeeping;
   private session: Session;
+  private data: StoredData | undefined;
 
   constructor({ supervisor, session }: { supervisor: Supervisor; session: Session }, housekeeping: Housekeeping) {
     this.supervisor = supervisor;
@@ -49,19 +58,34 @@ export class Player {
 
   async replay(entries: readonly Entry[]): Promise<Replay> {
     const correlator = new Correlator();
-    const [steps, failures]: [Step[], string[]] = [[], []];
-    for (const entry of entries) {
-      const { step, response, problem } =
-        'request' in entry ? await this.send(entry.number, entry.request) : await this.sendRecorded(entry, correlator);
+    const all: (Sent & { readonly entry: Entry })[] = [];
+    for (const entry of entries)
+      all.push({
+        entry,
+        ...(await ('request' in entry ? this.send(entry.number, entry.request) : this.sendRecorded(entry, correlator))),
+      });
+    const usage = usageOf(all.map(({ step }) => step));
+    const [steps, failures, silent]: [Step[], string[], Step[]] = [[], [], []];
+    for (const { entry, step, response, problem: failure } of all) {
+      const isIdle = isWriteRequest(step.request) && !hasMainEffect(step, usage) && (step.status ?? 0) < 400;
+      const isRefused =
+        isIdle && 'response' in entry && response !== undefined && !hasSameBody(entry.response, response);
+      const problem =
+        failure ??
+        (isRefused
+          ? `it changed nothing, and got ${describeResponse(response)} instead of the recorded body`
+          : undefined);
       if (problem === undefined) steps.push(step);
       else {
         failures.push(`${entry.number}. ${routeOf(step.request)}: ${problem}`);
         // Later requests may depend on its writes.
-        if (response && effectsOf(step.work).length > 0)
-          steps.push({ ...step, request: { ...step.request, save: {} } });
+        if (response && (isWriting(step) || failure === undefined))
+          steps.push({ ...step, hasFailed: true, request: { ...step.request, ...(failure && { save: {} }) } });
       }
+      if (problem === undefined && isIdle && !isWriting(step) && 'request' in entry && !hasPurpose(step))
+        silent.push(step);
     }
-    return { steps, failures };
+    return { steps, failures, silent };
   }
 
   /** The request of the step expects the response that it got, so that it can be a part of a setup. */
@@ -69,35 +93,54 @@ export class Player {
     const { supervisor } = this;
     for (const process of supervisor.exits.keys()) await supervisor.restart(process);
     await supervisor.probe();
-    const before = 'method' in request && request.method === 'GET' ? await this.readState() : undefined;
+    this.data ??= await readStoredData(supervisor.testbed);
     const scheduler = new Scheduler(supervisor, undefined, this.housekeeping);
     const { session, response, problem } = await runClient(scheduler, 'A', [request], this.session);
     this.session = session;
     const work = (): Exchange[] =>
       exchangesOf(scheduler.events).filter(({ role, isSignificant }) => role === 'round-trip' && isSignificant);
+    const own = work();
+    const hasEffect = effectsOf(own).length > 0;
+    let delta = hasEffect ? await this.readChanges() : NO_CHANGE;
+    const isUnchanged = delta !== undefined && delta.added.length + delta.removed.length === 0;
     // A proxy must assume that a cursor or a function writes, which would make most pages a case.
-    if (before !== undefined && effectsOf(work()).length > 0 && before === (await this.readState()))
-      for (const exchange of work()) Object.assign(exchange, { hasEffect: false });
-    const effects = effectsOf(work()).length;
-    if (effects > 0 || request.waitMs) await runBackgroundWork(scheduler, request.waitMs ?? WAIT_MS);
-    const waitMs = request.waitMs ?? (effectsOf(work()).length > effects ? WAIT_MS : undefined);
+    // An embedded store has a commit only if a statement changed a page.
+    const isUncommitted = effectsOf(own).every(({ isLocal, isCommit }) => isLocal && !isCommit);
+    if (isUnchanged && (isUncommitted || ('method' in request && request.method === 'GET')))
+      for (const exchange of own) if (!exchange.isStubCall) Object.assign(exchange, { hasEffect: false });
+    if (effectsOf(own).length > 0 || request.waitMs) await runBackgroundWork(scheduler, request.waitMs ?? WAIT_MS);
+    const jobs = work().filter((each) => !own.includes(each));
+    const waitMs = request.waitMs ?? (effectsOf(jobs).length > 0 ? WAIT_MS : undefined);
+    // Heartbeats change data too, and must not count for the next request.
+    const later =
+      scheduler.nowMs > 0 && exchangesOf(scheduler.events).length > own.length + 2
+        ? await this.readChanges()
+        : undefined;
+    if (delta && later && waitMs)
+      delta = { added: [...delta.added, ...later.added], removed: [...delta.removed, ...later.removed] };
     const isOk = scheduler.responses.some(({ actor, ok }) => actor === 'A' && ok);
     const expectation = !isOk && response && { status: response.status, expect: '' };
     const step = {
       number,
       request: { ...request, waitMs, ...expectation },
       status: response?.status,
-      setsCookie: (response?.cookies.length ?? 0) > 0,
+      cookies: response?.cookies ?? [],
+      delta: delta ?? NO_CHANGE,
+      jobs,
       work: work(),
     };
     return { step, response, problem: isOk ? problem : `got ${describeResponse(response)}` };
   }
 
-  private async readState(): Promise<string | undefined> {
-    const { plan, testbed } = this.supervisor;
+  /** The changes since the last call, or undefined while a table is locked. */
+  private async readChanges(): Promise<Delta | undefined> {
+    const {
+      data: before,
+      supervisor: { testbed },
+    } = this;
     if (await testbed.isLocked()) return undefined;
-    const { tables, entries } = await readOutcome(plan, testbed, []);
-    return JSON.stringify([tables, entries]);
+    this.data = await readStoredData(testbed);
+    return before && deltaOf(before, this.data);
   }
 
   private async sendRecorded(entry: Extract<Entry, { action: unknown }>, correlator: Correlator): Promise<Sent> {
@@ -107,6 +150,8 @@ export class Player {
     const [recorded, live] = [entry.response, sent.response];
     if (live === undefined || !isEquivalent(request, recorded, live))
       return { ...sent, problem: `recorded ${recorded.status}, but got ${describeResponse(live)}` };
+    if (live.status >= 500)
+      return { ...sent, problem: `it failed in the recording too, with ${describeResponse(live)}` };
     correlator.learn(request, recorded, live);
     return { ...sent, problem: undefined };
   }
@@ -116,11 +161,37 @@ export class Player {
 function isEquivalent(action: HttpAction, recorded: HttpResponse, live: HttpResponse): boolean {
   if (recorded.status <= 0 || recorded.status === 304) return isSuccess(action, live);
   const resultOf = (response: HttpResponse): string => {
-    const location = response.status >= 300 ? (response.headers?.location ?? '') : '';
+    // A server action redirects with a header of its own.
+    const redirects = Object.entries(response.headers ?? {}).filter(
+      ([name]) => name.endsWith('-redirect') || (name === 'location' && response.status >= 300),
+    );
+    const location = redirects.find(([, value]) => value !== '')?.[1] ?? '';
     const target = maskValues(location.replace(/^\w+:\/\/[^/]*/, '').replace(/[?#].*/, ''));
     return `${response.status} ${isSuccess(action, response)} ${target}`;
   };
   return resultOf(recorded) === resultOf(live);
+}
+
+function isWriteRequest(request: ClientRequest): boolean {
+  if (!('method' in request) || request.method === 'GET') return false;
+  return graphqlField(request) === undefined || /\bmutation\b/.test(JSON.stringify(request));
+}
+
+/** A request without a write may be a login or a search. */
+function hasPurpose({ request, cookies }: Step): boolean {
+  return (
+    cookies.length + Object.keys(request.save).length > 0 ||
+    ('method' in request && (request.status ?? request.expect) !== undefined)
+  );
+}
+
+/** A browser saves no body of a redirect, whose target has already been compared. */
+function hasSameBody(recorded: HttpResponse, live: HttpResponse): boolean {
+  const shapeOf = ({ body }: HttpResponse): string => {
+    const json = jsonOrText(body);
+    return typeof json === 'string' ? maskValues(visibleText(json)) : responseShape(null, json);
+  };
+  return live.status >= 300 || shapeOf(recorded) === shapeOf(live);
 }
 
 function describeResponse(response: HttpResponse | undefined): string {

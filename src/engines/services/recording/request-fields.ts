@@ -2,17 +2,17 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpRequest } from '../../../kernel/testbed.ts';
+import { parseCookies } from '../execution/cookies.ts';
 import { isObject } from '../oracles/success.ts';
-import type { HttpAction } from '../plans/service-plan.ts';
-import { parseCookies } from './step.ts';
+import type { ClientRequest, HttpAction } from '../plans/service-plan.ts';
 
 /** These describe the recorded connection or the cache of its client. */
 const DROPPED_HEADER =
   /^(?::|sec-|proxy-|(?:host|connection|keep-alive|content-length|(?:accept|transfer)-encoding|te|expect|priority|pragma|cache-control|if-modified-since|upgrade.*)$)/;
 const CONSTANT_HEADER = /^(?:accept.*|content-type|user-agent|origin|referer)$/i;
-/** A part of a multipart body with one line, or an argument in GraphQL, JSON, a form or a URL. */
+/** A part of a multipart body with one line, an XML element, or an argument in GraphQL, JSON, a form or a URL. */
 const EMBEDDED_FIELD =
-  /(?<=; name="([^"]{1,80})"\r\n\r\n)[^\r]+|(?<=\b(\w{1,80})"?: ?")[^"\\]+|(?<=\b(\w{1,80})"?: ?)\d+\b|(?<=(?:^|[&?])([\w-]{1,80})=)[^&\s"]+/g;
+  /(?<=; name="([^"]{1,80})"\r\n\r\n)[^\r]+|(?<=\b(\w{1,80})"?: ?")[^"\\]+|(?<=\b(\w{1,80})"?: ?)\d+\b|(?<=(?:^|[&?])([\w-]{1,80})=)[^&\s"]+|(?<=<([\w:-]{1,80})>)[^<\n]+(?=<\/)/g;
 
 export interface Field {
   readonly place: 'path' | 'query' | 'header' | 'cookie' | 'body';
@@ -72,6 +72,44 @@ export function rewriteFields<Action extends HttpAction>(action: Action, rewrite
   };
 }
 
+/** Also offers the texts that have no fields of their own: a whole body or query, a referrer, and a message. */
+export function rewriteTexts(request: ClientRequest, rewrite: Rewrite): ClientRequest {
+  if ('command' in request) return request;
+  const whole = (place: Field['place'], name: string, value: string): string =>
+    rewrite({ place, name, value }) ?? value;
+  const http = 'message' in request ? { ...request, method: '', path: '', headers: request.message.headers } : request;
+  // An outer text is rewritten before the fields that it contains, which then need a second pass.
+  const { path, headers, cookies, json, form, body } = rewriteFields<HttpAction>(
+    rewriteFields<HttpAction>(http, rewrite),
+    rewrite,
+  );
+  const boundary = /boundary=(\S+)/.exec(JSON.stringify(headers).replaceAll('"', ' '))?.[1] ?? '\0';
+  const content = {
+    json,
+    body: body
+      ?.split(boundary)
+      .map((part) => whole('body', 'body', part))
+      .join(boundary),
+  };
+  if ('message' in request) return { ...request, ...content, message: { ...request.message, headers } };
+  return {
+    ...request,
+    ...content,
+    cookies,
+    form,
+    path: path.replaceAll(/(?<=[?&](?:([^=&]*)=|(?=[^=&]*(?:&|$))))[^&]+/g, (value, name = 'query') =>
+      whole('query', name, value),
+    ),
+    headers: mapValues(headers, (name, value) => (/^referer$/i.test(name) ? whole('path', name, value) : value)),
+  };
+}
+
+export function fieldsOf(request: ClientRequest): Field[] {
+  const fields = new Map<string, Field>();
+  rewriteTexts(request, (field) => void fields.set(JSON.stringify(field), field));
+  return [...fields.values()];
+}
+
 function rewriteHeader(header: string, text: string, rewrite: Rewrite): string {
   if (CONSTANT_HEADER.test(header)) return text;
   if (/^cookie$/i.test(header))
@@ -86,7 +124,8 @@ function mapJson(json: Json, name: string, rewrite: Rewrite): Json {
   if (Array.isArray(json)) return json.map((item) => mapJson(item, name, rewrite));
   if (isObject(json)) return mapValues(json, (key, value) => mapJson(value, key, rewrite));
   if (typeof json !== 'string' && typeof json !== 'number') return json;
-  return rewrite({ place: 'body', name, value: String(json), type: typeof json }) ?? json;
+  const text = rewrite({ place: 'body', name, value: String(json), type: typeof json });
+  return typeof json === 'number' && /^\d+$/.test(text ?? '') ? Number(text) : (text ?? json);
 }
 
 function mapValues<Value>(

@@ -1,81 +1,116 @@
-/**
- * Removes the passwords, keys and cookies that no response has issued from a recording. A placeholder replaces a secret
- * if the replay behaves the same with it, as with the password of an account that the recording creates.
- */
-import { Counter } from '../counter.ts';
-import type { ClientRequest } from '../plans/service-plan.ts';
-import type { Entry, Replay } from './replay.ts';
-import { type Field, rewriteFields } from './request-fields.ts';
-import { type Step, shapeOf } from './step.ts';
+/** Finds the secrets and other opaque values of recorded requests, and replaces them. */
 
-const PASSWORD_NAME = /passw|passphrase|(?:^|[_-])(?:pass|pwd?)$/i;
-const SECRET_NAME =
-  /secret|token|credential|signature|auth(?!or(?!iz))|jwt|[cx]srf|session$|(?:api|access|private|admin|license).?key|^x-(?!idem).*key$|card.?number|^(?:otp|pin|cv[cv]|sig)$/i;
-const SECRET_VALUE = /^(?:[sr]k_|whsec_|gh[pousr]_|github_pat_|xox\w-|AKIA|eyJ)\S{8}/;
+import { groupBy } from '../../../kernel/group-by.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
+import { isCardNumber, SecretDetector } from '../../../kernel/secret-detector.ts';
+import type { ClientRequest } from '../plans/service-plan.ts';
+import type { Field } from './request-fields.ts';
+import { fieldsOf, rewriteTexts } from './request-fields.ts';
+
 /** A shorter value may be ordinary data in another field. */
 const DISTINCTIVE_LENGTH_MIN = 8;
+const OPAQUE_LENGTH_MIN = 6;
+const TOKEN = /[A-Za-z\d][\w+=-]{11,}/g;
+const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+const VARIABLE = /\$\$|\$\{\w+\}|\$[A-Za-z_]\w*/g;
 
-export interface Secret {
-  /** The environment variable from which a saved test reads it. */
-  readonly name: string;
+/** A value that no response has issued, and that a reader cannot tell from a secret. */
+export interface OpaqueValue {
   /** As in a request, where `$$` is a dollar sign. */
   readonly text: string;
   readonly field: Field;
+  /** A saved test must not contain it, even if the failure needs it. */
+  readonly isSecret: boolean;
 }
 
-/** `isPublic` recognizes the values that the test file already contains. */
-export function findSecrets(requests: readonly ClientRequest[], isPublic: (text: string) => boolean): Secret[] {
-  const secrets = new Map<string, Secret>();
-  const names = new Counter();
-  const collect = (field: Field): undefined => {
-    const text = field.value;
-    if (!isSecret(field) || secrets.has(text) || isPublic(text)) return;
-    const base = `SECRET_${field.name.toUpperCase().replaceAll(/\W/g, '_')}`;
-    secrets.set(text, { name: `${base}_${names.add(base)}`, text, field });
-  };
-  for (const request of requests) if ('method' in request) rewriteFields(request, collect);
-  return [...secrets.values()];
-}
+export class OpaqueValues {
+  private readonly detector: SecretDetector;
+  private readonly isPublic: (text: string) => boolean;
 
-/** The returned steps refer to the `required` secrets as variables. */
-export async function removeSecrets(
-  original: readonly Step[],
-  secrets: readonly Secret[],
-  replay: (entries: readonly Entry[]) => Promise<Replay>,
-): Promise<{ readonly steps: readonly Step[]; readonly required: readonly Secret[] }> {
-  const groups = [
-    secrets.filter(({ field }) => field.place !== 'cookie' && PASSWORD_NAME.test(field.name)),
-    secrets.filter(({ field }) => field.place === 'cookie'),
-  ];
-  let [steps, required] = [original, secrets];
-  for (const group of groups.filter(({ length }) => length > 0)) {
-    const replaced = replaceSecrets(steps, group, (secret) => `Placeholder-${secrets.indexOf(secret) + 1}-qZ!`);
-    const trial = await replay(replaced);
-    if (trial.failures.length > 0 || trial.steps.map(shapeOf).join() !== steps.map(shapeOf).join()) continue;
-    [steps, required] = [replaced, required.filter((secret) => !group.includes(secret))];
+  /** `isPublic` recognizes the values that the test file already contains. */
+  constructor(detector: SecretDetector, isPublic: (text: string) => boolean) {
+    this.detector = detector;
+    this.isPublic = isPublic;
   }
-  return { steps: replaceSecrets(steps, required, ({ name }) => `\${${name}}`), required };
+
+  find(requests: readonly ClientRequest[]): OpaqueValue[] {
+    const values = requests.flatMap(fieldsOf).flatMap((field) => this.valuesOf(field));
+    return [...groupBy(values, ({ text }) => text).values()].map(
+      (same) => same.find(({ isSecret }) => isSecret) ?? itemAt(same, 0),
+    );
+  }
+
+  /** `texts` has the replacement of each value. */
+  replace(request: ClientRequest, texts: ReadonlyMap<string, string>): ClientRequest {
+    const substitute = (text: string, values: readonly string[]): string =>
+      values
+        .toSorted((a, b) => b.length - a.length)
+        .reduce((result, value) => result.replaceAll(value, () => texts.get(value) ?? value), text);
+    const distinctive = [...texts.keys()].filter(
+      (text) => text.length >= DISTINCTIVE_LENGTH_MIN && /[^a-z]/.test(text),
+    );
+    return rewriteTexts(request, (field) => {
+      const [user, password = ''] = basicCredentials(field) ?? [];
+      const placeholder = texts.get(password);
+      if (placeholder !== undefined && !placeholder.startsWith('${')) return btoa(`${user}:${placeholder}`);
+      const replaced = substitute(field.value, [
+        ...new Set([...this.valuesOf(field).map(({ text }) => text), ...distinctive]),
+      ]);
+      return replaced === field.value ? undefined : replaced;
+    });
+  }
+
+  private valuesOf(field: Field): OpaqueValue[] {
+    const { place, name, value } = field;
+    const literal = value.replace(VARIABLE, (reference) => (reference === '$$' ? reference : ' '));
+    const isNamed = place === 'path' ? undefined : this.detector.isSecretName(name);
+    const secrets = this.detector
+      .secretsOf(place === 'path' ? '' : name, value)
+      .filter((text) => literal.includes(text));
+    const isSentWithEachRequest = place === 'header' || place === 'cookie';
+    const tokens = (literal.match(TOKEN) ?? []).filter(isRandomWord);
+    const isWhole = literal === value && isOpaqueText(value) && (place !== 'path' || tokens.length > 0);
+    const opaque = (isWhole && secrets.length === 0 ? [value] : tokens).filter(
+      (text) => !secrets.some((secret) => secret.includes(text) || text.includes(secret)),
+    );
+    const mayAuthenticate = (text: string): boolean =>
+      isNamed !== false && (isSentWithEachRequest || (tokens.length > 0 && !UUID.test(text)));
+    return [
+      ...secrets.map((text) => ({ text, field, isSecret: true })),
+      ...opaque.map((text) => ({ text, field, isSecret: mayAuthenticate(text) })),
+    ].filter(({ text }) => text !== '' && !this.isPublic(text));
+  }
 }
 
-function isSecret({ place, name, value, type }: Field): boolean {
-  if (value === '' || type === 'number' || /\$[{A-Za-z_]/.test(value.replaceAll('$$', ''))) return false;
-  if (SECRET_VALUE.test(value)) return true;
-  if (place === 'path') return false;
-  if (place === 'cookie' && value.length >= DISTINCTIVE_LENGTH_MIN) return true;
-  return PASSWORD_NAME.test(name) || (SECRET_NAME.test(name) && !/type|name|method/i.test(name));
+/** A value of the same format that reveals nothing about the original. `number` makes it unique. */
+export function placeholderFor({ text, field }: OpaqueValue, number: number): string {
+  if (isCardNumber(text)) return '4242424242424242';
+  if (UUID.test(text)) return `00000000-0000-4000-8000-${String(number).padStart(12, '0')}`;
+  if (/^(?:\d+|[\da-f]{12,})$/i.test(text)) return `1${String(number).padStart(text.length - 1, '0')}`;
+  if (/^[^@\s]+@[\w.-]+\.[a-z]+$/i.test(text)) return `placeholder${number}@example.com`;
+  // A password policy may demand every class of characters.
+  const isPassword = field.place === 'body' && field.value === text && /pass|pw/i.test(field.name);
+  return isPassword ? `Placeholder-${number}-qZ!` : `placeholder${number}`;
 }
 
-function replaceSecrets(
-  steps: readonly Step[],
-  secrets: readonly Secret[],
-  textOf: (secret: Secret) => string,
-): Step[] {
-  const texts = new Map(secrets.map((secret) => [secret.text, textOf(secret)]));
-  const replace = (field: Field): string | undefined =>
-    isSecret(field) || (field.value.length >= DISTINCTIVE_LENGTH_MIN && /[^a-z]/.test(field.value))
-      ? texts.get(field.value)
-      : undefined;
-  return steps.map((step) =>
-    'method' in step.request ? { ...step, request: rewriteFields(step.request, replace) } : step,
-  );
+/** The user and the password of basic authentication, which other requests may have as plain text. */
+export function basicCredentials({ place, name, value }: Field): string[] | undefined {
+  if (place !== 'header' || !/^authorization$/i.test(name) || !/^(?:[A-Za-z\d+/]{4})*[A-Za-z\d+/]{2,4}=*$/.test(value))
+    return undefined;
+  return /^([ -9;-~]*):([ -~]*)$/.exec(atob(value.replaceAll('=', '')).replaceAll('$', '$$$$'))?.slice(1);
+}
+
+export function plainText({ text }: OpaqueValue): string {
+  return text.replaceAll('$$', '$');
+}
+
+function isOpaqueText(text: string): boolean {
+  const isReadable = /[\s"<&]|^\w+:\/\/|^\/[a-z/]|^\d{4}-\d\d-\d\d|^-?\d+\.\d+$/.test(text);
+  return text.length >= OPAQUE_LENGTH_MIN && !isReadable && (/\d/.test(text) || isRandomWord(text));
+}
+
+/** Letters and digits alternate in a random word, unlike in `october-2026`. */
+function isRandomWord(word: string): boolean {
+  const changes = word.match(/[a-z][A-Z]{2}|[A-Z][a-z](?=[A-Z])|[A-Za-z](?=\d)|\d(?=[A-Za-z])/g) ?? [];
+  return changes.length >= 2 || /[a-z]{20}|[A-Z]{16}/.test(word) || UUID.test(word);
 }

@@ -1,19 +1,28 @@
 /** A request of the recording after its replay, with the tables, keys and stubs that it accessed. */
 import { expandVariables } from '../../../kernel/expand-variables.ts';
+import { isQuery } from '../findings/conflict.ts';
 import { maskValues } from '../masks.ts';
+import type { Delta } from '../oracles/outcome.ts';
 import { graphqlField } from '../oracles/success.ts';
 import type { ClientRequest } from '../plans/service-plan.ts';
-import { type Exchange, labelOf } from '../schedule.ts';
+import { type Exchange, effectsOf } from '../schedule.ts';
+import { fieldsOf } from './request-fields.ts';
 
 const CREDENTIAL = /sess|sid$|auth|token|jwt|user|api.?key/i;
-const CSRF_OR_AGENT = /[cx]srf|agent/i;
+const NO_CREDENTIAL = /[cx]srf|agent|idempotency|^if-/i;
 
 export interface Step {
   /** The position in the recording, from 1. */
   readonly number: number;
   readonly request: ClientRequest;
   readonly status: number | undefined;
-  readonly setsCookie: boolean;
+  /** The `Set-Cookie` headers of its response. */
+  readonly cookies: readonly string[];
+  readonly delta: Delta;
+  /** It did not behave as recorded, so it only prepares later requests. */
+  readonly hasFailed?: true;
+  /** The part of `work` that followed the response. */
+  readonly jobs: readonly Exchange[];
   /** The round trips of the request and of its background jobs, without polling. */
   readonly work: readonly Exchange[];
 }
@@ -26,10 +35,6 @@ export function routeOf(request: ClientRequest): string {
   return `${request.method} ${request.service ?? ''}${path}${field === undefined ? '' : ` (${field})`}`;
 }
 
-export function effectsOf(work: readonly Exchange[]): Exchange[] {
-  return work.filter(({ hasEffect, isRead }) => hasEffect && !isRead);
-}
-
 export function isWriting({ work }: Step): boolean {
   return effectsOf(work).length > 0;
 }
@@ -38,24 +43,28 @@ export function isGet({ request }: Step): boolean {
   return 'method' in request && request.method === 'GET';
 }
 
-/** Equal for two requests that took the same path through the service. */
-export function shapeOf({ status, work }: Step): string {
-  return JSON.stringify([status, [...new Set(effectsOf(work).map(labelOf))].sort()]);
+/** The headers and cookies that identify a client: those that the service looks up, and those with a usual name. */
+export function credentialNames(steps: readonly Step[]): Set<string> {
+  const names = steps.flatMap(({ request, work }) =>
+    fieldsOf(request)
+      .filter(({ place, name }) => (place === 'header' || place === 'cookie') && !NO_CREDENTIAL.test(name))
+      .flatMap(({ name, value }) =>
+        CREDENTIAL.test(name) ||
+        (/^\$\{?\w+\}?$/.test(value) && name !== 'origin') ||
+        isArgument(value, work.filter(isQuery))
+          ? name
+          : [],
+      ),
+  );
+  return new Set(names);
 }
 
-/** Equal for the requests of one user. */
-export function credentialsOf({ request }: Step): string {
-  if (!('method' in request)) return '';
-  return Object.entries(request.headers)
-    .flatMap(([name, value]) => (/^cookie$/i.test(name) ? parseCookies(value) : [[name, value] as const]))
-    .filter(([name]) => CREDENTIAL.test(name) && !CSRF_OR_AGENT.test(name))
-    .map(String)
-    .sort()
-    .join();
-}
-
-export function parseCookies(header: string): (readonly [name: string, value: string])[] {
-  return [...header.matchAll(/(?:^|;)\s*([^\s;=]+)=([^;]*)/g)].map(([, name = '', value = '']) => [name, value]);
+/** Whether a statement has the value as an argument. */
+export function isArgument(value: string, work: readonly Exchange[]): boolean {
+  return work.some(
+    ({ text, template }) =>
+      text.includes(value) && !template.includes(value) && text.split(/, |['"[\]]/).includes(value),
+  );
 }
 
 export function variablesOf(request: ClientRequest): string[] {

@@ -1,120 +1,209 @@
-/** Runs the likely schedules of one case. Unlike the search of a test, it continues after a violation. */
-import type { RunOptions } from '../execution/execution.ts';
-import type { ExploredRun, Explorer } from '../execution/explorer.ts';
-import type { Housekeeping } from '../execution/housekeeping.ts';
-import type { Cause } from '../findings/cause.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import { type DeviationKind, isFault, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
-import { STAGE, scheduleKey } from '../search/frontier.ts';
-import { Planner } from '../search/planner.ts';
-import { isPassed, Runner } from '../search/runner.ts';
-import { SearchRecord } from '../search/search-record.ts';
+/** Prepares the search of one case, runs it in visits, and decides whether it covered the case. */
 
-/** Each confirmation restarts the processes, so a case ends after this many that failed. */
-const DISMISSALS_MAX = 3;
+import { itemAt } from '../../../kernel/invariant.ts';
+import { Explorer } from '../execution/explorer.ts';
+import { Housekeeping } from '../execution/housekeeping.ts';
+import { QUIET_MS_MAX } from '../execution/progress.ts';
+import { maskValues } from '../masks.ts';
+import { effectChecks, noteOfEffect, promisesIdempotency } from '../oracles/effects.ts';
+import { interleavingRequirements } from '../oracles/requirements.ts';
+import type { ScanCase } from '../plans/cases.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+import { changedSubjects } from '../recording/usage.ts';
+import type { Exchange, ServiceRun, ServiceSchedule } from '../schedule.ts';
+import { effectsOf, exchangesOf, isFault } from '../schedule.ts';
+import type { SearchEvent } from '../search/events.ts';
+import type { SearchOptions } from '../search/search.ts';
+import { Search } from '../search/search.ts';
+
+/** A request is repeated this often in search of a limit, which finds those of up to ten. */
+export const REPEATS_MAX = 12;
+const ALONE = { order: ['A'], deviations: [] };
 
 /** The case has no result. The message is a clause. */
 export class Undecided extends Error {}
 
-export interface Evidence {
-  readonly plan: ServicePlan;
-  readonly run: ServiceRun;
-  readonly needsTwoReplicas: boolean;
-}
+/** The requests of the case cannot race from its state. The message is a clause, or empty if that is to be expected. */
+export class Inapplicable extends Error {}
 
-export interface CaseContext {
-  readonly explorer: Explorer;
+export interface CaseContext extends Pick<SearchOptions, 'faults'> {
   readonly housekeeping: Housekeeping;
-  /** The keys of the schedules that passed, also in earlier calls. */
-  readonly covered: string[];
-  /** Throws if the budget has ended. */
-  readonly beforeSchedule: () => void;
-  /** A known cause needs no confirmation. */
-  readonly isKnown: (cause: Cause) => boolean;
-  /** Lists, as a clause, something that the case skipped or did not count as a finding. */
+  readonly retry: ServicePlan['retry'];
+  readonly hasBudget: () => boolean;
+  readonly isCovered: (schedule: ServiceSchedule) => boolean;
+  readonly isKnown: (run: ServiceRun, plan: ServicePlan) => boolean;
+  readonly onEvent: (event: SearchEvent, search: Search) => void;
+  /** Lists, as a clause, something that the case skipped. */
   readonly ignore: (reason: string) => void;
-  readonly report: (cause: Cause, evidence?: Evidence) => void;
-}
-
-export interface Oracle {
-  /** A string is the reason why the violation is no finding. */
-  readonly causeOf: (run: ServiceRun) => Cause | string;
-  /** Repeats the run on fresh processes. */
-  readonly confirm: (suspect: ExploredRun) => Promise<ServiceRun>;
 }
 
 export class CaseSearch {
-  readonly plan: ServicePlan;
-  readonly record: SearchRecord;
-  readonly runner: Runner;
-  readonly context: CaseContext;
-  private readonly symptoms = new Set<string>();
-  private dismissals = 0;
+  /** The processes remember earlier schedules, so only a search that restarts them covers the case. */
+  needsRestarts = false;
+  search: Search | undefined;
+  private readonly subject: ScanCase;
+  private readonly plan: ServicePlan;
+  private readonly context: CaseContext;
+  private readonly restarts: boolean;
+  private quota = 0;
 
-  constructor(plan: ServicePlan, context: CaseContext) {
-    context.explorer.switchPlan(plan);
+  constructor(subject: ScanCase, plan: ServicePlan, context: CaseContext, restarts: boolean) {
+    this.subject = subject;
     this.plan = plan;
     this.context = context;
-    this.record = new SearchRecord(plan, 'quick');
-    this.runner = new Runner(plan, this.record);
-    this.runner.housekeeping = context.housekeeping;
+    this.restarts = restarts;
   }
 
-  attempt(
-    schedule: ServiceSchedule,
-    options: Partial<RunOptions> & { needsFresh?: boolean } = {},
-  ): Promise<ExploredRun> {
-    return this.runner.attempt(this.context.explorer, schedule, { horizonMs: this.record.horizonMs, ...options });
-  }
-
-  /** With `faults`, only the schedules with one of them run. */
-  async explore(serialRuns: readonly ServiceRun[], faults: readonly DeviationKind[], oracle: Oracle): Promise<void> {
-    const { plan, record, context } = this;
-    const planner = new Planner({ plan, faults, polls: context.housekeeping.polls }, serialRuns);
-    for (const run of serialRuns) record.coverage.add(run);
-    const queue = planner.initial([]).sort((a, b) => a.rank - b.rank);
-    let problem: string | undefined;
-    for (const candidate of queue) {
-      const { schedule, stage } = candidate;
-      const key = scheduleKey(schedule);
-      const isWanted = stage === STAGE.likely && schedule.deviations.some(isFault) === faults.length > 0;
-      if (!isWanted || context.covered.includes(key)) continue;
-      context.beforeSchedule();
-      let run = await this.attempt(schedule);
-      // A process that was restarted may have been cold.
-      if (run.violation === undefined && !isPassed(run)) run = await this.attempt(schedule);
-      if (run.violation !== undefined) problem = (await this.investigate(run, oracle)) ?? problem;
-      else if (!isPassed(run))
-        problem = run.pending ?? 'the service sent other statements when a schedule was repeated';
-      else {
-        const children = planner.childrenOf(run, candidate, 1).filter((child) => child.stage === STAGE.likely);
-        queue.push(...children);
-        if (children.length === 0) context.covered.push(key);
-      }
-    }
-    if (problem !== undefined) throw new Undecided(problem);
-  }
-
-  /** Returns a clause if the violation was neither confirmed nor refuted. */
-  private async investigate(suspect: ExploredRun, { causeOf, confirm }: Oracle): Promise<string | undefined> {
-    const { plan, context, symptoms } = this;
-    const cause = causeOf(suspect);
-    if (typeof cause === 'string') context.ignore(cause);
-    if (typeof cause === 'string' || cause.symptoms.some((symptom) => symptoms.has(symptom))) return undefined;
-    if (context.isKnown(cause)) context.report(cause);
+  /** Runs up to `quota` schedules after the serial orders, and returns whether none is left. */
+  async visit(explorer: Explorer, quota: number): Promise<boolean> {
+    this.quota = quota;
+    if (this.search === undefined) this.search = await this.begin(explorer);
     else {
-      const run = await confirm(suspect);
-      const confirmed = run.violation && causeOf(run);
-      if (typeof confirmed !== 'object' || confirmed.kind !== cause.kind) {
-        const problem = 'a violation did not repeat on fresh processes';
-        if (++this.dismissals >= DISMISSALS_MAX) throw new Undecided(problem);
-        if (!isPassed(run)) return problem;
-        context.ignore(problem);
-        return undefined;
-      }
-      context.report(cause, { plan, run, needsTwoReplicas: await this.runner.needsTwoReplicas(context.explorer, run) });
+      explorer.switchPlan(this.search.plan);
+      // These processes have not handled the requests yet.
+      await this.search.runner.attempt(explorer, itemAt(this.search.orders, 0));
     }
-    for (const symptom of cause.symptoms) symptoms.add(symptom);
-    return undefined;
+    await this.search.explore(explorer);
+    return this.search.record.level(1).isExhausted;
   }
+
+  /** Clauses that say why the finished search did not cover the case. */
+  problems(): string[] {
+    if (this.search === undefined) return [];
+    const { plan, record } = this.search;
+    const incomplete = record.levels.flatMap(({ firstIncomplete: run }) =>
+      run === undefined ? [] : (run.pending ?? 'the service sent other statements when a schedule was repeated'),
+    );
+    const unmet = plan.actions.length > 1 ? interleavingRequirements(plan, record).filter(({ isMet }) => !isMet) : [];
+    return [
+      ...incomplete,
+      ...(record.unconfirmed.size > 0 ? ['a violation did not repeat on fresh processes'] : []),
+      ...unmet.map(({ missing, remedy }) => `${missing}: ${remedy}`),
+    ];
+  }
+
+  private async begin(explorer: Explorer): Promise<Search> {
+    const search = await this.openSearch(explorer);
+    const first = await search.runFirst(explorer);
+    if (first.violation !== undefined)
+      throw this.mayBeMemory('the outside calls of the request vary without any fault');
+    if (first.pending !== undefined) throw new Undecided(`without any race, ${first.pending}`);
+    const runs = await search.runSerialOrders(explorer, first);
+    if (!runs?.length) throw this.mayBeMemory('its serial order did not repeat');
+    this.requireRecordedBehavior(search.plan, runs);
+    if (
+      search.orders.length === 1 &&
+      search.plan.actions.length > 1 &&
+      !search.plan.hasOneReplica &&
+      !hasSucceeded(itemAt(runs, 0), 'B')
+    ) {
+      const mirrored = await search.runner.attempt(explorer, { order: ['B', 'A'], deviations: [] });
+      if (!hasSucceeded(mirrored, 'B'))
+        throw new Undecided('the request failed on a second process; if only one is deployed, set replicas: 1');
+    }
+    return search;
+  }
+
+  private async openSearch(explorer: Explorer): Promise<Search> {
+    const { plan, subject, context } = this;
+    if (subject.kind === 'crash') return this.open(explorer, plan, { faults: ['kill'] });
+    const search = this.open(explorer, plan);
+    const alone = (count: number): Promise<ServiceRun> =>
+      search.runner.attempt(explorer, { ...ALONE, requestCounts: { A: count, B: 0 } }, { horizonMs: QUIET_MS_MAX });
+    if (subject.kind === 'limit') {
+      const responses = (await alone(REPEATS_MAX)).outcome?.responses ?? [];
+      const successes = responses.findIndex(
+        ({ isOk, writes }, index) => !isOk || (index > 1 && writes.length < itemAt(responses, index - 1).writes.length),
+      );
+      if (successes < 2) throw new Inapplicable();
+      // A limit in the memory of a process would refuse the requests of all later cases.
+      if ((await alone(1)).responses.some(({ ok }) => !ok)) {
+        explorer.discardProcesses();
+        throw new Inapplicable('each process keeps its own limit');
+      }
+      return this.open(explorer, {
+        ...plan,
+        prelude: Array.from({ length: successes - 1 }, () => ({ ...subject.first.request, save: {} })),
+      });
+    }
+    if (subject.kind !== 'effects') return search;
+    const once = await alone(1);
+    if (once.calls.length === 0 && subject.first.work.some(({ isStubCall }) => isStubCall))
+      throw this.mayBeMemory('the request did not repeat its outside calls');
+    const checks = effectChecks(once);
+    if (checks.length === 0) throw new Inapplicable();
+    const actions = plan.actions.slice(0, 1);
+    const twice = await search.runner.attempt(
+      explorer,
+      { ...ALONE, order: ['A', 'B'], isSpaced: true },
+      { horizonMs: QUIET_MS_MAX },
+    );
+    const isRetried = promisesIdempotency(actions, once, twice);
+    if (!isRetried) context.ignore('the request promises no idempotency, so its client did not retry');
+    return this.open(
+      explorer,
+      { ...plan, actions, checks, ...(isRetried && { retry: context.retry }) },
+      { faults: context.faults, noteOf: (run) => noteOfEffect(run, once) },
+    );
+  }
+
+  private open(explorer: Explorer, plan: ServicePlan, { faults = [], noteOf }: Partial<SearchOptions> = {}): Search {
+    const { subject, context, restarts } = this;
+    const isFirstOfRequest = subject.kind === 'race' && subject.first === subject.second;
+    explorer.switchPlan(plan);
+    const search: Search = new Search(plan, context.housekeeping, {
+      faults,
+      noteOf,
+      depth: 'quick',
+      skips: [
+        ...(subject.hasTwoUsers ? [] : (['shared-replica'] as const)),
+        ...(isFirstOfRequest && context.housekeeping.schedulers.size > 0 ? [] : (['exact-clock'] as const)),
+      ],
+      hasBudget: () => this.search === undefined || (this.quota > 0 && context.hasBudget()),
+      isWanted: (schedule) =>
+        schedule.deviations.some(isFault) === faults.length > 0 && (restarts || !context.isCovered(schedule)),
+      isKnown: (run) => context.isKnown(run, plan),
+      onMemory: () => {
+        this.needsRestarts = true;
+      },
+      onEvent: (event) => {
+        if (event.type === 'schedule' && event.candidate) this.quota -= 1;
+        context.onEvent(event, search);
+      },
+    });
+    if (restarts)
+      search.emit({ type: 'restart', reason: 'the processes remember earlier schedules', isPermanent: true });
+    return search;
+  }
+
+  private requireRecordedBehavior({ prelude = [], actions, usage }: ServicePlan, runs: readonly ServiceRun[]): void {
+    const { first, second } = this.subject;
+
+    const run = itemAt(runs, 0);
+    const writtenBy = (work: readonly Exchange[]): string[] =>
+      effectsOf(work)
+        .flatMap(({ writes, target }) => writes ?? target)
+        .map(maskValues);
+    const written = writtenBy(exchangesOf(run.events).filter(({ isSignificant }) => isSignificant));
+    // The prelude may have taken what the first request needs.
+    if (prelude.length === 0) {
+      if (!hasSucceeded(run, 'A') || written.length === 0)
+        throw this.mayBeMemory('the request did not behave as it did in the recording');
+      const expected = writtenBy(first.work).filter(
+        (name) => changedSubjects(first).includes(name) && !usage?.incidental.includes(name),
+      );
+      this.needsRestarts ||= !this.restarts && expected.some((name) => !written.includes(name));
+    }
+    if (actions.length > 1 && first !== second && !runs.some((each) => hasSucceeded(each, 'B')))
+      throw new Inapplicable('the second request succeeded in no order');
+  }
+
+  private mayBeMemory(problem: string): Undecided {
+    this.needsRestarts = !this.restarts;
+    return new Undecided(problem);
+  }
+}
+
+function hasSucceeded({ responses }: ServiceRun, actor: string): boolean {
+  return responses.some((each) => each.actor === actor && each.ok);
 }

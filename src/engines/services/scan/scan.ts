@@ -1,119 +1,184 @@
-/** Runs the cases of a recording on one deployment, and groups their violations by cause. */
-import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
+/**
+ * Runs the cases of a recording, breadth first. A testbed moves forward through the recording cheaply, and back only by a
+ * restart. The scan therefore works in passes, each in the order of the recording.
+ */
+
+import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
-import { PreludeError } from '../execution/explorer.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
+import { Explorer, PreludeError } from '../execution/explorer.ts';
 import type { Cause } from '../findings/cause.ts';
-import { describeCase, planCases, type ScanCase } from '../plans/cases.ts';
-import type { Action, ServicePlan } from '../plans/service-plan.ts';
-import { isGet, isWriting, type Step } from '../recording/step.ts';
-import type { DeviationKind } from '../schedule.ts';
-import { type CaseContext, type Evidence, Undecided } from './case-search.ts';
-import { searchEffects } from './effects.ts';
-import { searchRaces } from './races.ts';
+import { causeOf } from '../findings/cause.ts';
+import { broadIdsOf, covers } from '../findings/finding-id.ts';
+import { planOfCase } from '../plans/case-plan.ts';
+import type { ScanCase } from '../plans/cases.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+import type { Step } from '../recording/step.ts';
+import type { ServiceRun } from '../schedule.ts';
+import { isFault } from '../schedule.ts';
+import type { SearchEvent } from '../search/events.ts';
+import { scheduleKey } from '../search/frontier.ts';
+import { isPassed } from '../search/runner.ts';
+import type { CaseContext } from './case-search.ts';
+import { CaseSearch, Inapplicable, Undecided } from './case-search.ts';
+import type { ScanEvent, ScanProgress } from './scan-record.ts';
+import { applyScanEvent, emptyProgress, findingOf } from './scan-record.ts';
 
-/** The state of a scan as plain JSON, from which a later call resumes it. */
-export interface ScanProgress<Finding> {
-  readonly planDigest: string;
-  readonly cases: number;
-  finished: number;
-  /** The finished cases whose requests could not race. */
-  inapplicable: number;
-  schedules: number;
-  /** The schedules of the current case that passed. */
-  covered: string[];
-  readonly findings: Finding[];
-  /** The cases in which each cause appeared, by its id. */
-  readonly causes: Record<string, string[]>;
-  readonly undecided: string[];
-  readonly ignored: string[];
+/** Every case gets this many schedules before any case gets more. */
+const FIRST_VISIT_SCHEDULES = 8;
+
+export interface Evidence {
+  readonly plan: ServicePlan;
+  readonly run: ServiceRun;
+  readonly needsTwoReplicas: boolean;
+  readonly serialResults: ServicePlan['serialResults'];
 }
 
-export interface ScanOptions<Finding> extends Pick<CaseContext, 'explorer' | 'housekeeping'> {
-  readonly faults: readonly DeviationKind[];
+export interface ScanOptions<Details> extends Pick<CaseContext, 'housekeeping' | 'faults' | 'hasBudget'> {
+  /** The environment and the setup of the test file. */
+  readonly plan: ServicePlan;
+  readonly steps: readonly Step[];
+  readonly cases: readonly ScanCase[];
   readonly accepted: readonly string[];
-  readonly resume: ScanProgress<Finding> | undefined;
-  readonly describe: (cause: Cause, evidence: Evidence, current: string) => Finding;
-  /** Throws `Inconclusive` to stop the scan. */
-  readonly onProgress: (progress: ScanProgress<Finding>, current?: string) => void;
+  readonly resume: ScanProgress<Details> | undefined;
+  readonly describe: (cause: Cause, evidence: Evidence, caseName: string) => Details;
+  readonly onEvent: (event: ScanEvent<Details>) => void;
 }
 
-/** `base` has the environment and the setup of the test file, with replicas for the actors A and B. */
-export async function scanSteps<Finding>(
-  base: ServicePlan,
-  steps: readonly Step[],
-  options: ScanOptions<Finding>,
-): Promise<void> {
-  const { resume, faults, onProgress } = options;
-  const cases = planCases(steps, faults.length === 0 ? [] : Object.keys(base.testbed.stubs));
-  const planDigest = fingerprint(cases.map((each) => [each.first.number, describeCase(each)]));
-  const counts = { cases: cases.length, finished: 0, inapplicable: 0, schedules: 0 };
-  const progress =
-    resume?.planDigest === planDigest
-      ? resume
-      : { planDigest, ...counts, covered: [], findings: [], causes: {}, undecided: [], ignored: [] };
-  for (const each of cases.slice(progress.finished)) {
-    const name = describeCase(each);
-    onProgress(progress, name);
-    const [plan, context] = [planOf(base, steps, each), contextOf(name, progress, options)];
+interface Task {
+  readonly index: number;
+  readonly search: CaseSearch;
+}
+
+export class Scan<Details> {
+  readonly progress: ScanProgress<Details>;
+  private readonly options: ScanOptions<Details>;
+  /** The first visits, the remaining schedules, and the cases that need a restart for each schedule. */
+  private readonly queues: Readonly<Record<'first' | 'rest' | 'restarts', Task[]>>;
+  private hasFailed = false;
+
+  constructor(options: ScanOptions<Details>) {
+    const { cases, resume } = options;
+    const planDigest = fingerprint(cases.map(({ first, name }) => [first.number, name]));
+    this.options = options;
+    this.progress =
+      resume?.planDigest === planDigest
+        ? resume
+        : emptyProgress(
+            planDigest,
+            cases.map(({ name }) => name),
+          );
+    const open = [...cases.keys()].filter((index) => !this.progress.finished.includes(index));
+    this.queues = { first: open.map((index) => this.taskOf(index, false)), rest: [], restarts: [] };
+  }
+
+  /** Several testbeds may work at once. Each returns when it finds no task or the budget ends. */
+  async work(explorer: Explorer): Promise<void> {
+    const { first, rest, restarts } = this.queues;
+    const numberOf = ({ index }: Task): number => itemAt(this.options.cases, index).first.number;
+    while (this.hasBudget()) {
+      const quota = first.length > 0 ? FIRST_VISIT_SCHEDULES : Infinity;
+      const task = first.shift() ?? rest.sort((a, b) => numberOf(a) - numberOf(b)).shift() ?? restarts.shift();
+      if (task === undefined) return;
+      await this.visit(explorer, task, quota).catch((error: unknown) => {
+        this.hasFailed = true;
+        throw error;
+      });
+    }
+  }
+
+  private readonly hasBudget = (): boolean => !this.hasFailed && this.options.hasBudget();
+
+  private async visit(explorer: Explorer, task: Task, quota: number): Promise<void> {
+    const { index, search } = task;
+    let [problems, isApplicable]: [string[], boolean] = [[], true];
     try {
-      const isApplicable = await (each.second === undefined
-        ? searchEffects(plan, { faults, retry: base.retry }, context)
-        : searchRaces(plan, context));
-      progress.inapplicable += Number(!isApplicable);
+      if (!(await search.visit(explorer, quota))) return void this.queues.rest.push(task);
+      problems = search.problems();
     } catch (error) {
-      if (error instanceof PreludeError) {
-        progress.inapplicable += 1;
-        context.ignore('the requests that prepare the second one fail without the first');
-      } else if (error instanceof Undecided) progress.undecided.push(`${name}: ${error.message}`);
-      else if (error instanceof FailureError) progress.undecided.push(`${name}: ${error.failure.message}`);
+      if (error instanceof PreludeError || error instanceof Inapplicable) {
+        const reason =
+          error instanceof PreludeError
+            ? 'the requests that prepare the second one fail without the first'
+            : error.message;
+        if (reason !== '' && !search.needsRestarts) this.emit({ type: 'ignored', index, reason });
+        isApplicable = false;
+      } else if (error instanceof Undecided) problems = [error.message];
+      else if (error instanceof FailureError) problems = [error.failure.message];
       else throw error;
     }
-    progress.finished += 1;
-    progress.covered = [];
+    if (search.needsRestarts) return void this.queues.restarts.push(this.taskOf(index, true));
+    const record = search.search?.record;
+    for (const reason of problems) this.emit({ type: 'undecided', index, reason });
+    if (record?.comparisons.skipped)
+      this.emit({
+        type: 'ignored',
+        index,
+        reason: 'an interleaving with a refusal had no serial order to compare with',
+      });
+    if (record?.artifacts)
+      this.emit({ type: 'ignored', index, reason: 'a violation did not repeat on fresh processes' });
+    return this.emit({ type: 'finished', index, record, isApplicable });
   }
-  onProgress(progress);
-}
 
-function planOf(base: ServicePlan, steps: readonly Step[], { first, second = first, prelude }: ScanCase): ServicePlan {
-  const earlier = steps.filter((step) => step.number < first.number && !isPlainRead(step));
-  return {
-    ...base,
-    setup: [...base.setup, ...earlier.map(({ request }) => request)],
-    prelude: prelude.map(({ request }) => request),
-    actions: [actionOf('A', first), actionOf('B', second)],
-    retry: { attempts: 1, statuses: [] },
-  };
-}
+  private taskOf(index: number, restarts: boolean): Task {
+    const { options, progress } = this;
+    const subject = itemAt(options.cases, index);
+    const context: CaseContext = {
+      ...options,
+      retry: options.plan.retry,
+      hasBudget: this.hasBudget,
+      isCovered: (schedule) => progress.covered.includes(`${index} ${scheduleKey(schedule)}`),
+      isKnown: (run, plan) => {
+        const cause = causeOf(run, plan, subject.operations);
+        return (this.acceptanceOf(cause, run, plan) ?? findingOf(progress, cause)) !== undefined;
+      },
+      onEvent: (event, { plan }) => this.onSearchEvent(index, event, plan),
+      ignore: (reason) => this.emit({ type: 'ignored', index, reason }),
+    };
+    return {
+      index,
+      search: new CaseSearch(subject, planOfCase(options.plan, options.steps, subject), context, restarts),
+    };
+  }
 
-function isPlainRead(step: Step): boolean {
-  const { request, setsCookie } = step;
-  return isGet(step) && !isWriting(step) && !setsCookie && Object.keys(request.save).length === 0;
-}
+  private onSearchEvent(index: number, event: SearchEvent, plan: ServicePlan): void {
+    const { name, operations } = itemAt(this.options.cases, index);
+    if (event.type === 'schedule' && event.candidate !== undefined) {
+      const { run, candidate, isLeaf } = event;
+      const isDecided = isLeaf && (isPassed(run) || run.violation !== undefined);
+      const hasFault = run.schedule.deviations.some((each) => isFault(each) && !run.missed.includes(each));
+      this.emit({ type: 'schedule', index, hasFault, covers: isDecided ? scheduleKey(candidate.schedule) : undefined });
+    }
+    if (event.type !== 'finding' && event.type !== 'recurrence' && event.type !== 'note') return;
+    const { run } = event;
+    const cause = causeOf(run, plan, operations);
+    const id = this.acceptanceOf(cause, run, plan);
+    if (id !== undefined) this.emit({ type: 'accepted', index, cause, id });
+    else if (event.type === 'note' && run.violation)
+      this.emit({ type: 'note', index, cause, reason: event.reason, violation: run.violation });
+    else if (event.type === 'finding' && findingOf(this.progress, cause) === undefined)
+      this.emit({ type: 'violation', index, cause, details: this.options.describe(cause, { ...event, plan }, name) });
+    else this.emit({ type: 'violation', index, cause });
+  }
 
-/** A form that redirects on success shows its errors with status 200. A request that was refused may win the race. */
-function actionOf(actor: string, step: Step): Action {
-  const status = isWriting(step) && (step.status ?? 0) >= 300 ? step.status : undefined;
-  const requests = [{ ...step.request, status, save: {}, waitMs: undefined }];
-  return { actor, requests, identity: canonicalJson(requests) };
-}
+  private acceptanceOf({ symptom, subject }: Cause, run: ServiceRun, plan: ServicePlan): string | undefined {
+    const { accepted } = this.options;
+    if (accepted.length === 0) return undefined;
+    const broad = broadIdsOf(run, plan, symptom.kind);
+    // A broad id also covers the later violations of its kind in the same case.
+    const earlier = this.progress.accepted.find(
+      (each) =>
+        !covers(each.id, each.symptom) &&
+        each.symptom.kind === symptom.kind &&
+        each.symptom.operations.join() === symptom.operations.join() &&
+        (symptom.kind === 'error' || (symptom.kind === 'race' && each.subject === subject)),
+    );
+    return accepted.find((id) => covers(id, symptom)) ?? accepted.find((id) => broad.includes(id)) ?? earlier?.id;
+  }
 
-function contextOf<Finding>(name: string, progress: ScanProgress<Finding>, options: ScanOptions<Finding>): CaseContext {
-  const { explorer, housekeeping, accepted, describe, onProgress } = options;
-  return {
-    explorer,
-    housekeeping,
-    covered: progress.covered,
-    beforeSchedule: () => {
-      onProgress(progress, name);
-      progress.schedules += 1;
-    },
-    ignore: (reason) => {
-      if (!progress.ignored.includes(`${name}: ${reason}`)) progress.ignored.push(`${name}: ${reason}`);
-    },
-    isKnown: ({ id }) => id in progress.causes || accepted.includes(id),
-    report: (cause, evidence) => {
-      if (evidence !== undefined) progress.findings.push(describe(cause, evidence, name));
-      progress.causes[cause.id] = [...new Set([...(progress.causes[cause.id] ?? []), name])];
-    },
-  };
+  private emit(event: ScanEvent<Details>): void {
+    applyScanEvent(this.progress, event);
+    this.options.onEvent(event);
+  }
 }

@@ -77,6 +77,7 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
     }
     let location: Omit<Deviation, 'kind'> | undefined;
     const branches = variants
+      .filter(({ kind }) => !space.plan.isAtomic || (kind === 'kill' && walk.isBetweenWrites(exchange)))
       .filter(({ kind }) => APPLIES_TO[kind](exchange) && !(kind === 'switch' && isForced(index)))
       .map((variant): Branch => {
         location ??= walk.locate(exchange);
@@ -159,6 +160,18 @@ class Walk {
     if (kind === 'outcome') return isFirst;
     if (kind !== 'switch' || !exchange.choice.isFree || (isWebhook(next) && !this.hasWorked.has(next))) return false;
     return !isWebhookRequest(exchange) || (isFirst && !isWebhook(this.exchanges[this.index - 1]?.actor ?? ''));
+  }
+
+  /** Whether the exchange is a durable write of a request, and another write or an outside call follows it. */
+  isBetweenWrites(exchange: Exchange): boolean {
+    const isOwnWrite = (each: Exchange): boolean =>
+      each.actor === exchange.actor && each.isSignificant && isDurable(each);
+    return (
+      this.requesting.has(exchange.actor) &&
+      isOwnWrite(exchange) &&
+      !exchange.isStubCall &&
+      this.exchanges.slice(this.index + 1).some(isOwnWrite)
+    );
   }
 
   isFirstOfItsKind(exchange: Exchange): boolean {

@@ -141,15 +141,15 @@ test.each<[string, Exchange[], Exchange[], string?]>([
     runs += 1;
     return runWith(warm);
   });
-  expect('warm' in result ? `${runs} runs` : result.restartReason).toContain(expected);
+  expect(result.restartReason ?? `${runs} runs`).toContain(expected);
 });
 
 test('a warm-up ignores housekeeping, but not another response', async () => {
   const after = (warm: ReturnType<typeof runWith>) => warmUp(planWith(), runWith([READ]), async () => warm);
   expect(
     await after(runWith([READ, { ...WRITE, isRoutine: true }, { ...WRITE, isSignificant: false }])),
-  ).toHaveProperty('warm');
-  expect(await after(runWith([READ], { responses: [attempt('A', 409)] }))).toEqual({
+  ).not.toHaveProperty('restartReason');
+  expect(await after(runWith([READ], { responses: [attempt('A', 409)] }))).toMatchObject({
     restartReason: 'a second run on the same processes ended differently',
   });
 });

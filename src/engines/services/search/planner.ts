@@ -25,11 +25,12 @@ export class Planner {
     const { serialRuns, space } = this;
     const shapes = new Set<string>();
     const candidates = serialRuns.flatMap((run, index) => {
-      const { order, isShared } = run.schedule;
+      const { order, isShared, isSpaced } = run.schedule;
       // Copies of an action that differ only in $ACTOR are likely to behave alike in either order.
       const known = shapes.size;
       const isNew =
-        shapes.add(JSON.stringify([isShared, order.map((actor) => programOf(space.plan, actor))])).size > known;
+        shapes.add(JSON.stringify([isShared, isSpaced, order.map((actor) => programOf(space.plan, actor))])).size >
+        known;
       return this.childrenOf(run, { cost: 0, stage: isNew ? STAGE.likely : STAGE.rest, path: childPath('', index) }, 1);
     });
     const labels = new Set(serialRuns.flatMap(({ events }) => exchangesOf(events).map(labelOf)));

@@ -1,176 +1,146 @@
-/**
- * Runs one schedule to a result that can be trusted. The search takes two shortcuts: it reuses processes, and its clock
- * jumps over timers. A violation counts only if it happens again without them.
- */
+/** Runs one schedule, and applies the oracles to it. */
+
+import { formatList } from '../../../kernel/format.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import { movesWebhook } from '../deviations.ts';
 import type { RunOptions } from '../execution/execution.ts';
-import type { ExploredRun, Explorer } from '../execution/explorer.ts';
+import type { ExploredRun } from '../execution/explorer.ts';
+import { Explorer } from '../execution/explorer.ts';
 import { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
+import { markReads } from '../findings/serial-reads.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
+import type { NoteReason } from '../oracles/notes.ts';
+import { noteOf } from '../oracles/notes.ts';
+import { subjectOf } from '../oracles/outcome.ts';
 import { RaceErrors } from '../oracles/race-errors.ts';
-import { canShareReplica, type ServicePlan } from '../plans/service-plan.ts';
-import {
-  exchangesOf,
-  hasDiverged,
-  isFault,
-  type Outcome,
-  type ServiceRun,
-  type ServiceSchedule,
-  type Violation,
-} from '../schedule.ts';
-import { serialOrders } from './branching.ts';
-import type { SearchRecord } from './search-record.ts';
+import { measureResult, orderName } from '../oracles/remembered-results.ts';
+import type { Sample } from '../oracles/serial-outcomes.ts';
+import { SerialOutcomes } from '../oracles/serial-outcomes.ts';
+import type { Violation } from '../oracles/violation.ts';
+import { differencesOf } from '../oracles/violation.ts';
+import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
+import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
+import { exchangesOf, hasDiverged, isFault } from '../schedule.ts';
+import type { Emit } from './events.ts';
+import { SearchRecord } from './search-record.ts';
 
-/** Processes are no longer reused after this many results that fresh ones contradicted. */
-const CONTRADICTIONS_MAX = 3;
+export type AttemptOptions = Partial<RunOptions> & {
+  readonly needsFresh?: boolean;
+  /** The failing run that this one should reproduce. */
+  readonly suspect?: ServiceRun;
+};
 
-export interface Result {
-  readonly run: ServiceRun;
-  /** The schedule failed under jumps, and its points do not exist under the exact clock. */
-  readonly needsExactClock?: true;
+export interface RunnerContext {
+  readonly plan: ServicePlan;
+  readonly housekeeping: Housekeeping;
+  readonly record: Readonly<SearchRecord>;
+  readonly emit: Emit;
+  /** Classifies the violations of checks that the caller has generated. */
+  readonly noteOf?: ((run: ServiceRun) => NoteReason | undefined) | undefined;
 }
 
 export class Runner {
-  housekeeping = new Housekeeping();
-  private readonly plan: ServicePlan;
-  private readonly record: SearchRecord;
+  readonly context: RunnerContext;
   private readonly raceErrors: RaceErrors;
+  private readonly serial: SerialOutcomes;
+  /** The latest run of each serial order. */
+  private readonly serialRuns = new Map<string, ServiceRun>();
 
-  constructor(plan: ServicePlan, record: SearchRecord) {
-    this.plan = plan;
-    this.record = record;
-    this.raceErrors = new RaceErrors(plan);
+  constructor(context: RunnerContext) {
+    this.context = context;
+    this.raceErrors = new RaceErrors(context.plan);
+    this.serial = new SerialOutcomes(context.plan);
   }
 
-  /** Runs the schedule once. By default, a serial order continues for a day. */
-  async attempt(
-    explorer: Explorer,
-    schedule: ServiceSchedule,
-    options: Partial<RunOptions> & { readonly needsFresh?: boolean } = {},
-  ): Promise<ExploredRun> {
-    const { record } = this;
-    const run = await explorer.run(schedule, this.housekeeping, {
-      horizonMs: schedule.deviations.length === 0 ? QUIET_MS_MAX : record.horizonMs,
+  async attempt(explorer: Explorer, schedule: ServiceSchedule, options: AttemptOptions = {}): Promise<ExploredRun> {
+    const { plan, record, housekeeping, emit } = this.context;
+    const run = await explorer.run(schedule, housekeeping, {
+      // A periodic job may complete a killed request hours later.
+      horizonMs: plan.isAtomic ? QUIET_MS_MAX : record.horizonMs,
       ...options,
       needsFresh: options.needsFresh === true || schedule.isCold === true || record.restartReason !== undefined,
     });
     const obstacle = findEscapeObstacle(run.escapes);
     if (obstacle !== undefined) {
-      record.shown = run;
+      emit({ type: 'obstacle', reason: obstacle, run });
       throw new Inconclusive(obstacle);
     }
-    if (run.restartReason !== undefined) record.restarts.add(run.restartReason);
-    if (schedule.deviations.length === 0 && !schedule.requestCounts) this.raceErrors.learn(run);
+    if (run.restartReason !== undefined) emit({ type: 'restart', reason: run.restartReason, isPermanent: false });
+    if (schedule.deviations.length === 0) this.learn(run);
+    const judged = schedule.deviations.length === 0 ? run : await this.judge(explorer, run, options.suspect);
+    if (judged.violation === undefined) return judged;
+    markReads(judged, [...this.serialRuns.values()], plan);
+    const reason = plan.isStrict ? undefined : (noteOf(judged, plan) ?? this.context.noteOf?.(judged));
+    if (reason === undefined) return judged;
+    emit({ type: 'note', run: judged, reason });
+    return { ...judged, violation: undefined };
+  }
+
+  /** Whether the serial runs since a mismatch have shown its values to be incidental. */
+  async isExplained(explorer: Explorer, suspect: ExploredRun): Promise<boolean> {
+    if (differencesOf(suspect.violation).length === 0) return false;
+    return isPassed(await this.judge(explorer, { ...suspect, violation: undefined }));
+  }
+
+  /** Measures the fields of `template` in a serial order. */
+  async measure(explorer: Explorer, order: ServiceSchedule, template: SerialResult): Promise<SerialResult> {
+    const outcome = await this.serial.normalized(order, { run: (each) => this.attempt(explorer, each) });
+    return outcome === undefined ? {} : measureResult(outcome, template);
+  }
+
+  private learn(run: ExploredRun): void {
+    const { schedule, pending } = run;
+    const sample = this.sampleOf(run);
+    if (sample !== undefined && pending === undefined) this.serial.add(sample, hasBackgroundWork(run));
+    if (schedule.requestCounts) return;
+    this.raceErrors.learn(run);
+    this.serialRuns.set(orderName(schedule), run);
+  }
+
+  private async judge(explorer: Explorer, run: ExploredRun, suspect?: ServiceRun): Promise<ExploredRun> {
+    const { plan, emit } = this.context;
+    const { schedule, unanswered, realTimePrograms } = run;
+    const failing = (violation: Violation): ExploredRun => ({ ...run, violation, pending: undefined });
     const failure = run.violation ?? this.raceErrors.judge(run);
-    const violation = failure ?? (await this.compareWithSerial(explorer, run));
-    // The serial orders deliver each webhook at once, so they lack the states that another timing rightly gives.
-    if (violation !== failure && run.unanswered === undefined && schedule.deviations.some(movesWebhook))
+    if (failure !== undefined) return failing(failure);
+    if (unanswered !== undefined && realTimePrograms.length === 0 && !schedule.deviations.some(isFault))
+      return failing({ kind: 'hang', when: 'serial', actors: unanswered });
+    const sample = this.sampleOf(run);
+    if (sample === undefined || run.pending !== undefined) return run;
+
+    const comparison = await this.serial.judge(sample, {
+      run: (each) => this.attempt(explorer, each),
+      suspect: suspect?.outcome,
+    });
+    const { mismatch, isUnrepeatable } = comparison ?? {};
+    // Only the author of a test knows whether a stale cache is a bug. A scan reports it, so that it can be accepted.
+    const isDoubtful = mismatch?.kind === 'expiring' && plan.usage === undefined && !plan.isStrict;
+    emit({
+      type: 'compared',
+      comparison,
+      doubtfulKeys: isDoubtful ? mismatch.differences.map(({ resource }) => resource) : [],
+    });
+    if (mismatch === undefined || isDoubtful) return run;
+    const subjects = formatList([...new Set(mismatch.differences.map(subjectOf))]);
+    if (isUnrepeatable)
       return {
         ...run,
-        pending: `the final state depended on the timing of a webhook (${violation?.rows[0]}); add a check that says which states are right`,
+        pending: `no two runs of a serial order made the same writes, so ${subjects} could not be compared`,
       };
-    return violation === undefined ? run : { ...run, violation, pending: undefined };
-  }
-
-  /** Repeats a run that did not pass. */
-  async resolve(explorer: Explorer, first: ExploredRun): Promise<Result> {
-    let run = first;
-    const isUndecided = (): boolean => run.violation === undefined && (run.pending !== undefined || hasDiverged(run));
-    // A process that was restarted may have been cold, and polls may have a random order.
-    if (isUndecided() && run.pending === undefined) run = await this.attempt(explorer, first.schedule);
-    if (isUndecided() && !run.isFresh) run = await this.attempt(explorer, first.schedule, { needsFresh: true });
-    return run.violation === undefined ? { run } : this.confirm(explorer, run);
-  }
-
-  async confirm(explorer: Explorer, suspect: ExploredRun): Promise<Result> {
-    const { record } = this;
-    const { schedule, events, missed } = suspect;
-    const deviations = schedule.deviations.filter(
-      (deviation) => !missed.includes(deviation) || isReached(suspect, deviation),
-    );
-    const exact = { ...schedule, deviations, isExact: true } as const;
-    const hasJumped = events.some(({ kind }) => kind === 'clock');
-    const dismiss = (result: Result): Result => {
-      record.unconfirmed.delete(suspect);
-      return result;
-    };
-    record.unconfirmed.add(suspect);
-    const suspectUntilMs = exchangesOf(events).findLast(({ isSignificant }) => isSignificant)?.atMs ?? 0;
-    const runExactly = (): Promise<ServiceRun> =>
-      this.attempt(explorer, exact, { needsFresh: true, isConfirming: true, suspectUntilMs });
-    if (record.clockArtifacts > 0 && hasJumped) {
-      const run = await this.attempt(explorer, exact, { suspectUntilMs });
-      record.clockArtifacts += Number(isPassed(run));
-      if (isPassed(run)) return dismiss({ run });
-    }
-    const run = await runExactly();
-    if (run.violation !== undefined) return dismiss({ run: withPlainestClock(run, suspect) });
-    if (run.pending !== undefined) return dismiss({ run });
-    const again = await this.attempt(explorer, schedule, { needsFresh: true });
-    if (again.violation === undefined) {
-      if (suspect.isFresh) return { run: again };
-      if (++record.artifacts >= CONTRADICTIONS_MAX) record.restartReason ??= 'checks failed only on reused processes';
-      return dismiss({ run: again });
-    }
-    if (!hasJumped) return dismiss({ run: again });
-    // A bug that depends on chance can also pass once.
-    const last = await runExactly();
-    if (last.violation !== undefined) return dismiss({ run: withPlainestClock(last, suspect) });
-    if (hasDiverged(last)) return schedule.isExact ? { run: last } : dismiss({ run: last, needsExactClock: true });
-    record.clockArtifacts += 1;
-    return dismiss({ run: last });
-  }
-
-  /** Returns the failing run without its faults if they are not needed. */
-  async withoutNeedlessFaults(explorer: Explorer, failing: ServiceRun): Promise<ServiceRun> {
-    const { schedule, violation } = failing;
-    const deviations = schedule.deviations.filter((deviation) => !isFault(deviation));
-    // The serial orders of a search have already passed for a day.
-    const isKnown = deviations.length === 0 && this.record.level(0).isExhausted;
-    if (isKnown || deviations.length === schedule.deviations.length) return failing;
-    const attempt = await this.attempt(explorer, { ...schedule, deviations }, { horizonMs: QUIET_MS_MAX });
-    if (attempt.violation?.check !== violation?.check) return failing;
-    const { run } = await this.confirm(explorer, attempt);
-    return run.violation === undefined ? failing : run;
-  }
-
-  /** Whether the failing schedule passes if all actions use one replica. */
-  async needsTwoReplicas(explorer: Explorer, { schedule }: ServiceRun): Promise<boolean> {
-    const isConcurrent = schedule.deviations.every((deviation) => !isFault(deviation));
-    if (schedule.isShared || !isConcurrent || !canShareReplica(this.plan)) return false;
-    const { violation, pending } = await this.attempt(explorer, { ...schedule, isShared: true });
-    return (violation ?? pending) === undefined;
-  }
-
-  async compareWithSerial(explorer: Explorer, run: ServiceRun): Promise<Violation | undefined> {
-    const { outcome, schedule, pending, unanswered, realTimePrograms } = run;
-    if (schedule.deviations.length === 0 || schedule.deviations.some(isFault)) return undefined;
-    if (unanswered !== undefined && realTimePrograms.length === 0)
+    // The serial orders deliver each webhook at once, so they lack the states that another timing rightly gives.
+    if (schedule.deviations.some(movesWebhook) && mismatch.kind !== 'response')
       return {
-        check: 'A request hangs',
-        when: 'serial',
-        rows: unanswered.map((actor) => `${actor} got no response within a day`),
+        ...run,
+        pending: `the final state depended on the timing of a webhook (${subjects}); add a check that says which states are right`,
       };
-    if (outcome === undefined || pending !== undefined) return undefined;
-    return this.record.serial?.judge(outcome, (requestCounts) => this.partialOutcomes(explorer, requestCounts));
+    return failing({ ...mismatch, when: 'serial' });
   }
 
-  /** Runs the serial orders without the requests that an interleaving refused. */
-  private async partialOutcomes(explorer: Explorer, requestCounts: Outcome['successes']): Promise<Outcome[]> {
-    const { plan, record } = this;
-    const actions = plan.actions.filter(({ actor }) => requestCounts[actor] !== 0);
-    const variants = [{}, { isSpaced: true }, ...(canShareReplica(plan) ? [{ isShared: true } as const] : [])] as const;
-    const outcomes: Outcome[] = [];
-    for (const order of serialOrders(actions, ({ actor }) => actor)) {
-      for (const variant of variants) {
-        const schedule = { order, deviations: [], requestCounts, ...variant };
-        const { outcome } = await this.attempt(explorer, schedule, { horizonMs: record.horizonMs });
-        if (outcome !== undefined) outcomes.push(outcome);
-      }
-    }
-    return outcomes;
+  private sampleOf({ schedule, outcome, snapshot }: ExploredRun): Sample | undefined {
+    return (
+      outcome && { schedule, outcome, setup: this.context.record.restartReason === undefined ? snapshot : undefined }
+    );
   }
 }
 
@@ -178,15 +148,12 @@ export function isPassed(run: ServiceRun): boolean {
   return run.violation === undefined && run.pending === undefined && !hasDiverged(run);
 }
 
-function isReached({ events }: ServiceRun, deviation: ServiceSchedule['deviations'][number]): boolean {
-  return events.some((event) => event.kind === 'deviation' && event.deviation === deviation);
-}
-
-/** A saved scenario names the exact clock only if it counts its statements differently under jumps. */
-export function withPlainestClock(exact: ServiceRun, { schedule }: ServiceRun): ServiceRun {
-  const { isExact: _, ...plain } = exact.schedule;
-  const isSame = plain.deviations.every(
-    ({ occurrence }, index) => occurrence === schedule.deviations[index]?.occurrence,
-  );
-  return isSame && !schedule.isExact ? { ...exact, schedule: plain } : exact;
+/** Whether anything happened outside a request. */
+function hasBackgroundWork({ events }: ServiceRun): boolean {
+  const open = new Set<string>();
+  return exchangesOf(events).some(({ actor, role, isSignificant }) => {
+    if (role === 'request') open.add(actor);
+    else if (role === 'response') open.delete(actor);
+    return role === 'round-trip' && isSignificant && !open.has(actor);
+  });
 }

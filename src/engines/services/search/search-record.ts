@@ -1,10 +1,14 @@
-/** The findings of a service search so far, and what its runs exercised. */
+/** Folds the events of a search into its findings so far, and what its runs exercised. */
 
 import { Counter } from '../counter.ts';
 import { Coverage, type CoverageState } from '../oracles/coverage.ts';
-import type { SerialOutcomes } from '../oracles/serial-outcomes.ts';
+import type { InexactFields } from '../oracles/normalizer.ts';
+import type { NoteReason } from '../oracles/notes.ts';
+import type { Comparison } from '../oracles/serial-outcomes.ts';
+import type { Violation } from '../oracles/violation.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import { type DeviationKind, hasDiverged, type ServiceRun } from '../schedule.ts';
+import type { SearchEvent } from './events.ts';
 import { type Candidate, Frontier, STAGE, type Stage, scheduleKey } from './frontier.ts';
 
 /** The progress of a search after its serial orders, as plain JSON. A resumed search runs those orders again. */
@@ -17,6 +21,16 @@ export interface SearchCheckpoint {
   readonly coverage: CoverageState;
   /** The number of interleavings that were compared with the serial orders. */
   readonly compared: number;
+  readonly notes?: readonly (readonly [NoteReason, Violation])[];
+}
+
+/** The comparisons of interleavings with the serial orders. */
+export interface Comparisons extends InexactFields {
+  readonly compared: number;
+  /** The interleavings with a refusal, whose other requests do not all succeed in any serial order. */
+  readonly skipped: number;
+  /** The expiring keys that had a value that no serial order gives them. */
+  readonly doubtfulKeys: readonly string[];
 }
 
 /** The schedules with the same number of preemptions and faults. */
@@ -66,7 +80,9 @@ export class SearchRecord {
   restartReason: string | undefined;
   /** The single schedules that needed fresh processes, by reason. */
   readonly restarts = new Counter();
-  serial: SerialOutcomes | undefined;
+  comparisons: Comparisons = { compared: 0, skipped: 0, doubtfulKeys: [], random: [], time: [] };
+  /** The first anomaly of each kind that is probably harmless. */
+  readonly notes = new Map<NoteReason, Violation>();
 
   readonly coverage: Coverage;
   readonly deviations = new Map<DeviationKind, number>();
@@ -89,7 +105,8 @@ export class SearchRecord {
 
   /** Undefined before the plan is known, and if the search has a finding that a checkpoint would lose. */
   checkpoint(): SearchCheckpoint | undefined {
-    const hasFinding = this.failure !== undefined || this.unconfirmed.size > 0 || this.serial?.doubtfulKeys.size;
+    const hasFinding =
+      this.failure !== undefined || this.unconfirmed.size > 0 || this.comparisons.doubtfulKeys.length > 0;
     if (this.planDigest === '' || hasFinding) return undefined;
     const pending = [...this.undecided, ...this.frontier.list(STAGE.cold)];
     return {
@@ -99,11 +116,12 @@ export class SearchRecord {
       deviations: [...this.deviations],
       artifacts: this.artifacts,
       coverage: this.coverage.state(),
-      compared: this.serial?.compared ?? 0,
+      compared: this.comparisons.compared,
+      notes: [...this.notes],
     };
   }
 
-  restore({ pending, covered, deviations, artifacts, coverage, compared }: SearchCheckpoint): void {
+  restore({ pending, covered, deviations, artifacts, coverage, compared, notes = [] }: SearchCheckpoint): void {
     const earlier = covered.length - this.covered.length;
     for (const candidate of pending) this.frontier.add(candidate);
     for (const [kind, count] of deviations) this.deviations.set(kind, count);
@@ -111,7 +129,8 @@ export class SearchRecord {
     this.covered = [...covered];
     this.artifacts += artifacts;
     this.coverage.restore(coverage);
-    if (this.serial !== undefined) this.serial.compared += compared;
+    this.comparisons = { ...this.comparisons, compared: this.comparisons.compared + compared };
+    for (const note of notes) this.notes.set(...note);
     this.resumed = earlier;
     this.schedules += earlier;
     this.level(1).schedules += earlier;
@@ -122,7 +141,72 @@ export class SearchRecord {
     return this.levels[deviations];
   }
 
-  add(run: ServiceRun, deviations: number, index: number, candidate?: Candidate): void {
+  apply(event: SearchEvent): void {
+    switch (event.type) {
+      case 'began':
+        this.shown = event.run;
+        this.horizonMs = event.run.longestDelayMs;
+        this.coverage.addData(event.data[0], event.data[1]);
+        break;
+      case 'planned':
+        this.planDigest = event.digest;
+        for (const kind of event.delegated) this.delegated.add(kind);
+        break;
+      case 'replaying':
+        this.repeats = event.runs;
+        break;
+      case 'schedule':
+        this.add(event.run, event.cost, event.index, event.candidate);
+        break;
+      case 'exhausted':
+        this.level(event.cost).isExhausted = true;
+        break;
+      case 'horizon':
+        this.horizonMs = Math.max(this.horizonMs, event.ms);
+        break;
+      case 'compared':
+        this.addComparison(event.comparison, event.doubtfulKeys);
+        break;
+      case 'note':
+        if (event.run.violation && !this.notes.has(event.reason)) this.notes.set(event.reason, event.run.violation);
+        break;
+      case 'suspected':
+        this.unconfirmed.add(event.run);
+        break;
+      case 'decided':
+        this.unconfirmed.delete(event.run);
+        this.artifacts += Number(event.artifact === 'reuse');
+        this.clockArtifacts += Number(event.artifact === 'clock');
+        break;
+      case 'finding':
+        this.failure = { index: this.failure?.index ?? this.schedules, run: event.run };
+        this.needsTwoReplicas = event.needsTwoReplicas;
+        break;
+      case 'recurrence':
+        break;
+      case 'restart':
+        if (event.isPermanent) this.restartReason ??= event.reason;
+        else this.restarts.add(event.reason);
+        break;
+      case 'obstacle':
+        this.obstacle = event.reason;
+        this.shown = event.run ?? this.shown;
+    }
+  }
+
+  private addComparison(comparison: Comparison | undefined, doubtfulKeys: readonly string[]): void {
+    const old = this.comparisons;
+    this.comparisons = {
+      ...old,
+      ...comparison?.inexact,
+      compared: old.compared + Number(comparison !== undefined),
+      skipped: old.skipped + Number(comparison === undefined),
+      doubtfulKeys: [...new Set([...old.doubtfulKeys, ...doubtfulKeys])],
+    };
+  }
+
+  private add(run: ServiceRun, deviations: number, index: number, candidate?: Candidate): void {
+    if (this.repeats !== undefined) this.shown = run;
     const level = this.level(deviations);
     this.schedules += 1;
     level.schedules += 1;

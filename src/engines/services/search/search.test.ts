@@ -142,7 +142,7 @@ test('a mutex in memory protects only a single replica', async () => {
 test('requests that block each other for ever are a violation', async () => {
   const both = (a: string, b: string) => steps(['lock', a], ['lock', b], ['unlock', a], ['unlock', b]);
   const { failure } = await search({ actions: [both('m', 'n'), both('n', 'm')], finally: passes });
-  expect(failure?.run.violation?.rows).toEqual(['A got no response within a day', 'B got no response within a day']);
+  expect(failure?.run.violation).toMatchObject({ kind: 'hang', actors: ['A', 'B'] });
 });
 
 test('without checks, an interleaving is compared with the serial orders', async () => {

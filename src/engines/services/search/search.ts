@@ -1,270 +1,273 @@
 /**
- * Searches the schedules of a service: the serial orders, the likely schedules with one deviation, the others with one,
- * and then those with two. The first failure is therefore already small. Testbeds take schedules from one sequence, and
- * the earliest failure in it wins, so the result does not depend on their number.
+ * The search of one plan, which a test and each case of a scan share. It runs the serial orders, the likely schedules with
+ * one deviation, the others with one, and then those with two. The first failure is therefore already small. Testbeds take
+ * schedules from one sequence, and the earliest failure in it wins, so the result does not depend on their number.
  */
+
 import { fingerprint } from '../../../kernel/canonical-json.ts';
-import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import { Inconclusive, type Testbeds } from '../../../kernel/testbed.ts';
-import { type ExploredRun, Explorer } from '../execution/explorer.ts';
+import type { ExploredRun } from '../execution/explorer.ts';
+import { Explorer } from '../execution/explorer.ts';
+import { Housekeeping } from '../execution/housekeeping.ts';
+import { QUIET_MS_MAX } from '../execution/progress.ts';
+import type { DataSample } from '../oracles/data-changes.ts';
 import { sampleData } from '../oracles/data-changes.ts';
-import { findObstacle } from '../oracles/requirements.ts';
-import { SerialOutcomes } from '../oracles/serial-outcomes.ts';
-import { canShareReplica, type ServicePlan } from '../plans/service-plan.ts';
-import { type DeviationKind, isFault, type Outcome, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+import { fieldsToRemember, findRegression, orderName } from '../oracles/remembered-results.ts';
+import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
+import { canShareReplica } from '../plans/service-plan.ts';
+import type { DeviationKind, ServiceRun, ServiceSchedule } from '../schedule.ts';
+import { isFault } from '../schedule.ts';
 import { serialOrders } from './branching.ts';
-import { type Candidate, STAGE, scheduleKey } from './frontier.ts';
+import type { Result } from './confirm.ts';
+import { confirm, needsTwoReplicas, stabilize, withoutNeedlessFaults } from './confirm.ts';
+import type { Emit, SearchEvent } from './events.ts';
+import type { Candidate } from './frontier.ts';
+import { STAGE, scheduleKey } from './frontier.ts';
 import { Planner } from './planner.ts';
+import type { AttemptOptions, RunnerContext } from './runner.ts';
 import { isPassed, Runner } from './runner.ts';
-import { type SearchCheckpoint, SearchRecord } from './search-record.ts';
+import type { SearchCheckpoint } from './search-record.ts';
+import { SearchRecord } from './search-record.ts';
 import { hasFirstUseWork, warmUp } from './warm-up.ts';
 
 const COST_MAX = 2;
-/** Most failures come early, and starting more testbeds would only delay them. */
-const HEAD_START_MS = 1_000;
+const A_DAY = { horizonMs: QUIET_MS_MAX };
 
-export interface SearchOptions {
+export interface SearchOptions extends Pick<RunnerContext, 'noteOf'> {
   readonly faults: readonly DeviationKind[];
   /** `quick` stops after the likely schedules. */
   readonly depth: 'quick' | 'full';
   /** Every shard runs the serial orders. `index` starts at 1. */
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   readonly resume?: SearchCheckpoint | undefined;
-  /** Replaces the search, and runs `runs` times. */
-  readonly scenario: ServiceSchedule | undefined;
-  readonly runs: number;
-  readonly threads: number;
   /** Whether another schedule with this many deviations may start. */
   readonly hasBudget: (deviations: number, started: number) => boolean;
-  readonly sleep: (ms: number) => Promise<void>;
-  readonly onProgress: (record: SearchRecord) => void;
+  readonly onEvent: (event: SearchEvent, record: SearchRecord) => void;
+  /** Selects the schedules to run. */
+  readonly isWanted?: (schedule: ServiceSchedule) => boolean;
+  /** Makes the search continue after a finding. A known violation is not confirmed. */
+  readonly isKnown?: (run: ServiceRun) => boolean;
+  /** The variants of the serial orders that the caller covers otherwise. */
+  readonly skips?: readonly ('shared-replica' | 'exact-clock')[];
+  /** Is called instead of restarting the processes for each schedule, if they remember earlier ones. */
+  readonly onMemory?: (() => void) | undefined;
 }
 
-export async function searchService(
-  plan: ServicePlan,
-  testbeds: Testbeds,
-  options: SearchOptions,
-): Promise<SearchRecord> {
-  const search = new Search(plan, testbeds, options);
-  try {
-    await search.run();
-  } catch (error) {
-    if (!(error instanceof Inconclusive)) throw error;
-    search.record.obstacle = error.message;
-  }
-  return search.record;
-}
-
-class Search {
+export class Search {
   readonly record: SearchRecord;
-  private readonly plan: ServicePlan;
-  private readonly testbeds: Testbeds;
+  readonly runner: Runner;
+  readonly orders: readonly ServiceSchedule[];
+  readonly plan: ServicePlan;
   private readonly options: SearchOptions;
-  private readonly runner: Runner;
-  private readonly orders: readonly ServiceSchedule[];
   private readonly exactOrders = new Set<string>();
-  private others: readonly Promise<Explorer | undefined>[] = [];
+  private planner: Planner | undefined;
   private started = 0;
 
-  constructor(plan: ServicePlan, testbeds: Testbeds, options: SearchOptions) {
+  constructor(plan: ServicePlan, housekeeping: Housekeeping, options: SearchOptions) {
     this.plan = plan;
-    this.testbeds = testbeds;
     this.options = options;
     this.record = new SearchRecord(plan, options.depth);
-    this.runner = new Runner(plan, this.record);
+    this.runner = new Runner({ plan, housekeeping, record: this.record, emit: this.emit, noteOf: options.noteOf });
     const orders = serialOrders(plan.actions, ({ identity }) => identity).map((order) => ({ order, deviations: [] }));
-    const isShared = canShareReplica(plan) && (options.scenario === undefined || options.scenario.isShared);
-    this.orders = [...orders, ...(isShared ? orders.map((order) => ({ ...order, isShared: true as const })) : [])];
+    const [only, second] = plan.actions;
+    // A later request can interrupt a job only in an order in which that job goes first.
+    const racesJobs =
+      plan.checks.length === 0 && plan.workers.length > 0 && second === undefined && (only?.requests.length ?? 0) > 1;
+    const variants: Partial<ServiceSchedule>[] = [{}];
+    if (canShareReplica(plan) && !options.skips?.includes('shared-replica')) variants.push({ isShared: true });
+    if (racesJobs) variants.push({ isSpaced: true });
+    this.orders = variants.flatMap((variant) => orders.map((order) => ({ ...order, ...variant })));
   }
 
-  async run(): Promise<void> {
-    const { record, runner, options } = this;
-    const explorer = await this.open();
-    runner.housekeeping = await explorer.learnHousekeeping();
-    const initial = await sampleData(explorer.testbed);
-    const first = await this.runFirst(explorer);
-    if (record.obstacle !== undefined) return;
-    record.coverage.addData(initial, await sampleData(explorer.testbed));
-    if (options.scenario !== undefined) return this.replay(explorer, first, options.scenario);
-    const planner = await this.runSerialOrders(explorer, first);
-    if (planner !== undefined) await this.explore(explorer, planner);
-    const { failure } = record;
-    if (failure === undefined) return;
-    record.failure = { ...failure, run: await runner.withoutNeedlessFaults(explorer, failure.run) };
-    record.needsTwoReplicas = await runner.needsTwoReplicas(explorer, record.failure.run);
-  }
+  readonly emit: Emit = (event) => {
+    this.record.apply(event);
+    this.options.onEvent(event, this.record);
+  };
 
-  private async open(): Promise<Explorer> {
-    return Explorer.open(this.plan, await this.testbeds.open(), this.options.sleep);
-  }
-
-  /** A service with a fixed port or lock file cannot run twice, and then the first testbed does all the work. */
-  private openAdditional(warmUpSchedule: ServiceSchedule): Promise<Explorer | undefined> {
-    const open = async (): Promise<Explorer | undefined> => {
-      await this.options.sleep(HEAD_START_MS);
-      if (this.record.unconfirmed.size > 0 || this.record.failure !== undefined) return undefined;
-      const explorer = await this.open();
-      if (this.record.restartReason === undefined) await this.runner.attempt(explorer, warmUpSchedule);
-      return explorer;
-    };
-    const opening = open().catch((error: unknown) => {
-      if (error instanceof FailureError || error instanceof Inconclusive) return undefined;
-      throw error;
-    });
-    // The search may end before it awaits this testbed.
-    opening.catch(() => {});
-    return opening;
-  }
-
-  private async runFirst(explorer: Explorer): Promise<ExploredRun> {
-    const { plan, record, runner } = this;
+  async runFirst(explorer: Explorer): Promise<ExploredRun> {
+    const { plan, runner } = this;
     const order = itemAt(this.orders, 0);
-    let run = await runner.attempt(explorer, order);
+    const sample = async (): Promise<DataSample | undefined> =>
+      plan.checks.length > 0 ? sampleData(explorer.testbed) : undefined;
+    const initial = await sample();
+    let run = await runner.attempt(explorer, order, A_DAY);
     // A request may wait for a job that the jumps have skipped.
-    if (run.unanswered !== undefined) run = await runner.attempt(explorer, { ...order, isExact: true });
-    record.shown = run;
-    record.horizonMs = run.longestDelayMs;
-    record.obstacle = findObstacle(plan, run, explorer.testbed.demandsTls());
+    if (run.unanswered !== undefined) run = await runner.attempt(explorer, { ...order, isExact: true }, A_DAY);
+    this.emit({ type: 'began', run, data: [initial, await sample()] });
     return run;
   }
 
-  /** Fills the frontier. Returns undefined if an order failed, or the budget ended. */
-  private async runSerialOrders(explorer: Explorer, first: ExploredRun): Promise<Planner | undefined> {
-    const { plan, record, runner, options } = this;
-    const { run: cold } = await runner.resolve(explorer, first);
+  /** Fills the frontier, and returns the orders that passed. Returns undefined if one failed, or the budget ended. */
+  async runSerialOrders(explorer: Explorer, first: ExploredRun): Promise<ServiceRun[] | undefined> {
+    const { plan, record, runner, options, emit } = this;
+    const { run: cold } = await this.resolve(explorer, first, A_DAY);
     const clock = cold.schedule.isExact && { isExact: true as const };
-    if (isPassed(cold))
-      this.others = Array.from({ length: options.threads - 1 }, () => this.openAdditional(cold.schedule));
     const warm = isPassed(cold) ? await this.warmUp(explorer, cold) : cold;
     const resolve = async (schedule: ServiceSchedule, isProbe = false): Promise<ServiceRun> =>
-      (await runner.resolve(explorer, await runner.attempt(explorer, schedule, { isProbe }))).run;
+      (await this.resolve(explorer, await runner.attempt(explorer, schedule, { ...A_DAY, isProbe }), A_DAY)).run;
     const runs: ServiceRun[] = [];
     for (const [index, order] of this.orders.entries()) {
       if (index > 0 && !options.hasBudget(0, this.started)) return undefined;
       let run = index === 0 ? warm : await resolve({ ...order, ...clock });
       if (isPassed(run) && hasFirstUseWork(run, cold, warm)) run = await resolve(run.schedule);
-      record.add(run, 0, this.started++);
-      options.onProgress(record);
+      emit({ type: 'horizon', ms: run.longestDelayMs });
+      emit({ type: 'schedule', run: await this.checkRemembered(explorer, run), cost: 0, index: this.started++ });
       if (record.failure !== undefined) return undefined;
       if (isPassed(run)) runs.push(run);
     }
+
     // A scheduler may skip a job that is late, and that job may be the one with the bug.
-    const exact = clock ? warm : await resolve({ ...warm.schedule, isExact: true }, true);
-    if (!isPassed(exact) && exact !== warm) record.add(exact, 0, this.started++);
+    const exact =
+      clock || options.skips?.includes('exact-clock') ? warm : await resolve({ ...warm.schedule, isExact: true }, true);
+    if (!isPassed(exact) && exact !== warm) emit({ type: 'schedule', run: exact, cost: 0, index: this.started++ });
     if (record.failure !== undefined) return undefined;
-    record.horizonMs = Math.max(exact.longestDelayMs, ...runs.map(({ longestDelayMs }) => longestDelayMs));
-    await this.learnSerialOutcomes(
-      explorer,
-      runs.map(({ schedule }) => schedule),
-    );
-    record.level(0).isExhausted = true;
-    const planner = new Planner({ plan, faults: options.faults, polls: runner.housekeeping.polls }, runs);
-    this.fillFrontier(planner.initial([exact, { ...cold, schedule: { ...cold.schedule, isCold: true } }]));
-    return planner;
+    emit({ type: 'horizon', ms: exact.longestDelayMs });
+    emit({ type: 'exhausted', cost: 0 });
+    this.planner = new Planner({ plan, faults: options.faults, polls: runner.context.housekeeping.polls }, runs);
+    this.fillFrontier(this.planner.initial([exact, { ...cold, schedule: { ...cold.schedule, isCold: true } }]));
+    return runs;
   }
 
-  private async warmUp(explorer: Explorer, cold: ServiceRun): Promise<ServiceRun> {
-    const result = await warmUp(this.plan, cold, () => this.runner.attempt(explorer, cold.schedule));
-    if ('warm' in result) return result.warm;
-    this.record.restartReason = result.restartReason;
-    return cold;
-  }
-
-  /** A candidate's descendants stay in its shard. */
-  private fillFrontier(candidates: readonly Candidate[]): void {
-    const { record } = this;
-    const { shard = { index: 1, count: 1 }, resume, onProgress } = this.options;
-    const keys = candidates.map(({ schedule }) => scheduleKey(schedule));
-    record.planDigest = fingerprint(
-      keys.filter((_, index) => itemAt(candidates, index).stage <= record.lastStage).sort(),
-    );
-    const isResumed = resume?.planDigest === record.planDigest;
-    if (isResumed) record.restore(resume);
-    for (const [index, candidate] of candidates.entries()) {
-      const isOwn = Number.parseInt(itemAt(keys, index), 16) % shard.count === shard.index - 1;
-      if (isOwn && !isResumed) record.frontier.add(candidate);
-      if (!isOwn && candidate.stage <= record.lastStage)
-        for (const { kind } of candidate.schedule.deviations) record.delegated.add(kind);
-    }
-    onProgress(record);
-  }
-
-  /** The second runs are on other processes, so that their ids and ports show as variation. */
-  private async learnSerialOutcomes(explorer: Explorer, orders: readonly ServiceSchedule[]): Promise<void> {
-    if (this.plan.checks.length > 0) return;
-    const { horizonMs } = this.record;
-    const outcomesOf = async (schedules: readonly ServiceSchedule[], startsFresh: boolean): Promise<Outcome[]> => {
-      const outcomes: Outcome[] = [];
-      for (const schedule of schedules) {
-        const needsFresh = startsFresh && outcomes.length === 0;
-        const { outcome, pending } = await this.runner.attempt(explorer, schedule, { needsFresh, horizonMs });
-        if (outcome === undefined) throw new Inconclusive(`A serial order did not finish: ${pending}.`);
-        outcomes.push(outcome);
-      }
-      return outcomes;
-    };
-    const spaced = orders.map((order) => ({ ...order, isSpaced: true as const }));
-    this.record.serial = new SerialOutcomes(
-      this.plan,
-      await outcomesOf([...orders, ...spaced], false),
-      await outcomesOf(orders, true),
-    );
-  }
-
-  private async replay(explorer: Explorer, first: ServiceRun, scenario: ServiceSchedule): Promise<void> {
-    const { plan, record, runner, options } = this;
-    if (plan.checks.length === 0) await this.warmUp(explorer, first);
-    // An error counts as the result of a race only if no serial order has it.
-    else if (!scenario.deviations.some(isFault))
-      for (const order of this.orders.slice(1)) await runner.attempt(explorer, order, { horizonMs: 0 });
-    await this.learnSerialOutcomes(explorer, this.orders);
-    record.repeats = options.runs;
-    for (let index = 0; index < options.runs; index++) {
-      const attempt = await runner.attempt(explorer, scenario, { needsFresh: true, isConfirming: true });
-      const isFirstFailure = attempt.violation !== undefined && record.failure === undefined;
-      const hasJumped = !scenario.isExact && attempt.events.some(({ kind }) => kind === 'clock');
-      let run = isFirstFailure && hasJumped ? (await runner.confirm(explorer, attempt)).run : attempt;
-      if (isFirstFailure && run.violation !== undefined) run = await runner.withoutNeedlessFaults(explorer, run);
-      record.shown = run;
-      record.add(run, 0, index);
-      options.onProgress(record);
-    }
-    record.level(0).isExhausted = true;
-  }
-
-  private async explore(first: Explorer, planner: Planner): Promise<void> {
+  /** Runs the frontier until it is empty or the budget ends. Another call continues it. */
+  async explore(first: Explorer, others: readonly Promise<Explorer | undefined>[] = []): Promise<void> {
     const { record, options } = this;
     const { frontier } = record;
     const mayStart = (candidate: Candidate | undefined): boolean =>
-      candidate !== undefined && record.failure === undefined && options.hasBudget(candidate.cost, this.started);
+      candidate !== undefined &&
+      (record.failure === undefined || options.isKnown !== undefined) &&
+      options.hasBudget(candidate.cost, this.started);
     for (;;) {
-      record.level(1).isExhausted ||= frontier.count(record.lastStage) === 0;
+      if (frontier.count(record.lastStage) === 0) this.emit({ type: 'exhausted', cost: 1 });
       const queue = frontier.generation(options.depth === 'quick' ? STAGE.likely : STAGE.beyond).reverse();
       if (!mayStart(queue.at(-1))) break;
       const work = async (explorer: Explorer | undefined): Promise<undefined> => {
         while (explorer !== undefined && mayStart(queue.at(-1)))
-          await this.runCandidate(explorer, itemAt(queue.splice(-1), 0), planner);
+          await this.runCandidate(explorer, itemAt(queue.splice(-1), 0));
       };
       const main = work(first);
-      await Promise.all([main, ...this.others.map(async (other) => work(await Promise.race([other, main])))]);
+      await Promise.all([main, ...others.map(async (other) => work(await Promise.race([other, main])))]);
     }
-    record.level(2).isExhausted = frontier.count(STAGE.beyond) === 0 && !frontier.isTruncated;
+    if (frontier.count(STAGE.beyond) === 0 && !frontier.isTruncated) this.emit({ type: 'exhausted', cost: 2 });
   }
 
-  private async runCandidate(explorer: Explorer, candidate: Candidate, planner: Planner): Promise<void> {
-    const { record, runner, options } = this;
+  /** Runs one schedule `runs` times on fresh processes, instead of a search. */
+  async replay(explorer: Explorer, first: ServiceRun, scenario: ServiceSchedule, runs: number): Promise<void> {
+    const { plan, record, runner, emit } = this;
+    const serial = [plan.checks.length === 0 ? await this.warmUp(explorer, first) : first];
+    // An error counts as the result of a race only if no serial order has it.
+    if (!scenario.deviations.some(isFault))
+      for (const order of this.orders.slice(1)) serial.push(await runner.attempt(explorer, order));
+    emit({ type: 'replaying', runs });
+    for (const each of serial) {
+      const run = await this.checkRemembered(explorer, each);
+      if (run !== each) return emit({ type: 'schedule', run, cost: 0, index: 0 });
+    }
+    const options = { needsFresh: true, isConfirming: true, ...(scenario.deviations.length === 0 && A_DAY) };
+    for (let index = 0; index < runs; index++) {
+      const attempt = await runner.attempt(explorer, scenario, options);
+      const isFirstFailure = attempt.violation !== undefined && record.failure === undefined;
+      const hasJumped = !scenario.isExact && attempt.events.some(({ kind }) => kind === 'clock');
+      let run = isFirstFailure && hasJumped ? (await confirm(runner, explorer, attempt)).run : attempt;
+      if (isFirstFailure && run.violation !== undefined) run = await withoutNeedlessFaults(runner, explorer, run);
+      emit({ type: 'schedule', run, cost: 0, index });
+    }
+    return emit({ type: 'exhausted', cost: 0 });
+  }
+
+  /** Emits a confirmed violation as a finding. */
+  async report(explorer: Explorer, failing: ServiceRun): Promise<void> {
+    const run = await withoutNeedlessFaults(this.runner, explorer, failing);
+    const isSchedule = run.violation?.kind !== 'regression';
+    const serialResults = this.options.isKnown && (await this.resultsToRemember(explorer, run));
+    this.emit({
+      type: 'finding',
+      run,
+      serialResults,
+      needsTwoReplicas: isSchedule && (await needsTwoReplicas(this.runner, explorer, run)),
+    });
+  }
+
+  async resultsToRemember(explorer: Explorer, failing: ServiceRun): Promise<ServicePlan['serialResults']> {
+    return this.plan.checks.length > 0 ? undefined : this.measure(explorer, () => fieldsToRemember(failing, this.plan));
+  }
+
+  /** Measures the fields of each order's template, for a saved test to remember. */
+  async measure(
+    explorer: Explorer,
+    templateOf: (order: string) => SerialResult | undefined,
+  ): Promise<Record<string, SerialResult>> {
+    const results: Record<string, SerialResult> = {};
+    for (const order of this.orders.filter(({ isShared }) => !isShared)) {
+      const template = templateOf(orderName(order));
+      if (template !== undefined) results[orderName(order)] = await this.runner.measure(explorer, order, template);
+    }
+    return results;
+  }
+
+  private async checkRemembered(explorer: Explorer, run: ServiceRun): Promise<ServiceRun> {
+    const remembered = this.plan.serialResults?.[orderName(run.schedule)];
+    if (remembered === undefined || run.schedule.isShared || run.outcome === undefined || !isPassed(run)) return run;
+    const mismatch = findRegression(await this.runner.measure(explorer, run.schedule, remembered), remembered);
+    return mismatch === undefined ? run : { ...run, violation: { ...mismatch, when: 'serial' } };
+  }
+
+  private async resolve(explorer: Explorer, first: ExploredRun, options?: AttemptOptions): Promise<Result> {
+    const run = await stabilize(this.runner, explorer, first, options);
+    return run.violation === undefined || this.options.isKnown?.(run) ? { run } : confirm(this.runner, explorer, run);
+  }
+
+  private async warmUp(explorer: Explorer, cold: ServiceRun): Promise<ServiceRun> {
+    const { plan, record, runner, options } = this;
+    if (record.restartReason !== undefined) return cold;
+    const repeat = (): Promise<ServiceRun> =>
+      runner.attempt(explorer, cold.schedule, plan.checks.length > 0 ? A_DAY : {});
+    const { warm, restartReason: reason } = await warmUp(plan, cold, repeat);
+    if (reason !== undefined) options.onMemory?.();
+    if (reason === undefined || options.onMemory) return warm;
+    this.emit({ type: 'restart', reason, isPermanent: true });
+    return cold;
+  }
+
+  /** A candidate's descendants stay in its shard. */
+  private fillFrontier(all: readonly Candidate[]): void {
+    const { record } = this;
+    const { shard = { index: 1, count: 1 }, resume } = this.options;
+    const candidates = all.filter(this.isWanted);
+    const isOwn = ({ schedule }: Candidate): boolean =>
+      Number.parseInt(scheduleKey(schedule), 16) % shard.count === shard.index - 1;
+    const bounded = candidates.filter(({ stage }) => stage <= record.lastStage);
+    const digest = fingerprint(bounded.map(({ schedule }) => scheduleKey(schedule)).sort());
+    if (resume?.planDigest === digest) record.restore(resume);
+    else for (const candidate of candidates.filter(isOwn)) record.frontier.add(candidate);
+    const delegated = bounded.flatMap((each) => (isOwn(each) ? [] : each.schedule.deviations.map(({ kind }) => kind)));
+    this.emit({ type: 'planned', digest, delegated });
+  }
+
+  private readonly isWanted = ({ schedule }: Candidate): boolean => this.options.isWanted?.(schedule) ?? true;
+
+  private async runCandidate(explorer: Explorer, candidate: Candidate): Promise<void> {
+    const { record, runner, options, planner } = this;
     const { frontier } = record;
     const index = this.started++;
-    const { run, needsExactClock } = await runner.resolve(explorer, await runner.attempt(explorer, candidate.schedule));
+    const horizon = candidate.schedule.deviations.length === 0 ? A_DAY : {};
+    const { run, needsExactClock } = await this.resolve(
+      explorer,
+      await runner.attempt(explorer, candidate.schedule, horizon),
+      horizon,
+    );
+    if (run.violation !== undefined && options.isKnown !== undefined) {
+      if (options.isKnown(run)) this.emit({ type: 'recurrence', run });
+      else await this.report(explorer, run);
+    }
     frontier.remove(candidate);
     if (needsExactClock) return this.addExactOrder(candidate);
-    record.add(run, candidate.cost, index, candidate);
     frontier.isTruncated ||= options.depth === 'quick' || !options.hasBudget(COST_MAX, this.started);
     const costMax = frontier.isTruncated ? Math.max(1, candidate.cost) : COST_MAX;
-    if (isPassed(run) && run.missed.length === 0)
-      for (const child of planner.childrenOf(run, candidate, costMax)) frontier.add(child);
-    options.onProgress(record);
+    const children =
+      planner && isPassed(run) && run.missed.length === 0 ? planner.childrenOf(run, candidate, costMax) : [];
+    for (const child of children.filter(this.isWanted)) frontier.add(child);
+    const isLeaf = children.every(({ stage }) => stage > record.lastStage);
+    this.emit({ type: 'schedule', run, cost: candidate.cost, index, candidate, isLeaf });
   }
 
   /** Searches the candidate's serial order again, with the exact clock. */

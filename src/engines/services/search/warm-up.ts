@@ -13,12 +13,12 @@ export async function warmUp(
   plan: ServicePlan,
   cold: ServiceRun,
   repeat: () => Promise<ServiceRun>,
-): Promise<{ readonly warm: ServiceRun } | { readonly restartReason: string }> {
+): Promise<{ readonly warm: ServiceRun; readonly restartReason?: string }> {
   let previous = cold;
   for (let runs = 1; ; runs++) {
     const warm = await repeat();
     const restartReason = differenceOf(plan, cold, warm);
-    if (restartReason !== undefined) return { restartReason };
+    if (restartReason !== undefined) return { warm, restartReason };
     if (runs === RUNS_MAX || workOf(warm).map(labelOf).sort().join() === workOf(previous).map(labelOf).sort().join())
       return { warm };
     previous = warm;

@@ -1,5 +1,6 @@
 /** A testbed in memory. Programs are generators, and use a store `db` of numbers, locks and queues, and a stub `api`. */
 import type { CallRow, Fate, OnReply, RoundTrip, Row, Testbed, TestbedSpec } from '../../../kernel/testbed.ts';
+import { isSuccess } from '../oracles/success.ts';
 
 /** `pop` waits for a job, and `take` returns 0 without one. `claim` increments a key if it is 0, and commits implicitly. */
 export type Operation =
@@ -137,7 +138,7 @@ export class MemoryTestbed implements Partial<Testbed> {
     const rowsOf = (data: Data, other: Data): Row[] =>
       Object.entries(data).flatMap(([key, value]) => (value === (other[key] ?? 0) ? [] : { key, value }));
     const { seed } = this.world;
-    return { data: { rows: rowsOf(this.data, seed), removed: rowsOf(seed, this.data), generated: [] } };
+    return { data: { rows: rowsOf(this.data, seed), removed: rowsOf(seed, this.data) } };
   };
 
   evict = async (): Promise<boolean> => 'cache' in this.data && delete this.data.cache;
@@ -153,6 +154,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   isBlocked = (actor: string): boolean => this.waiters.some((thread) => thread.actor === actor);
   limitJump = (ms: number): number => ms;
   wallMs = (): number => this.nowMs;
+  shiftWallClock = (): void => {};
   isListening = async (): Promise<boolean> => true;
   isLocked = async (): Promise<boolean> => false;
   settle = async (): Promise<void> => {};

@@ -1,6 +1,8 @@
 /** Runs a search on a `MemoryTestbed`. */
 import type { Testbed, Testbeds } from '../../../kernel/testbed.ts';
-import { type SearchOptions, searchService } from '../search/search.ts';
+import type { TestOptions } from '../search/search-service.ts';
+import { searchService } from '../search/search-service.ts';
+import { type SearchOptions } from '../search/search.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import { type Data, MemoryTestbed, type Program, type State } from './memory-testbed.ts';
@@ -22,7 +24,7 @@ export interface Service {
 /** By default, the search has no faults, and ends after one preemption. */
 export async function search(
   service: Service,
-  { bound = 1, ...options }: Partial<SearchOptions> & { readonly bound?: number } = {},
+  { bound = 1, ...options }: Partial<TestOptions> & { readonly bound?: number } = {},
 ): Promise<SearchRecord & { readonly testbeds: readonly MemoryTestbed[] }> {
   const programs: Record<string, Program> = service.background ? { service: service.background } : {};
   const all = [...service.actions.flat(), ...Object.values(service.workers ?? {})];

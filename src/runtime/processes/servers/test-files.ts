@@ -114,7 +114,7 @@ async function parse(text: string, name: string, directory: string): Promise<Tes
   };
   if (error !== undefined) return failUnparsable(error.message, error.offset);
   try {
-    return { name, directory, document: value() };
+    return { name, directory, text, document: value() };
   } catch (aliasError) {
     return failUnparsable((aliasError as Error).message, Math.max(0, text.search(/\*\w/)));
   }

@@ -57,7 +57,7 @@ const DEFINITIONS = {
       mongodb: {
         columns: { db: 'text', collection: 'text', document: 'jsonb' },
         shown: ['collection', 'document'],
-        entry: { key: 'collection', value: 'document' },
+        entry: { key: 'collection', value: 'document', isDocument: true },
       },
     },
     start: async (context) => (await import('./mongodb/server.ts')).startMongoDb(context),

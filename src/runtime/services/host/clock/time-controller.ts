@@ -109,6 +109,10 @@ export class TimeController {
     this.history.record(await this.finishStep());
   }
 
+  shiftWall(ms: number): void {
+    this.move(0, ms);
+  }
+
   deadlines(): Deadline[] {
     return this.timers
       .list()

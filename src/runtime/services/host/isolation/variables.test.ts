@@ -3,20 +3,7 @@ import type { TestbedSpec } from '../../../../kernel/testbed.ts';
 import { STORES } from '../../stores/catalog.ts';
 import { parseAddress } from './addresses.ts';
 import { adviseOn } from './advice.ts';
-import { readVariables, secretsOf } from './variables.ts';
-
-test.each([
-  ['STRIPE_API_KEY', 'abc123def', ['abc123def']],
-  ['VENDOR', 'sk_live_abc123', ['sk_live_abc123']],
-  ['DIRECT_URL', 'postgres://ann:p%40ss@db.test/app', ['p%40ss', 'p@ss']],
-  ['DSN', 'host=db password=hunter22', ['hunter22']],
-  ['SLACK_WEBHOOK', 'https://hooks.test/services/0123456789abcdefgh', ['0123456789abcdefgh']],
-  ['TOKEN_URL', 'https://login.test/oauth', []],
-  ['SSH_AUTH_SOCK', '/tmp/agent', []],
-  ['PWD', '/home/ann', []],
-])('the secrets of %s=%s', (name, value, secrets) => {
-  expect([...new Set(secretsOf({ name, value }))]).toEqual(secrets);
-});
+import { readVariables } from './variables.ts';
 
 test.each([
   ['127.0.0.1:5432', { DIRECT_URL: 'postgres://ann:pw@localhost/app' }, 'env: { DIRECT_URL: $DATABASE_URL }'],

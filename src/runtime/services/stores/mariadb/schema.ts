@@ -95,17 +95,12 @@ function traitsOf(
   const numbered = references.filter(
     ({ parent, target }) => columns.get(parent)?.find(({ name }) => name === target)?.isSerial,
   );
-  const generated = (columns.get(id) ?? []).filter(
-    ({ name, type, isSerial }) =>
-      isSerial ||
-      ['timestamp', 'datetime', 'time', 'uuid'].includes(type) ||
-      numbered.some(({ source }) => source === name),
-  );
+
   const serials = Object.fromEntries([
     ...numbered.map(({ source, parent, target }) => [source, `${labelOf(parent)}.${target}`]),
-    ...generated.filter(({ isSerial }) => isSerial).map(({ name }) => [name, `${labelOf(id)}.${name}`]),
+    ...(columns.get(id) ?? []).filter(({ isSerial }) => isSerial).map(({ name }) => [name, `${labelOf(id)}.${name}`]),
   ]);
-  return { generated: generated.map(({ name }) => name), serials };
+  return { serials };
 }
 
 /** The condition that excludes the databases of the server and of quorate. */

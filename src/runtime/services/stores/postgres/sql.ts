@@ -26,7 +26,8 @@ export const DESCRIBE_TABLES = `
     union select adrelid, adnum from pg_attrdef where pg_get_expr(adbin, adrelid) like 'nextval(%'),
   owners as (
     select attrelid as rel, attnum as col, replace(attrelid::regclass::text, '"', '') || '.' || attname as serial
-    from serials join pg_attribute using (attrelid, attnum) where pg_partition_root(attrelid) is null),
+    from serials join pg_attribute using (attrelid, attnum)
+    where (select relkind from pg_class where oid = attrelid) <> 'p'),
   numbered as (
     table owners
     union select conrelid, conkey[1], serial from pg_constraint join owners on (confrelid, confkey[1]) = (rel, col))
@@ -34,11 +35,7 @@ export const DESCRIBE_TABLES = `
     'name', t.name,
     'file', relfilenode, 'isPartitioned', relkind = 'p', 'isUnlogged', relpersistence = 'u',
     'traits', json_build_object(
-      'serials', coalesce(json_object_agg(attname, serial) filter (where serial is not null), '{}'),
-      'generated', coalesce(json_agg(attname) filter (where
-      atttypid = any ('{timestamp,timestamptz,time,timetz,uuid}'::regtype[])
-      or (attrelid, attnum) in (table serials)
-      or (attrelid, attnum) in (select conrelid, conkey[1] from pg_constraint where (confrelid, confkey[1]) in (table serials))), '[]')))
+      'serials', coalesce(json_object_agg(attname, serial) filter (where serial is not null), '{}')))
   from (${APPLICATION_TABLES}) t join pg_attribute on attrelid = t.oid and attnum > 0 and not attisdropped
     left join numbered on (rel, col) = (attrelid, attnum)
   group by t.name, relkind, relpersistence, relfilenode order by t.name`;

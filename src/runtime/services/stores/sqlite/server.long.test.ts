@@ -110,7 +110,7 @@ describe('checks', () => {
   });
 
   test('a foreign key refers to a serial column', async () => {
-    expect((await testbed.tables(['b'])).b).toEqual({ rows: [], generated: ['a', 'at'], serials: { a: 'a.id' } });
+    expect((await testbed.tables(['b'])).b).toEqual({ rows: [], serials: { a: 'a.id' } });
   });
 });
 

@@ -11,7 +11,7 @@ const LIST_COLUMNS = `
   with serials as (
     select t.name as owner, c.name from sqlite_schema t, pragma_table_info(t.name) c
     where t.type = 'table' and t.rootpage > 0 and c.pk > 0 group by t.name having count(*) = 1 and c.type like 'integer')
-  select t.name as owner, c.name, c.type, coalesce(
+  select t.name as owner, c.name, coalesce(
     (select s.owner || '.' || s.name from pragma_foreign_key_list(t.name) k, serials s
       where k."from" = c.name and s.owner = k."table" collate nocase and coalesce(k."to", s.name) = s.name),
     (select s.owner || '.' || s.name from serials s where s.owner = t.name and s.name = c.name)) as serial
@@ -87,11 +87,10 @@ export function toRow(record: object): Row {
 
 function readEmptyTables(database: Database): Omit<Version, 'content'> {
   const relations = database.all(LIST_RELATIONS) as Record<'name' | 'type', string>[];
-  const all = database.all(LIST_COLUMNS) as { owner: string; name: string; type: string; serial: string | null }[];
+  const all = database.all(LIST_COLUMNS) as { owner: string; name: string; serial: string | null }[];
   const columnsOf = (table: string): Columns => {
     const own = all.filter(({ owner }) => owner === table);
     return {
-      generated: own.filter(({ type, serial }) => serial !== null || /time|uuid/i.test(type)).map(({ name }) => name),
       serials: Object.fromEntries(own.flatMap(({ name, serial }) => (serial === null ? [] : [[name, serial]]))),
     };
   };

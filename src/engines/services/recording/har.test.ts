@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { readRecordingFile } from '../../../src/runtime/services/recording-file.ts';
-import { projectWith } from '../testdata/project.ts';
+import { projectWith } from '../../../../tools/test-service/testdata/project.ts';
+import { readRecordingFile } from '../../../runtime/services/recording-file.ts';
 import { readHar } from './har.ts';
 
 const APP = 'https://app.shop.test';

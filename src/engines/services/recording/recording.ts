@@ -1,9 +1,10 @@
 /** Selects the recorded requests that a scan can replay, and accounts for the others. */
-import type { Entry } from '../../../src/engines/services/recording/replay.ts';
-import { toAction } from '../../../src/engines/services/recording/request-fields.ts';
-import { routeOf } from '../../../src/engines/services/recording/step.ts';
-import type { HttpRequest, HttpResponse } from '../../../src/kernel/testbed.ts';
-import { METHODS } from '../file/service-file-schema.ts';
+
+import type { HttpRequest, HttpResponse } from '../../../kernel/testbed.ts';
+import { METHODS } from '../plans/service-plan.ts';
+import type { Entry } from './replay.ts';
+import { toAction } from './request-fields.ts';
+import { routeOf } from './step.ts';
 
 const ENTRIES_MAX = 900;
 const ASSET_PATH =

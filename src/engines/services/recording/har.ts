@@ -1,8 +1,8 @@
 /** Reads an HTTP Archive (HAR 1.2). Only the path of a URL is kept, so a replay cannot reach a recorded host. */
 import * as z from 'zod';
-import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import { groupBy } from '../../../src/kernel/group-by.ts';
-import type { HttpRequest, HttpResponse } from '../../../src/kernel/testbed.ts';
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { HttpRequest, HttpResponse } from '../../../kernel/testbed.ts';
 import { Recording } from './recording.ts';
 
 const LOCAL_HOST = /^(?:127\.|0\.0\.0\.0$|\[::1\]$)|(?:^|\.)localhost$/;

@@ -1,0 +1,67 @@
+/**
+ * The id of a finding ends with a hash of each of its symptoms. An accepted id therefore covers the operations and columns
+ * that were reviewed and no others, and it does not depend on which statement the report blames.
+ */
+
+import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { slugify } from '../../../kernel/slugify.ts';
+import { maskValues } from '../masks.ts';
+import { differencesOf } from '../oracles/violation.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+import { routeOf } from '../recording/step.ts';
+import type { ServiceRun } from '../schedule.ts';
+import { exchangesOf } from '../schedule.ts';
+import type { FindingKind, Symptom } from './cause.ts';
+import { checkedResources, staleWrites } from './conflict.ts';
+
+const SUBJECT_LENGTH_MAX = 40;
+const HASH_LENGTH = 7;
+/** The kinds that version 0.3 reported. Its ids have one hash, of six digits. */
+const BROAD_KINDS: readonly FindingKind[] = [
+  'race',
+  'both-succeed',
+  'duplicate-effect',
+  'lost-effect',
+  'hang',
+  'deadlock',
+  'error',
+];
+
+export function findingId(kind: FindingKind, subject: string, symptoms: readonly Symptom[]): string {
+  return [slugify(`${kind} ${subject.slice(0, SUBJECT_LENGTH_MAX)}`), ...new Set(symptoms.map(hashOf).sort())].join(
+    '-',
+  );
+}
+
+export function covers(id: string, symptom: Symptom): boolean {
+  return id.split('-').includes(hashOf(symptom));
+}
+
+/** The ids that version 0.3 may have given the violation. They hash its failed or stale write, or else its routes. */
+export function broadIdsOf(run: ServiceRun, { actions }: ServicePlan, kind: FindingKind): string[] {
+  const { violation, events, calls } = run;
+  const idOf = (subject: string, details: unknown): string =>
+    slugify(`${kind} ${subject.slice(0, SUBJECT_LENGTH_MAX)} ${fingerprint(details).slice(0, 6)}`);
+  const routes = [...new Set(actions.flatMap(({ requests }) => requests.map(routeOf)))].sort();
+  if (!BROAD_KINDS.includes(kind)) return [];
+  if (violation?.kind === 'check')
+    return [...calls.map(({ stub }) => stub), ...exchangesOf(events).map(({ target }) => target)].map((stub) =>
+      idOf(stub, [violation.check, routes]),
+    );
+  const checked = checkedResources(run, []);
+  const writes = exchangesOf(events).filter(({ isError, isSignificant, writes: names = [] }) =>
+    violation?.kind === 'error' ? isError : isSignificant && names.some((name) => checked.has(name)),
+  );
+  // The documents of all collections had the name of their view.
+  const subjects = [routes.join(), 'quorate.mongodb', ...differencesOf(violation).map(({ source }) => source)];
+  return [
+    ...[...writes, ...(violation?.kind === 'error' ? [] : staleWrites(run, checked))].map(
+      ({ name, writes: [resource = ''] = [] }) => idOf(maskValues(resource), name),
+    ),
+    ...subjects.map((subject) => idOf(maskValues(subject), routes)),
+  ];
+}
+
+function hashOf(symptom: Symptom): string {
+  return fingerprint(symptom).slice(0, HASH_LENGTH);
+}

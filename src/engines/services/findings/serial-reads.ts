@@ -1,0 +1,39 @@
+/** Compares the reads of a failing run with a serial run, so that the report can blame the one that made the difference. */
+
+import { groupBy } from '../../../kernel/group-by.ts';
+import { maskValues } from '../masks.ts';
+import { subjectOf } from '../oracles/outcome.ts';
+import { differencesOf } from '../oracles/violation.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+import type { Exchange, ServiceRun } from '../schedule.ts';
+import { exchangesOf, labelOf } from '../schedule.ts';
+import { isQuery } from './conflict.ts';
+
+const CUT_LENGTH_MIN = 300;
+
+/** Sets `inSerial`. A read that missed another actor's write sees it in the order in which its own actor is last. */
+export function markReads(run: ServiceRun, serialRuns: readonly ServiceRun[], plan: ServicePlan): void {
+  const subjects = differencesOf(run.violation).map(subjectOf);
+  const { incidental = [] } = plan.usage ?? {};
+  // Every request reads a stale session, which explains only a difference in that session.
+  const unrelated = subjects.length > 0 && subjects.every((each) => incidental.includes(each)) ? [] : incidental;
+  for (const { actor, identity } of plan.actions) {
+    const isCopy = (name: string | undefined): boolean =>
+      plan.actions.some((each) => each.actor === name && each.identity === identity);
+    const serial = serialRuns.findLast(({ schedule: { order } }) => order.length > 1 && isCopy(order.at(-1)));
+    if (serial === undefined) continue;
+    const counterparts = groupBy(readsOf(serial, serial.schedule.order.at(-1)), labelOf);
+    for (const read of readsOf(run, actor)) {
+      const other = counterparts.get(labelOf(read))?.shift();
+      if (read.reads?.every((name) => unrelated.includes(maskValues(name)))) read.inSerial = 'same';
+      else if (other === undefined) read.inSerial = 'absent';
+      else if (other.reply !== read.reply) read.inSerial = 'different';
+      // An embedded store does not show the result of a read, and a long value is cut.
+      else read.inSerial = read.isLocal || (read.reply?.length ?? 0) >= CUT_LENGTH_MIN ? 'present' : 'same';
+    }
+  }
+}
+
+function readsOf({ events }: ServiceRun, actor: string | undefined): Exchange[] {
+  return exchangesOf(events).filter((each) => each.actor === actor && each.isSignificant && isQuery(each));
+}

@@ -1,0 +1,66 @@
+/** Checks that each outside call of a request takes effect as often after a fault as without one. */
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { CallRow } from '../../../kernel/testbed.ts';
+import { maskValues } from '../masks.ts';
+import type { Action, Check } from '../plans/service-plan.ts';
+import type { ServiceRun } from '../schedule.ts';
+import type { NoteReason } from './notes.ts';
+import { isObject } from './success.ts';
+
+const IDEMPOTENT_METHODS = ['PUT', 'DELETE'];
+const IDEMPOTENCY_KEY = /idempotency.?key/i;
+
+/** `once` is a run of the request without a fault. */
+export function effectChecks(once: ServiceRun): Check[] {
+  return [...groupBy(outsideEffects(once), endpointOf)].flatMap(([endpoint, calls]) =>
+    checksOf(endpoint, calls.length),
+  );
+}
+
+/** Without an idempotency key or a harmless second copy, a duplicate after a retry would be the client's own doing. */
+export function promisesIdempotency(actions: readonly Action[], once: ServiceRun, twice: ServiceRun): boolean {
+  return outsideEffects(twice).length === outsideEffects(once).length || IDEMPOTENCY_KEY.test(JSON.stringify(actions));
+}
+
+export function noteOfEffect(run: ServiceRun, once: ServiceRun): NoteReason | undefined {
+  const { check, when } = run.violation ?? {};
+  const usual = outsideEffects(once);
+  const call = usual.find((each) => checksOf(endpointOf(each), 0).some(({ name }) => name === check));
+  // RFC 6749 defines this parameter for the token endpoint of OAuth.
+  if (isObject(call?.body) && 'grant_type' in call.body) return 'access-token';
+  if (outsideEffects(run).some((each) => !usual.map(endpointOf).includes(endpointOf(each)))) return 'compensated';
+  return when === 'finally' && responseOf(run) !== responseOf(once) ? 'reported' : undefined;
+}
+
+function outsideEffects({ calls }: ServiceRun): CallRow[] {
+  return calls.filter(
+    ({ replayed, status, method, path }) => !replayed && Number(status) < 400 && !/^(?:GET|HEAD)$/.test(method),
+  );
+}
+
+function endpointOf({ stub, method, path }: CallRow): string {
+  return `${stub} ${method} ${maskValues(path).replaceAll('?', '*')}`;
+}
+
+/** The queries are valid in every SQL dialect. */
+function checksOf(endpoint: string, count: number): Check[] {
+  const [stub, method = '', path = ''] = endpoint.split(' ');
+  const pattern = path.replaceAll('*', '%').replaceAll(/['\\]/g, '_');
+  const deeper = path.includes('*') ? ` and path not like '${pattern}/%'` : '';
+  const calls = `select calls from (select count(*) as calls from quorate.calls where stub = '${stub}' and method = '${method}' and path like '${pattern}'${deeper} and status < 400 and not replayed) as effect`;
+  const lost: Check = {
+    name: `${endpoint} is lost although the request succeeded`,
+    when: 'finally',
+    sql: `${calls} where calls < ${count} and exists (select 1 from quorate.responses where ok)`,
+  };
+  const duplicated: Check = {
+    name: `${endpoint} is duplicated`,
+    when: 'never',
+    sql: `${calls} where calls > ${count}`,
+  };
+  return IDEMPOTENT_METHODS.includes(method) ? [lost] : [duplicated, lost];
+}
+
+function responseOf({ responses }: ServiceRun): string {
+  return responses.map(({ status, body }) => `${JSON.stringify(status)} ${maskValues(JSON.stringify(body))}`).join();
+}

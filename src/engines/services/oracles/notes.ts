@@ -1,0 +1,77 @@
+/** Decides which anomalies are probably harmless. Such a note is listed, and fails only a strict test or scan. */
+
+import type { ServicePlan } from '../plans/service-plan.ts';
+import type { ServiceRun } from '../schedule.ts';
+import { isPastTime } from './normalizer.ts';
+import { CALLS, subjectOf } from './outcome.ts';
+import type { Difference, FieldDifference } from './violation.ts';
+
+export type NoteReason =
+  | 'response'
+  | 'timestamp'
+  | 'bookkeeping'
+  | 'idempotent'
+  | 'unsent-call'
+  | 'compensated'
+  | 'reported'
+  | 'access-token';
+
+/** RFC 9110 defines these statuses and methods. */
+const CONFLICTS = [409, 412];
+const UNAUTHENTICATED = [401, 403];
+
+export function noteOf(run: Pick<ServiceRun, 'violation' | 'outcome'>, plan: ServicePlan): NoteReason | undefined {
+  const { violation } = run;
+  if (violation === undefined || !('differences' in violation) || violation.kind === 'regression') return undefined;
+  const { kind, differences, refusedWith = 0 } = violation;
+  if (kind === 'response') return 'response';
+  if (kind === 'acknowledgement') return plan.usage && isIdempotent(plan, run, refusedWith) ? 'idempotent' : undefined;
+  if (differences.every(isTimestamp)) return 'timestamp';
+  const { unread = [], incidental = [] } = plan.usage ?? {};
+  const major = differences.filter(
+    (each) =>
+      !isMinorDifference(each, plan) &&
+      !(each.isOnlyOnRefusal && unread.includes(subjectOf(each))) &&
+      !(kind === 'expiring' && incidental.includes(subjectOf(each))),
+  );
+  if (major.length > 0) return undefined;
+  return differences.some(isUnsentCall) ? 'unsent-call' : 'bookkeeping';
+}
+
+export function isMinorDifference(difference: Difference, { usage, isAtomic = false }: ServicePlan): boolean {
+  return (
+    (isAtomic && isUnsentCall(difference)) ||
+    isTimestamp(difference) ||
+    usage?.minor.includes(subjectOf(difference)) === true
+  );
+}
+
+/** Neither time is in the future, as when a save restores an old `updated_at`. */
+export function isTimestampField({ got, serial }: FieldDifference): boolean {
+  return [got, serial].every((value) => typeof value === 'string' && isPastTime(value));
+}
+
+function isUnsentCall({ source, got }: Difference): boolean {
+  return source === CALLS && got === undefined;
+}
+
+function isTimestamp({ fields }: Difference): boolean {
+  return fields.length > 0 && fields.every(isTimestampField);
+}
+
+/** Two requests that set or delete the same thing may both succeed, since each client gets the state that it asked for. */
+function isIdempotent(
+  { actions }: ServicePlan,
+  { outcome }: Pick<ServiceRun, 'outcome'>,
+  refusedWith: number,
+): boolean {
+  const requests = actions.flatMap((action) => action.requests).filter((request) => 'method' in request);
+  const areCopies = actions.length > 1 && new Set(actions.map(({ identity }) => identity)).size === 1;
+  if (CONFLICTS.includes(refusedWith)) return false;
+  if (requests.every(({ method }) => method === 'DELETE' || (areCopies && method === 'PUT'))) return true;
+  // A logout has no argument, only deletes, and makes its own credentials invalid.
+  const hasArgument = requests.some(
+    ({ path, json, form, body }) => path.includes('?') || Object.keys(json ?? form ?? body ?? {}).length > 0,
+  );
+  return areCopies && !hasArgument && UNAUTHENTICATED.includes(refusedWith) && outcome?.added.length === 0;
+}

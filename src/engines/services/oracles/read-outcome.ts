@@ -1,0 +1,102 @@
+/** Derives the outcome of a run from its events, and from the data before and after it. */
+
+import type { ResponseRow, Testbed } from '../../../kernel/testbed.ts';
+import { visibleText } from '../execution/html.ts';
+import type { Action, ServicePlan } from '../plans/service-plan.ts';
+import type { Exchange, ServiceRun } from '../schedule.ts';
+import { effectsOf, exchangesOf, labelOf } from '../schedule.ts';
+import type { Answer, Delta, Item, Outcome, StoredData } from './outcome.ts';
+import { CALLS, RESPONSES } from './outcome.ts';
+import { subtract } from './state-difference.ts';
+import type { Entry } from './store-views.ts';
+import { readEntries } from './store-views.ts';
+import { isObject } from './success.ts';
+
+export async function readStoredData(testbed: Testbed): Promise<StoredData> {
+  return { tables: await testbed.changes(), entries: await readEntries(testbed) };
+}
+
+export function outcomeOf(
+  plan: ServicePlan,
+  run: Pick<ServiceRun, 'events' | 'calls' | 'responses'>,
+  [before, after]: readonly [StoredData, StoredData],
+  startMs: number,
+): Outcome {
+  const lasting = (data: StoredData): StoredData => ({
+    ...data,
+    entries: data.entries.filter(({ expires }) => !expires),
+  });
+  const { added, removed } = deltaOf(lasting(before), lasting(after));
+  const work = exchangesOf(run.events).filter(({ isSignificant }) => isSignificant);
+  const calls = run.calls
+    .filter(({ replayed, method }) => !replayed && method !== 'GET')
+    .map(({ stub, method, path, query = null, body = null }) => ({
+      source: CALLS,
+      resource: stub,
+      row: { call: `${stub} ${method} ${path}`, query, body },
+    }));
+  const last = work.findLast(({ role, hasEffect }) => hasEffect || role === 'response');
+  return {
+    added: [...added, ...calls],
+    removed,
+    expiring: after.entries.filter(({ expires }) => expires).map(itemOf),
+    responses: plan.actions.flatMap((action) => answersOf(action, plan, run.responses, work)),
+    serials: Object.fromEntries(Object.entries(after.tables).map(([name, { serials }]) => [name, serials])),
+    startMs,
+    // Each step moves the time of day by a millisecond.
+    endMs: startMs + (last?.atMs ?? 0) + work.length,
+  };
+}
+
+export function deltaOf(before: StoredData, after: StoredData): Delta {
+  const rowsOf = ({ tables }: StoredData, side: 'rows' | 'removed'): Item[] =>
+    Object.entries(tables).flatMap(([source, table]) => table[side].map((row) => ({ source, resource: source, row })));
+  const sideOf = (data: StoredData, other: StoredData): Item[] => [
+    ...rowsOf(data, 'rows'),
+    ...data.entries.flatMap(itemsOf),
+    ...rowsOf(other, 'removed'),
+  ];
+  const [old, current] = [sideOf(before, after), sideOf(after, before)];
+  return { added: subtract(current, old, JSON.stringify), removed: subtract(old, current, JSON.stringify) };
+}
+
+/** The order of a list is as incidental as the serial numbers of rows, so each element is an item. */
+function itemsOf(entry: Entry): Item[] {
+  return [entry.value].flat().map((value) => itemOf({ ...entry, value }));
+}
+
+function itemOf({ view, key, value, isDocument }: Entry): Item {
+  return isDocument && isObject(value)
+    ? { source: key, resource: key, row: value }
+    : { source: view, resource: key, row: { key, value } };
+}
+
+function answersOf(
+  { actor, identity, requests }: Action,
+  { actions }: ServicePlan,
+  responses: readonly ResponseRow[],
+  work: readonly Exchange[],
+): Answer[] {
+  const copies = actions.flatMap((each) => (each.identity === identity ? each.actor : [])).join(' or ');
+  const statements: Exchange[][] = [];
+  for (const exchange of work.filter((each) => each.actor === actor))
+    if (exchange.role === 'request' && !exchange.isRetry) statements.push([]);
+    else if (exchange.role === 'round-trip') statements.at(-1)?.push(exchange);
+  return responses
+    .filter((response) => response.actor === actor)
+    .map(({ ok, status = null, body = null }, index) => {
+      const resource = requests.length === 1 ? copies : `${copies}, request ${index + 1}`;
+      const own = statements[index] ?? [];
+      return {
+        source: RESPONSES,
+        resource,
+        row: { status, body: typeof body === 'string' ? visibleText(body) : body },
+        actor,
+        isOk: ok,
+        writes: effectsOf(own).map(labelOf),
+        reads: own.flatMap(({ isRead, reads = [], template }) =>
+          isRead || /\breturning\b/i.test(template) ? reads : [],
+        ),
+      };
+    });
+}

@@ -1,0 +1,100 @@
+/** Splits the fields of an item into values, so that one random word does not hide the rest of its text. */
+
+import type { Json } from '../../../kernel/canonical-json.ts';
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import { jsonOrText } from '../../../kernel/json-or-text.ts';
+import type { Row } from '../../../kernel/testbed.ts';
+import type { Item } from './outcome.ts';
+import { RESPONSES } from './outcome.ts';
+import { eraseIds } from './state-difference.ts';
+import { isObject } from './success.ts';
+
+const DATE_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?/;
+/** A time, a UUID, a run of Base64, a decimal fraction or a word. The split decides only how much one mask covers. */
+const VALUE = new RegExp(
+  [
+    DATE_TIME.source,
+    '[\\da-fA-F]{8}(?:-[\\da-fA-F]{4}){3}-[\\da-fA-F]{12}',
+    '(?=[\\w+/%-]{0,40}[A-Z])[\\w+/%-]{16,}={0,2}',
+    '\\d+\\.\\d+',
+    '[\\p{L}\\d]+',
+  ].join('|'),
+  'gu',
+);
+/** Each replica has its own port, and a stub numbers its ids in the order of the calls. */
+const REPLICA_PORT = '(?<=(?:127\\.0\\.0\\.1|localhost):)\\d+';
+
+export interface Value {
+  /** The source and the path into the row, without the indexes of lists. */
+  readonly field: string;
+  /** The field, and the position of the value in its text. */
+  readonly slot: string;
+  readonly text: string;
+}
+
+export interface Visitor {
+  /** Returns the replacement of the value. */
+  readonly value: (value: Value) => string;
+  /** Gets the name of each member of an object, or the separators of a text. */
+  readonly shape?: (field: string, kind: 'member' | 'text', text: string) => void;
+}
+
+export class Splitter {
+  /** The fields whose text is one value. */
+  readonly unsplit = new Set<string>();
+  /** The objects whose member names are values. */
+  readonly maps = new Set<string>();
+  private readonly ownNumbers: RegExp;
+
+  constructor(stubs: readonly string[]) {
+    this.ownNumbers = new RegExp(
+      `${REPLICA_PORT}|(?<=${['_quorate', ...stubs.map((stub) => `${stub}_`)].join('|')})\\d+`,
+      'g',
+    );
+  }
+
+  /** Every scalar of the result is a string or null. */
+  map({ source, resource, row }: Item, visitor: Visitor): Row {
+    const prefix = source === RESPONSES ? `${source}[${resource}]` : source;
+    return Object.fromEntries(
+      Object.entries(row).map(([column, value]) => [column, this.mapJson(value, `${prefix}.${column}`, visitor)]),
+    );
+  }
+
+  private mapJson(raw: Json, field: string, visitor: Visitor): Json {
+    const json = typeof raw === 'string' && /^[[{]/.test(raw) ? jsonOrText(raw) : raw;
+    if (Array.isArray(json)) return json.map((item) => this.mapJson(item, `${field}[]`, visitor));
+    if (!isObject(json)) return json === null ? null : this.mapText(`${json as string}`, field, visitor);
+    const members = Object.entries(json);
+    // The members of a map have no stable order, so their ids cannot be matched by position.
+    if (this.maps.has(field))
+      return members
+        .map(([name, value]) => [
+          this.mapText(name, `${field}.*name`, visitor),
+          this.mapJson(value, `${field}.*`, visitor),
+        ])
+        .map((member) => eraseIds(canonicalJson(member)))
+        .sort();
+    for (const [name] of members) visitor.shape?.(field, 'member', name);
+    return Object.fromEntries(members.map(([name, value]) => [name, this.mapJson(value, `${field}.${name}`, visitor)]));
+  }
+
+  private mapText(raw: string, field: string, visitor: Visitor): string {
+    const text = raw.replace(this.ownNumbers, '?');
+    if (this.unsplit.has(field)) return visitor.value({ field, slot: field, text });
+    const separators = text.split(VALUE);
+    visitor.shape?.(field, 'text', separators.join('\0'));
+    let index = 0;
+    return text.replace(VALUE, (part) =>
+      visitor.value({ field, slot: `${field} ${index++}/${separators.length}`, text: part }),
+    );
+  }
+}
+
+/** The milliseconds since 1970 that the text would stand for if it were a time. A number may have any usual unit. */
+export function asTimeMs(text: string): number | undefined {
+  // oxlint-disable-next-line no-restricted-globals -- Parsing a date in UTC reads no clock.
+  if (text.search(DATE_TIME) === 0) return Date.parse(`${text.slice(0, 19).replace(' ', 'T')}Z`);
+  const digits = /^(\d{10}(?:\d{3}){0,3})(?:\.\d+)?$/.exec(text)?.[1];
+  return digits === undefined ? undefined : Number(text) * 10 ** (13 - digits.length);
+}

@@ -1,0 +1,126 @@
+/**
+ * Learns from repeated runs of one serial order which values are incidental. A value is random if it differs between two
+ * such runs, and a time if it moves with the clock. The other values of its field are still compared.
+ */
+
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { Item, Outcome } from './outcome.ts';
+import { subtract } from './state-difference.ts';
+import type { Value, Visitor } from './values.ts';
+import { asTimeMs, Splitter } from './values.ts';
+
+/** A shorter random value may equal another by chance. */
+const TOKEN_LENGTH_MIN = 16;
+/** A time may be rounded to a second on both sides. */
+export const ROUNDING_MS = 2_000;
+
+/** Two runs that sent the same requests in the same order, and made the same number of writes. */
+export interface Repetition {
+  readonly outcomes: readonly [Outcome, Outcome];
+  readonly hasSameSetup: boolean;
+}
+
+/** The values of a slot that differed in some repetition. */
+interface Slot {
+  readonly field: string;
+  readonly texts: Set<string>;
+  /** For each value that reads as a time: whether it moved no further than the clock. */
+  readonly movements: Set<boolean>;
+  /** The slot differed although the setup was the same. */
+  isPerRun: boolean;
+}
+
+type Sides = readonly [readonly Item[], readonly Item[]];
+
+export class Variation {
+  readonly splitter: Splitter;
+  readonly slots = new Map<string, Slot>();
+  /** The slots that had equal values in a repetition with the same setup. */
+  private readonly repeatable = new Set<string>();
+
+  constructor(stubs: readonly string[], repetitions: readonly Repetition[]) {
+    this.splitter = new Splitter(stubs);
+    const aligned = repetitions.map((repetition) => ({ repetition, pairs: align(repetition) }));
+    while (aligned.some(({ pairs }) => pairs.some((sides) => this.learnShape(sides))));
+    for (const { repetition, pairs } of aligned) this.learnValues(pairs, repetition);
+  }
+
+  valuesOf(items: readonly Item[]): Value[] {
+    const values: Value[] = [];
+    for (const item of items) this.splitter.map(item, { value: (value) => String(values.push(value)) });
+    return values;
+  }
+
+  /** Whether the value is like the random ids of its slot, of which two are equal only if one is a copy of the other. */
+  isToken({ slot, text }: Value): boolean {
+    const { texts = [], isPerRun } = this.slots.get(slot) ?? {};
+    if (text.length < TOKEN_LENGTH_MIN || asTimeMs(text) !== undefined || (isPerRun && this.repeatable.has(slot)))
+      return false;
+    return [...texts].some(({ length }) => length === text.length);
+  }
+
+  /** Returns whether it found a field whose structure is random. The outermost goes first, as it changes the inner ones. */
+  private learnShape(sides: Sides): boolean {
+    const { splitter } = this;
+    const [left = [], right = []] = sides.map((items) => {
+      const shapes: Parameters<NonNullable<Visitor['shape']>>[] = [];
+      for (const item of items) splitter.map(item, { value: () => '', shape: (...shape) => shapes.push(shape) });
+      return shapes;
+    });
+    const [outermost] = [...subtract(left, right), ...subtract(right, left)].sort(([a], [b]) => a.length - b.length);
+    if (outermost !== undefined) splitter[outermost[1] === 'member' ? 'maps' : 'unsplit'].add(outermost[0]);
+    return outermost !== undefined;
+  }
+
+  private learnValues(pairs: readonly Sides[], { outcomes: [first, second], hasSameSetup }: Repetition): void {
+    const shiftMs = second.startMs - first.startMs;
+    const [seen, differing] = [new Set<string>(), new Set<string>()];
+    const keyOf = ({ slot, text }: Value): string => `${slot} ${text}`;
+    for (const sides of pairs) {
+      const [left = [], right = []] = sides.map((items) => this.valuesOf(items));
+      const [old, current] = [subtract(left, right, keyOf), subtract(right, left, keyOf)];
+      const differences = groupBy([...old, ...current], ({ slot }) => slot);
+      for (const { slot } of left) seen.add(slot);
+      for (const { field, slot: name, text } of [...old, ...current]) {
+        const slot = this.slots.get(name) ?? { field, texts: new Set(), movements: new Set(), isPerRun: false };
+        slot.texts.add(text);
+        slot.isPerRun ||= hasSameSetup;
+        const others = differences.get(name)?.filter((each) => each.text !== text) ?? [];
+        if (asTimeMs(text) !== undefined) slot.movements.add(others.some((each) => isNear(text, each.text, shiftMs)));
+        this.slots.set(name, slot);
+        differing.add(name);
+      }
+    }
+    for (const slot of seen) if (hasSameSetup && !differing.has(slot)) this.repeatable.add(slot);
+  }
+}
+
+export function movesWithClock({ movements }: Slot): boolean {
+  return movements.has(true) && !movements.has(false);
+}
+
+function isNear(from: string, to: string, shiftMs: number): boolean {
+  return Math.abs((asTimeMs(to) ?? Number.NaN) - (asTimeMs(from) ?? Number.NaN)) <= Math.abs(shiftMs) + ROUNDING_MS;
+}
+
+/** Pairs the items of each source. Different numbers of items show that a process remembers something, not randomness. */
+function align({ outcomes: [a, b] }: Repetition): Sides[] {
+  const keysOf = (own: Outcome, other: Outcome, isShared: boolean): Item[] =>
+    own.expiring.filter((item) => isShared === other.expiring.some(({ resource }) => resource === item.resource));
+  const lists: Sides[] = [
+    // A row that one run left unchanged is among the rows that the other removed.
+    [
+      [...a.added, ...b.removed],
+      [...b.added, ...a.removed],
+    ],
+    [a.removed, b.removed],
+    [a.responses, b.responses],
+    ...[true, false].map((isShared): Sides => [keysOf(a, b, isShared), keysOf(b, a, isShared)]),
+  ];
+  return lists.flatMap(([left, right]) => {
+    const others = groupBy(right, ({ source }) => source);
+    return [...groupBy(left, ({ source }) => source)]
+      .map(([source, items]): Sides => [items, others.get(source) ?? []])
+      .filter(([own, other]) => own.length === other.length);
+  });
+}

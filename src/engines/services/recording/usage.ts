@@ -1,0 +1,53 @@
+/** Tells bookkeeping from other data by how the recording uses it. */
+
+import { decodeCookie } from '../execution/cookies.ts';
+import { isQuery } from '../findings/conflict.ts';
+import { maskValues } from '../masks.ts';
+import { baseName } from '../oracles/check-inputs.ts';
+import { subjectOf } from '../oracles/outcome.ts';
+import type { DataUsage } from '../plans/service-plan.ts';
+import { effectsOf } from '../schedule.ts';
+import type { Step } from './step.ts';
+import { isGet, isWriting } from './step.ts';
+
+const SESSION_ID = /[\w-]{16,}/g;
+
+export function usageOf(steps: readonly Step[]): DataUsage {
+  const changed = [...new Set(steps.flatMap(changedSubjects))];
+  const read = new Set(
+    [
+      ...steps.flatMap(({ work }) => work.filter(isQuery).flatMap(({ reads = [] }) => reads.map(maskValues))),
+      ...steps.flatMap(({ delta }) => delta.removed.map(subjectOf)),
+    ].map(baseName),
+  );
+  const sessions = steps.flatMap(({ delta, cookies }) => {
+    const ids = cookies.flatMap((cookie) => decodeCookie(cookie.replace(/^[^=]*=|;.*/gs, '')).match(SESSION_ID) ?? []);
+    return delta.added.filter(({ row }) => ids.some((id) => JSON.stringify(row).includes(id))).map(subjectOf);
+  });
+  const viewsOf = (subject: string): Set<string> =>
+    new Set(
+      steps.flatMap((step) =>
+        isGet(step) && changedSubjects(step).includes(subject) ? JSON.stringify(step.request) : [],
+      ),
+    );
+  return {
+    unread: changed.filter((subject) => !read.has(baseName(subject))),
+    incidental: changed.filter((subject) => sessions.includes(subject) || viewsOf(subject).size > 2),
+    minor: [],
+  };
+}
+
+/** Whether the request changed anything but bookkeeping. */
+export function hasMainEffect(step: Step, { incidental }: DataUsage): boolean {
+  const changed = changedSubjects(step);
+  return (
+    isWriting(step) &&
+    (changed.length === 0 ||
+      changed.some((each) => !incidental.includes(each)) ||
+      effectsOf(step.work).some(({ isStubCall }) => isStubCall))
+  );
+}
+
+export function changedSubjects({ delta }: Step): string[] {
+  return [...new Set([...delta.added, ...delta.removed].map(subjectOf))];
+}

@@ -1,0 +1,136 @@
+/** Folds the events of a scan into plain JSON, from which come its verdict, its report and its checkpoint. */
+
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
+import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
+import type { InexactFields } from '../oracles/normalizer.ts';
+import type { NoteReason } from '../oracles/notes.ts';
+import type { Violation } from '../oracles/violation.ts';
+import { SearchRecord } from '../search/search-record.ts';
+
+export interface Finding<Details> extends Pick<Cause, 'subject' | 'rank' | 'read'> {
+  readonly kind: FindingKind;
+  keys: string[];
+  symptoms: Symptom[];
+  cases: string[];
+  details: Details;
+}
+
+export interface Occurrence extends Pick<Cause, 'symptom' | 'subject'> {
+  readonly case: string;
+}
+
+export interface ScanProgress<Details> {
+  readonly planDigest: string;
+  /** The names of the cases. */
+  readonly cases: readonly string[];
+  /** The indexes of the finished cases. */
+  readonly finished: number[];
+  /** The finished cases whose requests could not race. */
+  inapplicable: number;
+  schedules: number;
+  faults: number;
+  /** The schedules of unfinished cases that need not run again. */
+  covered: string[];
+  readonly findings: Finding<Details>[];
+  readonly accepted: (Occurrence & { readonly id: string })[];
+  readonly notes: (Occurrence & { readonly reason: NoteReason; readonly violation: Violation })[];
+  undecided: string[];
+  ignored: string[];
+  inexact: InexactFields;
+  /** The stores and stubs that got a round trip. */
+  targets: string[];
+}
+
+export type ScanEvent<Details> = { readonly index: number } & (
+  | { readonly type: 'schedule'; readonly hasFault: boolean; readonly covers: string | undefined }
+  /** Only the first violation of a finding has `details`. */
+  | { readonly type: 'violation'; readonly cause: Cause; readonly details?: Details }
+  | { readonly type: 'accepted'; readonly cause: Cause; readonly id: string }
+  | { readonly type: 'note'; readonly cause: Cause; readonly reason: NoteReason; readonly violation: Violation }
+  | { readonly type: 'undecided' | 'ignored'; readonly reason: string }
+  | { readonly type: 'finished'; readonly record: SearchRecord | undefined; readonly isApplicable: boolean }
+);
+
+export function emptyProgress<Details>(planDigest: string, cases: readonly string[]): ScanProgress<Details> {
+  const lists = {
+    finished: [],
+    covered: [],
+    findings: [],
+    accepted: [],
+    notes: [],
+    undecided: [],
+    ignored: [],
+    targets: [],
+  };
+  return { planDigest, cases, inapplicable: 0, schedules: 0, faults: 0, inexact: { random: [], time: [] }, ...lists };
+}
+
+export function findingOf<Details>({ findings }: ScanProgress<Details>, { keys, read }: Cause): Finding<Details> | undefined {
+  return findings.find((finding) => (read !== undefined && read === finding.read) || keys.some((key) => finding.keys.includes(key)));
+}
+
+export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: ScanEvent<Details>): void {
+  const name = itemAt(progress.cases, event.index);
+  const occurrenceOf = ({ symptom, subject }: Cause): Occurrence => ({ symptom, subject, case: name });
+  const lacks = (list: readonly Occurrence[], { symptom }: Cause): boolean =>
+    list.every((each) => canonicalJson(each.symptom) !== canonicalJson(symptom));
+  switch (event.type) {
+    case 'schedule':
+      progress.schedules += 1;
+      progress.faults += Number(event.hasFault);
+      if (event.covers !== undefined) progress.covered.push(`${event.index} ${event.covers}`);
+      break;
+    case 'violation':
+      addViolation(progress, event.cause, name, event.details);
+      break;
+    case 'accepted':
+      if (lacks(progress.accepted, event.cause)) progress.accepted.push({ ...occurrenceOf(event.cause), id: event.id });
+      break;
+    case 'note':
+      if (lacks(progress.notes, event.cause))
+        progress.notes.push({ ...occurrenceOf(event.cause), reason: event.reason, violation: event.violation });
+      break;
+    case 'undecided':
+    case 'ignored':
+      progress[event.type] = union(progress[event.type], [`${name}: ${event.reason}`]);
+      break;
+    case 'finished': {
+      const { random = [], time = [] } = event.record?.comparisons ?? {};
+      progress.finished.push(event.index);
+      progress.inapplicable += Number(!event.isApplicable);
+      progress.covered = progress.covered.filter((key) => !key.startsWith(`${event.index} `));
+      progress.inexact = { random: union(progress.inexact.random, random), time: union(progress.inexact.time, time) };
+      progress.targets = union(
+        progress.targets,
+        event.record?.coverage.find('roundTrip').map(([, target]) => target) ?? [],
+      );
+    }
+  }
+}
+
+function addViolation<Details>(
+  progress: ScanProgress<Details>,
+  cause: Cause,
+  name: string,
+  details: Details | undefined,
+): void {
+  const { symptom, subject, rank, read, keys } = cause;
+  const finding = findingOf(progress, cause);
+  if (finding !== undefined) {
+    finding.keys = union(finding.keys, keys);
+    finding.symptoms = union(finding.symptoms, [symptom]);
+    finding.cases = union(finding.cases, [name]);
+  } else if (details !== undefined)
+    progress.findings.push({
+      kind: symptom.kind,
+      subject, rank, read, keys: [...keys],
+      symptoms: [symptom],
+      cases: [name],
+      details,
+    });
+}
+
+function union<Each>(first: readonly Each[], second: readonly Each[]): Each[] {
+  return [...new Map([...first, ...second].map((each) => [canonicalJson(each), each])).values()];
+}

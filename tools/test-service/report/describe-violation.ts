@@ -1,0 +1,84 @@
+/** The title and the rows of a violation. */
+
+import type { NoteReason } from '../../../src/engines/services/oracles/notes.ts';
+import { CALLS, RESPONSES } from '../../../src/engines/services/oracles/outcome.ts';
+import type {
+  Difference,
+  FieldDifference,
+  Mismatch,
+  RaceError,
+  Violation,
+} from '../../../src/engines/services/oracles/violation.ts';
+import type { Json } from '../../../src/kernel/canonical-json.ts';
+import { variableText } from '../../../src/kernel/expand-variables.ts';
+import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
+
+const DIFFERENCES_MAX = 10;
+const VALUE_LENGTH_MAX = 60;
+
+const TITLES: Readonly<Record<Mismatch['kind'] | 'hang', string>> = {
+  state: 'The final state matches no serial order',
+  refusal: 'The final state matches no serial order of the requests that succeeded',
+  partial: 'The request took effect only in part',
+  acknowledgement: 'The final state matches no serial order with these responses',
+  expiring: 'An expiring key has a value that no serial order gives it',
+  leak: 'A response has the data of another request',
+  response: 'A response matches no serial order',
+  regression: 'The serial result changed',
+  hang: 'A request hangs',
+};
+
+const NOTES: Readonly<Record<NoteReason, string>> = {
+  response: 'only a response differs from the serial orders',
+  timestamp: 'only a past time differs',
+  bookkeeping: 'only sessions, or rows that no request reads, differ',
+  idempotent: 'both requests can succeed, which is idempotent',
+  'unsent-call': 'a kill can leave an outside call unsent',
+  compensated: 'another call may compensate for the fault',
+  reported: 'a call is lost, but the response differs and may say so',
+  'access-token': 'the call only fetches an access token',
+};
+
+export function titleOf(violation: Violation): string {
+  if (violation.kind === 'check') return violation.check;
+  return violation.kind === 'error' ? `A race causes a ${violation.errors[0]?.code}` : TITLES[violation.kind];
+}
+
+export function rowsOf(violation: Violation | undefined): readonly string[] {
+  if (violation === undefined || violation.kind === 'check') return violation?.rows ?? [];
+  if (violation.kind === 'hang') return violation.actors.map((actor) => `${actor} got no response within a day`);
+  if (violation.kind === 'error') return [...new Set(violation.errors.map(describeError))];
+  return violation.differences.slice(0, DIFFERENCES_MAX).map((each) => describeDifference(each, violation.kind));
+}
+
+export function describeNote(reason: NoteReason, violation: Violation): string {
+  return `${NOTES[reason]} (${oneLine(violation.check ?? rowsOf(violation)[0] ?? '', 3 * VALUE_LENGTH_MAX)})`;
+}
+
+function describeError(error: RaceError): string {
+  return error.code === 'deadlock'
+    ? `${error.store} aborted the transaction of ${error.actor} to end a deadlock`
+    : `${error.actor}'s ${error.request} got ${error.code}${error.isRepaired ? ', and a retry succeeded' : ''}`;
+}
+
+function describeDifference({ source, resource, got, serial, fields }: Difference, kind: Mismatch['kind']): string {
+  if (kind === 'regression') {
+    const listOf = (value: Json): string => [value].flat().map(variableText).join(', ') || 'unchanged';
+    return `${source}: ${fields.map((each) => `${each.name} was ${listOf(each.serial)} and is ${listOf(each.got)}`).join(', ')}`;
+  }
+  if (got === undefined || serial === undefined)
+    return `only in ${got ? 'this run' : 'the closest serial order'}: ${source} ${JSON.stringify(got ?? serial)}`;
+  const place =
+    source === RESPONSES ? `the response to ${resource}` : source === CALLS ? variableText(got.call) : resource;
+  return `${place}: ${fields.map(describeField).join(', ') || 'its references differ'}`;
+}
+
+/** A long value is shown from where it begins to differ. */
+function describeField({ name, got, serial }: FieldDifference): string {
+  const [own, other] = [JSON.stringify(got), JSON.stringify(serial)];
+  let common = 0;
+  while (common < own.length && own[common] === other[common]) common += 1;
+  const start = common > VALUE_LENGTH_MAX / 2 ? common - VALUE_LENGTH_MAX / 4 : 0;
+  const excerpt = (text: string): string => (start > 0 ? '…' : '') + oneLine(text.slice(start), VALUE_LENGTH_MAX);
+  return `${name} is ${excerpt(own)} instead of ${excerpt(other)}`;
+}

@@ -1,0 +1,27 @@
+/** Selects the cases of one route or shard. */
+import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
+import type { SearchOptions } from '../../../src/engines/services/search/search.ts';
+import { fail, renderReceived } from '../../../src/kernel/failure.ts';
+
+export interface Selection extends Pick<SearchOptions, 'shard'> {
+  /** A part of an operation's name. */
+  readonly only: string | undefined;
+}
+
+export function selectCases(
+  cases: readonly ScanCase[],
+  { only, shard = { index: 1, count: 1 } }: Selection,
+): ScanCase[] {
+  const namesOf = ({ operations }: ScanCase): string[] => Object.values(operations).flat();
+  const matching = cases.filter((each) => namesOf(each).some((name) => name.includes(only ?? '')));
+  const names = [...new Set(cases.flatMap(namesOf))];
+  if (matching.length === 0 && cases.length > 0)
+    fail('input/invalid', {
+      message: 'no case has this route',
+      path: 'only',
+      received: renderReceived(only),
+      expected: `a part of one of ${names.join('; ')}`,
+      nextStep: `For example: "only":${JSON.stringify(names[0])}.`,
+    });
+  return matching.filter((_, index) => index % shard.count === shard.index - 1);
+}
