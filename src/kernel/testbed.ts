@@ -272,8 +272,8 @@ export interface Escape {
 /** The test cannot continue, through no violation of a check. The message is a sentence with the remedy. */
 export class Inconclusive extends Error {}
 
-export interface Testbed {
-  readonly spec: TestbedSpec;
+/** A reset concerns all four parts. */
+export interface Testbed extends TestbedProcesses, TestbedTraffic, TestbedClock, TestbedData {
   /** Kills all actors, and returns the stores to their state after the migration. */
   recreate(): Promise<void>;
   /** Saves the data and the time of day. */
@@ -284,28 +284,32 @@ export interface Testbed {
   restoreObstacle(): string | undefined;
   /** The actors that failed the last `restore`, because they remember the time of their next job. */
   staleSchedulers(): readonly string[];
-  /** Drops the keys that a cache may evict, which are those with a time to live. False if there are none. */
-  evict(target: string): Promise<boolean>;
-  /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */
-  alignTimers(): Promise<void>;
+}
 
+/** Starts, kills and observes the actors. */
+export interface TestbedProcesses {
   /** Whether the round trips of processes that start from now on get a `source`. Off applies to running ones too. */
   traceSources(isOn: boolean): void;
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, variables?: Row): void;
   kill(actor: string): void;
+  isListening(actor: string): Promise<boolean>;
+  /** The process now works for this actor, to which its file accesses belong. */
+  onStep?(actor: string, process: string): void;
+  /** Waits until every process is idle. */
+  settle(): Promise<void>;
+  /** The output of the actors since the last `recreate` or `restore`. */
+  log(): readonly { readonly actor: string; readonly text: string }[];
+  /** The refused or uncontrolled accesses since the testbed opened. Call it after a schedule, before the files are reset. */
+  escapes(): readonly Escape[];
+}
+
+/** The requests of the clients, and the round trips that the proxies hold. */
+export interface TestbedTraffic {
   /** The `NAME_URL` variables of the stubs and services, for requests that register a callback. */
   urls(): Readonly<Record<string, string>>;
-  isListening(actor: string): Promise<boolean>;
   /** The response is undefined after a connection error. */
   send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void;
   publish(actor: string, message: BrokerMessage, onResult: (error: string | undefined) => void): void;
-  /** Announces a pause, during which a broker may miss the actor's heartbeats. */
-  onPause(actor: string, pauseMs: number): void;
-  /** The process now works for this actor, to which its file accesses belong. */
-  onStep?(actor: string, process: string): void;
-
-  /** Waits until every process is idle. */
-  settle(): Promise<void>;
   /** The same object stands for a round trip until it is released. */
   held(): readonly RoundTrip[];
   /** Returns the webhooks that the stubs have emitted since the last call. */
@@ -316,17 +320,33 @@ export interface Testbed {
   isBlocked(actor: string): boolean;
   /** An outage closes the store's connections, drops their held requests, and resets new connections. */
   setAvailable(target: string, isAvailable: boolean): void;
+  /** Whether an actor asked for TLS and did not continue without it. */
+  demandsTls(): boolean;
+}
+
+/** The virtual clock of all processes and stores. */
+export interface TestbedClock {
   /** Moves the clock, fires the timers of all but the `suspended` actors, and settles. */
   advance(ms: number, suspended: readonly string[]): Promise<void>;
   /** Moves only the time of day, until the next `restore`. */
   shiftWallClock(ms: number): void;
   /** Returns the part of a jump that no client of a store takes for a failure. */
   limitJump(ms: number): number;
+  /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */
+  alignTimers(): Promise<void>;
+  /** Announces a pause, during which a broker may miss the actor's heartbeats. */
+  onPause(actor: string, pauseMs: number): void;
   /** Advancing by the smallest `remainingMs` skips no timer. Includes the timers of suspended actors. */
   timers(): readonly Deadline[];
   /** The virtual time of day, in milliseconds since 1970. */
   wallMs(): number;
+  /** The names of running programs that do not follow the virtual clock. */
+  realTimePrograms(): readonly string[];
+}
 
+/** The content of the stores, and the calls to the stubs. */
+export interface TestbedData {
+  readonly spec: TestbedSpec;
   calls(): readonly CallRow[];
   /** Reads the stores' views, by default all. The views of a store that the test lacks are empty. */
   views(names?: readonly string[]): Promise<Views>;
@@ -340,15 +360,8 @@ export interface Testbed {
   query(sql: string, observations: Observations): Promise<readonly Row[] | string>;
   /** Runs a command with the stores' own addresses, and the observations as JSON on its standard input. */
   runCheck(command: ServiceCommand, observations: Observations): Promise<Exit>;
-
-  /** The output of the actors since the last `recreate` or `restore`. */
-  log(): readonly { readonly actor: string; readonly text: string }[];
-  /** The refused or uncontrolled accesses since the testbed opened. Call it after a schedule, before the files are reset. */
-  escapes(): readonly Escape[];
-  /** The names of running programs that do not follow the virtual clock. */
-  realTimePrograms(): readonly string[];
-  /** Whether an actor asked for TLS and did not continue without it. */
-  demandsTls(): boolean;
+  /** Drops the keys that a cache may evict, which are those with a time to live. False if there are none. */
+  evict(target: string): Promise<boolean>;
 }
 
 export interface TestbedServices {

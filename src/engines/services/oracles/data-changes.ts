@@ -1,7 +1,7 @@
 /** Reads the committed data of all stores, and compares two such samples. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Row, Testbed } from '../../../kernel/testbed.ts';
+import type { Row, TestbedData } from '../../../kernel/testbed.ts';
 import { type Exchange, exchangesOf, type RowChanges, type ServiceEvent } from '../schedule.ts';
 import { isDurable } from '../search/conflicts.ts';
 import { subtract } from './state-difference.ts';
@@ -11,7 +11,7 @@ import { readEntries } from './store-views.ts';
 export type DataSample = ReadonlyMap<string, { readonly rows: readonly Row[]; readonly removed: readonly Row[] }>;
 
 /** Undefined while a table lock would block the read. */
-export async function sampleData(testbed: Testbed): Promise<DataSample | undefined> {
+export async function sampleData(testbed: TestbedData): Promise<DataSample | undefined> {
   if (await testbed.isLocked()) return undefined;
   const views = [...groupBy(await readEntries(testbed), ({ view }) => view)].map(
     ([view, entries]) =>
@@ -34,12 +34,12 @@ export function changesBetween(before: DataSample, after: DataSample): RowChange
 
 /** Attributes the changed rows to the steps of a run. It reads the data after each durable write, which is too slow for a search. */
 export class ChangeRecorder {
-  private readonly testbed: Testbed;
+  private readonly testbed: TestbedData;
   private sample: DataSample | undefined;
   private seen = 0;
   private unanswered: readonly Exchange[] = [];
 
-  constructor(testbed: Testbed) {
+  constructor(testbed: TestbedData) {
     this.testbed = testbed;
   }
 

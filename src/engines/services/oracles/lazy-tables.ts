@@ -1,9 +1,9 @@
 /** Gives a synchronous check all tables, but loads only those that it reads, because a seed may be large. */
-import type { Row, Testbed } from '../../../kernel/testbed.ts';
+import type { Row, TestbedData } from '../../../kernel/testbed.ts';
 
 /** Calls `read` again whenever it has used a table that was not loaded, and discards that call's result or error. */
 export async function withLazyTables<Result>(
-  testbed: Testbed,
+  testbed: TestbedData,
   read: (tables: Record<string, readonly Row[]>) => Result,
 ): Promise<Result> {
   const names = Object.keys(await testbed.changes());

@@ -46,7 +46,9 @@ export class Normalizer {
   inexactFields(): InexactFields {
     const fieldsOf = (isTime: boolean): string[] => [
       ...new Set(
-        [...this.variation.slots.values()].flatMap((slot) => (movesWithClock(slot) === isTime ? slot.field : [])),
+        [...this.variation.slots.values()].flatMap((slot) =>
+          movesWithClock(slot) === isTime ? slot.field.replace(/\[[^\]]+\]/, '') : [],
+        ),
       ),
     ];
     return { random: fieldsOf(false), time: fieldsOf(true) };

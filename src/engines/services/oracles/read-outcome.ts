@@ -1,6 +1,6 @@
 /** Derives the outcome of a run from its events, and from the data before and after it. */
 
-import type { ResponseRow, Testbed } from '../../../kernel/testbed.ts';
+import type { ResponseRow, TestbedData } from '../../../kernel/testbed.ts';
 import { visibleText } from '../execution/html.ts';
 import type { Action, ServicePlan } from '../plans/service-plan.ts';
 import type { Exchange, ServiceRun } from '../schedule.ts';
@@ -12,7 +12,7 @@ import type { Entry } from './store-views.ts';
 import { readEntries } from './store-views.ts';
 import { isObject } from './success.ts';
 
-export async function readStoredData(testbed: Testbed): Promise<StoredData> {
+export async function readStoredData(testbed: TestbedData): Promise<StoredData> {
   return { tables: await testbed.changes(), entries: await readEntries(testbed) };
 }
 

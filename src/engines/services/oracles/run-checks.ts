@@ -1,6 +1,6 @@
 /** Evaluates the checks of a test file. A check that cannot run is an error in the input, never a violation. */
 import { fail } from '../../../kernel/failure.ts';
-import type { Observations, Row, ServiceCommand, Testbed } from '../../../kernel/testbed.ts';
+import type { Observations, Row, ServiceCommand, TestbedData } from '../../../kernel/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
 import type { Check } from '../plans/service-plan.ts';
 import { readsView } from './check-inputs.ts';
@@ -22,7 +22,7 @@ const KEY_COLUMNS = {
 
 export async function findViolation(
   checks: readonly Check[],
-  testbed: Testbed,
+  testbed: TestbedData,
   { responses, attempts }: ClientViews,
 ): Promise<CheckViolation | undefined> {
   const queried = storeViews(testbed.spec).flatMap(([view]) =>
@@ -38,7 +38,7 @@ export async function findViolation(
   return undefined;
 }
 
-function offendingRows(check: Check, testbed: Testbed, observations: Observations): Promise<string[] | undefined> {
+function offendingRows(check: Check, testbed: TestbedData, observations: Observations): Promise<string[] | undefined> {
   if ('sql' in check) return runQuery(check, testbed, observations);
   return 'command' in check
     ? runCommand(check, testbed, observations)
@@ -47,7 +47,7 @@ function offendingRows(check: Check, testbed: Testbed, observations: Observation
 
 async function runQuery(
   check: Check & { readonly sql: string },
-  testbed: Testbed,
+  testbed: TestbedData,
   observations: Observations,
 ): Promise<string[] | undefined> {
   const rows = await testbed.query(check.sql, observations);
@@ -73,7 +73,7 @@ async function runQuery(
 /** A crashed script also exits with 1, so a violation needs a message on standard output. */
 async function runCommand(
   check: Check & { readonly command: ServiceCommand },
-  testbed: Testbed,
+  testbed: TestbedData,
   observations: Observations,
 ): Promise<string[] | undefined> {
   const { isSuccess, reason, stdout, output } = await testbed.runCheck(check.command, observations);

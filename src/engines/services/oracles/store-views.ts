@@ -1,6 +1,6 @@
 /** Describes the stores of a test without naming any. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { Testbed, TestbedSpec, ViewSpec } from '../../../kernel/testbed.ts';
+import type { TestbedData, TestbedSpec, ViewSpec } from '../../../kernel/testbed.ts';
 
 export function storeViews({ stores }: TestbedSpec): [name: string, view: ViewSpec][] {
   return Object.values(stores).flatMap(({ views }) => Object.entries(views));
@@ -22,7 +22,7 @@ export interface Entry {
   readonly isDocument?: boolean | undefined;
 }
 
-export async function readEntries(testbed: Testbed): Promise<Entry[]> {
+export async function readEntries(testbed: TestbedData): Promise<Entry[]> {
   const views = await testbed.views();
   return storeViews(testbed.spec).flatMap(([name, { entry }]) =>
     (views[name] ?? []).map((row) => ({
@@ -36,7 +36,7 @@ export async function readEntries(testbed: Testbed): Promise<Entry[]> {
 }
 
 /** The topics and routing keys of the messages that a consumer has received. */
-export async function readConsumed(testbed: Testbed): Promise<string[]> {
+export async function readConsumed(testbed: TestbedData): Promise<string[]> {
   const destinations: string[] = [];
   for (const [name, { message }] of storeViews(testbed.spec)) {
     if (message === undefined) continue;

@@ -66,8 +66,12 @@ export function emptyProgress<Details>(planDigest: string, cases: readonly strin
   return { planDigest, cases, inapplicable: 0, schedules: 0, faults: 0, inexact: { random: [], time: [] }, ...lists };
 }
 
-export function findingOf<Details>({ findings }: ScanProgress<Details>, { keys, read }: Cause): Finding<Details> | undefined {
-  return findings.find((finding) => (read !== undefined && read === finding.read) || keys.some((key) => finding.keys.includes(key)));
+export function findingOf<Details>(
+  { findings }: ScanProgress<Details>,
+  { keys, read }: Cause,
+): Finding<Details> | undefined {
+  const byKey = keys.map((key) => findings.find((finding) => finding.keys.includes(key))).find(Boolean);
+  return byKey ?? findings.find((finding) => read !== undefined && read === finding.read);
 }
 
 export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: ScanEvent<Details>): void {
@@ -124,7 +128,10 @@ function addViolation<Details>(
   } else if (details !== undefined)
     progress.findings.push({
       kind: symptom.kind,
-      subject, rank, read, keys: [...keys],
+      subject,
+      rank,
+      read,
+      keys: [...keys],
       symptoms: [symptom],
       cases: [name],
       details,
