@@ -350,6 +350,8 @@ export interface TestbedData {
   calls(): readonly CallRow[];
   /** Reads the stores' views, by default all. The views of a store that the test lacks are empty. */
   views(names?: readonly string[]): Promise<Views>;
+  /** Grows whenever an actor creates, replaces or deletes a file. */
+  fileWrites(): number;
   /** Whether a table lock would block `tables` and `query`. */
   isLocked(): Promise<boolean>;
   /** Reads whole tables, by default all. Prefer `changes`, whose size does not depend on the seed. */

@@ -267,6 +267,10 @@ export class ProcessTestbed implements Testbed {
     return { ...(await this.stores.views(names)), ...this.stubs.views() };
   }
 
+  fileWrites(): number {
+    return this.isolation.files.store.writes;
+  }
+
   isLocked(): Promise<boolean> {
     return this.stores.isLocked((store) => this.hasTransaction(store));
   }

@@ -9,6 +9,7 @@ import { planCases } from '../../../src/engines/services/plans/cases.ts';
 import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
 import { Player } from '../../../src/engines/services/recording/replay.ts';
 import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
+import type { Step } from '../../../src/engines/services/recording/step.ts';
 import { isGet } from '../../../src/engines/services/recording/step.ts';
 import { changedSubjects, usageOf } from '../../../src/engines/services/recording/usage.ts';
 import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
@@ -24,7 +25,6 @@ import type { IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
 import { Inconclusive } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import type { TestContext } from '../../testing/context.ts';
-import type { Step } from '../../../src/engines/services/recording/step.ts';
 import { onStop } from '../run-search.ts';
 import { SavedSearch } from '../saved-search.ts';
 import type { RecordingInput } from './replay-recording.ts';
@@ -298,6 +298,7 @@ async function onEach(
 function changedTargets(step: Step): string[] {
   return [
     ...changedSubjects(step),
+    ...(step.writesFiles ? ['files'] : []),
     ...new Set(effectsOf(step.work).flatMap(({ isStubCall, target }) => (isStubCall ? target : []))),
   ];
 }

@@ -59,8 +59,10 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
       await scheduler.release(point);
       continue;
     }
-    if (starting === undefined && (plan.workers.length === 0 || haveWorkersStarted(scheduler, isLazy)))
+    if (starting === undefined && (plan.workers.length === 0 || haveWorkersStarted(scheduler, isLazy))) {
+      supervisor.startupMs ||= Math.ceil(scheduler.nowMs);
       return supervisor;
+    }
     if (starting !== undefined && scheduler.nowMs > STARTUP_MS_MAX)
       failToStart(
         supervisor,

@@ -195,6 +195,8 @@ export class Explorer {
     if (restarted.length > 0) await testbed.settle();
     if (!(await testbed.restore(mayBeStale))) return testbed.restoreObstacle() ?? 'the stores could not be reset';
     if (restarted.length === 0) return undefined;
+    // A scheduler that ran its job during the startup would otherwise remember a time after the snapshot, and wait for it.
+    if (restarted.some((process) => this.plan.workers.includes(process))) testbed.shiftWallClock(-supervisor.startupMs);
     for (const process of new Set(restarted)) await supervisor.restart(process);
     try {
       await awaitStartup(supervisor, this.options);

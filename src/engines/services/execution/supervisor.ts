@@ -6,6 +6,8 @@ export class Supervisor {
   /** The replicas that do not listen yet. */
   readonly starting = new Set<string>();
   readonly exits = new Map<string, Exit>();
+  /** The virtual time that the first startup took. */
+  startupMs = 0;
   plan: ServicePlan;
   readonly testbed: Testbed;
 

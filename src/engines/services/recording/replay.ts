@@ -94,12 +94,14 @@ export class Player {
     for (const process of supervisor.exits.keys()) await supervisor.restart(process);
     await supervisor.probe();
     this.data ??= await readStoredData(supervisor.testbed);
+    const fileWrites = supervisor.testbed.fileWrites();
     const scheduler = new Scheduler(supervisor, undefined, this.housekeeping);
     const { session, response, problem } = await runClient(scheduler, 'A', [request], this.session);
     this.session = session;
     const work = (): Exchange[] =>
       exchangesOf(scheduler.events).filter(({ role, isSignificant }) => role === 'round-trip' && isSignificant);
     const own = work();
+    const writesFiles = supervisor.testbed.fileWrites() > fileWrites;
     const hasEffect = effectsOf(own).length > 0;
     let delta = hasEffect ? await this.readChanges() : NO_CHANGE;
     const isUnchanged = delta !== undefined && delta.added.length + delta.removed.length === 0;
@@ -126,6 +128,7 @@ export class Player {
       status: response?.status,
       cookies: response?.cookies ?? [],
       delta: delta ?? NO_CHANGE,
+      writesFiles,
       jobs,
       work: work(),
     };

@@ -19,6 +19,7 @@ export interface Step {
   /** The `Set-Cookie` headers of its response. */
   readonly cookies: readonly string[];
   readonly delta: Delta;
+  readonly writesFiles?: boolean;
   /** It did not behave as recorded, so it only prepares later requests. */
   readonly hasFailed?: true;
   /** The part of `work` that followed the response. */
@@ -35,8 +36,8 @@ export function routeOf(request: ClientRequest): string {
   return `${request.method} ${request.service ?? ''}${path}${field === undefined ? '' : ` (${field})`}`;
 }
 
-export function isWriting({ work }: Step): boolean {
-  return effectsOf(work).length > 0;
+export function isWriting(step: Step): boolean {
+  return effectsOf(step.work).length > 0 || (step.writesFiles === true && !isGet(step));
 }
 
 export function isGet({ request }: Step): boolean {

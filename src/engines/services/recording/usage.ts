@@ -8,7 +8,7 @@ import { subjectOf } from '../oracles/outcome.ts';
 import type { DataUsage } from '../plans/service-plan.ts';
 import { effectsOf } from '../schedule.ts';
 import type { Step } from './step.ts';
-import { isGet, isWriting } from './step.ts';
+import { isGet } from './step.ts';
 
 const SESSION_ID = /[\w-]{16,}/g;
 
@@ -41,7 +41,7 @@ export function usageOf(steps: readonly Step[]): DataUsage {
 export function hasMainEffect(step: Step, { incidental }: DataUsage): boolean {
   const changed = changedSubjects(step);
   return (
-    isWriting(step) &&
+    effectsOf(step.work).length > 0 &&
     (changed.length === 0 ||
       changed.some((each) => !incidental.includes(each)) ||
       effectsOf(step.work).some(({ isStubCall }) => isStubCall))

@@ -187,7 +187,7 @@ export class CaseSearch {
     const written = writtenBy(exchangesOf(run.events).filter(({ isSignificant }) => isSignificant));
     // The prelude may have taken what the first request needs.
     if (prelude.length === 0) {
-      if (!hasSucceeded(run, 'A') || written.length === 0)
+      if (!hasSucceeded(run, 'A') || (written.length === 0 && effectsOf(first.work).length > 0))
         throw this.mayBeMemory('the request did not behave as it did in the recording');
       const expected = writtenBy(first.work).filter(
         (name) => changedSubjects(first).includes(name) && !usage?.incidental.includes(name),

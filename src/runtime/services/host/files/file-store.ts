@@ -17,6 +17,8 @@ const { O_APPEND, O_RDWR, O_TRUNC } = constants;
 const RETAINED_CHANGES_MAX = 20_000;
 
 export class FileStore {
+  /** The number of times that an actor has written a file, other than by appending. */
+  writes = 0;
   private readonly view: FileView;
   private readonly monitor: ThreadMonitor;
   private readonly nameOf: (path: string) => string;
@@ -134,6 +136,7 @@ export class FileStore {
     const isStartup = this.restarted.has(owner) && !this.started.has(launch);
     if (isStartup && (use === 'list' || this.startupPaths.has(path))) return;
     const isHousekeeping = use === 'write' && this.isSqliteFile(path, '-wal');
+    this.writes += Number(use === 'write' && !isHousekeeping);
     if (!isHousekeeping) this.addUse(path, this.served.get(owner)?.at(-1) ?? owner, use);
   }
 
