@@ -22,7 +22,9 @@ export function addInitCommand(program: Command, { terminal }: CliContext): void
     .argument('[folder]', 'the folder of the service', '.')
     .option('--print', 'print the draft instead of writing it')
     .action(async (folder: string, flags: { readonly print?: true }) => {
-      const draft = (await import('../init/draft.ts')).draftTestFile(folder);
+      const { draftTestFile } = await import('../../../engines/services/draft/draft.ts');
+      const { ProjectFolder } = await import('../init/project-folder.ts');
+      const draft = draftTestFile(new ProjectFolder(folder));
       if (flags.print === true) return terminal.out.write(draft);
       const path = join(folder, 'quorate.yaml');
       if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) failOnExistingFile(path, folder);

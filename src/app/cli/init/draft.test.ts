@@ -5,9 +5,10 @@ import { Command } from 'commander';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { serviceFileSchema } from '../../../../tools/test-service/file/service-file-schema.ts';
+import { draftTestFile } from '../../../engines/services/draft/draft.ts';
 import { addInitCommand } from '../commands/init.ts';
 import type { CliContext } from '../context.ts';
-import { draftTestFile } from './draft.ts';
+import { ProjectFolder } from './project-folder.ts';
 
 type Files = Readonly<Record<string, string | Buffer>>;
 
@@ -23,7 +24,7 @@ function projectWith(files: Files): string {
   return root;
 }
 
-const draftOf = (files: Files) => serviceFileSchema.parse(parse(draftTestFile(projectWith(files))));
+const draftOf = (files: Files) => serviceFileSchema.parse(parse(draftTestFile(new ProjectFolder(projectWith(files)))));
 
 test.each<[string, Files, object]>([
   ['Express', { ...NODE, 'db/schema.sql': '' }, { service: 'node app.js', postgres: 'db/schema.sql', depth: 'quick' }],
@@ -90,7 +91,9 @@ test('the value of an example stays text', () => {
 });
 
 test('a malformed file is named', () => {
-  expect(draftTestFile(projectWith({ ...NODE, 'compose.yaml': 'services: [' }))).toContain('"compose.yaml" could not');
+  expect(draftTestFile(new ProjectFolder(projectWith({ ...NODE, 'compose.yaml': 'services: [' })))).toContain(
+    '"compose.yaml" could not',
+  );
   expect(() => draftOf({ 'package.json': '{' })).toThrow('package.json could not be parsed');
 });
 

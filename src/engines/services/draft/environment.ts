@@ -1,10 +1,8 @@
 /** Guesses the stores of a project, and maps its variables to those that a service test sets. */
-import { parseEnv } from 'node:util';
-import { STORE_NAMES, STORES, type StoreName } from '../../../runtime/services/stores/catalog.ts';
-import type { Guess, Project } from './project.ts';
+import type { Guess, Project, StoreKind } from './project.ts';
 
 /** Client libraries whose names do not match the address pattern of their store. */
-const CLIENTS: Partial<Record<StoreName, RegExp>> = {
+const CLIENTS: Partial<Record<string, RegExp>> = {
   postgres: /\b(?:pgx?|psycopg2?|asyncpg|lib\/pq)\b/,
   redis: /\b(?:bull(?:mq)?|sidekiq|asynq)\b/,
 };
@@ -37,18 +35,18 @@ const LISTEN_PORT = /^(?:APP|API|HTTP|SERVER)_PORT$/;
 const PLACEHOLDER_SECRET = 'placeholder-secret-for-tests-only';
 
 /** Returns the file that suggested each store. Of several SQL databases, the one with the best evidence wins. */
-export function guessStores(project: Project): Map<StoreName, string> {
+export function guessStores(project: Project): Map<StoreKind, string> {
   const schemes = [...project.variables].map(([name, { value, source }]) => ({
     value: DIALECT.test(name) ? value : schemeOf(value),
     source,
   }));
   const file = guessDatabaseFile(project);
   const embedded = file === undefined ? [] : [{ ...file, value: 'sqlite' }];
-  const stores = new Map<StoreName, string>();
+  const stores = new Map<StoreKind, string>();
   for (const { value, source } of [...project.images, ...schemes, ...project.manifests, ...embedded]) {
-    for (const name of STORE_NAMES.filter((each) => mentions(value, each))) {
-      const hasRival = STORES[name].isSql && [...stores.keys()].some((other) => STORES[other].isSql);
-      if (!hasRival && !stores.has(name)) stores.set(name, source);
+    for (const store of project.storeKinds.filter((each) => mentions(value, each))) {
+      const hasRival = store.isSql && [...stores.keys()].some((other) => other.isSql);
+      if (!hasRival && !stores.has(store)) stores.set(store, source);
     }
   }
   return stores;
@@ -72,8 +70,8 @@ export function guessDatabaseFile(project: Project): Guess | undefined {
 }
 
 /** The values of `.env` may be real secrets, so the draft copies only those of the examples. */
-export function guessVariables(project: Project, stores: readonly StoreName[]): Map<string, Guess> {
-  const local = parseEnv(project.read('.env'));
+export function guessVariables(project: Project, stores: readonly StoreKind[]): Map<string, Guess> {
+  const local = project.localVariables();
   const candidates = new Map<string, Guess>([
     ...settingNames(project),
     ...Object.entries(local).map(([name, value = '']) => [name, { value, source: '.env' }] as const),
@@ -86,7 +84,7 @@ export function guessVariables(project: Project, stores: readonly StoreName[]): 
     const isCopied = project.variables.has(name) && !(name in local);
     const copy = example.replaceAll('$', '$$$$') || (/SECRET(?:_KEY)?$/.test(name) ? PLACEHOLDER_SECRET : undefined);
     const fromStub = stubVariables.find(([, pattern]) => pattern.test(name))?.[2];
-    const value = fromStub ?? referenceFor(name, example, stores) ?? (isCopied ? copy : undefined);
+    const value = fromStub ?? referenceFor(name, example, stores, project.storeKinds) ?? (isCopied ? copy : undefined);
     if (value !== undefined && value !== `$${name}`) variables.set(name, { value, source });
   }
   return variables;
@@ -108,39 +106,42 @@ function settingNames(project: Project): (readonly [string, Guess])[] {
   return [...found, ...implied];
 }
 
-function referenceFor(name: string, example: string, stores: readonly StoreName[]): string | undefined {
+function referenceFor(
+  name: string,
+  example: string,
+  stores: readonly StoreKind[],
+  kinds: readonly StoreKind[],
+): string | undefined {
   if (name === 'PORT' || LISTEN_PORT.test(name)) return '$PORT';
   const scheme = schemeOf(example);
-  const embedded = stores.find((store) => STORES[store].isEmbedded);
+  const embedded = stores.find((store) => store.isEmbedded);
   if (embedded !== undefined && FILE_VARIABLE.test(name) && example !== '')
-    return `${/^(?:sqlite[\w+]*:\/{3}|file:)/.exec(example)?.[0] ?? ''}$${STORES[embedded].urlVariable}`;
+    return `${/^(?:sqlite[\w+]*:\/{3}|file:)/.exec(example)?.[0] ?? ''}$${embedded.urlVariable}`;
   const byScheme = stores.find((store) => store !== embedded && mentions(scheme, store));
   if (byScheme !== undefined) return urlReference(byScheme, scheme);
   const [part, suffix] = Object.entries(SUFFIXES).find(([, pattern]) => pattern.test(name)) ?? [];
   if (suffix === undefined || scheme.startsWith('http')) return /^PG[A-Z]+$/.test(name) ? `$${name}` : undefined;
   const stem = name.replace(suffix, '');
-  const store =
-    STORE_NAMES.find((each) => mentions(stem, each)) ??
-    stores.find((each) => STORES[each].isSql && SQL_STEM.test(stem));
+  const store = kinds.find((each) => mentions(stem, each)) ?? stores.find((each) => each.isSql && SQL_STEM.test(stem));
   if (store === undefined || !stores.includes(store) || store === embedded) return undefined;
-  const { isSql, address } = STORES[store];
+  const { isSql, address } = store;
   if (part === 'URL') return urlReference(store, stem.endsWith('DATASOURCE') ? 'jdbc:' : '');
-  const hasCredentials = store === 'rabbitmq' && part !== 'DATABASE';
+  const hasCredentials = store.name === 'rabbitmq' && part !== 'DATABASE';
   if (isSql || hasCredentials || part === 'HOST' || part === 'PORT') return `$${address.prefix}${part}`;
   // The other stores need no credentials.
   return part === 'PASSWORD' && example !== '' ? '' : undefined;
 }
 
 /** SQLAlchemy selects its driver by the scheme, as in `postgresql+asyncpg`. */
-function urlReference(store: StoreName, scheme: string): string {
-  const { urlVariable, isSql, address } = STORES[store];
+function urlReference(store: StoreKind, scheme: string): string {
+  const { urlVariable, isSql, address } = store;
   if (scheme.startsWith('jdbc:')) return `$JDBC_${urlVariable}`;
   if (!isSql || !scheme.includes('+')) return `$${urlVariable}`;
   return `${scheme}://${'USER:PASSWORD@HOST:PORT/DATABASE'.replaceAll(/\w+/g, (part) => `$${address.prefix}${part}`)}`;
 }
 
-function mentions(text: string, store: StoreName): boolean {
-  return STORES[store].address.pattern.test(text) || CLIENTS[store]?.test(text) === true;
+function mentions(text: string, store: StoreKind): boolean {
+  return store.address.pattern.test(text) || CLIENTS[store.name]?.test(text) === true;
 }
 
 function schemeOf(url: string): string {

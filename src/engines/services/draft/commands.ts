@@ -1,5 +1,4 @@
 /** Guesses the commands of a project from the conventions of its framework. */
-import { posix } from 'node:path';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import type { Guess, Project } from './project.ts';
 
@@ -29,7 +28,7 @@ export function guessService(project: Project): Guess | undefined {
     [project.dependsOn(/\bflask\b/i) && module, `${python} -m flask --app ${application} run --no-reload --port $PORT`],
     [project.find(/^bin\/rails$/), 'bin/rails server --port $PORT --pid $TMPDIR/$PORT.pid'],
     [spring, `java -jar ${spring?.endsWith('pom.xml') ? 'target' : 'build/libs'}/*.jar --server.port=$PORT`],
-    [project.has('go.mod') && main, `go run ${shellQuote(`./${posix.dirname(main ?? '')}`.replace(/\/\.$/, ''))}`],
+    [project.has('go.mod') && main, `go run ${shellQuote(`./${main}`.replace(/\/[^/]*$/, ''))}`],
     [script && 'package.json', scriptCommand(project, script)],
     procfileRule(project, 'web'),
     [entry, `node ${entry}`],

@@ -1,10 +1,9 @@
 /** Renders the draft of a service's test file, with the source of each guess as a comment. */
 import { stringify } from 'yaml';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import { STORE_NAMES, STORES, type StoreName } from '../../../runtime/services/stores/catalog.ts';
 import { guessMigration, guessService, guessWorker } from './commands.ts';
 import { guessDatabaseFile, guessStores, guessStubs, guessVariables } from './environment.ts';
-import { Project } from './project.ts';
+import type { Project, StoreKind } from './project.ts';
 
 const TEST_TEMPLATE = `depth: quick
 
@@ -16,11 +15,10 @@ actions:
 #   oversold: select * from items where stock < 0
 `;
 
-export function draftTestFile(directory: string): string {
-  const project = new Project(directory);
+export function draftTestFile(project: Project): string {
   const [service, stubs, worker] = [guessService(project), guessStubs(project), guessWorker(project)];
   const stores = guessStores(project);
-  if (service === undefined && stores.size === 0) failOnUnknownProject(directory, project);
+  if (service === undefined && stores.size === 0) failOnUnknownProject(project);
   const variables = guessVariables(project, [...stores.keys()]);
   return [
     ...[...project.unreadableFiles].map(
@@ -33,7 +31,9 @@ export function draftTestFile(directory: string): string {
     ...(stubs.size > 0 ? ['stubs:'] : []),
     ...[...stubs].map(([name, { value, source }]) => `  ${line(name, { type: value }, source)}`),
     ...(stubs.has('stripe') ? ['  # TODO: if the service receives events, add webhook: /ITS/PATH to stripe.'] : []),
-    ...(stores.size === 0 ? [`# TODO: add a store (${STORE_NAMES.join(', ')}) or stubs.`] : []),
+    ...(stores.size === 0
+      ? [`# TODO: add a store (${project.storeKinds.map(({ name }) => name).join(', ')}) or stubs.`]
+      : []),
     ...(variables.size > 0 ? ['env:'] : []),
     ...[...variables]
       .sort(([a], [b]) => a.localeCompare(b, 'en'))
@@ -42,10 +42,10 @@ export function draftTestFile(directory: string): string {
   ].join('\n');
 }
 
-function storeLine(project: Project, name: StoreName, source: string): string {
-  if (!STORES[name].isSql) return line(name, true, source);
+function storeLine(project: Project, { name, isSql, isEmbedded }: StoreKind, source: string): string {
+  if (!isSql) return line(name, true, source);
   const migration = guessMigration(project);
-  const file = STORES[name].isEmbedded ? guessDatabaseFile(project) : undefined;
+  const file = isEmbedded ? guessDatabaseFile(project) : undefined;
   const sources = new Set([source, migration?.source, file?.source].filter(Boolean));
   const value = file ? { path: file.value, schema: migration?.value } : (migration?.value ?? true);
   const todo = migration ? '' : '; TODO: name a migration, unless the service creates its tables';
@@ -57,7 +57,7 @@ function line(key: string, value: unknown, source: string): string {
   return `${key}: ${plain.includes('\n') ? JSON.stringify(value) : plain} # guessed from ${source.replaceAll(/\s/g, ' ')}`;
 }
 
-function failOnUnknownProject(directory: string, { unreadableFiles }: Project): never {
+function failOnUnknownProject({ directory, unreadableFiles }: Project): never {
   return fail('input/invalid', {
     message: `no service or store was recognized${[...unreadableFiles].map((path) => `, and ${path} could not be parsed`).join('')}`,
     received: renderReceived(directory),

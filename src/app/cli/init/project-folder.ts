@@ -4,13 +4,9 @@ import { join, posix } from 'node:path';
 import { parseEnv } from 'node:util';
 import { parse as parseYaml } from 'yaml';
 import * as z from 'zod';
+import type { Guess, Project } from '../../../engines/services/draft/project.ts';
 import { isFile } from '../../../runtime/files/find-program.ts';
-
-export interface Guess {
-  readonly value: string;
-  /** The file that suggested the value. */
-  readonly source: string;
-}
+import { STORE_NAMES, STORES } from '../../../runtime/services/stores/catalog.ts';
 
 const MANIFEST =
   /(?:^|\/)(?:requirements[\w./-]*\.txt|pyproject\.toml|Pipfile|Gemfile|go\.mod|pom\.xml|build\.gradle(?:\.kts)?|schema\.prisma)$/;
@@ -28,17 +24,15 @@ const containerSchema = z.object({
 });
 const composeSchema = z.object({ services: z.record(z.string(), containerSchema).default({}) });
 
-export class Project {
-  /** Relative paths, the shallowest first. */
+export class ProjectFolder implements Project {
+  readonly storeKinds = STORE_NAMES.map((name) => ({ ...STORES[name], name }));
   readonly files: readonly string[];
   readonly unreadableFiles = new Set<string>();
   readonly scripts: Readonly<Record<string, string>>;
-  /** The text of each manifest, without comments. */
   readonly manifests: readonly Guess[];
   readonly images: readonly Guess[];
-  /** The variables of the example file, and those of the application's containers. */
   readonly variables = new Map<string, Guess>();
-  private readonly directory: string;
+  readonly directory: string;
 
   constructor(directory: string) {
     this.directory = directory;
@@ -63,11 +57,15 @@ export class Project {
       this.addVariables(parseEnv(this.read(path)), path);
   }
 
+  localVariables(): NodeJS.Dict<string> {
+    return parseEnv(this.read('.env'));
+  }
+
   has(path: string): boolean {
     return existsSync(join(this.directory, path));
   }
 
-  /** A missing file is empty. PowerShell writes UTF-16, as in `pip freeze > requirements.txt`. */
+  /** PowerShell writes UTF-16, as in `pip freeze > requirements.txt`. */
   read(path: string): string {
     const file = join(this.directory, path);
     try {
@@ -83,7 +81,6 @@ export class Project {
     return this.files.find((path) => name.test(path) && (content?.test(this.read(path)) ?? true));
   }
 
-  /** Returns the manifest that names the package. */
   dependsOn(pattern: RegExp): string | undefined {
     return this.manifests.find(({ value }) => pattern.test(value))?.source;
   }
