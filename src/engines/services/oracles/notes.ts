@@ -61,7 +61,7 @@ function isTimestamp({ fields }: Difference): boolean {
 
 /** Two requests that set or delete the same thing may both succeed, since each client gets the state that it asked for. */
 function isIdempotent(
-  { actions }: ServicePlan,
+  { actions, usage }: ServicePlan,
   { outcome }: Pick<ServiceRun, 'outcome'>,
   refusedWith: number,
 ): boolean {
@@ -73,5 +73,8 @@ function isIdempotent(
   const hasArgument = requests.some(
     ({ path, json, form, body }) => path.includes('?') || Object.keys(json ?? form ?? body ?? {}).length > 0,
   );
-  return areCopies && !hasArgument && UNAUTHENTICATED.includes(refusedWith) && outcome?.added.length === 0;
+  const endsSession =
+    UNAUTHENTICATED.includes(refusedWith) ||
+    outcome?.removed.some((item) => usage?.credentials?.includes(subjectOf(item))) === true;
+  return areCopies && !hasArgument && endsSession && outcome?.added.length === 0;
 }

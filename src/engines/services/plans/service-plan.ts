@@ -46,8 +46,10 @@ export interface ServicePlan {
 export interface DataUsage {
   /** Requests only insert into these, as into an audit log. */
   readonly unread: readonly string[];
-  /** Most requests write these, as they do a session. */
+  /** Sessions, and data that several page views write. */
   readonly incidental: readonly string[];
+  /** A request deletes its own token from these. */
+  readonly credentials?: readonly string[];
   /** A difference in these alone is a note. */
   readonly minor: readonly string[];
 }

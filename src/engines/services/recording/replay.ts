@@ -4,6 +4,7 @@ import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
 import { runBackgroundWork, runClient } from '../execution/boot.ts';
 import type { Session } from '../execution/build-request.ts';
+import { buildRequest } from '../execution/build-request.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
 import { readableBody, visibleText } from '../execution/html.ts';
 import { Scheduler } from '../execution/scheduler.ts';
@@ -94,6 +95,7 @@ export class Player {
     for (const process of supervisor.exits.keys()) await supervisor.restart(process);
     await supervisor.probe();
     this.data ??= await readStoredData(supervisor.testbed);
+    const headers = 'method' in request ? Object.values(buildRequest(request, this.session).headers) : [];
     const fileWrites = supervisor.testbed.fileWrites();
     const scheduler = new Scheduler(supervisor, undefined, this.housekeeping);
     const { session, response, problem } = await runClient(scheduler, 'A', [request], this.session);
@@ -127,6 +129,7 @@ export class Player {
       request: { ...request, waitMs, ...expectation },
       status: response?.status,
       cookies: response?.cookies ?? [],
+      headers,
       delta: delta ?? NO_CHANGE,
       writesFiles,
       jobs,

@@ -18,6 +18,8 @@ export interface Step {
   readonly status: number | undefined;
   /** The `Set-Cookie` headers of its response. */
   readonly cookies: readonly string[];
+  /** The values of the headers that it sent. */
+  readonly headers?: readonly string[];
   readonly delta: Delta;
   readonly writesFiles?: boolean;
   /** It did not behave as recorded, so it only prepares later requests. */

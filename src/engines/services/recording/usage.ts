@@ -4,6 +4,7 @@ import { decodeCookie } from '../execution/cookies.ts';
 import { isQuery } from '../findings/conflict.ts';
 import { maskValues } from '../masks.ts';
 import { baseName } from '../oracles/check-inputs.ts';
+import type { Item } from '../oracles/outcome.ts';
 import { subjectOf } from '../oracles/outcome.ts';
 import type { DataUsage } from '../plans/service-plan.ts';
 import { effectsOf } from '../schedule.ts';
@@ -20,10 +21,12 @@ export function usageOf(steps: readonly Step[]): DataUsage {
       ...steps.flatMap(({ delta }) => delta.removed.map(subjectOf)),
     ].map(baseName),
   );
-  const sessions = steps.flatMap(({ delta, cookies }) => {
-    const ids = cookies.flatMap((cookie) => decodeCookie(cookie.replace(/^[^=]*=|;.*/gs, '')).match(SESSION_ID) ?? []);
-    return delta.added.filter(({ row }) => ids.some((id) => JSON.stringify(row).includes(id))).map(subjectOf);
-  });
+  const sessions = steps.flatMap(({ delta, cookies }) =>
+    holdersOf(
+      cookies.map((cookie) => cookie.replace(/^[^=]*=|;.*/gs, '')),
+      delta.added,
+    ),
+  );
   const viewsOf = (subject: string): Set<string> =>
     new Set(
       steps.flatMap((step) =>
@@ -34,6 +37,9 @@ export function usageOf(steps: readonly Step[]): DataUsage {
     unread: changed.filter((subject) => !read.has(baseName(subject))),
     incidental: changed.filter((subject) => sessions.includes(subject) || viewsOf(subject).size > 2),
     minor: [],
+    credentials: steps.flatMap(({ delta, headers = [] }) =>
+      delta.added.length > 0 ? [] : holdersOf(headers, delta.removed),
+    ),
   };
 }
 
@@ -50,4 +56,10 @@ export function hasMainEffect(step: Step, { incidental }: DataUsage): boolean {
 
 export function changedSubjects({ delta }: Step): string[] {
   return [...new Set([...delta.added, ...delta.removed].map(subjectOf))];
+}
+
+/** The tables and keys of the items that contain a token from one of the texts. */
+function holdersOf(texts: readonly string[], items: readonly Item[]): string[] {
+  const ids = texts.flatMap((text) => decodeCookie(text).match(SESSION_ID) ?? []);
+  return items.filter(({ row }) => ids.some((id) => JSON.stringify(row).includes(id))).map(subjectOf);
 }

@@ -79,7 +79,7 @@ class ModelCluster extends SimulatedPrograms {
           return 'log damaged';
         },
       },
-      readTestFile: async () => ({ name: 'quorate.yaml', directory: '/test', document }),
+      readTestFile: async () => ({ name: 'quorate.yaml', directory: '/test', text: '', document }),
       openWallClock: async () => ({ env: {}, setOffset: () => {}, skewedReads: () => model.clockReads ?? 0 }),
       readTemplate: () => '',
       isInstalled: (program) => program !== 'absent',
