@@ -31,7 +31,7 @@ const TITLES: Readonly<Record<Mismatch['kind'] | 'hang', string>> = {
 const NOTES: Readonly<Record<NoteReason, string>> = {
   response: 'only a response differs from the serial orders',
   timestamp: 'only a past time differs',
-  bookkeeping: 'only sessions, or rows that no request reads, differ',
+  bookkeeping: 'only bookkeeping differs',
   idempotent: 'both requests can succeed, which is idempotent',
   'unsent-call': 'a kill can leave an outside call unsent',
   compensated: 'another call may compensate for the fault',

@@ -5,13 +5,14 @@ import { Housekeeping } from '../../../src/engines/services/execution/housekeepi
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
+import { subjectsOf } from '../../../src/engines/services/oracles/outcome.ts';
 import { planCases } from '../../../src/engines/services/plans/cases.ts';
 import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
 import { Player } from '../../../src/engines/services/recording/replay.ts';
 import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
 import { isGet } from '../../../src/engines/services/recording/step.ts';
-import { changedSubjects, usageOf } from '../../../src/engines/services/recording/usage.ts';
+import { usageOf } from '../../../src/engines/services/recording/usage.ts';
 import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence, ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import { Scan } from '../../../src/engines/services/scan/scan.ts';
@@ -297,7 +298,7 @@ async function onEach(
 
 function changedTargets(step: Step): string[] {
   return [
-    ...changedSubjects(step),
+    ...subjectsOf(step.delta),
     ...(step.writesFiles ? ['files'] : []),
     ...new Set(effectsOf(step.work).flatMap(({ isStubCall, target }) => (isStubCall ? target : []))),
   ];

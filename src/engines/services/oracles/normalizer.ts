@@ -36,7 +36,16 @@ export class Normalizer {
       values: variation.valuesOf([...outcome.added, ...outcome.expiring, ...outcome.responses]),
     }));
     const old = variation.valuesOf(references.flatMap(({ removed }) => removed));
-    this.known = textsBySlot([...old, ...samples.flatMap(({ values }) => values)]);
+    const occurrences = groupBy(
+      [...old, ...samples.flatMap(({ values }) => values)],
+      ({ slot, text }) => `${slot} ${text}`,
+    );
+    // A cold run has no repetition, so its random ids are recognized by their slot and length.
+    this.known = textsBySlot(
+      [...occurrences.values()].flatMap((same) =>
+        same.slice(0, 1).filter((value) => same.length > 1 || !variation.resemblesRandom(value)),
+      ),
+    );
     this.learnReferences(
       samples.map(({ newIds, values }) => ({ newIds, slots: textsBySlot(values) })),
       newIdsOf(own),

@@ -40,7 +40,7 @@ export function noteOf(run: Pick<ServiceRun, 'violation' | 'outcome'>, plan: Ser
 
 export function isMinorDifference(difference: Difference, { usage, isAtomic = false }: ServicePlan): boolean {
   return (
-    (isAtomic && isUnsentCall(difference)) ||
+    (isAtomic && (isUnsentCall(difference) || difference.isFromRestart === true)) ||
     isTimestamp(difference) ||
     usage?.minor.includes(subjectOf(difference)) === true
   );

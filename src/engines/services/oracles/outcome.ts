@@ -34,6 +34,8 @@ export interface Outcome extends Delta {
   readonly expiring: readonly Item[];
   readonly responses: readonly Answer[];
   readonly serials: Readonly<Record<string, Table['serials']>>;
+  /** The tables and keys that a killed process wrote while it restarted. */
+  readonly startupWrites?: readonly string[];
   /** The time of day at the start of the run, and at its last work. */
   readonly startMs: number;
   readonly endMs: number;
@@ -51,6 +53,10 @@ export interface Answer extends Item {
 /** The name of a table, a collection, a stub or a family of keys, which is the same in every run. */
 export function subjectOf({ source, resource }: Pick<Item, 'source' | 'resource'>): string {
   return source === resource ? source : maskValues(resource);
+}
+
+export function subjectsOf({ added, removed }: Delta): string[] {
+  return [...new Set([...added, ...removed].map(subjectOf))];
 }
 
 /** The status and the field names of a response, which tell a refusal from a success even if both have the status 200. */

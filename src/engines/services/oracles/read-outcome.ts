@@ -2,6 +2,7 @@
 
 import type { ResponseRow, TestbedData } from '../../../kernel/testbed.ts';
 import { visibleText } from '../execution/html.ts';
+import { maskValues } from '../masks.ts';
 import type { Action, ServicePlan } from '../plans/service-plan.ts';
 import type { Exchange, ServiceRun } from '../schedule.ts';
 import { effectsOf, exchangesOf, labelOf } from '../schedule.ts';
@@ -42,6 +43,7 @@ export function outcomeOf(
     expiring: after.entries.filter(({ expires }) => expires).map(itemOf),
     responses: plan.actions.flatMap((action) => answersOf(action, plan, run.responses, work)),
     serials: Object.fromEntries(Object.entries(after.tables).map(([name, { serials }]) => [name, serials])),
+    startupWrites: startupWritesOf(work),
     startMs,
     // Each step moves the time of day by a millisecond.
     endMs: startMs + (last?.atMs ?? 0) + work.length,
@@ -63,6 +65,14 @@ export function deltaOf(before: StoredData, after: StoredData): Delta {
 /** The order of a list is as incidental as the serial numbers of rows, so each element is an item. */
 function itemsOf(entry: Entry): Item[] {
   return [entry.value].flat().map((value) => itemOf({ ...entry, value }));
+}
+
+function startupWritesOf(work: readonly Exchange[]): string[] {
+  const kill = work.find(({ fault }) => fault === 'kill');
+  const later =
+    kill === undefined ? [] : work.slice(work.indexOf(kill) + 1).filter(({ actor }) => actor === kill.actor);
+  const retry = later.findIndex(({ role }) => role === 'request');
+  return effectsOf(retry < 0 ? later : later.slice(0, retry)).flatMap(({ writes = [] }) => writes.map(maskValues));
 }
 
 function itemOf({ view, key, value, isDocument }: Entry): Item {

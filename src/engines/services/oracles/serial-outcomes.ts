@@ -14,7 +14,7 @@ import type { InexactFields } from './normalizer.ts';
 import { Normalizer } from './normalizer.ts';
 import { isMinorDifference } from './notes.ts';
 import type { Answer, Item, Outcome } from './outcome.ts';
-import { responseShape, subjectOf } from './outcome.ts';
+import { responseShape, subjectOf, subjectsOf } from './outcome.ts';
 import { contentOf, subtract } from './state-difference.ts';
 import type { Repetition } from './variation.ts';
 import { Variation } from './variation.ts';
@@ -146,8 +146,18 @@ export class SerialOutcomes {
     const counts = [undefined, { [actor]: 2 }, ...(hasSucceeded ? [] : [{ [actor]: 0 }])];
     const orders = counts.flatMap((each) => this.ordersOf(sample.schedule, each));
     return this.refine(sample, orders, experiments, (own, references) => {
-      // A restarted process may register itself.
-      const { differences } = closestState(hasSucceeded ? restrictTo(own, references) : own, references, this.isMinor);
+      const once = this.outcomesOf(this.ordersOf(sample.schedule)).map(subjectsOf);
+      const isUsual = (subject: string): boolean => once.every((subjects) => subjects.includes(subject));
+      // A fresh process fills its registries, which is no partial write. A lock that blocks the whole retry is one.
+      const isBlocked = !hasSucceeded && !subjectsOf(own).some(isUsual);
+      const mark = (difference: Difference): Difference => {
+        const subject = subjectOf(difference);
+        return {
+          ...difference,
+          isFromRestart: own.startupWrites?.includes(subject) === true || !(isBlocked || isUsual(subject)),
+        };
+      };
+      const differences = closestState(own, references, (each) => this.isMinor(mark(each))).differences.map(mark);
       return differences.length === 0 ? undefined : { kind: 'partial', differences };
     });
   }
@@ -271,7 +281,7 @@ type Compare = (own: Outcome, references: readonly Outcome[], normalizer: Normal
 
 /** Removes the changes to tables and keys that none of the `others` changes. */
 function restrictTo(outcome: Outcome, others: readonly Outcome[]): Outcome {
-  const subjects = new Set(others.flatMap(({ added, removed }) => [...added, ...removed].map(subjectOf)));
+  const subjects = new Set(others.flatMap(subjectsOf));
   const isKept = (item: Item): boolean => subjects.has(subjectOf(item));
   return { ...outcome, added: outcome.added.filter(isKept), removed: outcome.removed.filter(isKept) };
 }

@@ -11,6 +11,7 @@ import { asTimeMs, Splitter } from './values.ts';
 
 /** A shorter random value may equal another by chance. */
 const TOKEN_LENGTH_MIN = 16;
+const ID_LENGTH_MIN = 8;
 /** A time may be rounded to a second on both sides. */
 export const ROUNDING_MS = 2_000;
 
@@ -52,11 +53,17 @@ export class Variation {
   }
 
   /** Whether the value is like the random ids of its slot, of which two are equal only if one is a copy of the other. */
-  isToken({ slot, text }: Value): boolean {
-    const { texts = [], isPerRun } = this.slots.get(slot) ?? {};
-    if (text.length < TOKEN_LENGTH_MIN || asTimeMs(text) !== undefined || (isPerRun && this.repeatable.has(slot)))
-      return false;
-    return [...texts].some(({ length }) => length === text.length);
+  isToken(value: Value): boolean {
+    const { slot, text } = value;
+    const mayRepeat = this.slots.get(slot)?.isPerRun === true && this.repeatable.has(slot);
+    return text.length >= TOKEN_LENGTH_MIN && !mayRepeat && this.resemblesRandom(value);
+  }
+
+  resemblesRandom({ slot, text }: Value): boolean {
+    const texts = [...(this.slots.get(slot)?.texts ?? [])];
+    return (
+      text.length >= ID_LENGTH_MIN && asTimeMs(text) === undefined && texts.some(({ length }) => length === text.length)
+    );
   }
 
   /** Returns whether it found a field whose structure is random. The outermost goes first, as it changes the inner ones. */

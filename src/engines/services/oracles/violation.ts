@@ -48,6 +48,8 @@ export interface Difference extends Pick<Item, 'source' | 'resource'> {
   readonly serial: Row | undefined;
   /** Empty unless both sides have the row. */
   readonly fields: readonly FieldDifference[];
+  /** For `partial`: a restarted process writes this table or key on its own. */
+  readonly isFromRestart?: boolean;
   /** For `refusal`: no request that succeeds writes such a row. */
   readonly isOnlyOnRefusal?: boolean;
 }

@@ -22,7 +22,10 @@ export function planOfCase(
   };
   if (kind === 'job') return { ...plan, prelude: [], actions: [actionOf('A', [first, ...prelude, second])] };
   if (kind !== 'crash') return plan;
-  const usage = base.usage && { ...base.usage, minor: [...base.usage.unread, ...base.usage.incidental] };
+  const usage = base.usage && {
+    ...base.usage,
+    minor: [...base.usage.unread, ...base.usage.incidental, ...(base.usage.credentials ?? [])],
+  };
   return { ...plan, actions: plan.actions.slice(0, 1), retry: base.retry, isAtomic: true, usage };
 }
 

@@ -7,7 +7,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import { Counter } from '../counter.ts';
 import { maskValues } from '../masks.ts';
-import { subjectOf } from '../oracles/outcome.ts';
+import { subjectOf, subjectsOf } from '../oracles/outcome.ts';
 import { itemDifference } from '../oracles/state-difference.ts';
 import { asTimeMs } from '../oracles/values.ts';
 import { CSRF_NAME } from '../recording/correlator.ts';
@@ -15,7 +15,7 @@ import { statementsOf } from '../recording/operations.ts';
 import type { Field } from '../recording/request-fields.ts';
 import { fieldsOf, rewriteTexts } from '../recording/request-fields.ts';
 import { credentialNames, isGet, isWriting, routeOf, type Step, variablesOf } from '../recording/step.ts';
-import { changedSubjects, hasMainEffect } from '../recording/usage.ts';
+import { hasMainEffect } from '../recording/usage.ts';
 import type { Exchange } from '../schedule.ts';
 import { effectsOf, labelOf } from '../schedule.ts';
 import { affects, isDurable, isOpaque, resourcesOf } from '../search/conflicts.ts';
@@ -154,8 +154,8 @@ class CasePlanner {
         const isRepeated = this.planned.add(key) > 1;
         if (isRepeated && !isMain) return cases;
         const areWrites = isMain && !isRepeated && hasMainEffect(first, usage) && hasMainEffect(second, usage);
-        const isLikely = changedSubjects(first).some(
-          (each) => !usage.incidental.includes(each) && changedSubjects(second).includes(each),
+        const isLikely = subjectsOf(first.delta).some(
+          (each) => !usage.incidental.includes(each) && subjectsOf(second.delta).includes(each),
         );
         const pass = areWrites ? PASS[isLikely ? 'likely' : 'other'] : PASS.incidental;
         return [

@@ -5,7 +5,7 @@ import { isQuery } from '../findings/conflict.ts';
 import { maskValues } from '../masks.ts';
 import { baseName } from '../oracles/check-inputs.ts';
 import type { Item } from '../oracles/outcome.ts';
-import { subjectOf } from '../oracles/outcome.ts';
+import { subjectOf, subjectsOf } from '../oracles/outcome.ts';
 import type { DataUsage } from '../plans/service-plan.ts';
 import { effectsOf } from '../schedule.ts';
 import type { Step } from './step.ts';
@@ -14,7 +14,7 @@ import { isGet } from './step.ts';
 const SESSION_ID = /[\w-]{16,}/g;
 
 export function usageOf(steps: readonly Step[]): DataUsage {
-  const changed = [...new Set(steps.flatMap(changedSubjects))];
+  const changed = [...new Set(steps.flatMap(({ delta }) => subjectsOf(delta)))];
   const read = new Set(
     [
       ...steps.flatMap(({ work }) => work.filter(isQuery).flatMap(({ reads = [] }) => reads.map(maskValues))),
@@ -30,7 +30,7 @@ export function usageOf(steps: readonly Step[]): DataUsage {
   const viewsOf = (subject: string): Set<string> =>
     new Set(
       steps.flatMap((step) =>
-        isGet(step) && changedSubjects(step).includes(subject) ? JSON.stringify(step.request) : [],
+        isGet(step) && subjectsOf(step.delta).includes(subject) ? JSON.stringify(step.request) : [],
       ),
     );
   return {
@@ -45,17 +45,13 @@ export function usageOf(steps: readonly Step[]): DataUsage {
 
 /** Whether the request changed anything but bookkeeping. */
 export function hasMainEffect(step: Step, { incidental }: DataUsage): boolean {
-  const changed = changedSubjects(step);
+  const changed = subjectsOf(step.delta);
   return (
     effectsOf(step.work).length > 0 &&
     (changed.length === 0 ||
       changed.some((each) => !incidental.includes(each)) ||
       effectsOf(step.work).some(({ isStubCall }) => isStubCall))
   );
-}
-
-export function changedSubjects({ delta }: Step): string[] {
-  return [...new Set([...delta.added, ...delta.removed].map(subjectOf))];
 }
 
 /** The tables and keys of the items that contain a token from one of the texts. */

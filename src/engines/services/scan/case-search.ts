@@ -6,10 +6,10 @@ import { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
 import { maskValues } from '../masks.ts';
 import { effectChecks, noteOfEffect, promisesIdempotency } from '../oracles/effects.ts';
+import { subjectsOf } from '../oracles/outcome.ts';
 import { interleavingRequirements } from '../oracles/requirements.ts';
 import type { ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
-import { changedSubjects } from '../recording/usage.ts';
 import type { Exchange, ServiceRun, ServiceSchedule } from '../schedule.ts';
 import { effectsOf, exchangesOf, isFault } from '../schedule.ts';
 import type { SearchEvent } from '../search/events.ts';
@@ -190,7 +190,7 @@ export class CaseSearch {
       if (!hasSucceeded(run, 'A') || (written.length === 0 && effectsOf(first.work).length > 0))
         throw this.mayBeMemory('the request did not behave as it did in the recording');
       const expected = writtenBy(first.work).filter(
-        (name) => changedSubjects(first).includes(name) && !usage?.incidental.includes(name),
+        (name) => subjectsOf(first.delta).includes(name) && !usage?.incidental.includes(name),
       );
       this.needsRestarts ||= !this.restarts && expected.some((name) => !written.includes(name));
     }
