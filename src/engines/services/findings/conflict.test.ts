@@ -106,6 +106,7 @@ test.each<[string, ServiceEvent[]]>([
   ['duplicate effect 1 2', [LOSS, a('update t set n=n+1'), a('update t set n=n+1')]],
   ['none', [LOSS, a('update t set n = 1'), a('update t set n = 1')]],
   ['none', [HOLD, a('insert'), a('insert')]],
+  ['duplicate effect 1 2', [LOSS, ...[1, 2].map((key) => a(`POST /c (key ${key}q7Zr4Tn6w8Lk9Vd3)`, CALL, 'api'))]],
   [
     'deadlock 1 4',
     [

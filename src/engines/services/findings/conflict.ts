@@ -2,7 +2,7 @@
  * Finds the two statements whose conflict best explains a violation. Statements name tables and not rows, so the pair is
  * the most plausible one, and the anomaly is named only if the trace has its whole pattern.
  */
-import { maskValues } from '../masks.ts';
+import { maskTimesAndTokens, maskValues } from '../masks.ts';
 import { baseName } from '../oracles/check-inputs.ts';
 import { differencesOf, errorsOf } from '../oracles/violation.ts';
 import type { Check } from '../plans/service-plan.ts';
@@ -133,10 +133,13 @@ function findDuplicate(
     const { actor, target, text, isStubCall, writes = [] } = exchange;
     const isRepeatable = schedule.deviations.some(isFault) && (INSERT.test(text) || RELATIVE.test(text));
     if (!writes.some((name) => checked.has(name)) || !(isStubCall || isRepeatable)) continue;
-    const key = JSON.stringify([isStubCall ?? actor, target, text]);
-    const first = earlier.get(key);
+    const keys = [JSON.stringify([isStubCall ?? actor, target, text])];
+    // A retry may have a new random idempotency key, which is then the bug.
+    if (isStubCall && schedule.deviations.some(isFault))
+      keys.push(JSON.stringify([actor, target, maskTimesAndTokens(text)]));
+    const first = keys.map((key) => earlier.get(key)).find(Boolean);
     if (first !== undefined) return { anomaly: 'duplicate effect', statements: [first, exchange] };
-    earlier.set(key, exchange);
+    for (const key of keys) earlier.set(key, exchange);
   }
   return undefined;
 }

@@ -18,6 +18,7 @@ type NewIds = ReadonlyMap<string, ReadonlySet<string>>;
 
 export class Normalizer {
   private readonly variation: Variation;
+  private readonly tokens: ReadonlySet<string>;
   private readonly startMs: number;
   private readonly toleranceMs: number;
   /** The values that some reference has, by slot. */
@@ -29,6 +30,11 @@ export class Normalizer {
   constructor(variation: Variation, references: readonly Outcome[], own: Outcome) {
     const all = [own, ...references];
     this.variation = variation;
+    this.tokens = new Set(
+      [...variation.slots].flatMap(([slot, { field, texts }]) =>
+        [...texts].filter((text) => variation.isToken({ field, slot, text })),
+      ),
+    );
     this.startMs = Math.min(...all.map(({ startMs }) => startMs));
     this.toleranceMs = Math.max(...all.map(({ endMs }) => endMs)) - this.startMs + ROUNDING_MS;
     const samples = references.map((outcome) => ({
@@ -118,6 +124,8 @@ export class Normalizer {
     const isKnown = this.known.get(slot)?.has(text) === true;
     const varying = this.variation.slots.get(slot);
     const isNewId = ids.includes(text) || (!isKnown && serials.some((serial) => newIds.get(serial)?.has(text)));
+    // A longer text moves a known token to another slot.
+    if (varying === undefined && !isKnown && this.tokens.has(text)) return markId('token', text);
     if (varying === undefined) return isNewId ? markId(slot, text) : text;
     const timeMs = asTimeMs(text);
     if (movesWithClock(varying) && timeMs !== undefined) return this.relativeTime(timeMs, varying.texts);

@@ -32,8 +32,12 @@ export function fieldsToRemember({ violation, outcome }: ServiceRun, { usage }: 
   const differences = differencesOf(violation).filter(({ source }) => source !== RESPONSES);
   // An error or a wrong response names no data, so the changes of the run stand in.
   const changes = differences.length > 0 || !outcome ? differences : itemDifference(outcome.added, outcome.removed);
+  const isIncidental = (subject: string): boolean => usage?.incidental.includes(subject) === true;
   const tables = [...groupBy(changes, subjectOf)]
-    .filter(([subject]) => differences.length > 0 || !usage?.incidental.includes(subject))
+    .filter(
+      ([subject]) =>
+        !isIncidental(subject) || (differences.length > 0 && differences.map(subjectOf).every(isIncidental)),
+    )
     .map(([subject, group]) => {
       const names = [ROW_COUNT, ...group.flatMap(({ fields }) => fields.map(({ name }) => name))];
       return [subject, Object.fromEntries(names.map((name) => [name, null]))];

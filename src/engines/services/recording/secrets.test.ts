@@ -34,6 +34,7 @@ test('variables, words and the values of the test file are no secrets', () => {
     title: 'Plans for 2026',
     due: '2026-12-01',
     amount: 1_250,
+    is_private: '0',
     password: 'from-the-file',
     token: '$token_1',
   };

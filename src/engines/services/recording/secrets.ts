@@ -10,6 +10,8 @@ import { fieldsOf, rewriteTexts } from './request-fields.ts';
 /** A shorter value may be ordinary data in another field. */
 const DISTINCTIVE_LENGTH_MIN = 8;
 const OPAQUE_LENGTH_MIN = 6;
+/** A field such as `is_private` has a secret's name, but too few values to be one. */
+const FLAG = /^(?:.{0,2}|true|false|yes|off|null)$/i;
 const TOKEN = /[A-Za-z\d][\w+=-]{11,}/g;
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const VARIABLE = /\$\$|\$\{\w+\}|\$[A-Za-z_]\w*/g;
@@ -78,7 +80,7 @@ export class OpaqueValues {
     return [
       ...secrets.map((text) => ({ text, field, isSecret: true })),
       ...opaque.map((text) => ({ text, field, isSecret: mayAuthenticate(text) })),
-    ].filter(({ text }) => text !== '' && !this.isPublic(text));
+    ].filter(({ text }) => !FLAG.test(text) && !this.isPublic(text));
   }
 }
 
