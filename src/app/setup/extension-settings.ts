@@ -66,7 +66,7 @@ export function extensionSettings(
         ...runWarnings,
         ...run.filter(isDirectory).map((folder) => `Name a file in ${folder}, relative to that folder.`),
         `To allow a folder, ask the user to change the setting "${RUN_SETTING}" ${location}.`,
-        ...inShell('quorate test FILE'),
+        ...inShell('quorate test FILE or quorate scan RECORDING'),
       ].join(' '),
     },
   };
