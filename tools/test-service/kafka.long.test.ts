@@ -1,7 +1,6 @@
 /** Verdicts on a consumer with librdkafka, which gives up its session after a long jump of the clock. */
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { IS_FULL_SIZE } from '../../scripts/testdata/test-size.ts';
 import { installClients } from '../../src/runtime/services/stores/testdata/broker-clients.ts';
 import { run } from './testdata/project.ts';
 
@@ -29,7 +28,7 @@ function search(MODE: string, keys: object, input = {}) {
   return run({ ...common, ...keys }, { depth: 'quick', ...input }, { 'consumer.py': CONSUMER });
 }
 
-describe.runIf(IS_FULL_SIZE)('Kafka', () => {
+describe('Kafka', () => {
   test('the clock does not cause a redelivery', async () => {
     const { findings, exercised } = await search('no commit', { never: { twice: 'twice.ts' } }, { schedules: 1 });
     expect(findings).toEqual([]);

@@ -2,7 +2,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
 import { callerIn, projectWith, scanIn } from '../testdata/project.ts';
 import type { ScanFinding } from './schema.ts';
 
@@ -74,7 +73,7 @@ test('a fault duplicates or loses an effect only if the request promised otherwi
     ['duplicate-effect', 'POST /charges with a fault'],
     ['lost-effect', 'POST /receipts with a fault'],
   ]);
-  for (const finding of IS_FULL_SIZE ? findings : []) expect(await replay(directory, finding)).toBe('violated');
+  for (const finding of findings) expect(await replay(directory, finding)).toBe('violated');
   expect((await scanIn(projectWith({ ...PAYMENTS, env: { FIXED: 1 } }, FILES))).verdict).toBe('holds');
 });
 

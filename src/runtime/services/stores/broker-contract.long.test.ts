@@ -42,7 +42,7 @@ let testbed: Testbed;
 let command: readonly string[];
 let isRunning = false;
 
-describe.runIf(IS_FULL_SIZE).each(BROKERS)('$store', ({ store, view, place, done, points }) => {
+describe.each(BROKERS)('$store', ({ store, view, place, done, points }) => {
   let commands: ReturnType<typeof installClients>;
   beforeAll(async () => {
     const project = new StoreProject();
@@ -67,7 +67,7 @@ describe.runIf(IS_FULL_SIZE).each(BROKERS)('$store', ({ store, view, place, done
     expect(await new Promise((resolve) => testbed.publish('A', message, resolve))).toBeUndefined();
   };
 
-  describe.each(LANGUAGES)('%s', (language) => {
+  describe.each(IS_FULL_SIZE ? LANGUAGES : LANGUAGES.slice(0, 1))('%s', (language) => {
     beforeAll(async () => {
       command = commands[language];
       await testbed.recreate();

@@ -12,7 +12,7 @@ const FATES: readonly (readonly [Fate, hasEffect: boolean, isAcknowledged: boole
   ['lose-response', true, false],
   ['error', false, false],
 ];
-const SUITES = STORE_NAMES.filter((name) => IS_FULL_SIZE || !CONTRACTS[name].isOptional).flatMap((name) =>
+const SUITES = STORE_NAMES.flatMap((name) =>
   Object.entries({ '': {}, ...(IS_FULL_SIZE && CONTRACTS[name].variants) }).map(
     ([label, variant]) =>
       [

@@ -2,7 +2,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Collection, MongoClient } from 'mongodb';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { IS_FULL_SIZE } from '../../../../../scripts/testdata/test-size.ts';
 import type { Fate, Reply, Testbed } from '../../../../kernel/testbed.ts';
 import { proxiedUrl, StoreProject } from '../testdata/store-project.ts';
 
@@ -10,7 +9,7 @@ let testbed: Testbed;
 let client: MongoClient;
 let counters: Collection<{ n: number }>;
 
-describe.runIf(IS_FULL_SIZE)('MongoDB', () => {
+describe('MongoDB', () => {
   beforeAll(async () => {
     const project = new StoreProject();
     testbed = await project.open('mongodb', undefined);

@@ -2,7 +2,6 @@
 import { execSync } from 'node:child_process';
 import { type ChannelModel, type ConfirmChannel, connect, type Message } from 'amqplib';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { IS_FULL_SIZE } from '../../../../../scripts/testdata/test-size.ts';
 import type { Testbed } from '../../../../kernel/testbed.ts';
 import { directUrl, proxiedUrl, StoreProject } from '../testdata/store-project.ts';
 
@@ -10,7 +9,7 @@ const TO_DEAD = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'de
 let testbed: Testbed;
 let channel: ConfirmChannel;
 
-describe.runIf(IS_FULL_SIZE)('RabbitMQ', () => {
+describe('RabbitMQ', () => {
   beforeAll(async () => {
     const project = new StoreProject();
     testbed = await project.open('rabbitmq', undefined);

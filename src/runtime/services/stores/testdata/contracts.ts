@@ -6,8 +6,6 @@ import { type Connect, scriptClient } from './script-client.ts';
 import { RABBITMQ_CONTRACT } from '../rabbitmq/testdata/contract.ts';
 
 interface Contract {
-  /** The server is not installed in CI, so the contract runs only with FULL_TESTS=1. */
-  readonly isOptional?: true;
   /** Further runs with FULL_TESTS=1, with another client or setup. */
   readonly variants?: Readonly<Record<string, { readonly connect?: Connect; readonly setup?: string }>>;
   readonly schema?: string;

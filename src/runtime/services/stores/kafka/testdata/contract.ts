@@ -2,7 +2,6 @@
 import kafkajs, { type Admin, type Kafka } from 'kafkajs';
 
 export const KAFKA_CONTRACT = {
-  isOptional: true,
   setup: 'create jobs 2; create empty 1; create done 1; send jobs 0 first; send jobs 1 é; send done 0 old; commit done 1',
   reads: ['read jobs', 'read empty', 'read done'],
   writes: ['send jobs 0 new', 'send empty 0 new', 'send jobs 1 compressed gzip'],

@@ -17,7 +17,6 @@ export const connectMongoDb: Connect = async (url) => {
 };
 
 export const MONGODB_CONTRACT = {
-  isOptional: true,
   variants: { PyMongo: { connect: scriptClient('python3', new URL('client.py', import.meta.url)) } },
   setup: commands(
     index({ n: 1 }),

@@ -2,7 +2,6 @@
 import { type ChannelModel, type ConfirmChannel, connect } from 'amqplib';
 
 export const RABBITMQ_CONTRACT = {
-  isOptional: true,
   setup: 'assertQueue jobs; assertQueue audit; assertQueue empty; assertExchange shop topic; bindQueue jobs shop #; bindQueue audit shop paid; publish shop paid first; publish shop new é',
   reads: ['peek jobs', 'peek audit', 'peek empty', 'peek added'],
   writes: ['publish shop paid both', 'publish shop new one', 'publish  empty direct'],
