@@ -15,7 +15,7 @@ export default {
         'bench/outside-specifications.ts',
         'e2e/run.ts',
         'scripts/{answer-tokens,build,codegen,count-reporter,compare-tlc-regression,compare-with-tlc,evaluate-harness,evaluate-logs}.ts',
-        'scripts/{mutate,smoke,smoke-portable}.ts',
+        'scripts/{install-broker-clients,mutate,run-affected,smoke,smoke-portable}.ts',
         'scripts/mutate/{runner,test-hooks}.ts',
         'e2e/released/{record,record-fields}.ts',
         'src/render/diagrams/browser/main.ts',

@@ -6,18 +6,15 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
-const TESTS = `let attempts = 0;
-  test('steady', { retry: 4 }, () => {});
-  test('racy', { retry: 4 }, () => expect(++attempts).toBe(3));
-  test('broken', { retry: 1 }, () => expect(1).toBe(2));`;
 
-test('a run ends with the tests that failed or passed only on a retry, and then the counts', () => {
+test.each([
+  ["test.skip('b', () => {})", 'skipped: a.test.mjs > b\n1 passed, 0 failed, 1 skipped'],
+  ["test('b', () => expect(1).toBe(2))", 'failed: a.test.mjs > b\n1 passed, 1 failed, 0 skipped'],
+])('a run names %s, and ends with the counts', (source, expected) => {
   const cwd = mkdtempSync(join(tmpdir(), 'quorate-reporter-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  writeFileSync(join(cwd, 'a.test.mjs'), TESTS);
+  writeFileSync(join(cwd, 'a.test.mjs'), `test('a', () => {}); ${source}`);
   const args = ['run', '--globals', '--reporter', `${ROOT}scripts/count-reporter.ts`];
   const { stdout } = spawnSync(process.execPath, [`${ROOT}node_modules/vitest/vitest.mjs`, ...args], { cwd });
-  expect(String(stdout)).toBe(
-    '\npassed only on a retry: a.test.mjs > racy (attempt 3)\nfailed: a.test.mjs > broken\n2 passed, 1 failed\n',
-  );
+  expect(String(stdout)).toBe(`\n${expected}\n`);
 });

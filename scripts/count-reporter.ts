@@ -1,24 +1,33 @@
-/**
- * Ends a test run with the tests that failed or passed only on a retry, which may hide a race, and then with the
- * counts. `.ci/run` collects the retried tests by their prefix.
- */
+/** Ends a test run with the slow files of the fast project, the skipped and failed tests, and the counts. */
 import type { Reporter, TestModule } from 'vitest/node';
+
+/** Only reported, because durations depend on the load of the machine. */
+const SLOW_FILE_MS = 3_000;
 
 export class CountReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly unknown[]): void {
     const tests = modules.flatMap((module) => [...module.children.allTests()]);
-    const count = (state: string): number => tests.filter((test) => test.result().state === state).length;
+    const linesOf = (state: string): string[] =>
+      tests
+        .filter((test) => test.result().state === state)
+        .map((test) => `${state}: ${test.module.relativeModuleId} > ${test.fullName}`);
+    const [passed, skipped, failed] = [linesOf('passed'), linesOf('skipped'), linesOf('failed')];
     const suites = modules.flatMap((module) => [module, ...module.children.allSuites()]);
-    const failedSuites = suites.filter((suite) => suite.errors().length > 0).length;
-    const failed = count('failed') + failedSuites + unhandledErrors.length;
-    for (const test of tests) {
-      const { flaky = false, retryCount = 0 } = test.diagnostic() ?? {};
-      const name = `${test.module.relativeModuleId} > ${test.fullName}`;
-      if (test.result().state === 'failed') process.stdout.write(`\nfailed: ${name}`);
-      if (flaky) process.stdout.write(`\npassed only on a retry: ${name} (attempt ${retryCount + 1})`);
-    }
-    const skipped = count('skipped') === 0 ? '' : `\n${count('skipped')} skipped`;
-    process.stdout.write(`${skipped}\n${count('passed')} passed, ${failed} failed\n`);
+    const failures =
+      failed.length + suites.filter((suite) => suite.errors().length > 0).length + unhandledErrors.length;
+    const fast = modules.filter(({ project }) => project.name === 'fast');
+    const slow = fast.filter((module) => module.diagnostic().duration > SLOW_FILE_MS);
+    const lines = [
+      ...slow.map(
+        (module) => `slow: ${module.relativeModuleId} (${Math.round(module.diagnostic().duration / 1000)} s)`,
+      ),
+      // A name filter or an early stop skips most tests.
+      ...(failures > 0 || modules[0]?.project.config.testNamePattern ? [] : skipped),
+      ...(fast.length === modules.length ? ['not run: *.long.test.ts and *.realtime.test.ts (npm run test:long)'] : []),
+      ...failed,
+      `${passed.length} passed, ${failures} failed, ${skipped.length} skipped`,
+    ];
+    process.stdout.write(`\n${lines.join('\n')}\n`);
   }
 }
 

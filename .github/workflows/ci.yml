@@ -5,15 +5,20 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      all:
+        description: Run every test at full size, whatever has passed before.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 jobs:
-  # Static checks, all tests and the end-to-end tests. Some of them need Linux.
+  # Static checks, the fast tests, and the other tests whose inputs have changed. Some of them need Linux.
   full:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: ${{ inputs.all && 180 || 60 }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -26,7 +31,15 @@ jobs:
         with:
           go-version: stable
           cache: false
-      - run: .ci/run
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/quorate-ci/results
+          key: test-results-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: test-results-
+      - if: ${{ !inputs.all }}
+        run: .ci/run
+      - if: ${{ inputs.all }}
+        run: FULL_TESTS=1 npm run test:all
 
   platforms:
     strategy:
