@@ -8,22 +8,17 @@ const REAL_TIME = testFiles('.realtime');
 const PACKAGES = '**/node_modules/**';
 
 /** Long files that test development tools, benchmark fixtures or detection rates. They run only with `FULL_TESTS=1`. */
-const FULL_SIZE_ONLY = [
-  'bench/protocols/scenarios.long.test.ts',
-  'scripts/build/crlf-checkout.long.test.ts',
-  'scripts/mutate/test-mutants.long.test.ts',
-  'src/app/evals/baselines/baselines.long.test.ts',
-  'src/engines/simulator/calibration/*.long.test.ts',
-  'tools/test-implementation/seeded-bugs.long.test.ts',
-];
+const FULL_SIZE_ONLY = testFiles('.full.long');
 
 /**
  * The slowest files start first, so that none of them runs alone at the end; a fresh clone has no recorded durations.
- * Those that mostly wait lead, because CI still runs the fast tests at that point.
  */
 const SLOWEST = [
   'scripts/example-commands.long.test.ts',
-  'scripts/docs.long.test.ts',
+  'scripts/docs/transcripts.long.test.ts',
+  'scripts/docs/service-transcripts.long.test.ts',
+  'src/runtime/services/stores/contract.long.test.ts',
+  'src/runtime/services/stores/broker-contract.long.test.ts',
   'src/runtime/sweeps/queue.long.test.ts',
   'src/app/mcp/built-package.long.test.ts',
   'src/app/evals/answer-keys.long.test.ts',

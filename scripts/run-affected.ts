@@ -11,6 +11,7 @@ import { startVitest } from 'vitest/node';
 import { generateModules } from './codegen/generated-modules.ts';
 import { Results } from './selection/results.ts';
 import { ALWAYS_RUN } from './selection/rules.ts';
+import { IS_FULL_SIZE } from './testdata/test-size.ts';
 
 const CACHE = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'quorate-ci/results');
 const E2E = 'e2e/run.ts';
@@ -37,6 +38,7 @@ else throw new Error(`unknown job ${job}; expected long, realtime, e2e, smoke, l
 
 function isSelected(entry: string): boolean {
   if (filters.length > 0 && !filters.some((filter) => entry.includes(filter))) return false;
+  if (!IS_FULL_SIZE && entry.includes('.full.')) return false;
   return flags.all === true || ALWAYS_RUN.test(entry) || !results.hasPassed(entry);
 }
 
@@ -44,6 +46,7 @@ async function runProject(project: string): Promise<void> {
   const files = entries.filter((path) => path.endsWith(`.${project}.test.ts`));
   const selected = files.filter(isSelected);
   print(`${selected.length} of ${files.length} ${project} test files are selected`);
+  if (!IS_FULL_SIZE) for (const path of files) if (path.includes('.full.')) print(`needs FULL_TESTS=1: ${path}`);
   if (selected.length === 0) return;
   // Many long tests wait for processes and servers, so an extra worker keeps the cores busy.
   const maxWorkers = project === 'long' ? availableParallelism() + 1 : 1;

@@ -1,7 +1,6 @@
 /** Tool calls with the results that a release returned, reduced to their facts. */
 
 import { fileURLToPath } from 'node:url';
-import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
 import { confinedTo } from '../../src/runtime/files/find-program.ts';
 import { createPrograms } from '../../src/runtime/programs/programs.ts';
 import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
@@ -43,15 +42,10 @@ export async function recordCall(recorded: RecordedCall): Promise<RecordedCall> 
   return { ...recorded, gives: factsOf(Object.fromEntries(fields)) ?? {} };
 }
 
-/** `test_implementation` runs processes on the real clock, so its calls are retried. */
-export async function callChanges(
-  recorded: RecordedCall,
-  retries: number = recorded.call === 'test_implementation' ? REAL_TIME.retry : 0,
-): Promise<string[]> {
-  const changes = factChanges(
+export async function callChanges(recorded: RecordedCall): Promise<string[]> {
+  return factChanges(
     recorded.gives ?? {},
     await resultOf(recorded),
     `${recorded.call} ${JSON.stringify(recorded.with)}`,
   );
-  return changes.length > 0 && retries > 0 ? callChanges(recorded, retries - 1) : changes;
 }

@@ -2,16 +2,21 @@
 import { describe, expect, test } from 'vitest';
 import { type Fact, factChanges, factsOf } from './facts.ts';
 import { callChanges, type RecordedCall } from './recorded-calls.ts';
-import { compareWithAccepted, covers, RELEASES, read } from './releases.ts';
+import { compareWithAccepted, covers, REAL_TIME_TOOL, RELEASES, read } from './releases.ts';
 import type { Direction, Shape } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
 import { currentSurface, type Surface, surfaceChanges } from './surface.ts';
 
 test.each(RELEASES)('everything that release %s offered still works', async (release) => {
   const changes = surfaceChanges(read<Partial<Surface>>(`${release}/surface.yaml`), await currentSurface());
-  for (const call of read<RecordedCall[]>(`${release}/answers.yaml`)) changes.push(...(await callChanges(call)));
-  // `fields.test.ts` checks the other entries.
-  const outcome = compareWithAccepted(release, changes, (change) => !change.startsWith('fields '));
+  for (const call of read<RecordedCall[]>(`${release}/answers.yaml`))
+    if (call.call !== REAL_TIME_TOOL) changes.push(...(await callChanges(call)));
+  // Other files check the remaining entries.
+  const outcome = compareWithAccepted(
+    release,
+    changes,
+    (change) => !change.startsWith('fields ') && !change.startsWith(`${REAL_TIME_TOOL} {`),
+  );
   expect(outcome).toEqual({ unaccepted: [], obsolete: [] });
 });
 

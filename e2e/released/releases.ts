@@ -36,3 +36,6 @@ export function covers(change: string, line: string): boolean {
   const parts = change.split('*').map((part) => part.replace(/[.?+^$()[\]{}|\\/]/g, '\\$&'));
   return new RegExp(`^${parts.join('.*')}$`).test(line);
 }
+
+/** This tool runs processes on the real clock, so real-time tests replay its calls. */
+export const REAL_TIME_TOOL = 'test_implementation';

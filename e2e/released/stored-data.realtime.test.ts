@@ -8,7 +8,6 @@ import { Readable } from 'node:stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
-import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
 import { loadScenarioFile } from '../../src/app/cli/commands/scenario-file.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
 import { loadTestFile } from '../../tools/test-implementation/modes/servers/load-test-file.ts';
@@ -70,7 +69,7 @@ test('a half-finished sweep keeps its finished jobs and runs the rest', async ()
   expect(isStored.slice(1)).toEqual([true, false, false]);
 });
 
-test('a saved test result replays with its program, options and faults', REAL_TIME, async () => {
+test('a saved test result replays with its program, options and faults', async () => {
   const saved = JSON.parse(read('test-result.json'));
   const result = JSON.parse(await quorate('test --replay test-result.json --json'));
   // A replayed fault is aimed at the node that acknowledged last, so its links can be mirrored.

@@ -46,7 +46,7 @@ export const AREAS: readonly Area[] = [
     sources:
       /^src\/engines\/harness\/(checks\/|causality)|^tools\/test-implementation\/(check-|explain-by-client|requirements|.*verdict)/,
     tests: /^(src\/engines\/harness\/|tools\/test-implementation\/(?!tool))/,
-    excludedTests: /\/seeded-bugs\.long\.test\.ts$/,
+    excludedTests: /\/seeded-bugs\.full\.long\.test\.ts$/,
   },
   {
     name: 'services',

@@ -41,8 +41,8 @@ export const SERVICE_ENTRY_POINTS = [
   'src/runtime/services/open-testbeds.ts',
 ];
 
-/** The tests that run a service have the word in their path. The end-to-end tests and the released files include services. */
-export const SERVICE_TESTS = /service|^e2e\//;
+/** The tests that run a service have the word in their path. The end-to-end tests and the examples include services. */
+export const SERVICE_TESTS = /service|^e2e\/|example-commands/;
 
 /** The released calls run even if they have a recorded pass. */
 export const ALWAYS_RUN = /^e2e\/released\/(?:released|fields)\./;

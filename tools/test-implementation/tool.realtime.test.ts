@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
 import { createPrograms } from '../../src/runtime/programs/programs.ts';
 import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
@@ -49,7 +48,7 @@ function script(name: string, text: string): string {
   return path;
 }
 
-describe('programs', REAL_TIME, () => {
+describe('programs', () => {
   test('a correct Python node holds, even while its leader is paused', async () => {
     const outcome = await tryProgram(['./single_leader.py'], { faults: ['pause'], seconds: 3 });
     expect(outcome).toMatchObject({ ok: true, value: { verdict: 'holds', findings: [] } });
@@ -104,7 +103,7 @@ describe('programs', REAL_TIME, () => {
   });
 });
 
-describe('servers with a client program', REAL_TIME, () => {
+describe('servers with a client program', () => {
   const commands = {
     server: ['./store-server.mjs', '{port}', '{folder}'],
     client: ['./store-client.mjs', '{address}'],

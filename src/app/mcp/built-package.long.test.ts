@@ -10,7 +10,6 @@ import { fileURLToPath } from 'node:url';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
-import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
 import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
 import { registry } from '../../../tools/index.ts';
 import { BASES } from '../../kernel/verdict.ts';
@@ -56,7 +55,7 @@ interface Call {
 const PROGRAM_CALLS: readonly Omit<Call, 'tool'>[] = [
   {
     title: 'a correct program',
-    input: { mode: 'real', program: ['./unreplicated.mjs'], workload: 'echo', nodes: 1, faults: [], seconds: 1 },
+    input: { program: ['./unreplicated.mjs'], workload: 'echo', nodes: 1, faults: [], schedules: 5, seed: 1 },
     expected: { verdict: 'holds' },
   },
   { title: 'a program outside the allowed directory', input: { program: ['/bin/cat'] }, fails: 'program/not_allowed' },
@@ -91,7 +90,7 @@ describe.each(TRANSPORTS)('%s', (transport) => {
       });
 
       for (const call of CALLS)
-        test(`${call.tool.name}: ${call.title}`, call.tool.startsPrograms === true ? REAL_TIME : {}, async () => {
+        test(`${call.tool.name}: ${call.title}`, async () => {
           const result = await client().callTool(call.tool.name, call.input);
           if (call.fails === undefined) await checkResult(call, format, expectSuccess(result));
           else expectFailure(result, call.fails);

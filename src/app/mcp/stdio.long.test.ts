@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
 import { bundle } from '../../runtime/threads/testdata/bundle.ts';
 import { LINE_BYTES_MAX } from './line-guard.ts';
 import { type ChildServer, startChild } from './testdata/child-server.ts';
@@ -148,9 +147,9 @@ describe('shutdown', () => {
     expect(server.stderr()).toBe('');
   });
 
-  test.each(['SIGTERM', 'SIGINT'] as const)('on %s lets the call in flight finish first', REAL_TIME, async (signal) => {
+  test.each(['SIGTERM', 'SIGINT'] as const)('on %s lets the call in flight finish first', async (signal) => {
     const { call, until, notifications } = await open();
-    const response = call(1, 'compute_slowly', { million_steps: 20 });
+    const response = call(1, 'ignore_everything', { duration_ms: 500 });
     await until(() => notifications.length > 0);
     server.child.kill(signal);
     expect(await response).toMatchObject({ result: { structuredContent: { summary: 'finished' } } });

@@ -1,6 +1,5 @@
 /** Scenarios on real processes in roles. */
 import { expect, test } from 'vitest';
-import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
 import { createPrograms } from '../../../src/runtime/programs/programs.ts';
 import { toolCaller } from '../../testdata/tool-caller.ts';
 import type { TestReport } from '../../testing/schema.ts';
@@ -11,7 +10,7 @@ const ADD = { do: 'request', node: 'coordinator', body: { type: 'add', element: 
 test.each([
   ['--v2', 'holds'],
   ['--v2 --forgetful', 'violated'],
-])('a store is stopped, started and upgraded to %s: %s', REAL_TIME, async (flags, verdict) => {
+])('a store is stopped, started and upgraded to %s: %s', async (flags, verdict) => {
   const store = { program: './node.mjs', clients: false, upgrade: `./node.mjs ${flags}` };
   const directory = projectWith({ roles: { coordinator: { program: './node.mjs' }, store } });
   const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' });

@@ -4,12 +4,11 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtProgram } from '../../../../scripts/build/testdata/built-program.ts';
-import { REAL_TIME } from '../../../../scripts/testdata/real-time.ts';
 import { runQuorate } from './testdata/run-quorate.ts';
 
 const GOSSIP = ['--bin', resolve('src/engines/harness/testdata/run-node.mjs'), 'gossip.mjs', 'createGossip'];
 
-test('runs a copied Maelstrom command, and omits the machine-readable replay schedule', REAL_TIME, async () => {
+test('runs a copied Maelstrom command, and omits the machine-readable replay schedule', async () => {
   const options = [
     '--nodes',
     'n1,n2',

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { builtProgram } from '../../../../scripts/build/testdata/built-program.ts';
-import { REAL_TIME } from '../../../../scripts/testdata/real-time.ts';
 
 const program = join(await builtProgram(), 'quorate.mjs');
 
@@ -23,7 +22,7 @@ function inExample(name: string, steps: readonly object[]) {
 
 const WRITE = { do: 'write', node: 'n0', key: 1, value: 5, outcome: 'ok' };
 
-test('held messages prove a stale read on real nodes, and the saved result replays', REAL_TIME, () => {
+test('held messages prove a stale read on real nodes, and the saved result replays', () => {
   const { folder, run } = inExample('register', [
     WRITE,
     { do: 'hold', from: 'n0', type: 'store' },
@@ -39,7 +38,7 @@ test('held messages prove a stale read on real nodes, and the saved result repla
   expect(run('--replay', 'result.json').stdout).toContain('6. read key 1 at n2: ok 5');
 });
 
-test('a scenario runs on the servers of ./quorate.yaml, and accepts kill for crash', REAL_TIME, () => {
+test('a scenario runs on the servers of ./quorate.yaml, and accepts kill for crash', () => {
   const { run } = inExample('server', [
     WRITE,
     { do: 'partition', groups: [['n2']] },

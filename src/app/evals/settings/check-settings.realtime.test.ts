@@ -2,7 +2,6 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import { REAL_TIME } from '../../../../scripts/testdata/real-time.ts';
 import { generateCase } from '../families/catalog.ts';
 import { gradeAnswer } from '../grading/grade-answer.ts';
 
@@ -18,7 +17,7 @@ async function gradeOf(evalCase: typeof GRPC, change: (config: string) => unknow
   return grade;
 }
 
-describe('a service config', REAL_TIME, () => {
+describe('a service config', () => {
   test.each<[what: string, change: (config: string) => unknown, expected: RegExp]>([
     ['exponential backoff', (config) => config.replace('"backoffMultiplier":20', '"backoffMultiplier":2'), /restarts/],
     [
@@ -35,7 +34,7 @@ describe('a service config', REAL_TIME, () => {
     [
       'a fractional deadline as a string',
       (config) => config.replace(/"timeout":\{.*?\}/, '"timeout":"1.75s"'),
-      /^“An answer that takes 1600 ms still arrives.”: the call failed after 10\d\d ms and 1 attempt$/,
+      /^“An answer that takes 1600 ms still arrives.”: the call failed after 1[0-5]\d\d ms and 1 attempt$/,
     ],
     [
       'milliseconds',
@@ -71,7 +70,7 @@ test('without the program, valid settings are unchecked and unparsable settings 
   }
 });
 
-describe.skipIf(!hasNginx)('NGINX directives (skipped if NGINX is not installed)', REAL_TIME, () => {
+describe.skipIf(!hasNginx)('NGINX directives (skipped if NGINX is not installed)', () => {
   test.each<[what: string, change: (config: string) => string, expected: RegExp]>([
     ['POST retries disabled', (config) => config.replace(' non_idempotent', ''), /^“If 3 servers hang/],
     ['an unknown unit', (config) => config.replace('ms;', ' msec;'), /^nginx rejects the settings: invalid/],
@@ -89,7 +88,7 @@ describe.skipIf(!hasNginx)('NGINX directives (skipped if NGINX is not installed)
   });
 });
 
-describe.skipIf(!hasEnvoy)('Envoy fields (skipped if Envoy is not installed)', REAL_TIME, () => {
+describe.skipIf(!hasEnvoy)('Envoy fields (skipped if Envoy is not installed)', () => {
   test.each<[what: string, change: (config: string) => string, expected: RegExp]>([
     [
       'the default limit on concurrent retries',

@@ -1,7 +1,6 @@
 /** Drives real clients into every limit, and checks that the server still responds afterward. */
 
 import { afterEach, describe, expect, test } from 'vitest';
-import { REAL_TIME } from '../../../../scripts/testdata/real-time.ts';
 import { HTTP_LIMITS, type HttpLimits } from './http-limits.ts';
 import { type Probe, startProbe } from './testdata/probe-server.ts';
 import {
@@ -147,7 +146,7 @@ describe('calls and streams', () => {
   });
 });
 
-describe('the per-address rate limit', REAL_TIME, () => {
+describe('the per-address rate limit', () => {
   test('rejects a request after the burst with retry-after, and accepts it later', async () => {
     const probe = await start({ burstRequests: 3, requestsPerSecond: 0.5 });
     const responses = [];
@@ -166,7 +165,7 @@ describe('the per-address rate limit', REAL_TIME, () => {
   });
 });
 
-describe('slow and misbehaving clients', REAL_TIME, () => {
+describe('slow and misbehaving clients', () => {
   test('headers that trickle in time out after headersTimeoutMs', async () => {
     const probe = await start({ headersTimeoutMs: 200, requestTimeoutMs: 400 });
     const client = await rawClient(probe.service.url);

@@ -1,57 +1,16 @@
-/** Runs the transcripts in the docs, and checks that the docs mention only what exists. */
-import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+/** Checks that the docs mention only what exists. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, test } from 'vitest';
-import { examplesOf, followPage, matches } from '../e2e/transcript.ts';
+import { describe, expect, test } from 'vitest';
+import { matches } from '../e2e/transcript.ts';
 import { SERVER_LIMITS } from '../src/app/bin/server-limits.ts';
 import { FAILURE_CODES } from '../src/kernel/failure.ts';
 import { inputSchemaOf, outputSchemaOf } from '../src/runtime/registry/json-schema.ts';
 import { schemaRows } from '../src/runtime/registry/schema-rows.ts';
-import { SKIP_GO } from '../src/runtime/sandboxes/go/testdata/toolchain.ts';
 import { registry } from '../tools/index.ts';
-import { builtProgram } from './build/testdata/built-program.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const read = (path: string): string => readFileSync(ROOT + path, 'utf8');
-
-const scratch = mkdtempSync(join(tmpdir(), 'quorate-readme-'));
-const program = join(await builtProgram(), 'quorate.mjs');
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
-
-// Examples import the library by its package name.
-const installed = join(scratch, 'node_modules/quorate');
-mkdirSync(installed, { recursive: true });
-cpSync(`${ROOT}package.json`, join(installed, 'package.json'));
-symlinkSync(dirname(program), join(installed, 'dist'));
-
-/** Returns stdout and stderr, regardless of the exit code. */
-function runInShell(command: string, folder: string): string {
-  const script = `quorate() { ${process.execPath} ${program} "$@"; }; { ${command}; } 2>&1; true`;
-  const env = {
-    ...process.env,
-    NO_COLOR: '1',
-    COLUMNS: undefined,
-    QUORATE_STATE_DIR: scratch,
-    NODE_PATH: `${ROOT}node_modules`,
-  };
-  return execFileSync('bash', ['-c', script], { cwd: folder, env, encoding: 'utf8' });
-}
-
-/** `npm run smoke` follows the tutorial, with the tarball. */
-const PAGES = [
-  'README.md',
-  ...readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' }).map((name) => `docs/${name}`),
-].filter((path) => path.endsWith('.md') && path !== 'docs/start/tutorial.md' && examplesOf(read(path)).length > 0);
-
-test.for(PAGES)('the transcripts in %s', async (path, { skip }) => {
-  skip(SKIP_GO && read(path).includes('$ quorate example hashicorp-raft'), 'needs Go');
-  const folder = mkdtempSync(join(scratch, 'page-'));
-  cpSync(`${ROOT}examples`, join(folder, 'examples'), { recursive: true });
-  expect(await followPage(read(path), folder, runInShell)).not.toEqual([]);
-});
 
 test('the output matcher handles wildcards and whitespace', () => {
   expect(matches(['a', '…', 'z'], 'a\nb\nz\n')).toBe(true);

@@ -1,0 +1,3 @@
+import { testTranscripts } from './transcripts.ts';
+
+await testTranscripts({ ofServices: true });
