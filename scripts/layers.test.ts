@@ -2,8 +2,7 @@
  * Enforces the layers in docs/architecture.md. Biome's `noImportCycles` covers cycles between files; this test covers
  * upward imports, and cycles between the folders of a layer. Type imports count. Tests and test data are exempt.
  */
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { importsOf, resolveImport } from './imports.ts';
@@ -53,10 +52,9 @@ function folderCycles(sources: Sources): string[] {
 }
 
 function productSources(): Sources {
-  const listing = execFileSync('git', ['ls-files', '-z', '-co', '--exclude-standard', 'src', 'tools'], { cwd: ROOT });
-  const paths = String(listing)
-    .split('\0')
-    .filter((path) => /(?<!\.test)\.ts$/.test(path) && !path.includes('/testdata/') && existsSync(ROOT + path));
+  const paths = ['src', 'tools']
+    .flatMap((top) => readdirSync(ROOT + top, { recursive: true, encoding: 'utf8' }).map((name) => `${top}/${name.replaceAll('\\', '/')}`))
+    .filter((path) => /(?<!\.test|\.generated)\.ts$/.test(path) && !path.includes('/testdata/'));
   return Object.fromEntries(paths.map((path) => [path, readFileSync(ROOT + path, 'utf8')]));
 }
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../../scripts/testdata/test-size.ts';
 import { EventQueue } from './event-queue.ts';
 
 /** Reference implementation: a stable sort by time. */
@@ -23,7 +24,7 @@ test('pops events in time order, and ties in insertion order', () => {
       for (const [index, timeUs] of times.entries()) queue.push(timeUs, 1, index, 0, undefined);
       expect(drain(queue)).toEqual(naiveOrder(times));
     }),
-    { seed: 42, numRuns: 60 },
+    { seed: 42, numRuns: caseCount(60) },
   );
 });
 
@@ -46,7 +47,7 @@ test('matches a sorted list under interleaved push and pop', () => {
       }
       expect(queue.length).toBe(list.length);
     }),
-    { seed: 42, numRuns: 100 },
+    { seed: 42, numRuns: caseCount(100) },
   );
 });
 
@@ -73,6 +74,6 @@ test('an event with a reserved sequence number pops as if it had been pushed at 
       for (const push of late) push();
       expect(drain(queue)).toEqual(naiveOrder(events.map(({ timeUs }) => timeUs)));
     }),
-    { seed: 42, numRuns: 60 },
+    { seed: 42, numRuns: caseCount(60) },
   );
 });

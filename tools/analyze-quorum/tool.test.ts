@@ -295,7 +295,7 @@ describe('verdicts', () => {
   test('a search that runs out of budget still analyzes the best system found', async () => {
     const nodes = Array.from({ length: 9 }, (_, index) => ({ id: `n${index}`, capacity: index + 1 }));
     const request = quorumRequestSchema.parse({ nodes, search: true, minimum_resilience: 2 });
-    const report = handleAnalyzeQuorum(request, stepBudget(200_000), () => {});
+    const report = handleAnalyzeQuorum(request, stepBudget(40_000), () => {});
     expect(report.search?.exhaustive).toBe(false);
     expect(report).toMatchObject({ verdict: 'holds', intersection: { read_write: { holds: true } } });
     expect(report.failure_tolerance).toBeGreaterThanOrEqual(2);

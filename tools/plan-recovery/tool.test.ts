@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../../scripts/testdata/test-size.ts';
 import { productsWith } from '../../src/catalog/products/catalog.ts';
 import { SCENARIOS } from '../../src/engines/recovery/scenarios.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -129,7 +130,7 @@ test('rejects names that contain shell metacharacters', async () => {
         expect((await failureOf({ system: 'etcd', scenario: 'member-lost', topology })).code).toBe('input/invalid');
       }
     }),
-    { seed: 8, numRuns: 50 },
+    { seed: 8, numRuns: caseCount(50) },
   );
 });
 

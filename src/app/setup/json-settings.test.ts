@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { parse } from 'jsonc-parser';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../kernel/failure.ts';
 import { jsonSettings } from './json-settings.ts';
 
@@ -104,6 +105,6 @@ test('everything else in the file is kept, character by character', () => {
         expect(kept).toBe(text.length);
       },
     ),
-    { seed: 1, numRuns: 200 },
+    { seed: 1, numRuns: caseCount(200) },
   );
 });

@@ -4,6 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import { shellCommand } from './shell-command.ts';
 
 test('arguments round-trip through a POSIX shell', () => {
@@ -18,7 +19,7 @@ test('arguments round-trip through a POSIX shell', () => {
       });
       expect(printed.split('\0').slice(0, -1)).toEqual(args);
     }),
-    { seed: 1, numRuns: 30 },
+    { seed: 1, numRuns: caseCount(30) },
   );
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../kernel/failure.ts';
 import { type DurabilityProblem, durability } from './durability.ts';
 
@@ -124,7 +125,7 @@ describe('reference implementations', () => {
         const { meanTimeToDataLossHours } = durability(input);
         expect(meanTimeToDataLossHours / denseMeanTime(generator(input))).toBeCloseTo(1, 12);
       }),
-      { seed: 42, numRuns: 200 },
+      { seed: 42, numRuns: caseCount(200) },
     );
   });
 
@@ -134,7 +135,7 @@ describe('reference implementations', () => {
         const { annualLossProbability } = durability(input);
         expect(annualLossProbability / taylorLoss(generator(input))).toBeCloseTo(1, 12);
       }),
-      { seed: 42, numRuns: 60 },
+      { seed: 42, numRuns: caseCount(60) },
     );
   });
 
@@ -168,7 +169,7 @@ describe('invariants', () => {
           durability({ ...input, meanTimeToRepairHours: input.meanTimeToRepairHours / 2 }).annualLossProbability,
         ).toBeLessThanOrEqual(slack);
       }),
-      { seed: 42, numRuns: 100 },
+      { seed: 42, numRuns: caseCount(100) },
     );
   });
 

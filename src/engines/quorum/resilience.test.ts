@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import { stepBudget } from '../../kernel/budget.ts';
 import { construct } from './constructions/constructions.ts';
 import { choose, type Expression, isSatisfied, majority, node, weighted } from './expressions/expression.ts';
@@ -28,7 +29,7 @@ describe('resilience', () => {
         expect(fatal).toHaveLength((failures ?? 0) + 1);
         expect(isSatisfied(expression, (index) => !fatal.includes(index))).toBe(false);
       }),
-      { seed: 42, numRuns: 200 },
+      { seed: 42, numRuns: caseCount(200) },
     );
   });
 
@@ -87,7 +88,7 @@ describe('resilience to the loss of zones', () => {
         expect(failures).toBe(bruteForceZoneResilience(system));
         if (fatal.length > 0) expect(survives(system, fatal)).toBe(false);
       }),
-      { seed: 42, numRuns: 200 },
+      { seed: 42, numRuns: caseCount(200) },
     );
   });
 

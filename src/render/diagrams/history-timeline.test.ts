@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import { linearizabilityDiagram } from '../../../tools/check-history/history-diagram.ts';
 import type { History } from '../../engines/histories/history.ts';
 import { checkLinearizability } from '../../engines/histories/linearizability/linearizability.ts';
@@ -114,7 +115,7 @@ test('escapes any text in a history, and renders deterministically', () => {
       expect(svg).not.toMatch(/<script|NaN|undefined=|Infinity/);
       expect(renderHistoryTimeline(history, { title: name }).svg).toBe(svg);
     }),
-    { seed: 42, numRuns: 30 },
+    { seed: 42, numRuns: caseCount(30) },
   );
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import { VOTE_AMNESIA } from '../../engines/simulator/testdata/vote-amnesia-trace.ts';
 import type { Trace } from '../../engines/simulator/trace.ts';
 import { renderSpaceTime, SPACE_TIME_EVENTS_MAX, spaceTimeLanes, tickStep } from './space-time.ts';
@@ -119,7 +120,7 @@ describe('for any trace', () => {
         expect(svg.replaceAll(/>[^<]*</g, '><')).not.toMatch(/NaN|Infinity|undefined/);
         expect(renderSpaceTime(trace, { title: trace.names.join('<') })).toBe(svg);
       }),
-      { seed: 42, numRuns: 80 },
+      { seed: 42, numRuns: caseCount(80) },
     );
   });
 
@@ -134,7 +135,7 @@ describe('for any trace', () => {
           expect(Number(y)).toBeLessThanOrEqual(height!);
         }
       }),
-      { seed: 43, numRuns: 50 },
+      { seed: 43, numRuns: caseCount(50) },
     );
   });
 });

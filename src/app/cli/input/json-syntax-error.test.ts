@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { findJsonSyntaxError } from './json-syntax-error.ts';
 
 test.each<[string, number, string]>([
@@ -42,7 +43,7 @@ test('reports an error exactly when JSON.parse rejects the input', () => {
     fc.property(mutated, (text) => {
       expect(findJsonSyntaxError(text) === undefined).toBe(isJson(text));
     }),
-    { seed: 42, numRuns: 3_000 },
+    { seed: 42, numRuns: caseCount(3_000) },
   );
 });
 

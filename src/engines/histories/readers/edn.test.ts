@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import type { Value } from '../history.ts';
 import { type Notation, readRecords } from './edn.ts';
 
@@ -126,7 +127,7 @@ describe('any value', () => {
         const text = printed.map((record) => `${printEdn(record)} ; comment\n`).join('');
         expect(values(text, 'edn', chunkLength)).toEqual(printed);
       }),
-      { seed: 42, numRuns: 1500 },
+      { seed: 42, numRuns: caseCount(1500) },
     );
   });
 
@@ -138,7 +139,7 @@ describe('any value', () => {
           : printed.map((record) => JSON.stringify(record)).join('\n');
         expect(values(text, 'json', chunkLength)).toEqual(printed);
       }),
-      { seed: 42, numRuns: 1500 },
+      { seed: 42, numRuns: caseCount(1500) },
     );
   });
 
@@ -156,7 +157,7 @@ describe('any value', () => {
           });
         }
       }),
-      { seed: 42, numRuns: 1000 },
+      { seed: 42, numRuns: caseCount(1000) },
     );
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import type { Operation, Value } from '../history.ts';
 import { openHistory, type ReadOptions, readHistory } from './read-history.ts';
 
@@ -189,7 +190,7 @@ describe('any history', () => {
       fc.property(steps, (events) => {
         expect(summarize(read(events).operations)).toEqual(pairNaively(events));
       }),
-      { seed: 42, numRuns: 1000 },
+      { seed: 42, numRuns: caseCount(1000) },
     );
   });
 
@@ -213,7 +214,7 @@ describe('any history', () => {
         const read = texts(events).map((text) => summarize(readHistory(text.split('')).operations));
         for (const other of read) expect(other).toEqual(read[0]);
       }),
-      { seed: 42, numRuns: 200 },
+      { seed: 42, numRuns: caseCount(200) },
     );
   });
 
@@ -235,7 +236,7 @@ describe('any history', () => {
         expect(seen).toEqual(operations);
         expect(stream.processes).toEqual(processes);
       }),
-      { seed: 42, numRuns: 200 },
+      { seed: 42, numRuns: caseCount(200) },
     );
   });
 });

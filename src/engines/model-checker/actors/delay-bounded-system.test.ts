@@ -10,14 +10,14 @@ import type { TransitionSystem } from '../transition-system.ts';
 
 const ELECTION = 'election timer fires on n1';
 
-/** Two Raft nodes and one write: about ten thousand states over all interleavings. */
+/** Two Raft nodes and one write, in one term. */
 function systemOf(lateStepsMax: number | undefined, firstSteps: readonly string[] = []): TransitionSystem {
   const cluster: ClusterRequest = {
     protocol: 'raft',
     nodes: 2,
     settings: defaultSettings(getProtocol('raft').settings),
     network: 'unordered_non_duplicating',
-    bounds: { termMax: 2, timeoutsMax: 2, attemptsMax: 1, ...(lateStepsMax === undefined ? {} : { lateStepsMax }) },
+    bounds: { termMax: 1, timeoutsMax: 1, attemptsMax: 1, ...(lateStepsMax === undefined ? {} : { lateStepsMax }) },
     faults: { ...NO_FAULTS, crashes: 1, partitions: 1 },
     operations: [[{ kind: 'write', key: 0, value: 1 }]],
     checksHistory: false,

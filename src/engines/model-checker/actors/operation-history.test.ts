@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { Operation as NumberedOperation } from '../../histories/history.ts';
 import { checkLinearizability } from '../../histories/linearizability/linearizability.ts';
@@ -106,7 +107,7 @@ describe('linearizability', () => {
         const { verdict } = checkLinearizability(recorded, { name: 'cas-register' }, {}, stepBudget(1_000_000));
         expect(isLinearizable(history) ? 'holds' : 'violated').toBe(verdict);
       }),
-      { seed: 42, numRuns: 1500 },
+      { seed: 42, numRuns: caseCount(1500) },
     );
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { exploreFully } from '../models/testdata/explore-fully.ts';
 import type { ActorModel, ActorStep, NetworkKind } from './actor-model.ts';
 import { actorSystem } from './actor-system.ts';
@@ -86,7 +87,7 @@ describe('a model as a transition system', () => {
           { name: 'some reach 2', holds: explored.reached.has('some reach 2'), steps: undefined },
         ]);
       }),
-      { seed: 42, numRuns: 200 },
+      { seed: 42, numRuns: caseCount(200) },
     );
   });
 });

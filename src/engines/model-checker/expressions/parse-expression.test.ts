@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import type { Expression } from './expression.ts';
 import { parseExpression, parseFormula } from './parse-expression.ts';
@@ -125,7 +126,7 @@ describe('printing', () => {
         if (!result.ok && result.failure.code === 'model/expression_limit') return;
         expect(result.ok ? withoutOffsets(result.value) : result.failure, text).toEqual(withoutOffsets(expression));
       }),
-      { seed: 42, numRuns: 1_500 },
+      { seed: 42, numRuns: caseCount(1_500) },
     );
   });
 
@@ -167,7 +168,7 @@ describe('printing', () => {
         const result = attempt(() => parseFormula(text, 'property'));
         if (!result.ok) expect(result.failure.message).toMatch(/ at line \d+, column \d+$/);
       }),
-      { seed: 42, numRuns: 2_000 },
+      { seed: 42, numRuns: caseCount(2_000) },
     );
   });
 });

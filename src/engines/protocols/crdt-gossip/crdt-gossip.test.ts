@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import type { AnyDefinition } from '../definition.ts';
 import { createScriptedCluster } from '../scripted-cluster.ts';
@@ -158,7 +159,7 @@ test('random schedules satisfy all properties, for every data type and both repl
         expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       },
     ),
-    { seed: 42, numRuns: 150 },
+    { seed: 42, numRuns: caseCount(150) },
   );
   expect([...reached]).toEqual(['replicas differ']);
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import type { AnyDefinition } from '../definition.ts';
 import type { AlwaysProperty, ViolationMessage } from '../property.ts';
@@ -241,7 +242,7 @@ describe('random schedules', () => {
         for (const name of outcome.reached) reached.add(name);
         expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined });
       }),
-      { seed: 42, numRuns: 120 },
+      { seed: 42, numRuns: caseCount(120) },
     );
     expect([...reached]).toEqual(['a write is accepted']);
   });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import { configFrom, type SetupInput } from '../config-from.ts';
 import type { AnyDefinition } from '../definition.ts';
@@ -163,7 +164,7 @@ describe('random schedules', () => {
         for (const name of outcome.reached) reached.add(name);
         expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
-      { seed: 42, numRuns: 100 },
+      { seed: 42, numRuns: caseCount(100) },
     );
     expect([...reached].sort()).toEqual(['a leader leads', 'a value is chosen']);
   });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import { defaultSettings } from '../settings.ts';
 import { analyzeGivenStates } from './given-analysis.ts';
@@ -252,7 +253,7 @@ test('an entry can be lost exactly when the reference model can lose it', () => 
         expect([line, !canBeLost(given, index, term)]).toEqual([line, isSafe]);
       }
     }),
-    { seed: 42, numRuns: 60 },
+    { seed: 42, numRuns: caseCount(60) },
   );
   expect(verdicts).toEqual(new Set([false, true]));
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import type { AnyDefinition } from '../definition.ts';
 import { createScriptedCluster } from '../scripted-cluster.ts';
 import { readSettings } from '../settings.ts';
@@ -201,7 +202,7 @@ describe('random schedules', () => {
         const outcome = runRandomSchedule({ definition, config: configOf(3, chosen), seed, steps: 300 });
         expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined });
       }),
-      { seed: 42, numRuns: 100 },
+      { seed: 42, numRuns: caseCount(100) },
     );
   });
 });

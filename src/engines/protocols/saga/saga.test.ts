@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import type { AnyDefinition } from '../definition.ts';
 import { createScriptedCluster } from '../scripted-cluster.ts';
@@ -208,7 +209,7 @@ describe('random schedules', () => {
           expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
         },
       ),
-      { seed: 42, numRuns: 100 },
+      { seed: 42, numRuns: caseCount(100) },
     );
     expect([...reached].sort()).toEqual(['a saga is compensated', 'a saga is completed']);
   });

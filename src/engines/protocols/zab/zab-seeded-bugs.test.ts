@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import { runRandomSchedule } from '../testdata/random-schedule.ts';
 
@@ -171,7 +172,7 @@ test('random schedules satisfy all safety properties', () => {
         expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined });
       },
     ),
-    { seed: 42, numRuns: 60 },
+    { seed: 42, numRuns: caseCount(60) },
   );
   expect([...reached].sort()).toEqual(['a later epoch takes over a history', 'a transaction is delivered']);
 });

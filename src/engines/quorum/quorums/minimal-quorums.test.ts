@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { stepBudget } from '../../../kernel/budget.ts';
 import {
   allOf,
@@ -39,7 +40,7 @@ describe.each([
         expect(list(expression, 1_000)).toEqual({ quorums: expected, complete: true });
         expect(countMinimalQuorums(expression)).toBe(BigInt(expected.length));
       }),
-      { seed: 42, numRuns: 250 },
+      { seed: 42, numRuns: caseCount(250) },
     );
   });
 
@@ -52,7 +53,7 @@ describe.each([
           complete: expected.length <= limit,
         });
       }),
-      { seed: 43, numRuns: 200 },
+      { seed: 43, numRuns: caseCount(200) },
     );
   });
 
@@ -70,7 +71,7 @@ describe.each([
         expect(minimal).toContainEqual(result?.nodes);
         expect(weigh(result?.nodes ?? [])).toBeCloseTo(result?.weight ?? Number.NaN, 9);
       }),
-      { seed: 44, numRuns: 250 },
+      { seed: 44, numRuns: caseCount(250) },
     );
   });
 
@@ -84,7 +85,7 @@ describe.each([
         expect(quorums).toEqual([...quorums].sort(compareSets));
         if (complete) expect(quorums).toEqual(expected);
       }),
-      { seed: 45, numRuns: 300 },
+      { seed: 45, numRuns: caseCount(300) },
     );
   });
 });
@@ -153,7 +154,7 @@ describe('large systems', () => {
           expect(isSatisfied(expression, (index) => result?.nodes.includes(index) === true)).toBe(true);
         },
       ),
-      { seed: 45, numRuns: 200 },
+      { seed: 45, numRuns: caseCount(200) },
     );
   });
 

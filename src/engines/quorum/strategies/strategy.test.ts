@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { stepBudget } from '../../../kernel/budget.ts';
 import {
   allOf,
@@ -173,7 +174,7 @@ describe('a strategy', () => {
         expect(byBranches.exact).toBe(bySets.exact);
         expect(byBranches.certificate.verified && bySets.certificate.verified).toBe(true);
       }),
-      { seed: 42, numRuns: 60 },
+      { seed: 42, numRuns: caseCount(60) },
     );
   });
 

@@ -2,6 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import {
   ALL_ERRORS,
   DEFAULT_POLICY,
@@ -58,7 +59,7 @@ test.each(RETRY_TARGETS.map((target) => [target.name, target] as const))(
         });
         if (differs) expect(warnings.join()).toMatch(/ before attempt \d+, but the policy specifies /);
       }),
-      { seed: 11, numRuns: 40 },
+      { seed: 11, numRuns: caseCount(40) },
     );
   },
 );
@@ -85,7 +86,7 @@ test.each(RETRY_TARGETS.map((target) => [target.name, target] as const))(
         expect(content).not.toMatch(/undefined|NaN|Infinity|\[object|\de[-+]\d/);
         expect(warnings.join()).not.toMatch(/undefined|NaN|Infinity/);
       }),
-      { seed: 5, numRuns: 60 },
+      { seed: 5, numRuns: caseCount(60) },
     );
   },
 );

@@ -8,6 +8,7 @@ import { compileRetryPolicy, type RetryPolicy as TemporalPolicy } from '@tempora
 import { transformSync } from 'esbuild';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { DEFAULT_POLICY, JITTER_MODES, type JitterMode, type RetryPolicy } from '../policy.ts';
 import { STEP_FUNCTIONS } from './step-functions.ts';
 import { TEMPORAL } from './temporal.ts';
@@ -40,7 +41,7 @@ test('Temporal compiles the policy, and the result meets the server’s rules', 
       expect(compiled.maximumAttempts).toBe(policy.maxAttempts);
       expect(compiled.backoffCoefficient).toBeGreaterThanOrEqual(1);
     }),
-    { seed: 7, numRuns: 50 },
+    { seed: 7, numRuns: caseCount(50) },
   );
 });
 
@@ -64,7 +65,7 @@ test('the retrier is within the limits of Step Functions', () => {
         expect(Number.isInteger(retrier[key])).toBe(true);
       }
     }),
-    { seed: 7, numRuns: 50 },
+    { seed: 7, numRuns: caseCount(50) },
   );
 });
 
