@@ -1,6 +1,6 @@
 /**
  * Generates the tool reference, `tools/README.md`, from the tool definitions. It shows the result of each tool's first
- * example; `tools/contract.test.ts` runs all examples.
+ * example; `tools/contract.long.test.ts` runs all examples.
  */
 import { renderResult } from '../../src/app/cli/render/result.ts';
 import { FAILURE_CODES, type FailureCode, renderFailure } from '../../src/kernel/failure.ts';

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import { stepBudget } from '../../kernel/budget.ts';
 import { checkHistory } from './client-history.ts';
 import type { Operation } from './run/operation.ts';
@@ -131,7 +130,7 @@ describe('compared with the brute-force oracle', () => {
         violated += violations.length;
         stale += staleReads;
       }),
-      { seed: 42, numRuns: caseCount(1000) },
+      { seed: 42, numRuns: 1000 },
     );
     expect([violated > 200, violated < 800, stale > 50]).toEqual([true, true, true]);
   });

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { aliasesOf, emptyFields, readField } from './fields.ts';
 import { compilePattern, matchPattern, type Pattern } from './pattern.ts';
 
@@ -76,7 +75,7 @@ test('agrees with an equivalent regular expression', () => {
       const values = expression.exec(text)?.slice(1);
       expect([text, isMatch]).toEqual([text, values?.every((value) => value.trim() !== '') ?? false]);
     }),
-    { seed: 11, numRuns: caseCount(20_000) },
+    { seed: 11, numRuns: 20_000 },
   );
   expect(matches).toBeGreaterThan(1000);
 });

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { absorb } from '../quorums/absorption.ts';
 import { expressions, range } from '../testdata/brute-force.ts';
 import { dual } from './dual.ts';
@@ -19,7 +18,7 @@ describe('the dual', () => {
           expect(isSatisfied(flipped, isIn(set))).toBe(!isSatisfied(expression, isIn(~set)));
         }
       }),
-      { seed: 42, numRuns: caseCount(200) },
+      { seed: 42, numRuns: 200 },
     );
   });
 
@@ -28,7 +27,7 @@ describe('the dual', () => {
       fc.property(expressions(NODES), (expression) => {
         expect(dual(dual(expression))).toEqual(expression);
       }),
-      { seed: 43, numRuns: caseCount(200) },
+      { seed: 43, numRuns: 200 },
     );
   });
 });
@@ -47,7 +46,7 @@ describe('absorption', () => {
             expect(isSatisfied(rewritten, isIn(set))).toBe(isSatisfied(expression, isIn(set)));
         }
       }),
-      { seed: 42, numRuns: caseCount(500) },
+      { seed: 42, numRuns: 500 },
     );
     expect(applied).toBeGreaterThan(20);
   });

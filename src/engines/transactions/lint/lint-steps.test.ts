@@ -4,7 +4,6 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { crashMatrix } from '../crashes/crash-matrix.ts';
 import { sagaModel } from '../crashes/saga-model.ts';
@@ -66,7 +65,7 @@ test('a saga has errors exactly when some fault leaves it stuck or inconsistent'
       counts[hasFailure ? 'flawed' : 'sound']++;
       expect([hasFailure, errors.map(({ rule }) => rule)]).toEqual([!needsTwoFaults(errors, steps), expect.anything()]);
     }),
-    { seed: 11, numRuns: caseCount(150) },
+    { seed: 11, numRuns: 150 },
   );
   expect(Math.min(counts.sound, counts.flawed)).toBeGreaterThan(20);
 });

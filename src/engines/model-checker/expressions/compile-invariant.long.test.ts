@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { attempt, type Failure, renderFailure } from '../../../kernel/failure.ts';
 import type { StateDescription } from '../transition-system.ts';
 import { QUANTIFIED_NAMES_MAX } from './check-expression.ts';
@@ -127,7 +126,7 @@ describe('compared with the reference interpreter, the compiled expression', () 
         if (actual.ok) withValue += 1;
         expect(actual.ok ? { value: actual.value } : undefined, text).toEqual(expected);
       }),
-      { seed: 42, numRuns: caseCount(2_000) },
+      { seed: 42, numRuns: 2_000 },
     );
     expect(withValue).toBeGreaterThan(1_000);
   });
@@ -143,7 +142,7 @@ describe('compared with the reference interpreter, the compiled expression', () 
         expect(reason.length).toBeGreaterThan(0);
         expect(explainFalse(EXAMPLE_STATE)).toBe(reason);
       }),
-      { seed: 42, numRuns: caseCount(500) },
+      { seed: 42, numRuns: 500 },
     );
   });
 });
