@@ -53,7 +53,11 @@ function folderCycles(sources: Sources): string[] {
 
 function productSources(): Sources {
   const paths = ['src', 'tools']
-    .flatMap((top) => readdirSync(ROOT + top, { recursive: true, encoding: 'utf8' }).map((name) => `${top}/${name.replaceAll('\\', '/')}`))
+    .flatMap((top) =>
+      readdirSync(ROOT + top, { recursive: true, encoding: 'utf8' }).map(
+        (name) => `${top}/${name.replaceAll('\\', '/')}`,
+      ),
+    )
     .filter((path) => /(?<!\.test|\.generated)\.ts$/.test(path) && !path.includes('/testdata/'));
   return Object.fromEntries(paths.map((path) => [path, readFileSync(ROOT + path, 'utf8')]));
 }

@@ -24,7 +24,7 @@ export function testReleasedFields(recorded: readonly Call[]): void {
     const changes: Changes[] = [];
     for (const call of calls) changes.push(await changesOf(server, call));
     const outcomes = RECORDS.map(({ release }, index) => {
-      const lines = changes.flatMap((each) => each[index]!);
+      const lines = changes.flatMap((each) => each[index] ?? []);
       return { release, ...compareWithAccepted(release, lines, (change) => change.startsWith(`fields ${tool} `)) };
     });
     expect(outcomes).toEqual(RECORDS.map(({ release }) => ({ release, unaccepted: [], obsolete: [] })));
@@ -42,8 +42,8 @@ async function changesOf(server: CallServer, call: Call): Promise<Changes> {
     for (const [index, { tools }] of RECORDS.entries()) {
       const { paths = [], calls = {} } = tools[call.call] ?? {};
       const missing = missingPaths(decodePaths(calls[call.id]?.split(' ')[position] ?? '', paths), current);
-      if (current.length === 0 && missing.length > 0) changes[index]!.push(`${subject}: fails`);
-      else changes[index]!.push(...missing.map((path) => `${subject} ${path}: is gone`));
+      if (current.length === 0 && missing.length > 0) changes[index]?.push(`${subject}: fails`);
+      else changes[index]?.push(...missing.map((path) => `${subject} ${path}: is gone`));
     }
   }
   return changes;

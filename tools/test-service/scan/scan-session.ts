@@ -1,7 +1,7 @@
 /** Replays a recording, scans it and reduces its findings, until the budget, an interrupt or the call's deadline stops it. */
 
 import { Explorer } from '../../../src/engines/services/execution/explorer.ts';
-import { Housekeeping } from '../../../src/engines/services/execution/housekeeping.ts';
+import type { Housekeeping } from '../../../src/engines/services/execution/housekeeping.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
@@ -27,7 +27,7 @@ import { Inconclusive } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import type { TestContext } from '../../testing/context.ts';
 import { onStop } from '../run-search.ts';
-import { SavedSearch } from '../saved-search.ts';
+import type { SavedSearch } from '../saved-search.ts';
 import type { RecordingInput } from './replay-recording.ts';
 import { replayRecording } from './replay-recording.ts';
 import type { ScanReport, ScanResult } from './report.ts';

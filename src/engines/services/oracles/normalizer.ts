@@ -5,7 +5,7 @@ import type { Item, Outcome } from './outcome.ts';
 import { markId, subtract } from './state-difference.ts';
 import type { Value } from './values.ts';
 import { asTimeMs } from './values.ts';
-import { movesWithClock, ROUNDING_MS, Variation } from './variation.ts';
+import { movesWithClock, ROUNDING_MS, type Variation } from './variation.ts';
 
 /** A time that moves with the clock becomes `(now)`, or its distance from the clock, as in `(now+60s)`. */
 const RELATIVE_TIME = /^\(now([+-])?/;

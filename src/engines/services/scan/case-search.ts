@@ -1,8 +1,8 @@
 /** Prepares the search of one case, runs it in visits, and decides whether it covered the case. */
 
 import { itemAt } from '../../../kernel/invariant.ts';
-import { Explorer } from '../execution/explorer.ts';
-import { Housekeeping } from '../execution/housekeeping.ts';
+import type { Explorer } from '../execution/explorer.ts';
+import type { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
 import { maskValues } from '../masks.ts';
 import { effectChecks, noteOfEffect, promisesIdempotency } from '../oracles/effects.ts';
