@@ -32,7 +32,10 @@ describe('failure codes', () => {
 });
 
 describe('messages', () => {
-  const messages = sources.flatMap(({ text }) => messagesIn(text));
+  // A stub answers with the messages of its vendor.
+  const messages = sources
+    .filter(({ path }) => !path.includes(join('stubs', 'stripe')))
+    .flatMap(({ text }) => messagesIn(text));
 
   /** Extracts the string literals after `message:`, including both branches of a conditional. */
   function messagesIn(source: string): string[] {

@@ -14,7 +14,7 @@ test('a synonym sets the declared flag, as if the user had typed that', () => {
 test.each([
   [
     ['--threads', '--workers'],
-    ['spec', 'sweep', 'test', 'worker'],
+    ['scan', 'spec', 'sweep', 'test', 'worker'],
   ],
   [['--crashes', '--kills', '--losses', '--drops'], ['check-model']],
 ])('%j are flags of %j', (flags, expected) => {

@@ -1,8 +1,7 @@
 /** Replays a recording, after running the command that produces it. */
 import type { ClientRequest } from '../../../src/engines/services/plans/service-plan.ts';
-import { Recording } from '../../../src/engines/services/recording/recording.ts';
-import type { Replay } from '../../../src/engines/services/recording/replay.ts';
-import { Player } from '../../../src/engines/services/recording/replay.ts';
+import type { Recording } from '../../../src/engines/services/recording/recording.ts';
+import type { Player, Replay } from '../../../src/engines/services/recording/replay.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';
 import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/testbed.ts';
 import { recordCommand } from './record-command.ts';

@@ -9,7 +9,7 @@ import { subjectOf } from '../../../src/engines/services/oracles/outcome.ts';
 import { differencesOf } from '../../../src/engines/services/oracles/violation.ts';
 import type { ClientRequest } from '../../../src/engines/services/plans/service-plan.ts';
 import type { OpaqueValue } from '../../../src/engines/services/recording/secrets.ts';
-import { basicCredentials, OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
+import { basicCredentials, type OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { variablesOf } from '../../../src/engines/services/recording/step.ts';
 import type { Reduction } from '../../../src/engines/services/scan/reduce.ts';
 import { portable } from '../../../src/engines/services/scan/reduce.ts';
@@ -66,7 +66,7 @@ export function saveTest(
     setup: ownSetup = [],
     secrets: ownSecrets = [],
     ...environment
-  } = source.document as Pick<ServiceFile, 'setup' | 'secrets'>;
+  } = source.document as Partial<Pick<ServiceFile, 'setup' | 'secrets'>>;
   const setup = [...plan.setup.slice(ownSetup.length), ...(plan.prelude ?? [])];
   const requests = [...setup, ...plan.actions.flatMap((action) => action.requests)];
   const recorded = values

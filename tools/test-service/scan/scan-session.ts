@@ -244,11 +244,12 @@ export class ScanSession {
 
   private hasBudget(): boolean {
     const { result, settings, startMs } = this;
-    const { nowMs, deadlineMs = Infinity } = this.context.programs;
+    const { programs } = this.context;
+    const { deadlineMs = Infinity } = programs;
     const limitMs = this.unreduced.length > 0 ? (1 - REDUCTION.share) * (deadlineMs - startMs) : Infinity;
     return (
       result.obstacle === undefined &&
-      nowMs() - startMs < Math.min(1_000 * settings.seconds, limitMs) &&
+      programs.nowMs() - startMs < Math.min(1_000 * settings.seconds, limitMs) &&
       (result.progress?.schedules ?? 0) < settings.schedules
     );
   }

@@ -1,6 +1,5 @@
 /** Runs test files for `service.cjs` with real stores. */
 import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import type { ScanReport } from '../scan/report.ts';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,6 +7,7 @@ import { onTestFinished } from 'vitest';
 import { createPrograms } from '../../../src/runtime/programs/programs.ts';
 import { type ToolCaller, toolCaller } from '../../testdata/tool-caller.ts';
 import type { TestReport } from '../../testing/schema.ts';
+import type { ScanReport } from '../scan/report.ts';
 
 const FILES = {
   'schema.sql': 'create table counters (id int primary key, n int); insert into counters values (1, 0), (2, 0);',

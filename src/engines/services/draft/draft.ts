@@ -36,7 +36,7 @@ export function draftTestFile(project: Project): string {
       : []),
     ...(variables.size > 0 ? ['env:'] : []),
     ...[...variables]
-      .sort(([a], [b]) => a.localeCompare(b, 'en'))
+      .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([name, { value, source }]) => `  ${line(name, value, source)}`),
     TEST_TEMPLATE,
   ].join('\n');

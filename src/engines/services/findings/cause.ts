@@ -57,8 +57,8 @@ export interface Cause {
   /** Two violations are one finding if they share a key. */
   readonly keys: readonly string[];
   /** Names the stale read by its line, or by its statement alone if the run has no lines. */
-readonly read: string | undefined;
-/** Lower is more severe. */
+  readonly read: string | undefined;
+  /** Lower is more severe. */
   readonly rank: number;
 }
 
@@ -118,7 +118,7 @@ export function causeOf(
     ),
     keys: [...keys, symptom].map((key) => JSON.stringify(key)),
     read: isCause && failures.length === 0 ? JSON.stringify([resource, labelOf(read), read.source]) : undefined,
-rank: FINDING_KINDS.indexOf(kind) + (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
+    rank: FINDING_KINDS.indexOf(kind) + (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
   };
 }
 

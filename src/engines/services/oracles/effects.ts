@@ -34,7 +34,7 @@ export function noteOfEffect(run: ServiceRun, once: ServiceRun): NoteReason | un
 
 function outsideEffects({ calls }: ServiceRun): CallRow[] {
   return calls.filter(
-    ({ replayed, status, method, path }) => !replayed && Number(status) < 400 && !/^(?:GET|HEAD)$/.test(method),
+    ({ replayed, status, method }) => !replayed && Number(status) < 400 && !/^(?:GET|HEAD)$/.test(method),
   );
 }
 

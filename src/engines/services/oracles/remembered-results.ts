@@ -76,7 +76,7 @@ export function findRegression(current: SerialResult, remembered: SerialResult):
       .map(([name, value]) => ({ name, got: got[name] ?? null, serial: value }))
       .filter((field) => {
         const [left = [], right = []] = [field.got, field.serial].map((value) =>
-          [value].flat().map((each) => variableText(each)),
+          [value].flat().map((each) => variableText(each) ?? ''),
         );
         return ![...left, ...right].includes(MASKED) && left.sort().join() !== right.sort().join();
       });

@@ -8,6 +8,7 @@ import { noteOf } from './notes.ts';
 import type { Delta, Item, Outcome, StoredData } from './outcome.ts';
 import { RESPONSES } from './outcome.ts';
 import { outcomeOf } from './read-outcome.ts';
+import type { Sample } from './serial-outcomes.ts';
 import { SerialOutcomes } from './serial-outcomes.ts';
 import { markId, stateDifference } from './state-difference.ts';
 
@@ -94,6 +95,20 @@ test('a comparison names the field that differs, and those that it left out', as
     inexact: { random: ['t.data.pid'], time: ['t.sent'] },
     mismatch: { differences: [{ source: 't', fields: [{ name: 'data.n', got: '1', serial: '2' }] }] },
   });
+});
+
+test('a minute that only a spaced order reaches is a time', async () => {
+  const oracle = new SerialOutcomes(PLAN);
+  const sampleOf = (schedule: ServiceSchedule, isDrained: boolean, durationMs: number): Sample => {
+    const startMs = START_MS + (schedule.shiftMs ?? 0);
+    const data = { t: [{ isDrained, sent: new Date(startMs + durationMs).toUTCString() }] };
+    return { schedule, setup: SETUP, outcome: { ...outcome(data, [OK, OK], startMs), endMs: startMs + durationMs } };
+  };
+  const run = async (schedule: ServiceSchedule) =>
+    oracle.add(sampleOf(schedule, schedule.isSpaced === true, schedule.isSpaced ? 60_000 : 0), true);
+  const order = { order: ['A', 'B'], deviations: [] };
+  await run(order);
+  expect(await oracle.judge(sampleOf(order, true, 0), { run })).toMatchObject({ mismatch: undefined });
 });
 
 test('a row that only a cold process writes masks nothing', async () => {

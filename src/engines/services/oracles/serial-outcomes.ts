@@ -21,7 +21,7 @@ import { Variation } from './variation.ts';
 import type { Difference, Mismatch } from './violation.ts';
 import { differencesOf } from './violation.ts';
 
-/** The shift of the clock, beyond the duration of the suspect run. */
+/** The shift of the clock, beyond the duration of the runs. */
 const SHIFT_MS = 5_000;
 const REPETITIONS = 3;
 /** A field with two random values passes for a constant in this many runs with a probability of 1 in 256. */
@@ -199,13 +199,15 @@ export class SerialOutcomes {
     orders: readonly ServiceSchedule[],
     mayBeChance: () => boolean,
   ): Generator<ServiceSchedule> {
-    const spanMs = outcome.endMs - outcome.startMs;
-    const shiftMs = SHIFT_MS + 1_000 * Math.floor(spanMs / 1_000);
     const lacks = (order: ServiceSchedule, isWanted: (sample: Sample) => boolean): boolean =>
       !this.samplesOf(order).some(isWanted);
     for (const order of orders) if (lacks(order, (each) => each.setup === setup)) yield order;
-    for (const order of orders)
-      if (lacks(order, ({ schedule }) => (schedule.shiftMs ?? 0) > spanMs)) yield { ...this.mirrored(order), shiftMs };
+    // A coarse time, such as a minute in a mail, shows only under a shift that is as long as the longest run.
+    const longestMs = Math.max(...[outcome, ...this.outcomesOf(orders)].map(({ startMs, endMs }) => endMs - startMs));
+    for (const spanMs of [0, longestMs])
+      for (const order of orders)
+        if (lacks(order, ({ schedule }) => (schedule.shiftMs ?? 0) > spanMs))
+          yield { ...this.mirrored(order), shiftMs: SHIFT_MS + 1_000 * Math.floor(spanMs / 1_000) };
     for (const order of orders) if (this.samplesOf(order).length < REPETITIONS) yield order;
     for (let runs = this.outcomesOf(orders).length; runs < CONFIRMING_RUNS && mayBeChance(); runs++)
       yield itemAt(orders, runs % orders.length);

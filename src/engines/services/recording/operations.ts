@@ -5,7 +5,7 @@
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import { SecretDetector } from '../../../kernel/secret-detector.ts';
+import type { SecretDetector } from '../../../kernel/secret-detector.ts';
 import { maskValues } from '../masks.ts';
 import { labelOf } from '../schedule.ts';
 import { fieldsOf } from './request-fields.ts';

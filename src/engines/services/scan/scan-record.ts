@@ -6,7 +6,7 @@ import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';
 import type { NoteReason } from '../oracles/notes.ts';
 import type { Violation } from '../oracles/violation.ts';
-import { SearchRecord } from '../search/search-record.ts';
+import type { SearchRecord } from '../search/search-record.ts';
 
 export interface Finding<Details> extends Pick<Cause, 'subject' | 'rank' | 'read'> {
   readonly kind: FindingKind;

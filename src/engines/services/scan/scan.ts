@@ -6,7 +6,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import { Explorer, PreludeError } from '../execution/explorer.ts';
+import { type Explorer, PreludeError } from '../execution/explorer.ts';
 import type { Cause } from '../findings/cause.ts';
 import { causeOf } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';

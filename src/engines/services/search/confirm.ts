@@ -3,15 +3,14 @@
  * clock jumps over timers. A violation counts only if it happens again without them.
  */
 
-import type { ExploredRun } from '../execution/explorer.ts';
-import { Explorer } from '../execution/explorer.ts';
+import type { ExploredRun, Explorer } from '../execution/explorer.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
 import { differencesOf } from '../oracles/violation.ts';
 import { canShareReplica } from '../plans/service-plan.ts';
 import type { Deviation, ServiceRun } from '../schedule.ts';
 import { exchangesOf, hasDiverged, isFault } from '../schedule.ts';
 import type { AttemptOptions } from './runner.ts';
-import { isPassed, Runner } from './runner.ts';
+import { isPassed, type Runner } from './runner.ts';
 
 /** Processes are no longer reused after this many results that fresh ones contradicted. */
 const CONTRADICTIONS_MAX = 3;

@@ -4,9 +4,8 @@ import { formatList } from '../../../kernel/format.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import { movesWebhook } from '../deviations.ts';
 import type { RunOptions } from '../execution/execution.ts';
-import type { ExploredRun } from '../execution/explorer.ts';
-import { Explorer } from '../execution/explorer.ts';
-import { Housekeeping } from '../execution/housekeeping.ts';
+import type { ExploredRun, Explorer } from '../execution/explorer.ts';
+import type { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
 import { markReads } from '../findings/serial-reads.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
@@ -23,7 +22,7 @@ import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
 import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
 import { exchangesOf, hasDiverged, isFault } from '../schedule.ts';
 import type { Emit } from './events.ts';
-import { SearchRecord } from './search-record.ts';
+import type { SearchRecord } from './search-record.ts';
 
 export type AttemptOptions = Partial<RunOptions> & {
   readonly needsFresh?: boolean;

@@ -6,9 +6,8 @@
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { ExploredRun } from '../execution/explorer.ts';
-import { Explorer } from '../execution/explorer.ts';
-import { Housekeeping } from '../execution/housekeeping.ts';
+import type { ExploredRun, Explorer } from '../execution/explorer.ts';
+import type { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
 import type { DataSample } from '../oracles/data-changes.ts';
 import { sampleData } from '../oracles/data-changes.ts';

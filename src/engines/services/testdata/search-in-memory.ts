@@ -1,8 +1,6 @@
 /** Runs a search on a `MemoryTestbed`. */
 import type { Testbed, Testbeds } from '../../../kernel/testbed.ts';
-import type { TestOptions } from '../search/search-service.ts';
-import { searchService } from '../search/search-service.ts';
-import { type SearchOptions } from '../search/search.ts';
+import { searchService, type TestOptions } from '../search/search-service.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import { type Data, MemoryTestbed, type Program, type State } from './memory-testbed.ts';
