@@ -151,7 +151,7 @@ export class FilePolicy {
   /** Call it at the end of a schedule. */
   recordSharedFiles(): void {
     for (const { path, writer, peer } of this.store.sharedFiles())
-      this.record({ kind: 'shared-file', process: writer, peer }, path);
+      if (!this.isListed(path)) this.record({ kind: 'shared-file', process: writer, peer }, path);
   }
 
   close(): void {
@@ -206,7 +206,12 @@ export class FilePolicy {
     return this.created.has(path) && !stats?.isDirectory();
   }
 
+  /** A temporary file is discarded anyway, so it is still reset. A scheduler would otherwise remember the previous schedule. */
   private isDeclared(path: string): boolean {
+    return this.isListed(path) && !this.isTemporary(path);
+  }
+
+  private isListed(path: string): boolean {
     if (this.writable.length === 0) return false;
     // A journal must be where its database is.
     const names = [path, this.portablePath(path)].flatMap((name) => [
