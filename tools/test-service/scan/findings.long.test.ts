@@ -50,7 +50,12 @@ test.each([
 });
 
 test('a saved test has only what its failure needs, fails a wrong fix, and passes a right one', async () => {
-  const view = by('ann', '/view', { password: 'recorded-password', pin: 73_914_862, trace: 'q7Zr4Tn6w8Lk9Vd3' });
+  const view = by('ann', '/view', {
+    password: 'recorded-password',
+    pin: 73_914_862,
+    trace: 'q7Zr4Tn6w8Lk9Vd3',
+    words: 'unneeded horse battery',
+  });
   const directory = office([
     by('ann', '/signup', { password: 'recorded-password' }),
     { post: '/add' },

@@ -13,6 +13,7 @@ const OPAQUE_LENGTH_MIN = 6;
 /** A field such as `is_private` has a secret's name, but too few values to be one. */
 const FLAG = /^(?:.{0,2}|true|false|yes|off|null)$/i;
 const TOKEN = /[A-Za-z\d][\w+=-]{11,}/g;
+const FREE_TEXT = /^(?=.*[ !#%*@^])[^\n\r$<{=/]{8,}$/;
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const VARIABLE = /\$\$|\$\{\w+\}|\$[A-Za-z_]\w*/g;
 
@@ -40,6 +41,14 @@ export class OpaqueValues {
     return [...groupBy(values, ({ text }) => text).values()].map(
       (same) => same.find(({ isSecret }) => isSecret) ?? itemAt(same, 0),
     );
+  }
+
+  /** Free text, which may be a passphrase or an address. It is worth replacing, but no reason to hide a needed value. */
+  findText(requests: readonly ClientRequest[]): OpaqueValue[] {
+    return requests
+      .flatMap(fieldsOf)
+      .filter(({ place, value }) => place === 'body' && FREE_TEXT.test(value) && !this.isPublic(value))
+      .map((field) => ({ text: field.value, field, isSecret: false }));
   }
 
   /** `texts` has the replacement of each value. */

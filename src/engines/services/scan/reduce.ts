@@ -157,9 +157,9 @@ export class Reducer {
     if (kind === 'request')
       return (plan.prelude ?? []).map((request, index) => ({ kind, index, key: canonicalJson(request) }));
     if (kind === 'value') {
-      const values = this.context.values
-        .find(requests)
-        .map((value) => ({ ...value, text: basicCredentials(value.field)?.[1] || value.text }));
+      const values = [...this.context.values.find(requests), ...this.context.values.findText(requests)].map(
+        (value) => ({ ...value, text: basicCredentials(value.field)?.[1] || value.text }),
+      );
       return [...groupBy(values, ({ text }) => text)].map(([text, same], index) => {
         const placeholder = placeholderFor(
           same.find(({ field }) => field.place === 'body') ?? itemAt(same, 0),
