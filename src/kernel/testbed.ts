@@ -314,6 +314,8 @@ export interface TestbedTraffic {
   held(): readonly RoundTrip[];
   /** Returns the webhooks that the stubs have emitted since the last call. */
   takeWebhooks(): readonly Webhook[];
+  /** The wall time at which the last pending timer of the stubs is due, or -Infinity. */
+  lastStubTimerMs(): number;
   /** Returns the errors since the last call. */
   takeUnheldErrors(): readonly UnheldError[];
   /** Whether a store has not answered a released request of the actor. */

@@ -217,6 +217,10 @@ export class ProcessTestbed implements Testbed {
     return this.stubs.takeWebhooks();
   }
 
+  lastStubTimerMs(): number {
+    return this.stubs.lastTimerMs;
+  }
+
   async settle(): Promise<void> {
     await this.time.settle();
     this.stubs.onIdle();

@@ -18,6 +18,9 @@ export const QUIET_MS = {
   withFault: { check: MINUTE_MS, end: 15 * MINUTE_MS },
 };
 
+/** A periodic timer of a stub has no last period, so timers postpone the end of a run only this often. */
+const POSTPONEMENTS_MAX = 10;
+
 export type End = Partial<Pick<ServiceRun, 'violation' | 'pending' | 'unanswered'>>;
 
 interface Evaluation {
@@ -39,6 +42,8 @@ export class Completion {
   private safeAt = -1;
   private final: Evaluation | undefined;
   private hasPassed = false;
+  private lastStubTimerMs = -Infinity;
+  private postponements = 0;
 
   /** A passing run ends after a quiet period of at least `horizonMs`. */
   constructor(scheduler: Scheduler, restarts: Restarts, hasFault: boolean, horizonMs: number) {
@@ -70,7 +75,7 @@ export class Completion {
   /** No point can run during this call. A run that `awaitsPoint` continues for up to a day. */
   async checkEnd(awaitsPoint: boolean): Promise<End | undefined> {
     const { testbed, clients, progress } = this.scheduler;
-    const isOver = progress.quietMs >= QUIET_MS_MAX;
+    const isOver = this.msSinceStubTimers() >= QUIET_MS_MAX && progress.quietMs >= QUIET_MS_MAX;
     const unanswered = [...clients.values()].filter(({ state }) => state !== 'done').map(({ actor }) => actor);
     if (unanswered.length > 0)
       return isOver ? { unanswered, pending: `${formatList(unanswered)} had not responded after a day` } : undefined;
@@ -82,9 +87,18 @@ export class Completion {
     const violation = this.final?.violation;
     if (violation?.when === 'never') return { violation };
     this.hasPassed = violation === undefined && (this.hasPassed || progress.quietMs >= this.quietMs.end);
-    if (violation === undefined && !awaitsPoint ? progress.quietMs < this.horizonMs : !isOver) return undefined;
+    const endsEarly = violation === undefined && !awaitsPoint && this.horizonMs < QUIET_MS_MAX;
+    if (endsEarly ? progress.quietMs < this.horizonMs : !isOver) return undefined;
     const pending = this.whyUnfinished(violation);
     return pending === undefined ? { violation } : { pending };
+  }
+
+  /** Negative while a timer is pending. */
+  private msSinceStubTimers(): number {
+    const { testbed } = this.scheduler;
+    const dueMs = testbed.lastStubTimerMs();
+    if (dueMs > this.lastStubTimerMs && this.postponements++ < POSTPONEMENTS_MAX) this.lastStubTimerMs = dueMs;
+    return testbed.wallMs() - this.lastStubTimerMs;
   }
 
   /** `finally` is evaluated again only after an actor has done something, so expiry alone neither fixes nor fails it. */

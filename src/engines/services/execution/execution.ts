@@ -23,7 +23,7 @@ import { Completion, type End, QUIET_MS } from './completion.ts';
 import type { Housekeeping } from './housekeeping.ts';
 import { Injector } from './injector.ts';
 import { BUDGETS, Pacing } from './pacing.ts';
-import { MINUTE_MS } from './progress.ts';
+import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { Restarts } from './restarts.ts';
 import { type Arrival, Scheduler } from './scheduler.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -261,7 +261,7 @@ export class Execution {
     const isAtRest =
       options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
     const isPastSuspect = isAtRest && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
-    const isWaiting = scheduler.waitMs < Infinity && progress.quietMs >= QUIET_MS.withFault.end;
+    const isWaiting = progress.quietMs >= (scheduler.waitMs < Infinity ? QUIET_MS.withFault.end : QUIET_MS_MAX);
     const isBrief = isWaiting || (isPastSuspect && this.completion.isPassing);
     // Tracing would double the cost of the thousands of polls that follow.
     if (isPastSuspect && this.completion.failingCheck !== undefined) testbed.traceSources(false);

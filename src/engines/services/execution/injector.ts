@@ -122,7 +122,11 @@ export class Injector {
     const { scheduler } = this;
     const { nowMs, plan, testbed, clients } = scheduler;
     if (kind === 'evict') return testbed.evict(point.target);
-    if (isWebhookRequest(point)) return scheduler.webhooks.delay(actor, pauseMs ?? plan.pauseMs);
+    if (isWebhookRequest(point)) {
+      // A timer may have sent the webhook after a quiet day, when each jump is longer than the delay.
+      scheduler.progress.quietMs = 0;
+      return scheduler.webhooks.delay(actor, pauseMs ?? plan.pauseMs);
+    }
     if (kind === 'pause') {
       scheduler.defer(actor);
       this.paused = [...this.paused, scheduler.processAt(point)];

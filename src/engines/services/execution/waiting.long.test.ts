@@ -1,6 +1,7 @@
 /** A stub can make a client wait for a date, which may be far beyond the quiet period that ends a run. */
 import { expect, test } from 'vitest';
 import type { Testbed } from '../../../kernel/testbed.ts';
+import type { State } from '../testdata/memory-testbed.ts';
 import { every, increment, resultOf, steps } from '../testdata/programs.ts';
 import { action } from '../testdata/runs.ts';
 import { search } from '../testdata/search-in-memory.ts';
@@ -48,4 +49,52 @@ test('a daily job runs on each day of the wait with the exact clock', async () =
     { scenario: { order: ['A'], deviations: [], isExact: true } },
   );
   expect(record.shown).toMatchObject({ violation: undefined, pending: undefined, responses: [{ ok: true }] });
+});
+
+const DAY_MS = MONTH_MS / 30;
+
+/** The worker stands for a service that notices a change at the stub half a day after its timer. */
+test.each([
+  ['finally', 0, 'violated', 'holds'],
+  ['never', 1, 'holds', 'violated'],
+] as const)('a %s check covers the day after the last timer of a stub', async (when, failsAt, without, withTimer) => {
+  const hasViolation = async (timerMs: number): Promise<boolean> => {
+    let startMs = 0;
+    let wallMs = (): number => 0;
+    const { shown } = await search(
+      {
+        actions: [steps(['set', 'paid', 1])],
+        workers: {
+          late: every(DAY_MS / 4, function* () {
+            if ((yield ['get', 'paid']) && wallMs() >= startMs + 3.5 * DAY_MS) yield ['set', 'n', 1];
+          }),
+        },
+        [when]: ({ data }: State) => (data.n ?? 0) === failsAt,
+        testbed: {
+          onStep(this: Testbed, actor) {
+            wallMs = () => this.wallMs();
+            if (actor === 'A') startMs = this.wallMs();
+          },
+          lastStubTimerMs: () => startMs + timerMs,
+        },
+      },
+      { scenario: { order: ['A'], deviations: [] } },
+    );
+    return shown?.violation !== undefined;
+  };
+  expect(await hasViolation(-Infinity)).toBe(without === 'violated');
+  expect(await hasViolation(3 * DAY_MS)).toBe(withTimer === 'violated');
+});
+
+test('a run ends although a stub has a periodic timer', async () => {
+  const record = await search({
+    actions: [steps(['push', 'a'])],
+    finally: () => false,
+    testbed: {
+      lastStubTimerMs(this: Testbed) {
+        return this.wallMs() + DAY_MS;
+      },
+    },
+  });
+  expect(resultOf(record)).toBe('holds');
 });

@@ -132,6 +132,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   };
 
   takeWebhooks: Testbed['takeWebhooks'] = () => [];
+lastStubTimerMs = (): number => -Infinity;
   calls = (): CallRow[] => this.paths.map((path) => ({ stub: 'api', method: 'POST', path, route: null }));
 
   changes: Testbed['changes'] = async () => {

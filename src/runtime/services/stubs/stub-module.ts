@@ -68,6 +68,10 @@ export class StubModule {
     return this.instances[0].timers[0]?.dueMs ?? Infinity;
   }
 
+  get lastTimerMs(): number {
+    return this.instances[0].timers.at(-1)?.dueMs ?? -Infinity;
+  }
+
   run(input: Input): Output {
     this.inputs.push(input);
     const [first = '', second] = this.instances.map((instance) => JSON.stringify(instance.run(input)));

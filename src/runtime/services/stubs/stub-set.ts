@@ -95,6 +95,10 @@ export class StubSet {
     for (const stub of this.all) stub.fireTimers();
   }
 
+  get lastTimerMs(): number {
+    return Math.max(...this.all.flatMap(({ module }) => module?.lastTimerMs ?? []));
+  }
+
   takeWebhooks(): Webhook[] {
     return this.all.flatMap(({ outbox }) => outbox.splice(0));
   }
