@@ -30,6 +30,7 @@ const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
   'error-after-effect': { do: 'drop', actor: 'to', outcome: 'error' },
   'saved-error': { do: 'drop', actor: 'to', outcome: 'error', type: 'saved' },
   outage: { do: 'partition', actor: 'from', options: ['ms'] },
+  'outage-after-effect': { do: 'partition', actor: 'to', options: ['ms'] },
   late: { do: 'delay', actor: 'from', options: ['ms'] },
   'client-timeout': { do: 'timeout', actor: 'node' },
   evict: { do: 'drop', actor: 'node', type: 'evict' },
@@ -37,7 +38,7 @@ const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
   kill: { do: 'crash', actor: 'node' },
 };
 const EXPECTED =
-  'start(nodes, where) first, then hold(node, from or to, at, nodes), release(from, at, type), drop(to or from, at, outcome), partition(from, at, ms), delay(from, at, ms), timeout(node, at), pause(node, at, ms) or crash(node, at)';
+  'start(nodes, where) first, then hold(node, from or to, at, nodes), release(from, at, type), drop(to or from, at, outcome), partition(from or to, at, ms), delay(from, at, ms), timeout(node, at), pause(node, at, ms) or crash(node, at)';
 /** The settings of a `start` step. */
 const WHERE: Readonly<Record<string, string | number>> = { replicas: 1, clock: 'exact', jobs: 'first' };
 

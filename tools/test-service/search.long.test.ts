@@ -80,7 +80,7 @@ test('a failure replays, and passes once the call has a key', async () => {
   expect((await run({ ...CHARGE, actions: [{ post: '/charge/k' }] }, { scenario })).verdict).toBe('holds');
 });
 
-test('one call and one response allow eleven faults, and setup supplies variables', async () => {
+test('one call and one response allow twelve faults, and setup supplies variables', async () => {
   const setup = [{ post: '/login', save: { token: 'user.token' } }];
   const result = await run(
     { ...CHARGE, setup, stubs: { provider: { 'POST /ch*': { status: 201 } } }, actions: [{ post: '/charge/$token' }] },
@@ -90,8 +90,9 @@ test('one call and one response allow eleven faults, and setup supplies variable
     verdict: 'holds',
     basis: 'exhaustive',
     exercised: {
-      schedules: 12,
+      schedules: 13,
       outages: 1,
+      post_write_outages: 1,
       gateway_errors: 1,
       late_requests: 1,
       client_timeouts: 1,

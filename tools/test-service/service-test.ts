@@ -3,7 +3,7 @@
 import { parseDocument } from 'yaml';
 import { handlerOf, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { FAULT_KINDS, type FaultKind } from '../../src/engines/harness/faults/kinds.ts';
-import { SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
+import { deviationsOf, SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
 import { describeUndefinedVariables } from '../../src/engines/services/oracles/undefined-variables.ts';
 import type { ServicePlan } from '../../src/engines/services/plans/service-plan.ts';
 import { type DeviationKind, hasDiverged, isFault } from '../../src/engines/services/schedule.ts';
@@ -173,10 +173,6 @@ export function faultDeviations(request: TestRequest): DeviationKind[] {
   const kinds = request.faults === undefined ? FAULT_KINDS.filter(isDefault) : requestedFaults(request);
   rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, kinds, 'faults');
   return deviationsOf(kinds);
-}
-
-function deviationsOf(kinds: readonly FaultKind[]): DeviationKind[] {
-  return kinds.flatMap((kind) => handlerOf(SERVICE_FAULTS, kind).deviations);
 }
 
 function argumentNotes({ trace }: TestRequest, provided: readonly string[], isSearch: boolean): string[] {

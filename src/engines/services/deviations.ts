@@ -1,6 +1,7 @@
 /** The ways in which a schedule can deviate from the default, and the faults that enable them. */
 
-import { type FaultTable, NEEDS_SIMULATED_DISK } from '../harness/faults/fault-table.ts';
+import { type FaultTable, handlerOf, NEEDS_SIMULATED_DISK } from '../harness/faults/fault-table.ts';
+import type { FaultKind } from '../harness/faults/kinds.ts';
 import { isWebhook } from './plans/service-plan.ts';
 import type { Deviation, DeviationKind, Message } from './schedule.ts';
 
@@ -13,6 +14,14 @@ export function isWebhookRequest({ role, actor }: Message): boolean {
 
 export function movesWebhook({ kind, actor, first = [] }: Deviation): boolean {
   return kind === 'early-webhook' || [actor, ...first].some(isWebhook);
+}
+
+export function isOutage(kind: DeviationKind | undefined): boolean {
+  return kind === 'outage' || kind === 'outage-after-effect';
+}
+
+export function losesResponse(kind: DeviationKind | undefined): boolean {
+  return kind === 'lose-response' || kind === 'outage-after-effect';
 }
 
 /** The points at which each kind can happen. */
@@ -29,6 +38,7 @@ export const APPLIES_TO: Readonly<Record<DeviationKind, (message: Message) => bo
   'saved-error': ({ canSaveError }) => canSaveError === true,
   pause: isRoundTrip,
   outage: isRemote,
+  'outage-after-effect': (message) => isRemote(message) && !message.isRead,
   late: (message) => (isRemote(message) && !message.isRead) || isWebhookRequest(message),
   'client-timeout': isRoundTrip,
   evict: isRoundTrip,
@@ -67,3 +77,9 @@ export const SERVICE_FAULTS: FaultTable<{ readonly deviations: readonly Deviatio
   upgrade: FIXED_PROCESSES,
   command: FIXED_PROCESSES,
 };
+
+/** An outage after the effect loses a response too, so it needs both faults. */
+export function deviationsOf(faults: readonly FaultKind[]): DeviationKind[] {
+  const kinds = faults.flatMap((fault) => handlerOf(SERVICE_FAULTS, fault).deviations);
+  return faults.includes('loss') && faults.includes('outage') ? [...kinds, 'outage-after-effect'] : kinds;
+}

@@ -24,6 +24,7 @@ export type DeviationKind =
   | 'error-after-effect'
   | 'saved-error'
   | 'outage'
+  | 'outage-after-effect'
   | 'late'
   | 'client-timeout'
   | 'pause'

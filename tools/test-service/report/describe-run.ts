@@ -1,5 +1,6 @@
 /** Describes the run of a service schedule: its cause in one clause, its steps, and its sequence diagram. */
 
+import { losesResponse } from '../../../src/engines/services/deviations.ts';
 import { maskTimesAndTokens } from '../../../src/engines/services/masks.ts';
 import { isWebhook } from '../../../src/engines/services/plans/service-plan.ts';
 import {
@@ -56,6 +57,8 @@ const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, 
   'error-after-effect': (actor, statement) => `${actor}'s ${statement} took effect, but got a 5xx`,
   'saved-error': (actor, statement) => `${actor}'s ${statement} took effect, but a 500 was saved for its key`,
   outage: (actor, statement) => `an outage began at ${actor}'s ${statement}`,
+  'outage-after-effect': (actor, statement) =>
+    `${actor}'s ${statement} took effect, but an outage began before its response`,
   late: (actor, statement) => `${actor}'s ${statement} arrived late`,
   'client-timeout': (actor, statement) => `a request timed out before ${actor}'s ${statement}`,
   evict: (actor, statement) => `the expiring keys were evicted before ${actor}'s ${statement}`,
@@ -74,6 +77,8 @@ const NOTES: Readonly<Partial<Record<DeviationKind, (actor: string, statement: s
   'early-webhook': (actor, statement) => `the response to ${actor}'s ${statement} is held`,
   pause: (actor, statement) => `${actor} pauses before ${statement}`,
   outage: (_actor, _statement, target) => `${target} becomes unavailable`,
+  'outage-after-effect': (_actor, _statement, target) =>
+    `${target} becomes unavailable after it executes the next request`,
   late: (actor, statement) => `${actor}'s ${statement} is delayed in the network`,
   'client-timeout': (actor, statement) => `${actor} is held before ${statement}, and its client times out`,
   evict: (_actor, _statement, target) => `${target} evicts its expiring keys`,
@@ -150,7 +155,7 @@ export function sequenceOf(shown: readonly Step[], marked: readonly number[]): S
     const sent = arrow(actor, target, text, fault === (role === 'response' ? 'lose-response' : 'lose-request'));
     return reply === undefined
       ? [sent]
-      : [sent, arrow(target, actor, replyOf(event, LENGTH_MAX.label), fault === 'lose-response' || fault === 'kill')];
+      : [sent, arrow(target, actor, replyOf(event, LENGTH_MAX.label), losesResponse(fault) || fault === 'kill')];
   });
   return { participants, steps };
 }
@@ -180,7 +185,7 @@ function describeExchange(exchange: Exchange, lengths: typeof LENGTHS.step): str
   const actor = senderOf(exchange);
   const route = role === 'request' ? `${target} → ${actor}` : `${actor} → ${target}`;
   const result = reply || wasBlocked ? ` ⇒ ${replyOf(exchange, lengths.reply)}` : '';
-  const loss = fault === 'lose-request' ? ' [REQUEST LOST]' : fault === 'lose-response' ? ' [RESPONSE LOST]' : '';
+  const loss = fault === 'lose-request' ? ' [REQUEST LOST]' : losesResponse(fault) ? ' [RESPONSE LOST]' : '';
   return `${route}: ${shorten(textOf(exchange, lengths.statement), lengths.statement)}${result}${loss}`;
 }
 

@@ -43,6 +43,7 @@ const NOUNS: Readonly<Record<DeviationKind, string>> = {
   'error-after-effect': 'gateway error',
   'saved-error': 'saved error',
   outage: 'outage',
+  'outage-after-effect': 'post-write outage',
   late: 'late request',
   'client-timeout': 'client timeout',
   'early-webhook': 'early webhook',
@@ -62,7 +63,7 @@ const STOP_REMEDIES = {
 export function serviceVerdict(result: ServiceResult): Verdict {
   const { plan, record, isSearch, required, stoppedBy } = result;
   const { failure, obstacle, schedules, planned, levels } = record;
-  const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replace(' ', '_')}s`, count]);
+  const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replaceAll(/[ -]/g, '_')}s`, count]);
   const exercised = { schedules, round_trips: record.coverage.roundTrips, ...Object.fromEntries(counts) };
   const escaped = findEscapeObstacle(failure?.run.escapes ?? result.escapes);
   if (escaped !== undefined) return unknown({ basis: 'observed', exercised, summary: escaped });

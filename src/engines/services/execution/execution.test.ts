@@ -78,6 +78,7 @@ describe('the timeline of a deviation', () => {
       { actions: [call] },
       { kind: 'outage', at: 'call', pauseMs: 500 },
     ],
+    ['A push a!@0, A push a@105, end@1005', { actions: [write] }, { kind: 'outage-after-effect', at: 'push' }],
     ['A call /undo@5, A call /do@7, end@907', { actions: [undoing] }, { kind: 'late', at: '/do' }],
     ['A call /a@360.1, end@1260.1', { actions: [call] }, { kind: 'late', at: 'call' }],
     ['A push a@0, A push a@0, end@900', { actions: [write] }, { kind: 'client-timeout', at: 'push' }],

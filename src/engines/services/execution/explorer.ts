@@ -1,6 +1,7 @@
 /** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
 import { FailureError, fail } from '../../../kernel/failure.ts';
 import type { Testbed } from '../../../kernel/testbed.ts';
+import { isOutage } from '../deviations.ts';
 import type { StoredData } from '../oracles/outcome.ts';
 import { readStoredData } from '../oracles/read-outcome.ts';
 import { findViolation } from '../oracles/run-checks.ts';
@@ -215,7 +216,7 @@ export class Explorer {
     return all.flatMap((exchange, index) => {
       const { actor, target, role, fault, isStubCall } = exchange;
       if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
-      const affected = fault === 'outage' ? all.flatMap((each) => (each.target === target ? each.actor : [])) : [actor];
+      const affected = isOutage(fault) ? all.flatMap((each) => (each.target === target ? each.actor : [])) : [actor];
       return [...new Set(affected)].filter((each) => !this.hasRecovered(each, all, index, exchange));
     });
   }
@@ -231,7 +232,7 @@ export class Explorer {
       if (last === undefined || !later.some(({ name }) => name === poll?.name)) return false;
     }
     // An outage also closes idle connections, which a process may notice only at its next request.
-    if (last === undefined) return fault !== 'outage' && this.recoveries.has(key);
+    if (last === undefined) return !isOutage(fault) && this.recoveries.has(key);
     if (!last.isError) this.recoveries.add(key);
     return !last.isError;
   }

@@ -86,6 +86,8 @@ export class Injector {
         return release('deliver', () => this.restarts.kill(scheduler.processAt(point)));
       case 'outage':
         return release(point.isStubCall ? 'error' : 'lose-request', () => this.beginOutage(deviation, point));
+      case 'outage-after-effect':
+        return release('lose-response', () => this.beginOutage(deviation, point));
       case 'outcome':
         return release('deliver');
       case 'early-webhook':

@@ -258,6 +258,8 @@ class Walk {
     switch (kind) {
       case 'lose-response':
         return isAnswered;
+      case 'outage-after-effect':
+        return isAnswered && isSignificant && isDurable(exchange);
       case 'lose-request':
         return !isUndone;
       case 'kill':

@@ -5,6 +5,7 @@
  */
 import { groupBy } from '../../../kernel/group-by.ts';
 import { Counter } from '../counter.ts';
+import { isOutage } from '../deviations.ts';
 import { maskValues } from '../masks.ts';
 import { isWebhook, programOf, type ServicePlan } from '../plans/service-plan.ts';
 import { type DeviationKind, type Exchange, exchangesOf, isFault, labelOf, type ServiceRun } from '../schedule.ts';
@@ -20,6 +21,7 @@ const FAULT_TIERS = {
   call: {
     'lose-response': 1,
     outage: 2,
+    'outage-after-effect': 4,
     'error-after-effect': 2,
     'saved-error': 2,
     pause: 2,
@@ -123,7 +125,7 @@ export class Likelihood {
     const { plan, seen } = this;
     const tier = this.faultTiers(exchange, context)[kind];
     if (kind === 'evict') return tier;
-    const isPerStore = kind === 'outage' && !exchange.isStubCall;
+    const isPerStore = isOutage(kind) && !exchange.isStubCall;
     const point = isPerStore ? exchange.target : `${kindOf(exchange)} ${context.iteration}`;
     // Another serial order lets other actions run during a pause.
     const others = kind === 'pause' ? exchange.choice.rivals.map((rival) => programOf(plan, rival)) : [];
@@ -149,7 +151,7 @@ export class Likelihood {
     if (isStubCall) return { ...common, ...FAULT_TIERS[isRead ? 'lookup' : 'call'] };
     if (context.isFirstWriteOfTransaction && !isRoutine) return { ...common, ...FAULT_TIERS.transaction };
     return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll))
-      ? { ...common, ...FAULT_TIERS.write, outage: 4, ...(isCommit && { error: 2 }) }
+      ? { ...common, ...FAULT_TIERS.write, outage: 4, 'outage-after-effect': 8, ...(isCommit && { error: 2 }) }
       : common;
   }
 

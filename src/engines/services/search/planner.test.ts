@@ -72,6 +72,7 @@ test('a quick search has the conflicts, commits and calls of a checkout, in orde
     error: 'update stock, get /rate, post /charge',
     'error-after-effect': 'post /charge',
     outage: 'post /charge, commit, get /rate',
+    'outage-after-effect': 'post /charge, commit',
     late: 'post /charge',
     'client-timeout': 'update stock, insert orders, get /rate, post /charge',
     pause: 'post /charge, update stock, commit',

@@ -8,7 +8,7 @@ export const FAULTS: DeviationKind[] = [
   'lose-request',
   'error',
   'error-after-effect',
-  'outage',
+  'outage','outage-after-effect',
   'late',
   'client-timeout',
   'pause',
