@@ -301,6 +301,18 @@ export interface TestbedProcesses {
   log(): readonly { readonly actor: string; readonly text: string }[];
   /** The refused or uncontrolled accesses since the testbed opened. Call it after a schedule, before the files are reset. */
   escapes(): readonly Escape[];
+  readonly fileCaches?: FileCaches;
+}
+
+/** A shared file may be a cache entry if a schedule creates it, and it always has the same content. */
+export interface FileCaches {
+  /** Whether files are shared, and all of them may be cache entries. */
+  hasCandidates(): boolean;
+  /**
+   * Deletes the candidates before each actor's turn, while `isUnaffected` runs one schedule. If that returns true, the
+   * files that were written again with the same content are no longer escapes.
+   */
+  verify(isUnaffected: () => Promise<boolean>): Promise<void>;
 }
 
 /** The requests of the clients, and the round trips that the proxies hold. */
@@ -418,6 +430,8 @@ export interface IsolatedTestbeds extends Testbeds {
   escapes(): readonly Escape[];
   /** The existing files of which the processes overwrote, renamed or deleted private copies. */
   preservedFiles(): readonly string[];
+  /** The shared files that are verified cache entries. */
+  cacheFiles(): readonly string[];
   /** The secret values of the environment and of `.env` files. */
   secrets(): readonly string[];
 }

@@ -90,3 +90,26 @@ test.each([
 ])('%o is rejected', async (keys) => {
   expect(await failureOf({ ...CHARGE, ...keys })).toContain('input/invalid');
 });
+
+test.each([
+  ['a compiled template', 'holds', 'test -f f || { echo page > f.$ACTOR; mv f.$ACTOR f; }; cat f'],
+  ['a marker that guards work', 'unknown', 'test -f f || { echo done > f; echo work; }'],
+  ['a counter', 'unknown', 'n=0; test -f f && read n < f; echo $((n + 1)) > f'],
+  ['the name of the first actor', 'unknown', 'test -f f || echo $ACTOR > f'],
+  ['a message to another actor', 'unknown', 'if [ $ACTOR = A ]; then echo hello > f; else test -f f; fi'],
+])('a shared file with %s gives %s', async (_, verdict, script) => {
+  const files = {
+    'job.sh': `${script}\nexec node job.cjs`,
+    'job.cjs': `${POST} post(process.env.PROVIDER_URL);`,
+  };
+  const file = {
+    ...JOB,
+    actions: [{ run: 'sh job.sh', times: 2 }],
+    never: undefined,
+    finally: { unsent: 'unsent.mjs' },
+  };
+  expect(await run(file, { depth: 'quick' }, files)).toMatchObject({
+    verdict,
+    summary: expect.stringContaining(verdict === 'holds' ? 'shared f as a cache' : 'wrote the file f,'),
+  });
+});

@@ -46,12 +46,17 @@ export function isolationOf(file: z.output<z.ZodObject<typeof isolationFields>>)
 export function isolationNotes(testbeds: IsolatedTestbeds): string[] {
   if (!testbeds.isIsolated)
     return ['Isolation was off, so outside connections and files were neither protected nor checked.'];
-  const files = maskSecrets(testbeds.preservedFiles(), testbeds);
-  if (files.length === 0) return [];
-  const rest = files.length > NAMED_FILES_MAX ? ` and ${files.length - NAMED_FILES_MAX} more` : '';
+  const [preserved, caches] = maskSecrets([testbeds.preservedFiles(), testbeds.cacheFiles()], testbeds).map(listFiles);
   return [
-    `The test changed or deleted only private copies of ${files.slice(0, NAMED_FILES_MAX).join(', ')}${rest}; the originals are still in place.`,
-  ];
+    preserved && `The test changed or deleted only private copies of ${preserved}; the originals are still in place.`,
+    caches &&
+      `The actors shared ${caches} as a cache: they regenerated each deleted file, and sent the same messages. Reads of a partly written file were not tested.`,
+  ].flatMap((note) => note || []);
+}
+
+function listFiles(files: readonly string[]): string {
+  const rest = files.length > NAMED_FILES_MAX ? ` and ${files.length - NAMED_FILES_MAX} more` : '';
+  return files.slice(0, NAMED_FILES_MAX).join(', ') + rest;
 }
 
 /** Mask a result before it is rendered, because rendering truncates, wraps and escapes its text. */

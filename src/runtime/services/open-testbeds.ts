@@ -59,6 +59,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     isIsolated: isolation.supervisor !== undefined,
     escapes: () => testbeds.flatMap((testbed) => testbed.isolation.recorded()),
     preservedFiles: () => [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
+    cacheFiles: () => [...isolation.caches.keys()].sort(),
     secrets: () =>
       readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
         detector.secretsOf(name, value),

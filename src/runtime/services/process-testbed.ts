@@ -300,6 +300,10 @@ export class ProcessTestbed implements Testbed {
     return [...this.lines];
   }
 
+  get fileCaches(): NonNullable<Testbed['fileCaches']> {
+    return this.isolation.files;
+  }
+
   escapes(): ReturnType<Testbed['escapes']> {
     this.isolation.files.recordSharedFiles();
     return this.isolation.recorded();

@@ -8,6 +8,7 @@ import { QUIET_MS_MAX } from '../execution/progress.ts';
 import { findObstacle } from '../oracles/requirements.ts';
 import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
 import type { ServiceSchedule } from '../schedule.ts';
+import { identifyFileCaches } from './file-caches.ts';
 import type { SearchOptions } from './search.ts';
 import { Search } from './search.ts';
 import { SearchRecord } from './search-record.ts';
@@ -65,6 +66,7 @@ export async function searchService(
       if (await search.runSerialOrders(explorer, first)) await search.explore(explorer, others);
       if (record.failure !== undefined) await search.report(explorer, record.failure.run);
     }
+    if (record.failure === undefined) await identifyFileCaches(explorer, first.schedule, search.runner.context);
   } catch (error) {
     if (!(error instanceof Inconclusive)) throw error;
     record.apply({ type: 'obstacle', reason: error.message });

@@ -1,7 +1,7 @@
 /** Routes the file calls of a testbed to its private view, apart from the paths that the test may really change. */
 import { constants, existsSync, mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import type { Escape } from '../../../../kernel/testbed.ts';
+import type { Escape, FileCaches } from '../../../../kernel/testbed.ts';
 import { wildcardPattern } from '../isolation/paths.ts';
 import type { IsolationSetup } from '../isolation/setup.ts';
 import type { Caller, Decision, Launch, SystemCall } from '../isolation/supervisor-channel.ts';
@@ -20,6 +20,9 @@ const PSEUDO_FILE = /^\/(?:dev\/(?!shm(?:\/|$))|sys\/|proc\/)/;
 /** Each of these variables names a file in a folder that quorate shares with its libraries in the process. */
 const HOOK_VARIABLES = ['VIRTUAL_CLOCK', 'VIRTUAL_WALL_CLOCK', 'SOURCE_TRACE_LOG'];
 
+/** Generated names differ in each schedule, so the candidates for a cache need a limit. */
+const CANDIDATES_MAX = 5_000;
+
 const openPolicies = new Set<FilePolicy>();
 
 /** Whether a running test has changed the file, or an entry of the folder, in a way that quorate's own process cannot see. */
@@ -28,12 +31,16 @@ export function hasPrivateVersion(name: string): boolean {
   return [...openPolicies].some(({ view }) => view.lookUp(path).location !== path || existsSync(view.root + path));
 }
 
-export class FilePolicy {
+export class FilePolicy implements FileCaches {
   readonly view: FileView;
   readonly store: FileStore;
-  readonly escapes = new Map<string, Escape>();
+
   /** The existing files that the processes have overwritten, renamed or deleted in the view. */
   readonly preserved = new Set<string>();
+  private readonly recorded = new Map<string, Escape>();
+  /** The shared files that have had one content in all schedules. Each is an escape until it is in `caches`. */
+  private readonly candidates = new Map<string, Escape & { readonly digest: string }>();
+  private readonly caches: IsolationSetup['caches'];
   private readonly listings: Listings;
   private readonly project: string;
   private readonly writable: readonly RegExp[];
@@ -49,12 +56,13 @@ export class FilePolicy {
   /** The paths that migrations have changed. */
   private readonly migrated = new Set<string>();
 
-  constructor({ spec: { directory, isolation }, created, folder }: IsolationSetup, monitor: ThreadMonitor) {
+  constructor({ spec: { directory, isolation }, created, caches, folder }: IsolationSetup, monitor: ThreadMonitor) {
     this.project = realpathSync(directory);
     this.writable = (isolation?.writablePaths ?? []).map((path) =>
       wildcardPattern(path.startsWith('$TMPDIR') ? path : canonicalPath(resolve(this.project, path))),
     );
     this.created = created;
+    this.caches = caches;
     this.view = new FileView(mkdtempSync(`${folder}-view-`));
     this.listings = new Listings(this.view);
     this.store = new FileStore(this.view, monitor, (path) => this.displayName(path));
@@ -150,8 +158,36 @@ export class FilePolicy {
 
   /** Call it at the end of a schedule. */
   recordSharedFiles(): void {
-    for (const { path, writer, peer } of this.store.sharedFiles())
-      if (!this.isListed(path)) this.record({ kind: 'shared-file', process: writer, peer }, path);
+    const { candidates, store } = this;
+    for (const { path, writer, peer } of store.sharedFiles()) {
+      if (this.isListed(path)) continue;
+      const shared = this.escapeOf({ kind: 'shared-file', process: writer, peer }, path);
+      const digest = candidates.size < CANDIDATES_MAX ? store.created.constantDigest(path) : undefined;
+      const known = candidates.get(path);
+      if (digest === undefined || (known && known.digest !== digest)) this.record(shared);
+      else if (!known) candidates.set(path, { ...shared, digest });
+    }
+  }
+
+  escapes(): Escape[] {
+    const unverified = [...this.candidates.values()].find(({ target, digest }) => this.caches.get(target) !== digest);
+    return [...this.recorded.values(), ...(unverified ? [unverified] : [])];
+  }
+
+  hasCandidates(): boolean {
+    return this.recorded.size === 0 && this.candidates.size > 0;
+  }
+
+  async verify(isUnaffected: () => Promise<boolean>): Promise<void> {
+    const { created } = this.store;
+    created.evicts = (path) => this.candidates.has(path);
+    try {
+      if (!(await isUnaffected())) return;
+    } finally {
+      created.evicts = undefined;
+    }
+    for (const [path, { target, digest }] of this.candidates)
+      if (created.wasRegenerated(path) && created.constantDigest(path) === digest) this.caches.set(target, digest);
   }
 
   close(): void {
@@ -183,9 +219,10 @@ export class FilePolicy {
         if (access === 'write') notePreserved(entry);
         if (isState(entry.path)) store.onAccess(entry.path, launch, access);
       },
-      onChange: ({ path }) => {
+      onChange: (entry) => {
+        const { path } = entry;
         if (store.isMigrating && isState(path)) this.migrated.add(path);
-        store.onChange(path, launch, isState(path));
+        store.onChange(entry, launch, isState(path));
       },
       onOpen: (entry, flags, file) => {
         if (flags & constants.O_TRUNC) notePreserved(entry);
@@ -237,16 +274,19 @@ export class FilePolicy {
   }
 
   private refuse(path: string, { process }: Caller): never {
-    this.record({ kind: 'protected-file', process }, path);
+    this.record(this.escapeOf({ kind: 'protected-file', process }, path));
     return failCall('EROFS');
   }
 
-  private record(access: Pick<Escape, 'kind' | 'process' | 'peer'>, path: string): void {
+  private escapeOf(access: Pick<Escape, 'kind' | 'process' | 'peer'>, path: string): Escape {
     const target = this.displayName(path);
-    const key = `${access.kind} ${dirname(path)}`;
-    // One file stands for its folder, because generated names differ in each schedule.
-    if (!this.escapes.has(key))
-      this.escapes.set(key, { ...access, target, allowance: `writable_paths: [${JSON.stringify(target)}]` });
+    return { ...access, target, allowance: `writable_paths: [${JSON.stringify(target)}]` };
+  }
+
+  /** One file stands for its folder, because generated names differ in each schedule. */
+  private record(access: Escape): void {
+    const key = `${access.kind} ${dirname(access.target)}`;
+    if (!this.recorded.has(key)) this.recorded.set(key, access);
   }
 
   private displayName(path: string): string {

@@ -5,6 +5,7 @@ import { isFile } from '../../../files/find-program.ts';
 import type { Launch } from '../isolation/supervisor-channel.ts';
 import type { ThreadMonitor } from '../thread-monitor.ts';
 import { BuildOutput } from './build-output.ts';
+import { CreatedFiles } from './created-files.ts';
 import { isSqliteDatabase, statOf } from './entries.ts';
 import type { Entry, FileView } from './file-view.ts';
 import { applyLayer, saveLayer } from './layers.ts';
@@ -17,6 +18,7 @@ const { O_APPEND, O_RDWR, O_TRUNC } = constants;
 const RETAINED_CHANGES_MAX = 20_000;
 
 export class FileStore {
+  readonly created: CreatedFiles;
   /** The number of times that an actor has written a file, other than by appending. */
   writes = 0;
   private readonly view: FileView;
@@ -47,6 +49,7 @@ export class FileStore {
 
   constructor(view: FileView, monitor: ThreadMonitor, nameOf: (path: string) => string) {
     this.view = view;
+    this.created = new CreatedFiles(view);
     this.monitor = monitor;
     this.nameOf = nameOf;
     this.recordsReads = recordsReads(view.sparePath());
@@ -120,11 +123,14 @@ export class FileStore {
   }
 
   onStep(actor: string, process: string): void {
+    if (this.marks.schedule !== undefined) this.created.onStep(actor);
     this.served.set(process, [...(this.served.get(process) ?? []).filter((each) => each !== actor), actor]);
   }
 
-  onChange(path: string, launch: Launch, isState: boolean): void {
+  onChange(entry: Entry, launch: Launch, isState: boolean): void {
+    const { path } = entry;
     if (this.marks.schedule === undefined) this.startupPaths.add(path);
+    else if (isState) this.created.onChange(entry);
     if (!isState) this.toolchainPaths.add(path);
     if (this.build instanceof BuildOutput && launch.isActor) this.build.onChange(path, launch);
   }
@@ -182,7 +188,7 @@ export class FileStore {
     this.marks.schedule = view.mark();
     this.marks.first ??= this.marks.schedule;
     this.held = held.filter(({ location, flags }) => !canWrite(flags) || view.pathOf(location) !== location);
-    for (const each of [this.sharing, this.served, this.writers, this.restarted]) each.clear();
+    for (const each of [this.sharing, this.created, this.served, this.writers, this.restarted]) each.clear();
     for (const { owner, location, flags, isMapped } of this.held.filter((file) => canWrite(file.flags))) {
       const file = view.saveContent(location);
       file.isAppendOnly &&= onlyAppends(flags);

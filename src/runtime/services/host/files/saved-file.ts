@@ -91,7 +91,7 @@ export function recordsReads(probe: string): boolean {
 }
 
 /** Keeps the access time, and ignores the mode of the file. */
-function readQuietly(path: string): Buffer {
+export function readQuietly(path: string): Buffer {
   const { mode, size } = lstatSync(path);
   if (size === 0) return Buffer.alloc(0);
   const isReadable = mode & constants.S_IRUSR;

@@ -86,7 +86,7 @@ export class Isolation {
   }
 
   recorded(): Escape[] {
-    return [...this.uninspectable, ...this.network.escapes.values(), ...this.files.escapes.values()];
+    return [...this.uninspectable, ...this.network.escapes.values(), ...this.files.escapes()];
   }
 
   close(): void {

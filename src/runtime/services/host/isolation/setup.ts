@@ -24,6 +24,8 @@ export interface IsolationSetup {
   readonly external: readonly (Address & { readonly ips: readonly string[] })[];
   /** The entries that the test has added to compiler caches. */
   readonly created: Set<string>;
+  /** The digests of the shared files that an experiment has shown to be only a cache, by their name in reports. */
+  readonly caches: Map<string, string>;
   /** The `.env` files beside the test file, and those that a process has opened. */
   readonly envFiles: Set<string>;
 }
@@ -41,6 +43,7 @@ export async function setUpIsolation(
     supervisor: isSwitchedOff() ? undefined : await buildSupervisor(folder).catch(failWithoutIsolation),
     external: await resolveExternal(spec),
     created: new Set(),
+    caches: new Map(),
     envFiles: new Set([spec, ...Object.values(spec.services ?? {})].flatMap(({ directory }) => envFilesIn(directory))),
   };
 }

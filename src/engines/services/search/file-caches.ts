@@ -1,0 +1,25 @@
+/**
+ * Decides by experiment whether shared files are only a cache, such as compiled templates. A serial order runs once
+ * unchanged, and once with these files deleted before each actor's turn. Both runs must send the same messages.
+ */
+import type { Explorer } from '../execution/explorer.ts';
+import { maskTimesAndTokens } from '../masks.ts';
+import { exchangesOf, type ServiceSchedule } from '../schedule.ts';
+import { isPassed, type RunnerContext } from './runner.ts';
+
+export async function identifyFileCaches(
+  explorer: Explorer,
+  serialOrder: ServiceSchedule,
+  { housekeeping, record }: RunnerContext,
+): Promise<void> {
+  const traceOf = async (): Promise<string | undefined> => {
+    const run = await explorer.run(serialOrder, housekeeping, { horizonMs: record.horizonMs, needsFresh: true });
+    const work = exchangesOf(run.events).filter(({ isSignificant }) => isSignificant);
+    const messages = work.map(({ actor, target, text }) => `${actor} ${target} ${maskTimesAndTokens(text)}`);
+    return isPassed(run) ? messages.join('\n') : undefined;
+  };
+  const { fileCaches } = explorer.testbed;
+  if (!fileCaches?.hasCandidates()) return;
+  const expected = await traceOf();
+  if (expected !== undefined) await fileCaches.verify(async () => (await traceOf()) === expected);
+}
