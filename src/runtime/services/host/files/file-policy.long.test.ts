@@ -171,3 +171,19 @@ test('later deployments keep the first build, but not the state of the service',
   await testbed.recreate();
   expect((await run('ls; cat dist/x')).output).toBe('dist\n1');
 });
+
+test.each([
+  ['import tempfile; tempfile.mkdtemp()', false],
+  ['open("pid", "w").close()', true],
+])('a process that ran `%s` after a kill can be reused: %s', async (startup, isReused) => {
+  const { run, testbed } = await openProject(folderWith());
+  await testbed.recreate();
+  void run(everySecond(startup, 'pass'));
+  await testbed.settle();
+  await testbed.snapshot();
+  testbed.kill('A');
+  await testbed.settle();
+  void run(everySecond(startup, 'pass'));
+  await testbed.settle();
+  expect(await testbed.restore()).toBe(isReused);
+});

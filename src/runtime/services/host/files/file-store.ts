@@ -42,6 +42,8 @@ export class FileStore {
   private stopped: readonly string[] = [];
   /** The residents that have been started since then. */
   private readonly restarted = new Set<string>();
+  /** The entries that those have created, such as a servlet container's temporary folder, with their owners. */
+  private readonly restartPaths = new Map<string, string>();
   private readonly startupPaths = new Set<string>();
   /** The actors for which each process has worked in this schedule, the current one last. */
   private readonly served = new Map<string, readonly string[]>();
@@ -132,6 +134,7 @@ export class FileStore {
     if (this.marks.schedule === undefined) this.startupPaths.add(path);
     else if (isState) this.created.onChange(entry);
     if (!isState) this.toolchainPaths.add(path);
+    else if (entry.stats === undefined && this.restarted.has(launch.owner)) this.restartPaths.set(path, launch.owner);
     if (this.build instanceof BuildOutput && launch.isActor) this.build.onChange(path, launch);
   }
 
@@ -177,8 +180,12 @@ export class FileStore {
       view.saveContent(location).needsRevert = true;
       linkSync(location, spare);
     }
+    const exists = (path: string): boolean => view.lookUp(path).stats !== undefined;
+    const needed = [...this.restartPaths].filter(([path]) => exists(path));
     view.rollBack(mark);
     for (const [location, spare] of spares) this.reattach(location, spare);
+    const [, owner] = needed.find(([path, each]) => !exists(path) && this.monitor.processesOf(each).length > 0) ?? [];
+    if (owner !== undefined) return `${owner} may need the files that it created after its restart`;
     this.beginSchedule([...this.held.filter(({ flags }) => !canWrite(flags)), ...open]);
     return undefined;
   }
@@ -188,7 +195,8 @@ export class FileStore {
     this.marks.schedule = view.mark();
     this.marks.first ??= this.marks.schedule;
     this.held = held.filter(({ location, flags }) => !canWrite(flags) || view.pathOf(location) !== location);
-    for (const each of [this.sharing, this.created, this.served, this.writers, this.restarted]) each.clear();
+    for (const each of [this.sharing, this.created, this.served, this.writers, this.restarted, this.restartPaths])
+      each.clear();
     for (const { owner, location, flags, isMapped } of this.held.filter((file) => canWrite(file.flags))) {
       const file = view.saveContent(location);
       file.isAppendOnly &&= onlyAppends(flags);
