@@ -1,6 +1,5 @@
 /** A testbed in memory. Programs are generators, and use a store `db` of numbers, locks and queues, and a stub `api`. */
 import type { CallRow, Fate, OnReply, RoundTrip, Row, Testbed, TestbedSpec } from '../../../kernel/testbed.ts';
-import { isSuccess } from '../oracles/success.ts';
 
 /** `pop` waits for a job, and `take` returns 0 without one. `claim` increments a key if it is 0, and commits implicitly. */
 export type Operation =
