@@ -18,6 +18,8 @@ import type { ServiceRun } from '../schedule.ts';
 import { isFault } from '../schedule.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { scheduleKey } from '../search/frontier.ts';
+import { identifyFileCaches } from '../search/file-caches.ts';
+import type { Search } from '../search/search.ts';
 import { isPassed } from '../search/runner.ts';
 import type { CaseContext } from './case-search.ts';
 import { CaseSearch, Inapplicable, Undecided } from './case-search.ts';
@@ -55,7 +57,8 @@ export class Scan<Details> {
   private readonly options: ScanOptions<Details>;
   /** The first visits, the remaining schedules, and the cases that need a restart for each schedule. */
   private readonly queues: Readonly<Record<'first' | 'rest' | 'restarts', Task[]>>;
-  private hasFailed = false;
+  private readonly sharedFiles = new Set<string>();
+private hasFailed = false;
 
   constructor(options: ScanOptions<Details>) {
     const { cases, resume } = options;
@@ -95,6 +98,7 @@ export class Scan<Details> {
     try {
       if (!(await search.visit(explorer, quota))) return void this.queues.rest.push(task);
       problems = search.problems();
+if (search.search) await this.checkSharedFiles(explorer, search.search);
     } catch (error) {
       if (error instanceof PreludeError || error instanceof Inapplicable) {
         const reason =
@@ -121,7 +125,14 @@ export class Scan<Details> {
     return this.emit({ type: 'finished', index, record, isApplicable });
   }
 
-  private taskOf(index: number, restarts: boolean): Task {
+  /** The experiment restarts the processes, so each file gets it once. */
+private async checkSharedFiles(explorer: Explorer, { orders, runner }: Search): Promise<void> {
+const { size } = this.sharedFiles;
+for (const { kind, target } of explorer.testbed.escapes()) if (kind === 'shared-file') this.sharedFiles.add(target);
+if (this.sharedFiles.size > size) await identifyFileCaches(explorer, itemAt(orders, 0), runner.context);
+}
+
+private taskOf(index: number, restarts: boolean): Task {
     const { options, progress } = this;
     const subject = itemAt(options.cases, index);
     const context: CaseContext = {
