@@ -98,8 +98,10 @@ export interface CannedResponse {
  * `error-after-effect` needs `isStubCall`: the call executes, and the caller gets a gateway error.
  * `saved-error` needs `canSaveError`: the call executes, and it and every retry with its idempotency key get a 500.
  * `hold-response` is for a call to a stub: it executes, and its response is held next.
+ * `splitAfter` is one of the `splitPoints`: that many statements execute, and unless one fails, the others are held next.
  */
 export type Fate =
+  | { readonly splitAfter: number }
   | 'deliver'
   | 'lose-request'
   | 'lose-response'
@@ -131,6 +133,12 @@ export interface Statement {
   /** The statement may write, and would commit implicitly. A call to a stub commits by releasing its idempotency key. */
   readonly canDeferCommit?: true;
   readonly canSaveError?: true;
+  /** The round trip has several SQL statements that can affect other sessions. */
+  readonly isBatch?: true;
+  /** The numbers of statements after which a batch can be held. Absent if it cannot be split. */
+  readonly splitPoints?: readonly number[];
+  /** The stored functions and procedures that the statement calls, and that may write. */
+  readonly routines?: readonly string[];
   readonly isSubscription?: true;
   /** The line of the application that sent the statement, if sources are traced and it is certain. */
   readonly source?: SourceLocation;

@@ -21,6 +21,7 @@ interface StepForm {
 const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
   switch: { do: 'hold', actor: 'node', options: ['nodes', 'ms'] },
   split: { do: 'hold', actor: 'node', type: 'implicit-commit', options: ['nodes', 'ms'] },
+  'split-batch': { do: 'hold', actor: 'node', options: ['nodes', 'ms'] },
   overtake: { do: 'hold', actor: 'from', options: ['ms'] },
   'early-webhook': { do: 'hold', actor: 'to' },
   outcome: { do: 'release', actor: 'from' },
@@ -43,18 +44,20 @@ const EXPECTED =
 const WHERE: Readonly<Record<string, string | number>> = { replicas: 1, clock: 'exact', jobs: 'first' };
 
 export function toScenario({ order, deviations, isShared, isExact, isSpaced }: ServiceSchedule): Scenario {
-  const steps = deviations.map(({ kind, actor, at, occurrence, first, pauseMs, outcome, isOptional }): Step => {
-    const form = FORMS[kind];
-    const options = {
-      count: occurrence > 1 ? occurrence : undefined,
-      outcome: form.outcome,
-      type: outcome ?? form.type,
-      nodes: first && [...first],
-      ms: pauseMs,
-      optional: isOptional,
-    };
-    return { do: form.do, [form.actor]: actor, at, ...defined(options) };
-  });
+  const steps = deviations.map(
+    ({ kind, actor, at, occurrence, first, pauseMs, outcome, splitAfter, isOptional }): Step => {
+      const form = FORMS[kind];
+      const options = {
+        count: occurrence > 1 ? occurrence : undefined,
+        outcome: form.outcome,
+        type: splitAfter === undefined ? (outcome ?? form.type) : `after-statement-${splitAfter}`,
+        nodes: first && [...first],
+        ms: pauseMs,
+        optional: isOptional,
+      };
+      return { do: form.do, [form.actor]: actor, at, ...defined(options) };
+    },
+  );
   const where = {
     ...(isShared && { replicas: 1 }),
     ...(isExact && { clock: 'exact' }),
@@ -90,16 +93,24 @@ function toDeviation(step: Step, index: number): Deviation {
   const { at, count = 1, nodes, ms, optional } = step;
   for (const [kind, form] of Object.entries(FORMS) as [DeviationKind, StepForm][]) {
     const actor = step[form.actor];
-    const outcome = kind === 'outcome' && { outcome: step.type };
+    const fields = parseType(kind, step);
     const fits =
       form.do === step.do &&
       form.outcome === step.outcome &&
-      (outcome ? step.type !== undefined : form.type === step.type) &&
+      fields !== undefined &&
       hasOnly(step, [form.actor, ...(form.options ?? []), 'at', 'type', 'count', 'outcome', 'optional']);
     if (fits && actor !== undefined && at !== undefined)
-      return { kind, actor, at, occurrence: count, first: nodes, pauseMs: ms, isOptional: optional, ...outcome };
+      return { kind, actor, at, occurrence: count, first: nodes, pauseMs: ms, isOptional: optional, ...fields };
   }
   return reject(step, index, 'a service test has no such step', EXPECTED);
+}
+
+/** Returns undefined if the step's type does not fit the kind. */
+function parseType(kind: DeviationKind, { type }: Step): Pick<Deviation, 'outcome' | 'splitAfter'> | undefined {
+  if (kind === 'outcome') return type === undefined ? undefined : { outcome: type };
+  if (kind !== 'split-batch') return type === FORMS[kind].type ? {} : undefined;
+  const count = /^after-statement-([1-9]\d*)$/.exec(type ?? '')?.[1];
+  return count === undefined ? undefined : { splitAfter: Number(count) };
 }
 
 function hasOnly(step: Step, fields: readonly string[]): boolean {

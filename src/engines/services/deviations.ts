@@ -28,6 +28,7 @@ export function losesResponse(kind: DeviationKind | undefined): boolean {
 export const APPLIES_TO: Readonly<Record<DeviationKind, (message: Message) => boolean>> = {
   switch: ({ role }) => role !== 'response',
   split: ({ canDeferCommit }) => canDeferCommit === true,
+  'split-batch': ({ splitPoints = [] }) => splitPoints.length > 0,
   'early-webhook': ({ isStubCall }) => isStubCall === true,
   outcome: ({ isStubCall }) => isStubCall === true,
   overtake: isRoundTrip,

@@ -12,9 +12,10 @@ import type { Violation } from './oracles/violation.ts';
 
 /**
  * A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first.
+ * A `split-batch` executes the first statements of a batch, and switches before the others.
  * An `early-webhook` holds a stub's response until the webhooks of that call have been handled.
  */
-const PREEMPTIONS = ['switch', 'split', 'overtake', 'early-webhook'] as const;
+const PREEMPTIONS = ['switch', 'split', 'split-batch', 'overtake', 'early-webhook'] as const;
 
 export type DeviationKind =
   | (typeof PREEMPTIONS)[number]
@@ -43,7 +44,9 @@ export interface Deviation {
   readonly position?: string;
   /** The point is a poll that must find work, or else the deviation has missed it. */
   readonly expectsWork?: true;
-  /** For `switch` and `split`: the actors that run first. */
+  /** For `split-batch`: the number of statements that execute before the switch. */
+  readonly splitAfter?: number | undefined;
+  /** For a switch or a split: the actors that run first. */
   readonly first?: readonly string[] | undefined;
   /** The length of a pause, outage or delay. For a preemption, the longest wait for the next poll. */
   readonly pauseMs?: number | undefined;

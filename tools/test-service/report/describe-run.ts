@@ -51,6 +51,7 @@ const UNITS = [
 const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, others: string) => string>> = {
   switch: (actor, statement, others) => `${others} ran before ${actor}'s ${statement}`,
   split: (actor, statement, others) => `${others} ran before ${actor}'s ${statement} had committed`,
+  'split-batch': (actor, statement, others) => `${others} ran between the statements of ${actor}'s ${statement}`,
   overtake: (actor, statement) => `other work of its process overtook ${actor}'s ${statement}`,
   'early-webhook': (actor, statement) => `a webhook arrived before the response to ${actor}'s ${statement}`,
   outcome: (actor, statement, outcome) => `${actor}'s ${statement} had the outcome ${outcome}`,
@@ -73,6 +74,7 @@ const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, 
 const NOTES: Readonly<Partial<Record<DeviationKind, (actor: string, statement: string, target: string) => string>>> = {
   switch: (actor, statement) => `${actor} is held before ${statement}`,
   split: (actor) => `${actor} is held before the implicit commit of its next statement`,
+  'split-batch': (actor) => `${actor} is held inside its next batch, whose remaining statements are a later step`,
   overtake: (actor, statement) => `${actor}'s ${statement} is held, and its other connections continue`,
   'early-webhook': (actor, statement) => `the response to ${actor}'s ${statement} is held`,
   pause: (actor, statement) => `${actor} pauses before ${statement}`,
@@ -96,7 +98,7 @@ export function describeDeviation(
   later: readonly ServiceEvent[],
 ): string {
   const { kind, actor } = deviation;
-  const exchanges = exchangesOf(later).slice(kind === 'split' ? 1 : 0);
+  const exchanges = exchangesOf(later).slice(kind === 'split' || kind === 'split-batch' ? 1 : 0);
   const resumed = exchanges.findIndex((each) => each.actor === actor);
   const meanwhile = resumed < 0 ? exchanges : exchanges.slice(0, resumed);
   const others = formatList([

@@ -35,6 +35,7 @@ export interface ServiceResult {
 const NOUNS: Readonly<Record<DeviationKind, string>> = {
   switch: 'preemption',
   split: 'held commit',
+  'split-batch': 'held statement',
   overtake: 'reordering',
   'lose-response': 'lost response',
   pause: 'pause',

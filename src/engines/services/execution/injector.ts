@@ -96,6 +96,12 @@ export class Injector {
       case 'split':
         await release('defer-commit');
         return this.switchAway(deviation, choice);
+      case 'split-batch': {
+        const splitAfter = point.splitPoints?.find((count) => count === deviation.splitAfter);
+        if (splitAfter === undefined) return this.deliver(point, choice);
+        await release({ splitAfter });
+        return this.switchAway(deviation, choice);
+      }
       case 'switch':
         return this.switchAway(deviation, choice);
       default:

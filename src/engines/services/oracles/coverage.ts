@@ -38,6 +38,8 @@ interface Facts {
   serialEnd: [actor: string, replica: 'own' | 'shared', label: string];
   /** A statement that reads and writes, and whose implicit commit cannot be held, ran beside another actor. */
   indivisible: [name: string];
+  /** A routine or a batch whose statements ran without a preemption between them. */
+  singleStep: [name: string];
   /** An action was held at a round trip, and another action did or did not reach a store or stub meanwhile. */
   overlap: [result: 'ran' | 'waited'];
   literal: [text: string];
@@ -128,6 +130,7 @@ export class Coverage {
     const { actor, target, hasEffect, isSignificant, writes = [ANY_TABLE] } = exchange;
     this.roundTrips += 1;
     this.note('roundTrip', actor, target);
+    if (isSignificant) for (const name of singleStepsOf(exchange)) this.note('singleStep', name);
     if (!hasEffect || !isSignificant || (exchange.isLocal && !exchange.isCommit)) return;
     this.note('effect', actor, target);
     if (!this.plan.testbed.stores[target]?.isSql) return;
@@ -175,10 +178,17 @@ export class Coverage {
   }
 }
 
-function isIndivisible({ template, isInTransaction, isCommit, canDeferCommit, choice }: Exchange): boolean {
-  return (
-    !isInTransaction && !isCommit && !canDeferCommit && READS_AND_WRITES.test(template) && choice.rivals.length > 0
-  );
+function singleStepsOf({ name, routines = [], isBatch, splitPoints }: Exchange): readonly string[] {
+  return isBatch && splitPoints === undefined ? [...routines, `"${name.slice(0, NAME_LENGTH_MAX)}"`] : routines;
+}
+
+/** Whether a statement that reads and writes has committed within its own step. */
+function isIndivisible(exchange: Exchange): boolean {
+  const { template, isInTransaction, isLocal, canDeferCommit, splitPoints, choice } = exchange;
+  if (isInTransaction || isLocal || canDeferCommit) return false;
+  const commands = template.split('; ');
+  const committed = splitPoints ? commands.slice(-1) : [template, ...commands];
+  return committed.some((sql) => READS_AND_WRITES.test(sql)) && choice.rivals.length > 0;
 }
 
 function labelOf({ status, ok }: ServiceRun['attempts'][number]): string {

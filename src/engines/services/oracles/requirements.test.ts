@@ -232,3 +232,21 @@ test('the first run can show that no result could be trusted', () => {
   expect(obstacle([response], { responses })).toMatch(/^No round trip/);
   expect(findObstacle(planWith({ actions: [] }), runWith(READS), false)).toBeUndefined();
 });
+
+test.each<[Partial<Exchange>, string | undefined, boolean]>([
+  [{ routines: ['move()'] }, 'Races inside move() were not tested', false],
+  [{ isBatch: true, template: 'update a; update b' }, 'ran as one step', false],
+  [
+    { isBatch: true, isCommit: true, template: 'delete from a; insert into b select 1; commit' },
+    'ran as one step',
+    true,
+  ],
+  [{ isBatch: true, isCommit: true, template: 'insert into b select 1; commit', splitPoints: [2] }, undefined, false],
+])('what runs as one step is named, or withholds holds: %j', (fields, note, isWithheld) => {
+  const plan = planWith();
+  const record = recordOf(plan, [write('t', { ...fields, choice: { rivals: ['B'], siblings: [], isFree: false } })]);
+  expect(coverageNotes(plan, record.coverage).find((each) => each.startsWith('Races'))).toEqual(
+    note && expect.stringContaining(note),
+  );
+  expect(unmet(plan, record).includes('had committed')).toBe(isWithheld);
+});

@@ -35,7 +35,7 @@ export interface Space {
   readonly polls: Housekeeping['polls'];
 }
 
-type Variant = Pick<Deviation, 'kind' | 'first' | 'pauseMs' | 'outcome' | 'isOptional'>;
+type Variant = Pick<Deviation, 'kind' | 'first' | 'pauseMs' | 'outcome' | 'splitAfter' | 'isOptional'>;
 
 /** The permutations of the actions, without those that only swap two of the same class. */
 export function serialOrders(actions: readonly Action[], classOf: (action: Action) => string): string[][] {
@@ -62,8 +62,9 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
   const faults = schedule.isShared || hasFault ? [] : space.faults;
   const walk = new Walk(exchanges, schedule.order, space);
   // The point of a split has already run, and the actor after a switch or a split is part of that deviation.
-  const first = from + Number(last?.kind === 'split' || last?.kind === 'early-webhook');
-  const isForced = (index: number): boolean => index === first && (last?.kind === 'switch' || last?.kind === 'split');
+  const isSplit = last?.kind === 'split' || last?.kind === 'split-batch';
+  const first = from + Number(isSplit || last?.kind === 'early-webhook');
+  const isForced = (index: number): boolean => index === first && (last?.kind === 'switch' || isSplit);
   return exchanges.flatMap((exchange, index) => {
     const { isSignificant, fault, choice } = exchange;
     const variants: Variant[] = [];
@@ -191,6 +192,8 @@ class Walk {
     ];
     const kinds: DeviationKind[] = hasEffect && !isRoutine ? ['switch', 'split'] : ['switch'];
     const variants = kinds.flatMap((kind): Variant[] => targets.map((target) => ({ kind, ...target })));
+    for (const splitAfter of isRoutine ? [] : (exchange.splitPoints ?? []))
+      variants.push(...targets.map((target): Variant => ({ kind: 'split-batch', splitAfter, ...target })));
     if (choice.siblings.some((task) => this.workingTasks.has(task))) variants.push({ kind: 'overtake' });
     else if (this.outdated.has(actor) && !exchange.isPoll) variants.push({ kind: 'overtake', pauseMs: POLL_WAIT_MS });
     if (exchange.sendsWebhook && !exchange.isFromClient) variants.push({ kind: 'early-webhook' });

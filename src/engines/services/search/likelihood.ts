@@ -104,6 +104,8 @@ export class Likelihood {
     const { actions } = this.plan;
     if (deviation.kind === 'overtake') return isRead || isRoutine ? undefined : 2;
     if (deviation.kind === 'split') return /\bselect\b/i.test(template) || isOpaque(exchange) ? 2 : 8;
+    if (deviation.kind === 'split-batch')
+      return likelySplitPoints(exchange).includes(deviation.splitAfter ?? 0) ? 2 : undefined;
     if (cost === 0) return 4;
     if (role === 'request') return isWebhook(exchange.actor) && context.isLast ? undefined : 1;
     const [rival = ''] = deviation.first ?? [];
@@ -191,6 +193,11 @@ export class Likelihood {
       return [exchange, context];
     });
   }
+}
+
+/** A long batch is usually a loop, and its last point may precede the commit. */
+function likelySplitPoints({ splitPoints = [] }: Exchange): number[] {
+  return [...splitPoints.slice(0, ITERATIONS_MAX), ...splitPoints.slice(-1)];
 }
 
 /** Commits differ by what their transactions wrote. */

@@ -243,7 +243,7 @@ lastStubTimerMs = (): number => -Infinity;
       if (kind === 'call') this.paths.push(key);
       if (value !== old) this.data[key] = value;
       reply(kind === 'set' ? 'OK' : String(old), value !== old || kind === 'set' || kind === 'call');
-      this.resume(thread, fate === 'deliver' ? old : new Error(fate));
+      this.resume(thread, fate === 'deliver' ? old : new Error(typeof fate === 'string' ? fate : 'split'));
       if (value !== old) for (const waiter of this.waiters.splice(0)) waiter.blocked?.retry();
     }
   }

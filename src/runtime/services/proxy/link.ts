@@ -8,7 +8,7 @@ import { invariant } from '../../../kernel/invariant.ts';
 import { parseStoreName } from '../../../kernel/service-names.ts';
 import type { Fate, OnReply, Reply, RoundTrip, Statement, UnheldError } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
-import type { DeferredCommit, Protocol, Request, Result, ServerMessage } from './protocol.ts';
+import type { DeferredCommit, Protocol, Request, Result, ServerMessage, SplitBatch } from './protocol.ts';
 import { joinStatements, NO_ACCESS, withWritesOf } from './statements.ts';
 
 export const LOOPBACK = '127.0.0.1';
@@ -31,6 +31,8 @@ const DELIVERED: Reply = {
 };
 
 interface Queued extends Request {
+  /** Present for the tail of a batch: the requests that are sent with it. */
+  readonly followers?: readonly Request[];
   /** Replaces the messages of the reply. */
   readonly rewrite?: (messages: readonly Buffer[]) => readonly Buffer[];
 }
@@ -137,16 +139,26 @@ export class Link {
     const own =
       requests.length === 1 ? first.statement : joinStatements(requests.flatMap((each) => each.statement ?? []));
     const statement = first.endsTransaction ? withWritesOf(this.transaction.statements, own) : own;
-    const deferred = protocol.deferCommit?.(first);
-    return this.roundTrip(deferred ? { ...statement, canDeferCommit: true } : statement, (fate, onReply) => {
+    const isTail = first.followers !== undefined;
+    const deferred = isTail ? undefined : protocol.deferCommit?.(first);
+    const splitPoints = isTail ? [] : protocol.batchOf?.(first)?.points;
+    const offered: Statement = {
+      ...statement,
+      ...(deferred && { canDeferCommit: true }),
+      ...(splitPoints && { splitPoints }),
+    };
+    return this.roundTrip(offered, (fate, onReply) => {
       this.heldRequest = undefined;
       this.queue.splice(0, requests.length);
       if (fate === 'lose-request') return this.cut();
+      // An earlier statement of a pipeline may have failed during the hold.
+      const split = typeof fate === 'object' && protocol.batchOf?.(first)?.split(fate.splitAfter);
+      if (split) return this.executeHead(split, onReply);
       this.transaction.statements.push(own);
       // Without a reply, the effect is unknown.
       this.transaction.hasEffect ||= !first.expectsReply && !own.isRead;
       const onResults = (results: readonly Result[]): void =>
-        onReply(this.replyOf(fate === 'error' ? { ...own, canFail: false } : own, results));
+        onReply(this.replyOf(fate === 'error' ? { ...own, canFail: false } : own, results, isTail));
       if (fate === 'defer-commit') {
         invariant(deferred !== undefined, 'only a statement with canDeferCommit is deferred');
         this.executeUncommitted(deferred, onResults);
@@ -154,7 +166,7 @@ export class Link {
         const failing = first.failing ?? protocol.failing;
         invariant(failing !== undefined, 'only a statement with canFail gets an error');
         this.execute([failing], false, onResults);
-      } else this.execute(requests, fate === 'lose-response', onResults);
+      } else this.execute([...requests, ...(first.followers ?? [])], fate === 'lose-response', onResults);
       return this.forwardUnheld();
     });
   }
@@ -200,10 +212,41 @@ export class Link {
     ]);
   }
 
-  private replyOf({ canFail, isRead, isCommit }: Statement, results: readonly Result[]): Reply {
+  /** The server would already have the whole batch, so its tail gets no errors or network faults. */
+  private executeHead(split: SplitBatch, onReply: OnReply): void {
+    const { head, tail, commit } = split;
+    const { statement } = head;
+    invariant(statement !== undefined && tail.statement !== undefined, 'a batch is split between held statements');
+    const withheld: Buffer[] = [];
+    this.transaction.statements.push(statement);
+    this.queue.unshift({
+      ...tail,
+      statement: {
+        ...withWritesOf([statement], tail.statement),
+        isRead: statement.isRead && tail.statement.isRead,
+        canFail: false,
+        isLocal: true,
+      },
+      followers: commit ? [commit] : [],
+      rewrite: (rest) => split.merge(withheld, rest),
+    });
+    const onResult = (result: Result): void => {
+      const reply = (): void => onReply(this.replyOf(statement, [result]));
+      if (!result.isError) reply();
+      else if (split.skipsTailOnError) {
+        this.queue.shift();
+        this.output.push(Buffer.concat(withheld));
+        reply();
+      } else this.execute(this.queue.splice(0, 1), false, reply);
+      this.forwardUnheld();
+    };
+    this.forward([{ request: head, withheld, onResult }]);
+  }
+
+  private replyOf({ canFail, isRead, isCommit }: Statement, results: readonly Result[], isTail = false): Reply {
     const { isInTransaction } = this.options.protocol;
     const isError = results.some((result) => result.isError);
-    const commitsEffect = isCommit === true && !isError && this.transaction.hasEffect;
+    const commitsEffect = (isCommit === true || (isTail && !isInTransaction)) && !isError && this.transaction.hasEffect;
     return {
       text: results
         .map(({ text }) => text)

@@ -63,6 +63,24 @@ export interface DeferredCommit<Own extends Request = Request> {
   merge(executed: readonly Buffer[], committed: readonly Buffer[]): readonly Buffer[];
 }
 
+/** A request with several statements, between which the server lets other sessions run. */
+export interface Batch<Own extends Request = Request> {
+  /** The numbers of statements after which it can be split. */
+  readonly points: readonly number[];
+  split(count: number): SplitBatch<Own>;
+}
+
+export interface SplitBatch<Own extends Request = Request> {
+  readonly head: Own;
+  readonly tail: Own;
+  /** Follows the tail, to end a transaction that the split has opened. */
+  readonly commit?: Own;
+  /** The reply to a failed head is the whole reply. */
+  readonly skipsTailOnError?: true;
+  /** Turns the messages of all replies into those that the whole batch would have received. */
+  merge(head: readonly Buffer[], rest: readonly Buffer[]): readonly Buffer[];
+}
+
 /** `port` is the one to which the actor has connected. */
 export type CreateProtocol = (client: { readonly actor: string; readonly port: number }) => Protocol;
 
@@ -75,6 +93,8 @@ export interface Protocol<Own extends Request = Request> {
   batchSize?(queue: readonly Own[]): number;
   /** Returns undefined unless the request, if sent now, may write and would commit implicitly. */
   deferCommit?(request: Own): DeferredCommit<Own> | undefined;
+  /** Returns undefined unless the request, if sent now, can be split between all of its statements. */
+  batchOf?(request: Own): Batch<Own> | undefined;
   /** A request that the server answers with a transient error. */
   readonly failing?: Own;
   /** Replaces the TCP connection to the store's port. */

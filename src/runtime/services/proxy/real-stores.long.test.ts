@@ -1,8 +1,10 @@
 /** Tests the proxy with real clients and servers. The oracle for a deferred commit is the server's own autocommit. */
+import { on } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { createConnection } from 'mysql2/promise';
 import pg from 'pg';
+import { serialize } from 'pg-protocol';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Exit, Fate, Reply, RoundTrip, Testbed } from '../../../kernel/testbed.ts';
 import { createPrograms } from '../../programs/programs.ts';
@@ -63,9 +65,8 @@ async function release(fate: Fate, except: readonly RoundTrip[] = []): Promise<S
   const trip = testbed.held().find((each) => !except.includes(each));
   if (trip === undefined) return undefined;
   const step: Step = { ...trip };
-  trip.release(trip.canDeferCommit || fate !== 'defer-commit' ? fate : 'deliver', (reply) =>
-    Object.assign(step, { reply }),
-  );
+  const applies = typeof fate === 'object' ? trip.splitPoints?.length : trip.canDeferCommit || fate !== 'defer-commit';
+  trip.release(applies ? fate : 'deliver', (reply) => Object.assign(step, { reply }));
   await testbed.settle();
   return step;
 }
@@ -137,6 +138,10 @@ function testDialect(cases: readonly (readonly [sql: string, steps: number, valu
     expect([commit?.writes, commit?.reply?.hasEffect]).toEqual([writes, hasEffect]);
   });
 
+  test('a function that may write is named', async () => {
+    expect((await stepOf(a, 'select add_row(abs(7))'))?.routines).toEqual(['add_row()']);
+  });
+
   test('the victim of a deadlock is flagged', async () => {
     await reset();
     await run(a, 'begin; update t set n = 1 where id = 1');
@@ -146,6 +151,86 @@ function testDialect(cases: readonly (readonly [sql: string, steps: number, valu
     await done;
     expect(steps.filter((step) => step?.reply?.isDeadlock)).toHaveLength(1);
     for (const client of [a, b]) await run(client, 'rollback');
+  });
+}
+
+const execute = (text: string): Buffer =>
+  Buffer.concat([serialize.parse({ text }), serialize.bind(), serialize.execute()]);
+
+/** Sends raw messages on the connection of `a`. `copyData` answers a `CopyInResponse`. */
+function rawClient(messages: readonly Buffer[], copyData: readonly Buffer[] = []): Client {
+  const { socket } = a;
+  const query = async (): Promise<void> => {
+    const parser = socket.listeners('data')[0] as (bytes: Buffer) => void;
+    socket.off('data', parser).write(Buffer.concat(messages));
+    for await (const [bytes] of on(socket, 'data')) {
+      if (bytes.includes('G\0\0\0')) socket.write(Buffer.concat(copyData));
+      if (bytes.includes('Z\0\0\0\x05')) break;
+    }
+    socket.prependListener('data', parser);
+  };
+  return { socket, query };
+}
+
+function testBatches(protocol: string, clientFor: (sql: string) => Client): void {
+  test.each([
+    ['delete from t; insert into t values (3, 0); select id from t', [1, 2]],
+    ['begin; delete from t; commit', [2]],
+    ['begin; delete from t; insert into t values (3, 0)', [2]],
+    ['begin; delete from t where id = 1; commit; begin; delete from t; rollback', [2, 3, 5]],
+    ['begin; delete from t where id = 1; commit; delete from t; select 1 / 0', [2, 3, 4]],
+    ['begin; savepoint s; delete from t; rollback to s; select add_row(3); commit', [3, 4, 5]],
+    ['delete from t where id = 2; insert into t values (1, 0); delete from t', [1, 2]],
+    ['begin; insert into t values (1, 0); commit', [2]],
+    ['delete from t; insert into t values (3, 0, 9)', [1]],
+    ["delete from t returning 'é;😀'; select missing from t -- comment", [1]],
+    ['delete from t; vacuum t', [1]],
+  ])(`a split ${protocol} gives the bytes and rows of the whole one: %s`, async (sql, points) => {
+    const outcome = async (fate: Fate) => {
+      await reset();
+      const result = { ...(await run(clientFor(sql), sql, undefined, fate)), rows: await rows() };
+      await run(a, 'rollback');
+      return result;
+    };
+    const whole = await outcome('deliver');
+    expect(whole.steps).toMatchObject([{ splitPoints: points }]);
+    for (const splitAfter of points) {
+      const split = await outcome({ splitAfter });
+      expect([split.bytes, split.rows]).toEqual([whole.bytes, whole.rows]);
+      expect(split.steps).toHaveLength(split.steps[0]?.reply?.isError ? 1 : 2);
+    }
+  });
+
+  test(`the head of a ${protocol} keeps its locks, and stays invisible`, async () => {
+    await reset();
+    const sql = 'delete from t where id = 1; delete from t where id = 2';
+    const done = clientFor(sql).query(sql);
+    await release({ splitAfter: 1 });
+    expect(await rows()).toBe('SELECT 2 (1) (2)');
+    expect((await stepOf(b, 'select id from t for update skip locked'))?.reply?.text).toBe('SELECT 1 (2)');
+    await release('deliver');
+    await done;
+    expect(await rows()).toBe('SELECT 0');
+  });
+}
+
+function testRoundTrips(): void {
+  testBatches('query', () => a);
+  testBatches('pipeline', (sql) => rawClient([...sql.split('; ').map(execute), serialize.sync()]));
+
+  test.each(['delete from t; commit', 'delete from t; syntax error'])('%s is not split', async (sql) => {
+    const step = await stepOf(a, sql);
+    expect([step?.isBatch, step?.splitPoints]).toEqual([true, undefined]);
+  });
+
+  test.each([
+    ['3', 'SELECT 3 (1) (2) (3)'],
+    ['x', 'SELECT 2 (1) (2)'],
+  ])('the connection continues after a COPY of %s in the extended protocol', async (id, expected) => {
+    await reset();
+    const data = [serialize.copyData(Buffer.from(`${id}\n`)), serialize.copyDone(), serialize.sync()];
+    await run(rawClient([execute('copy t (id) from stdin'), serialize.sync()], data), '');
+    expect((await stepOf(a, 'select id from t order by id'))?.reply?.text).toBe(expected);
   });
 }
 
@@ -173,6 +258,8 @@ describe('PostgreSQL', () => {
     ['begin; delete from t; commit', 1],
     ['select id from t order by id', 1],
   ]);
+
+  testRoundTrips();
 
   test.for([['3'], ['$1', [3]]] as [string, number[]?][])(
     'a serialization failure at the implicit commit reaches the client: %s',

@@ -9,7 +9,7 @@ export interface Execution {
 }
 
 /** The result of a dialect's parser for one SQL text. */
-export interface Analysis extends Access {
+export interface Analysis extends Access, Pick<Statement, 'routines'> {
   /** `counted` means that the SQL had no effect if its reply counts no rows. */
   readonly effect: 'none' | 'counted' | 'possible';
   /** False if the SQL only reads, locks or notifies. */
@@ -39,7 +39,7 @@ export const ADVISORY_LOCKS = 'advisory locks';
 const NO_EFFECT: Analysis = { ...NO_ACCESS, effect: 'none', mayModifyRows: false };
 const CACHE_SIZE_MAX = 2_000;
 /** Longer SQL is bulk data, which is neither parsed nor cached. */
-const SQL_LENGTH_MAX = 50_000;
+export const SQL_LENGTH_MAX = 50_000;
 const LITERAL_OR_COMMENT = /'[^']*'(?:'[^']*')*|--.*|\/\*[\s\S]*?\*\//g;
 const SESSION_COMMAND =
   /^(?:begin|start transaction|set|reset|show|unlisten|savepoint|release|deallocate|use)\b|^select @@/i;
@@ -79,6 +79,7 @@ export class SqlClassifier {
     const endsTransaction = held.some((sql) => TRANSACTION_END.test(sql));
     const isCommit = held.some((sql) => COMMIT.test(sql));
     const isSubscription = held.some((sql) => LISTEN.test(sql));
+    const routines = parts.flatMap((part) => part.routines ?? []);
     const access = joinAccess(parts);
     const statement: Statement = {
       template: held.join('; '),
@@ -86,6 +87,8 @@ export class SqlClassifier {
       isRead: access.writes?.length === 0 && !isCommit,
       canFail: expectsReply && !endsTransaction && !isSubscription,
       ...access,
+      ...(held.length > 1 && { isBatch: true }),
+      ...(routines.length > 0 && { routines }),
       ...(isCommit && { isCommit }),
       ...(isSubscription && { isSubscription }),
     };
@@ -98,6 +101,10 @@ export class SqlClassifier {
       mayModifyRows: parts.some(({ mayModifyRows }) => mayModifyRows),
       dmlCommands: commands.every((sql) => DML.test(sql)) ? commands.length : undefined,
     };
+  }
+
+  isHeld(sql: string): boolean {
+    return memoize(this.byText, sql, () => this.classify(sql)).held.length > 0;
   }
 
   private classify(sql: string): Classification {

@@ -25,14 +25,17 @@ export async function loadAnalyzer(builtInFunctions: readonly string[]): Promise
 
 function analyze({ ast, tableList }: TableColumnAst, builtIn: ReadonlySet<string>): Analysis {
   const types = [ast].flat().map(({ type }) => type);
+  const routines: string[] = [];
   const found = { unknown: !types.every((type) => DML.test(type)), rowLock: false, advisoryLock: false };
   walkTree(ast, (node: Node) => {
     if (node.locking_read) found.rowLock = true;
     if (node.type !== 'function') return;
     const name = node.name?.name[0]?.value.toLowerCase() ?? '';
     if (LOCK_FUNCTION.test(name)) found.advisoryLock = true;
-    else if (node.name?.schema || !builtIn.has(name) || SEQUENCE_FUNCTION.test(name)) found.unknown = true;
+    else if (SEQUENCE_FUNCTION.test(name)) found.unknown = true;
+    else if (node.name?.schema || !builtIn.has(name)) routines.push(`${name}()`);
   });
+  if (routines.length > 0) return { ...UNKNOWN, routines };
   if (found.unknown) return UNKNOWN;
   const mayModifyRows = types.some((type) => type !== 'select');
   // An entry has the form `operation::database::table`. An UPDATE may also assign to the tables that it joins.

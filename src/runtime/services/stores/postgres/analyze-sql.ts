@@ -1,5 +1,5 @@
 /** Finds what SQL reads and writes, with PostgreSQL's own parser. Views, triggers and cascades are not followed. */
-import { ADVISORY_LOCKS, type Analysis, UNKNOWN, walkTree } from '../sql-statement.ts';
+import { ADVISORY_LOCKS, type Analysis, SQL_LENGTH_MAX, UNKNOWN, walkTree } from '../sql-statement.ts';
 
 /** Only a volatile function can write. */
 export const LIST_PURE_FUNCTIONS = "select proname from pg_proc group by proname having bool_and(provolatile <> 'v')";
@@ -17,6 +17,13 @@ const MODIFICATION = /^(?:Insert|Update|Delete|Merge)Stmt$/;
 const UNCOUNTED = /^(?:Listen|Notify|Lock|Truncate)Stmt$/;
 const HARMLESS = /^(?:Select|Transaction|VariableSet|VariableShow|Unlisten|ClosePortal)Stmt$/;
 
+interface RawStatement {
+  readonly stmt: { readonly TransactionStmt?: { readonly kind: string; readonly chain?: boolean } };
+  /** In bytes, without the semicolon. */
+  readonly stmt_len?: number;
+  readonly stmt_location?: number;
+}
+
 /** The fields that the analysis reads, from nodes of all types. */
 interface Node {
   readonly relname?: string;
@@ -31,6 +38,27 @@ interface Node {
   readonly gid?: string;
 }
 
+/** One command of a query. */
+export interface Command {
+  /** The texts of all commands add up to the query. */
+  readonly sql: string;
+  /** Present for transaction control. `other` neither opens nor closes a block. */
+  readonly control: 'begin' | 'end' | 'other' | undefined;
+}
+
+/** The parser returns no commands for bulk data, or for a syntax error, after which the server executes none. */
+export async function loadCommandParser(): Promise<(sql: string) => Command[]> {
+  const { loadModule, parseSync } = await import('libpg-query');
+  await loadModule();
+  return (sql) => {
+    try {
+      return sql.length > SQL_LENGTH_MAX ? [] : commandsOf(Buffer.from(sql), parseSync(sql).stmts as RawStatement[]);
+    } catch {
+      return [];
+    }
+  };
+}
+
 export async function loadAnalyzer(pureFunctions: readonly string[]): Promise<(sql: string) => Analysis> {
   const { loadModule, parseSync } = await import('libpg-query');
   await loadModule();
@@ -38,9 +66,24 @@ export async function loadAnalyzer(pureFunctions: readonly string[]): Promise<(s
   return (sql) => analyze(parseSync(sql), pure);
 }
 
+function commandsOf(text: Buffer, statements: readonly RawStatement[]): Command[] {
+  const ends = statements.slice(0, -1).map((each) => (each.stmt_location ?? 0) + (each.stmt_len ?? 0) + 1);
+  return statements.map((each, index) => ({
+    sql: text.toString('utf8', ends[index - 1], ends[index]),
+    control: controlOf(each),
+  }));
+}
+
+function controlOf({ stmt: { TransactionStmt: control } }: RawStatement): Command['control'] {
+  if (control === undefined) return undefined;
+  if (/_(?:BEGIN|START)$/.test(control.kind)) return 'begin';
+  return /_(?:COMMIT|ROLLBACK|PREPARE)$/.test(control.kind) && !control.chain ? 'end' : 'other';
+}
+
 function analyze(tree: unknown, pureFunctions: ReadonlySet<string>): Analysis {
   const reads = new Set(tablesIn(tree));
   const writes = new Set<string>();
+  const routines: string[] = [];
   const found = { unknown: false, uncounted: false, modification: false };
   walkTree(tree, (node: Node, type) => {
     if (MODIFICATION.test(type)) {
@@ -54,6 +97,7 @@ function analyze(tree: unknown, pureFunctions: ReadonlySet<string>): Analysis {
       found.unknown = true;
     // The reply does not count the rows that a CTE modifies.
     if (type === 'ctequery' && !('SelectStmt' in node)) found.uncounted = true;
+    if (type === 'DoStmt') routines.push('a DO block');
     if (node.lockingClause) for (const table of tablesIn(node.fromClause)) writes.add(table);
     const name = node.funcname
       ?.map((part) => part.String.sval)
@@ -62,9 +106,10 @@ function analyze(tree: unknown, pureFunctions: ReadonlySet<string>): Analysis {
     if (name === undefined || pureFunctions.has(name) || HARMLESS_VOLATILE.test(name)) return;
     const [, resource] = WRITING_FUNCTIONS.find(([pattern]) => pattern.test(name)) ?? [];
     found.uncounted = true;
-    if (resource === undefined) found.unknown = true;
+    if (resource === undefined) routines.push(`${name}()`);
     else writes.add(resource);
   });
+  if (routines.length > 0) return { ...UNKNOWN, routines };
   if (found.unknown) return UNKNOWN;
   const effect = found.uncounted ? 'possible' : writes.size > 0 ? 'counted' : 'none';
   return { reads: [...reads], writes: [...writes], effect, mayModifyRows: found.modification };

@@ -4,15 +4,27 @@
  * values, so the proxy reads the few fields that it shows.
  */
 import { serialize } from 'pg-protocol';
-import { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
+import type { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
 import { BINARY, printable } from '../../proxy/printable.ts';
-import type { DeferredCommit, Protocol, Result, ServerMessage } from '../../proxy/protocol.ts';
-import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier, type SqlRequest } from '../sql-statement.ts';
-import { LIST_PURE_FUNCTIONS, loadAnalyzer } from './analyze-sql.ts';
+import type { Batch, DeferredCommit, Protocol, Result, ServerMessage } from '../../proxy/protocol.ts';
+import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier } from '../sql-statement.ts';
+import { LIST_PURE_FUNCTIONS, loadAnalyzer, loadCommandParser } from './analyze-sql.ts';
+import { BatchSplitter } from './batches.ts';
+import {
+  COMMIT,
+  type Execute,
+  type Frame,
+  frameAt,
+  HEADER_BYTES,
+  mergeQuery,
+  NO_IDLE_TIMEOUT,
+  type PostgresRequest,
+  query,
+  typeAt,
+} from './messages.ts';
 
 const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
-const HEADER_BYTES = 5;
 /** The server answers `Query`, `Sync` and `FunctionCall` with `ReadyForQuery`. */
 const ANSWERED = 'QSF';
 /** `Parse`, `Bind`, `Describe`, `Execute` and `Close` wait for a later message. */
@@ -21,33 +33,19 @@ const BUFFERED = 'PBDEC';
 const FAILING = query(
   "do $$ begin raise 'could not serialize access (injected by quorate)' using errcode = '40001'; end $$",
 );
-/** The client has no open transaction, so it must not get the timeout for one. */
-const BEGIN = query('begin; set local idle_in_transaction_session_timeout = 0');
-const COMMIT = query('commit');
+const BEGIN = query(`begin; ${NO_IDLE_TIMEOUT}`);
+/** `CopyData`, `CopyDone` and `CopyFail`. */
+const COPYING = 'dcf';
 /** `CommandComplete`, `EmptyQueryResponse` and `PortalSuspended` end an `Execute`. */
 const EXECUTED = 'CIs';
 const DEADLOCK = '40P01';
-
-interface PostgresRequest extends SqlRequest {
-  /** The offset after each `Execute`. */
-  readonly executeEnds?: readonly number[];
-  /** No `ReadyForQuery` need follow, so the reply also ends with an error or with the last `Execute`. */
-  readonly lacksSync?: boolean;
-}
 
 /** The part of a reply that has arrived. */
 class PartialReply {
   readonly rows: string[] = [];
   readonly results: string[] = [];
   hasRows = false;
-  executed = 0;
   errorCode: string | undefined;
-}
-
-interface Frame {
-  readonly type: string;
-  readonly end: number;
-  readonly body: BufferReader;
 }
 
 /** Returns a factory of codecs for one server. `firstColumn` runs a query on it. */
@@ -55,7 +53,8 @@ export async function loadPostgresCodec(
   firstColumn: (sql: string) => Promise<readonly string[]>,
 ): Promise<() => Protocol> {
   const classifier = new SqlClassifier(await loadAnalyzer(await firstColumn(LIST_PURE_FUNCTIONS)));
-  return () => new PostgresProtocol(classifier);
+  const splitter = new BatchSplitter(classifier, await loadCommandParser());
+  return () => new PostgresProtocol(classifier, splitter);
 }
 
 class PostgresProtocol implements Protocol<PostgresRequest> {
@@ -64,6 +63,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   isInTransaction = false;
   wantsTls = false;
   private readonly classifier: SqlClassifier;
+  private readonly splitter: BatchSplitter;
   private hasStarted = false;
   private awaitsRefusal = false;
   private readonly prepared = new Map<string, string>();
@@ -71,8 +71,13 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   /** The reply to a `Sync` includes the error of a `Parse` that was flushed earlier. */
   private lastParsed = '';
   private reply = new PartialReply();
+  /** The `Execute` messages since the last `Sync`, and their completions since the last `ReadyForQuery`. */
+  private readonly pipeline = { sent: 0, completed: 0, hasFailed: false };
+  /** The server ignores a `Sync` that precedes the data of a COPY, so the next `Sync` gets the only reply. */
+  private lastSync: 'none' | 'sent' | 'ignored' = 'none';
 
-  constructor(classifier: SqlClassifier) {
+  constructor(classifier: SqlClassifier, splitter: BatchSplitter) {
+    this.splitter = splitter;
     this.classifier = classifier;
   }
 
@@ -82,11 +87,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     for (let frame = frameAt(bytes, 0); frame !== undefined; frame = frameAt(bytes, frame.end)) {
       frames.push(frame);
       if (BUFFERED.includes(frame.type) || (frame.type === 'H' && frame.end < bytes.length)) continue;
-      const executions = frames.flatMap((each) => this.executionsOf(each));
-      const request = this.classifier.request(bytes.subarray(0, frame.end), executions, ANSWERED.includes(frame.type));
-      if (executions.length === 0) return { ...request, description: collapse(this.lastParsed) };
-      if (frame.type !== 'S') return request;
-      return { ...request, executeEnds: frames.filter(({ type }) => type === 'E').map(({ end }) => end) };
+      return this.requestOf(bytes.subarray(0, frame.end), frames, frame.type);
     }
     return undefined;
   }
@@ -101,21 +102,23 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     const { type, end: length, body } = frame;
     if (type === 'K') this.backend = body.int32();
     this.addToReply(frame);
-    const endsEarly = request?.lacksSync && (type === 'E' || this.reply.executed === request.executeEnds?.length);
+    const endsEarly =
+      request?.lacksSync && (type === 'E' || this.pipeline.completed === request.executes?.at(-1)?.ordinal);
     // `CopyInResponse` asks for the data, without which the statement would never end.
     if (type !== 'Z' && !endsEarly) return { length, isPrompt: type === 'G' };
-    this.isInTransaction = type === 'Z' ? body.string(1) !== 'I' : type !== 'E';
+    this.isInTransaction =
+      type === 'Z' ? body.string(1) !== 'I' : type !== 'E' && this.reply.results.at(-1) !== 'COMMIT';
     return { length, result: this.endReply(request) };
   }
 
   /** The extended protocol commits at `Sync`, so it needs no BEGIN, which would also drop the unnamed statement. */
   deferCommit(request: PostgresRequest): DeferredCommit<PostgresRequest> | undefined {
-    const { bytes, mayModifyRows, dmlCommands, executeEnds } = request;
-    const isIdle = !this.isInTransaction && this.reply.executed === 0 && this.reply.errorCode === undefined;
+    const { bytes, mayModifyRows, dmlCommands, executes, expectsReply } = request;
+    const isIdle = !this.isInTransaction && this.pipeline.completed === 0 && !this.pipeline.hasFailed;
     if (!isIdle || !mayModifyRows || dmlCommands === undefined) return undefined;
     if (typeAt(bytes, 0) === 'Q') return { begin: BEGIN, execute: request, commit: COMMIT, merge: mergeQuery };
-    const end = executeEnds?.at(-1);
-    if (end === undefined) return undefined;
+    const end = executes?.at(-1)?.end;
+    if (end === undefined || !expectsReply) return undefined;
     return {
       execute: { ...request, bytes: Buffer.concat([bytes.subarray(0, end), serialize.flush()]), lacksSync: true },
       commit: { bytes: bytes.subarray(end), expectsReply: true },
@@ -123,9 +126,30 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     };
   }
 
+  /** After an error in a pipeline, the server answers nothing before the next `Sync`. */
+  batchOf(request: PostgresRequest): Batch<PostgresRequest> | undefined {
+    return this.pipeline.hasFailed ? undefined : this.splitter.batchOf(request, this.isInTransaction);
+  }
+
+  private requestOf(bytes: Buffer, frames: readonly Frame[], lastType: string): PostgresRequest {
+    const executes = frames.flatMap((frame) =>
+      this.executionsOf(frame).map((each): Execute => ({ ...each, end: frame.end, ordinal: ++this.pipeline.sent })),
+    );
+    const expectsReply = ANSWERED.includes(lastType) && !(lastType === 'S' && this.lastSync === 'ignored');
+    if (ANSWERED.includes(lastType)) this.pipeline.sent = 0;
+    if (lastType === 'S') this.lastSync = expectsReply ? 'sent' : 'none';
+    else if (executes.length > 0) this.lastSync = 'none';
+    else if (COPYING.includes(lastType) && this.lastSync === 'sent') this.lastSync = 'ignored';
+    const request = this.classifier.request(bytes, executes, expectsReply);
+    if (executes.length === 0) return { ...request, description: collapse(this.lastParsed) };
+    return 'SH'.includes(lastType) ? { ...request, executes } : request;
+  }
+
   private addToReply({ type, end, body }: Frame): void {
-    const { reply } = this;
-    if (EXECUTED.includes(type)) reply.executed += 1;
+    const { reply, pipeline } = this;
+    if (EXECUTED.includes(type)) pipeline.completed += 1;
+    if (type === 'Z') pipeline.completed = 0;
+    if (type === 'Z' || type === 'E') pipeline.hasFailed = type === 'E';
     if (type === 'D') {
       reply.hasRows = true;
       if (reply.rows.length < ROWS_SHOWN) reply.rows.push(`(${readValues(body).join(', ')})`);
@@ -180,32 +204,6 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     }
     return [];
   }
-}
-
-function query(sql: string): PostgresRequest {
-  return { bytes: serialize.query(sql), expectsReply: true };
-}
-
-/** A `Query` commits before its last `CommandComplete`, so that message takes the place of the one for COMMIT. */
-function mergeQuery(executed: readonly Buffer[], committed: readonly Buffer[]): Buffer[] {
-  const outcome = executed.findLast((message) => 'CE'.includes(typeAt(message, 0)));
-  return [
-    ...executed.slice(0, -1).filter((message) => message !== outcome),
-    ...committed.map((message) => (typeAt(message, 0) === 'C' ? (outcome ?? message) : message)),
-  ];
-}
-
-function typeAt(bytes: Buffer, start: number): string {
-  return String.fromCharCode(bytes[start] ?? 0);
-}
-
-function frameAt(bytes: Buffer, start: number): Frame | undefined {
-  if (bytes.length < start + HEADER_BYTES) return undefined;
-  const end = start + 1 + bytes.readUInt32BE(start + 1);
-  if (bytes.length < end) return undefined;
-  const body = new BufferReader();
-  body.setBuffer(start + HEADER_BYTES, bytes);
-  return { type: typeAt(bytes, start), end, body };
 }
 
 function readValues(body: BufferReader): string[] {

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { run } from './testdata/project.ts';
+
+const FILES = {
+  'job.cjs': `const db = new (require('pg').Client)(process.env.DATABASE_URL);
+    db.connect().then(() => db.query('begin; insert into t select where not exists (table t); commit')).then(() => db.end());`,
+  'schema.sql': 'create table t (n int)',
+};
+const TEST = {
+  service: undefined,
+  postgres: 'schema.sql',
+  actions: [{ run: 'node job.cjs', times: 2 }],
+  faults: [],
+  never: { twice: 'select from t having count(*) > 1' },
+};
+
+test('a race inside one query is found, and its scenario replays', async () => {
+  const { scenario } = await run(TEST, {}, FILES);
+  expect(scenario?.steps[1]).toMatchObject({ do: 'hold', type: 'after-statement-2' });
+  expect((await run(TEST, { scenario }, FILES)).verdict).toBe('violated');
+});
