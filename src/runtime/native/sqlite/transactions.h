@@ -79,15 +79,31 @@ static void before_read(struct connection *connection) {
 }
 
 /* Returns 0 for an injected SQLITE_BUSY. The busy handler would hide it, so its timeout is used up first. */
-static int before_write(struct connection *connection) {
-  if (!connection->may_write) hold(connection, "write");
-  connection->may_write = 0;
+static int is_granted(struct connection *connection) {
   if (!connection->must_fail) return 1;
   struct busy_handler *handler = connection->busy_handler;
   skips_sleeps = 1;
   for (int count = 0; handler && count < BUSY_RETRIES_MAX && handler->should_retry(handler->argument); count++) continue;
   skips_sleeps = 0;
   return 0;
+}
+
+static int before_write(struct connection *connection) {
+  if (!connection->may_write) hold(connection, "write");
+  connection->may_write = 0;
+  return is_granted(connection);
+}
+
+/*
+ * With a rollback journal, a reader can deny COMMIT its exclusive lock, and the transaction stays open. The lock that
+ * remains after an injected failure blocks new readers, as the pending lock does after a real one.
+ */
+static int after_exclusive_lock(struct connection *connection) {
+  const struct api *api = connection->api;
+  void *statement = writer == connection && !connection->owes_result ? running_statement(connection) : NULL;
+  if (!statement || !api->stmt_readonly(statement) || !api->get_autocommit(*connection->handle)) return SQLITE_OK;
+  hold(connection, "try-commit");
+  return is_granted(connection) ? SQLITE_OK : report(connection, SQLITE_BUSY);
 }
 
 static void after_write(struct connection *connection) {
@@ -106,6 +122,7 @@ static int shim_lock(struct file *file, int level) {
   if (level == SHARED_LOCK) before_read(connection);
   int code = level != RESERVED_LOCK || before_write(connection) ? connection->real->lock(file, level) : SQLITE_BUSY;
   if (level == RESERVED_LOCK && code == SQLITE_OK) writer = connection;
+  if (level == EXCLUSIVE_LOCK && code == SQLITE_OK) return after_exclusive_lock(connection);
   if (level == SHARED_LOCK && code != SQLITE_OK) end_transaction(connection, code);
   return level > RESERVED_LOCK || connection->may_write ? code : report(connection, code);
 }

@@ -33,8 +33,6 @@ const DELIVERED: Reply = {
 interface Queued extends Request {
   /** Present for the tail of a batch: the requests that are sent with it. */
   readonly followers?: readonly Request[];
-  /** Replaces the messages of the reply. */
-  readonly rewrite?: (messages: readonly Buffer[]) => readonly Buffer[];
 }
 
 interface Forwarded {

@@ -11,6 +11,8 @@ export interface Request {
   readonly description?: string | undefined;
   /** Replaces the protocol's `failing` for this request. */
   readonly failing?: Request;
+  /** Replaces the messages of the reply. */
+  readonly rewrite?: (messages: readonly Buffer[]) => readonly Buffer[];
   /** Called when the request passes to the server. */
   readonly onForward?: () => void;
   /** A commit or a rollback. */

@@ -214,6 +214,35 @@ function testBatches(protocol: string, clientFor: (sql: string) => Client): void
   });
 }
 
+function testFailedCommits(): void {
+  const SESSION = 'set session characteristics as transaction isolation level serializable';
+  test.each([
+    [['begin', 'delete from t'], false],
+    [['begin isolation level serializable', 'select from t'], false],
+    [['begin isolation level serializable', 'insert into t values (1)'], false],
+    [['begin isolation level serializable', 'commit', 'begin', 'delete from t'], false],
+    [[SESSION, 'begin isolation level repeatable read', 'delete from t'], false],
+    [[SESSION, 'reset all', 'begin', 'delete from t'], false],
+    [[SESSION, 'begin', 'delete from t'], true],
+    [['begin', 'set transaction isolation level serializable', 'delete from t'], true],
+  ])('the commit after %j can fail: %s', async (commands, canFail) => {
+    await reset();
+    for (const sql of commands) await run(a, sql);
+    expect((await stepOf(a, 'commit'))?.canFail).toBe(canFail);
+    await run(a, 'reset all');
+  });
+
+  test.each(['write skew', 'an injected error'])('a commit fails and rolls back after %s', async (cause) => {
+    await reset();
+    const isReal = cause === 'write skew';
+    await run(a, 'begin isolation level serializable; insert into t select 3, sum(n) from t');
+    if (isReal) await run(b, 'begin isolation level serializable; update t set n = (select count(*) from t); commit');
+    const { bytes } = await run(a, 'commit', undefined, isReal ? 'deliver' : 'error');
+    expect(bytes).toMatch(/^E.*C40001.*Z.{4}I$/s);
+    expect(await rows()).toBe('SELECT 2 (1) (2)');
+  });
+}
+
 function testRoundTrips(): void {
   testBatches('query', () => a);
   testBatches('pipeline', (sql) => rawClient([...sql.split('; ').map(execute), serialize.sync()]));
@@ -260,6 +289,7 @@ describe('PostgreSQL', () => {
   ]);
 
   testRoundTrips();
+  testFailedCommits();
 
   test.for([['3'], ['$1', [3]]] as [string, number[]?][])(
     'a serialization failure at the implicit commit reaches the client: %s',

@@ -10,6 +10,7 @@ import type { Batch, DeferredCommit, Protocol, Result, ServerMessage } from '../
 import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier } from '../sql-statement.ts';
 import { LIST_PURE_FUNCTIONS, loadAnalyzer, loadCommandParser } from './analyze-sql.ts';
 import { BatchSplitter } from './batches.ts';
+import { Isolation } from './isolation.ts';
 import {
   COMMIT,
   type Execute,
@@ -29,10 +30,15 @@ const GSS_REQUEST = 80_877_104;
 const ANSWERED = 'QSF';
 /** `Parse`, `Bind`, `Describe`, `Execute` and `Close` wait for a later message. */
 const BUFFERED = 'PBDEC';
+const RAISE = "do $$ begin raise 'could not serialize access (injected by quorate)' using errcode = '40001'; end $$";
 /** Raising an error in the server leaves the transaction aborted, as a real failure does. */
-const FAILING = query(
-  "do $$ begin raise 'could not serialize access (injected by quorate)' using errcode = '40001'; end $$",
-);
+const FAILING = query(RAISE);
+/** A failed commit ends the transaction. */
+const FAILING_COMMIT: PostgresRequest = {
+  ...query(`rollback; ${RAISE}`),
+  rewrite: (messages) => messages.filter((message) => typeAt(message, 0) !== 'C'),
+};
+const PLAIN_COMMIT = /^(?:commit|end)(?: work| transaction)?;?$/i;
 const BEGIN = query(`begin; ${NO_IDLE_TIMEOUT}`);
 /** `CopyData`, `CopyDone` and `CopyFail`. */
 const COPYING = 'dcf';
@@ -64,6 +70,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   wantsTls = false;
   private readonly classifier: SqlClassifier;
   private readonly splitter: BatchSplitter;
+  private readonly isolation = new Isolation();
   private hasStarted = false;
   private awaitsRefusal = false;
   private readonly prepared = new Map<string, string>();
@@ -106,8 +113,10 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
       request?.lacksSync && (type === 'E' || this.pipeline.completed === request.executes?.at(-1)?.ordinal);
     // `CopyInResponse` asks for the data, without which the statement would never end.
     if (type !== 'Z' && !endsEarly) return { length, isPrompt: type === 'G' };
-    this.isInTransaction =
-      type === 'Z' ? body.string(1) !== 'I' : type !== 'E' && this.reply.results.at(-1) !== 'COMMIT';
+    const status = type === 'Z' ? body.string(1) : undefined;
+    if (status === 'E') this.isolation.onAborted();
+    if (status === 'I') this.isolation.onTransactionEnd();
+    this.isInTransaction = status ? status !== 'I' : type !== 'E' && this.reply.results.at(-1) !== 'COMMIT';
     return { length, result: this.endReply(request) };
   }
 
@@ -142,6 +151,11 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     else if (COPYING.includes(lastType) && this.lastSync === 'sent') this.lastSync = 'ignored';
     const request = this.classifier.request(bytes, executes, expectsReply);
     if (executes.length === 0) return { ...request, description: collapse(this.lastParsed) };
+    const { statement, mayModifyRows = false } = request;
+    const { canFailCommit } = this.isolation;
+    for (const { sql } of executes) this.isolation.onQuery(collapse(sql), mayModifyRows);
+    if (canFailCommit && expectsReply && statement && PLAIN_COMMIT.test(statement.text))
+      return { ...request, statement: { ...statement, canFail: true }, failing: FAILING_COMMIT };
     return 'SH'.includes(lastType) ? { ...request, executes } : request;
   }
 
@@ -170,7 +184,8 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     const isError = errorCode !== undefined;
     return {
       // A `Sync` commits without a command tag.
-      text: [...results, ...rows].join('; ') || (request?.endsTransaction ? 'COMMIT' : ''),
+      text:
+        [...results.slice(0, request?.ownCommands), ...rows].join('; ') || (request?.endsTransaction ? 'COMMIT' : ''),
       isError,
       isDeadlock: errorCode === DEADLOCK,
       hasEffect: hasEffect(request, hasRows, isError),
@@ -185,6 +200,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     this.wantsTls = code === SSL_REQUEST;
     this.awaitsRefusal = this.wantsTls || code === GSS_REQUEST;
     this.hasStarted = !this.awaitsRefusal;
+    this.isolation.onStartup(bytes.toString('utf8', 8, length));
     return { bytes: bytes.subarray(0, length), expectsReply: this.hasStarted, description: 'connect', lacksSync: true };
   }
 

@@ -3,6 +3,7 @@
  *
  * `read SQL`, `begin SQL` (the first read of a longer transaction), `write SQL` and `commit` ask for permission, and the
  * echo grants it. The SQL may be empty. The process then performs the step itself, and reports `done RESULT_CODE`.
+ * `try-commit` is a commit that a reader could make fail.
  */
 import { Transform } from 'node:stream';
 import type { Row, Statement, TableChanges } from '../../../../kernel/testbed.ts';
@@ -38,6 +39,7 @@ export class SqliteProtocol implements Protocol {
   isInTransaction = false;
   hasTableLocks = false;
   private step = '';
+  private requested = '';
   private beforeCommit = EMPTY_VERSION;
   private readonly context: CodecContext;
 
@@ -53,6 +55,8 @@ export class SqliteProtocol implements Protocol {
       this.context.abort(
         `The service uses ${text}, under which transactions cannot be scheduled: remove it for this test.`,
       );
+    if (kind !== 'done') this.requested = kind;
+    if (kind === 'try-commit') return { ...request, statement: { ...COMMIT, canFail: true } };
     if (kind === 'done' || this.isHarmlessPragma(kind, text)) return request;
     return { ...request, statement: kind === 'commit' ? COMMIT : statementOf(kind, text, this.context.latest) };
   }
@@ -61,8 +65,8 @@ export class SqliteProtocol implements Protocol {
     const { length, kind, text } = parseMessage(bytes);
     if (length === 0) return undefined;
     if (kind === 'done') return { length, result: this.resultOf(text) };
-    this.step = kind;
-    if (kind === 'commit') this.beforeCommit = this.committed();
+    this.step = kind === 'try-commit' ? 'commit' : kind;
+    if (this.step === 'commit') this.beforeCommit = this.committed();
     return { length, isPrompt: true };
   }
 
@@ -85,7 +89,7 @@ export class SqliteProtocol implements Protocol {
 
   private resultOf(code: string): Result {
     this.hasTableLocks = true;
-    this.isInTransaction = this.step === 'write' && code === '0';
+    this.isInTransaction = this.requested === (code === '0' ? 'write' : 'try-commit');
     if (code !== '0') return { text: ERRORS[code] ?? `SQLite error ${code}`, isError: true, hasEffect: false };
     if (this.step !== 'commit') return { text: 'ok', isError: false, hasEffect: this.isInTransaction };
     const changed = Object.entries(compareVersions(this.beforeCommit, this.committed())).filter(

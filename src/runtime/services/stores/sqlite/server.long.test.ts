@@ -23,6 +23,12 @@ let project: StoreProject;
 let testbed: Testbed;
 let original: Record<string, string>;
 
+const TRY_COMMIT = `
+db.executescript("begin; update t set n = 1")
+try: db.execute("commit")
+except sqlite3.OperationalError as error: print(error, db.in_transaction, flush=True)
+`;
+
 describe.each(['delete', 'wal'])('in journal mode %s', (mode) => {
   beforeAll(async () => {
     project = new StoreProject();
@@ -77,6 +83,42 @@ describe.each(['delete', 'wal'])('in journal mode %s', (mode) => {
     await start('db.execute("delete from t")');
     expect(await step('error')).toBe('delete from t => SQLITE_BUSY');
     expect(testbed.log().at(-1)?.text).toContain('database is locked');
+  });
+});
+
+describe('with a rollback journal', () => {
+  beforeAll(async () => {
+    project = new StoreProject();
+    project.write('data/app.db', '');
+    execFileSync(PYTHON, ['-c', `${PRELUDE}db.execute("create table t as select 0 as n")`], { cwd: project.directory });
+    testbed = await (await project.startRun('sqlite', undefined, 'data/app.db')).open();
+    return () => project.close();
+  });
+  beforeEach(() => testbed.recreate());
+
+  test.each([
+    ['commit', 1],
+    ['rollback', 0],
+  ])('a commit fails as it does beside a reader, and a %s can follow', async (end, n) => {
+    const reader =
+      'db.execute("pragma busy_timeout = 0"); reader = connect(); reader.executescript("begin; select * from t")';
+    const real = execFileSync(PYTHON, ['-c', PRELUDE + reader + TRY_COMMIT], {
+      cwd: project.directory,
+      encoding: 'utf8',
+    });
+    await start(`${TRY_COMMIT}db.execute("${end}")`);
+    await step();
+    expect(await step('error')).toBe('commit => SQLITE_BUSY');
+    expect(testbed.log().at(-1)?.text.trim()).toBe(real.trim());
+    expect(testbed.held()).toHaveLength(n);
+    await step();
+    expect(await testbed.query('select n from t', NO_OBSERVATIONS)).toEqual([{ n }]);
+  });
+
+  test('a commit after BEGIN EXCLUSIVE cannot fail', async () => {
+    await start('db.executescript("begin exclusive; delete from t; commit")');
+    await step();
+    expect(testbed.held()).toMatchObject([{ isCommit: true, canFail: false }]);
   });
 });
 
