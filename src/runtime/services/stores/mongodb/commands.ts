@@ -38,18 +38,15 @@ export function statementOf(command: Document): Statement | undefined {
   };
 }
 
-/** Names a feature of the command that the test cannot control. `expiring` has the collections with a TTL index. */
-export function unsupportedFeature(command: Document, expiring: ReadonlySet<string>): string | undefined {
+/** Names a feature of the command that the test cannot control. */
+export function unsupportedFeature(command: Document): string | undefined {
   const name = nameOf(command);
   if (/^(?:setParameter|configureFailPoint|(?:create|update|drop)(?:User|Role))$/.test(name))
     return `${name}, which is not reset`;
   if (!READ.test(name) && !WRITE.test(name)) return undefined;
   if (command.pipeline?.[0]?.$changeStream) return 'a change stream, which is not scheduled';
   if (command.tailable) return 'a tailable cursor, which is not scheduled';
-  const collection = collectionsOf(command).find((each) => expiring.has(each));
-  const timed = collection
-    ? `a TTL index on ${collection}`
-    : SERVER_TIME.exec(toJson({ ...command, documents: [] }))?.[1];
+  const timed = SERVER_TIME.exec(toJson({ ...command, documents: [] }))?.[1];
   return timed && `${timed}, which does not follow the virtual clock`;
 }
 

@@ -24,7 +24,6 @@ interface Operation {
 
 export class Operations implements CodecContext {
   readonly transactions = new Map<string, Transaction>();
-  readonly expiring = new Set<string>();
   readonly wallMs: () => number;
   private readonly unanswered = new Map<Protocol, Operation>();
   /** The open transactions when the commands were last examined. */

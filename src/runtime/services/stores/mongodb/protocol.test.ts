@@ -4,8 +4,6 @@ import { readRecording } from '../testdata/recordings.ts';
 import { createMongoCodec } from './testdata/codec.ts';
 import { decode, encodeCommand } from './wire.ts';
 
-const TTL_INDEX = encodeCommand({ createIndexes: 'sessions', indexes: [{ key: { at: 1 }, expireAfterSeconds: 0 }] });
-
 test.each(['mongodb', 'pymongo'])('the handshake of %s names only the proxy', (name) => {
   const [request, reply] = readRecording(name).map(([, bytes]) => Buffer.from(bytes, 'latin1'));
   const codec = createMongoCodec();
@@ -16,7 +14,6 @@ test.each(['mongodb', 'pymongo'])('the handshake of %s names only the proxy', (n
 });
 
 test.each([
-  ['TTL index on sessions', encodeCommand({ aggregate: 't', pipeline: [{ $lookup: { from: 'sessions' } }] })],
   ['change stream', encodeCommand({ aggregate: 1, pipeline: [{ $changeStream: {} }] })],
   ['tailable cursor', encodeCommand({ find: 't', tailable: true })],
   ['$currentDate', encodeCommand({ update: 't', updates: [{ u: { $currentDate: { at: true } } }] })],
@@ -27,7 +24,6 @@ test.each([
 ])('the codec reports "%s"', (feature, bytes) => {
   const features: string[] = [];
   const codec = createMongoCodec((each) => features.push(each));
-  for (const each of [TTL_INDEX, encodeCommand({ insert: 't', documents: [{ text: '$$NOW' }] }), bytes])
-    codec.readRequest(each);
+  for (const each of [encodeCommand({ insert: 't', documents: [{ text: '$$NOW' }] }), bytes]) codec.readRequest(each);
   expect(features).toEqual([expect.stringContaining(feature)]);
 });

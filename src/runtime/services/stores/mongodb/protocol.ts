@@ -40,8 +40,6 @@ export interface Transaction {
 export interface CodecContext {
   /** The open transactions by session. */
   readonly transactions: Map<string, Transaction>;
-  /** The collections with a TTL index. */
-  readonly expiring: Set<string>;
   wallMs(): number;
   onUnsupported(feature: string): void;
   onSent(connection: Protocol, command: Document): void;
@@ -120,12 +118,8 @@ export class MongoProtocol implements Protocol<Command> {
     const { body, expectsReply } = message;
     const statement = endsTransaction(body) ? this.endStatement(body) : statementOf(body);
     const feature =
-      statement && !expectsReply
-        ? 'an unacknowledged write (w: 0), which is not scheduled'
-        : unsupportedFeature(body, context.expiring);
+      statement && !expectsReply ? 'an unacknowledged write (w: 0), which is not scheduled' : unsupportedFeature(body);
     if (feature !== undefined) context.onUnsupported(feature);
-    if (statement?.writes && hasTtl(toJson(body.indexes ?? body.index)))
-      for (const name of statement.writes) context.expiring.add(name);
     const command = { ...message, statement, ...(expectsReply && { onForward: () => context.onSent(this, body) }) };
     return statement ? { ...command, failing: { ...command, ...failureOf(message) } } : command;
   }
@@ -186,10 +180,6 @@ export class MongoProtocol implements Protocol<Command> {
 }
 
 export const REAL_TIME_LIMIT = 'a time limit (maxTimeMS), which does not follow the virtual clock';
-
-export function hasTtl(definition: string): boolean {
-  return definition.includes('"expireAfterSeconds":');
-}
 
 function endsTransaction(body: Document): boolean {
   return /^(?:commit|abort)Transaction$/.test(nameOf(body));

@@ -80,7 +80,35 @@ describe('MongoDB', () => {
     await write;
     await expectCount(1);
   });
+
+  // This test is last, because a restore cannot undo its index.
+  test('a TTL index deletes the due documents of its filter on the virtual clock', expectExpiry);
 });
+
+async function expectExpiry(): Promise<void> {
+  const HOUR_MS = 3_600_000;
+  const sessions = client.db().collection('sessions');
+  const inHours = (hours: number): Date => new Date(Date.now() + hours * HOUR_MS);
+  const namesAfter = async (hours: number): Promise<unknown> => {
+    await testbed.advance(hours * HOUR_MS, []);
+    const rows = (await testbed.views()).mongodb ?? [];
+    return rows.flatMap(({ document }) => (document as { name?: string }).name ?? []);
+  };
+  await run(
+    sessions.createIndex({ at: 1 }, { expireAfterSeconds: 360_000, partialFilterExpression: { isGuest: true } }),
+  );
+  await run(
+    sessions.insertMany([
+      { name: 'early', at: inHours(0), isGuest: true },
+      { name: 'late', at: [inHours(900), inHours(100)], isGuest: true },
+      { name: 'member', at: inHours(0) },
+      { name: 'number', at: 0, isGuest: true },
+    ]),
+  );
+  expect(await namesAfter(50)).toEqual(['early', 'late', 'member', 'number']);
+  expect(await namesAfter(100)).toEqual(['late', 'member', 'number']);
+  expect(await namesAfter(100)).toEqual(['member', 'number']);
+}
 
 function increment(options = {}): Promise<unknown> {
   return counters.updateOne({}, { $inc: { n: 1 } }, options);

@@ -21,7 +21,8 @@ import { MongoClient } from './client.ts';
 import { type Collection, Collections, definitionOf, type State } from './collections.ts';
 import { toJson } from './commands.ts';
 import { Operations } from './operations.ts';
-import { hasTtl, MongoProtocol } from './protocol.ts';
+import { MongoProtocol } from './protocol.ts';
+import { deleteExpired } from './ttl-monitor.ts';
 import { parseDocument } from './wire.ts';
 
 const INSTALLATION = {
@@ -116,6 +117,12 @@ class MongoDb implements Store {
     return this.operations.timers();
   }
 
+  /** An open transaction could block the deletion, so that waits for a later jump. */
+  async onAdvance(ms: number): Promise<void> {
+    if (ms > 0 && this.operations.transactions.size === 0)
+      await deleteExpired(this.client, await this.collections.read(), this.context.wallMs());
+  }
+
   async dumpText(): Promise<string> {
     if ((await this.client.run('admin', { count: 'system.users' })).n > 0) throw new Error('an image has no users');
     const path = `${this.folder}/dump.json`;
@@ -130,10 +137,7 @@ class MongoDb implements Store {
   async recreate(image: string): Promise<void> {
     // The codec has not seen a transaction whose first reply was cut off.
     await this.client.run('admin', { killAllSessions: [] });
-    const state = deserialize(readFileSync(image)) as State;
-    for (const collection of state.values())
-      if (hasTtl(definitionOf(collection))) this.operations.expiring.add(collection.name);
-    await this.load(state);
+    await this.load(deserialize(readFileSync(image)) as State);
   }
 
   async snapshot(): Promise<void> {

@@ -2,5 +2,5 @@
 import { MongoProtocol } from '../protocol.ts';
 
 export function createMongoCodec(onUnsupported: (feature: string) => void = () => {}): MongoProtocol {
-  return new MongoProtocol({ transactions: new Map(), expiring: new Set(), wallMs: () => 0, onUnsupported, onSent: () => {}, onAnswered: () => {} }, 'proxy:1');
+  return new MongoProtocol({ transactions: new Map(), wallMs: () => 0, onUnsupported, onSent: () => {}, onAnswered: () => {} }, 'proxy:1');
 }
