@@ -17,8 +17,9 @@ export type Fields = Readonly<
     'queue' | 'exchange' | 'routingKey' | 'source' | 'destination' | 'type' | 'consumerTag' | 'replyText',
     string
   > &
-    Record<'deliveryTag' | 'heartbeat' | 'prefetchCount' | 'messageCount', number> &
-    Record<
+    Record<'deliveryTag' | 'heartbeat' | 'prefetchCount' | 'messageCount', number> & {
+      clientProperties?: { platform?: unknown };
+    } & Record<
       'multiple' | 'requeue' | 'noAck' | 'nowait' | 'passive' | 'exclusive' | 'autoDelete' | 'redelivered' | 'global',
       boolean
     > & {

@@ -14,6 +14,8 @@ export interface Broker extends BrokerState {
   onUnsupported(feature: string): void;
 }
 
+/** The interval that a production broker proposes. */
+export const DEFAULT_HEARTBEAT_MS = 60_000;
 /** The broker closes a connection after two to three silent heartbeat intervals. */
 const SILENT_INTERVALS_MAX = 3;
 const UNKNOWN_TAG = Number.MAX_SAFE_INTEGER;
@@ -33,6 +35,7 @@ export class Connection extends Duplex {
   private readonly unread = { client: Buffer.alloc(0), broker: Buffer.alloc(0) };
   private isOpen = false;
   private silentMs = 0;
+  private toleratesJumps = false;
 
   constructor(actor: string | null, broker: Broker) {
     super({ read: () => {} });
@@ -99,6 +102,7 @@ export class Connection extends Duplex {
     const { name, channel, fields } = command;
     const feature = unsupportedFeature(command);
     if (feature !== undefined) this.broker.onUnsupported(feature);
+    if (name === 'ConnectionStartOk') this.toleratesJumps = !mayBeGoClient(command);
     if (name === 'ConnectionTuneOk') this.heartbeatMs = 1_000 * fields.heartbeat;
     if (name === 'ChannelOpen') this.channels.set(channel, new Channel(this.actor, this.broker));
     this.channels.get(channel)?.onClientCommand(command);
@@ -117,9 +121,16 @@ export class Connection extends Duplex {
       if (name.startsWith('ConnectionClose')) this.closeChannels();
       this.updateBusy();
       this.emit('command', command);
-      if (!this.destroyed) this.push(withTimeoutReason(command));
+      if (!this.destroyed)
+        this.push(name === 'ConnectionTune' ? this.withHeartbeat(command) : withTimeoutReason(command));
       else if (name.startsWith('ConnectionClose')) this.socket.destroy();
     }
+  }
+
+  /** Seeds and checks get no heartbeats from the proxy. */
+  private withHeartbeat({ fields, bytes }: Command): Buffer {
+    if (this.actor === null || !this.toleratesJumps) return bytes;
+    return encodeMethod('ConnectionTune', 0, { ...fields, heartbeat: DEFAULT_HEARTBEAT_MS / 1_000 });
   }
 
   private commandsOf(sender: 'client' | 'broker', bytes: Buffer): Command[] {
@@ -149,6 +160,11 @@ export class Connection extends Duplex {
     this.channels.get(number)?.requeue();
     this.channels.delete(number);
   }
+}
+
+/** With heartbeats, Go's client disconnects at each long jump of the clock. Custom properties replace its platform. */
+function mayBeGoClient({ fields: { clientProperties } }: Command): boolean {
+  return typeof clientProperties?.platform !== 'string' || /^go/i.test(clientProperties.platform);
 }
 
 /** The broker would expect heartbeats in real time. */

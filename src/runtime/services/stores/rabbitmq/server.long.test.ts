@@ -70,17 +70,26 @@ describe('RabbitMQ', () => {
   test('a consumer that sends no heartbeats loses its deliveries after three intervals', async () => {
     await fill({}, 'a');
     // This client runs in real time, so it is silent during the jumps.
-    const url = (await proxiedUrl(testbed, 'rabbitmq')).replace('heartbeat=0', 'heartbeat=400');
+    const url = await proxiedUrl(testbed, 'rabbitmq');
     void (await (await open(url)).createChannel()).consume('jobs', () => {});
     await expect.poll(() => testbed.held()).toHaveLength(1);
     expect(testbed.limitJump(1e7)).toBe(1e7);
     testbed.held()[0]?.release('deliver', () => {});
     await testbed.settle();
-    expect(testbed.limitJump(1e7)).toBe(200_000);
-    for (let jumps = 0; jumps < 6; jumps++) await testbed.advance(200_000, []);
+    expect(testbed.limitJump(1e7)).toBe(30_000);
+    for (let jumps = 0; jumps < 6; jumps++) await testbed.advance(30_000, []);
     expect(await rows()).toEqual(['a jobs delivered 1']);
-    await testbed.advance(200_000, []);
+    await testbed.advance(30_000, []);
     expect(await rows()).toEqual(['a jobs ready 1']);
+  });
+
+  test.each([
+    ['Node.JS', 60],
+    ['golang', 0],
+  ])('a client on %s is offered a heartbeat of %i s', async (platform, heartbeat) => {
+    const client = await connect(await proxiedUrl(testbed, 'rabbitmq'), { clientProperties: { platform } });
+    expect(client.connection).toHaveProperty('heartbeat', heartbeat);
+    await client.close();
   });
 
   // This test is last, because it ends the testbed.

@@ -14,16 +14,13 @@ import { Agent } from './agent.ts';
 import { FULL_QUEUE } from './channel.ts';
 import { CHANNEL, encodeMessage, execute, GUEST } from './client.ts';
 import { encodeMethod } from './commands.ts';
-import { Connection } from './connection.ts';
+import { Connection, DEFAULT_HEARTBEAT_MS } from './connection.ts';
 import { NAME, type RunningNode, startNode } from './launch.ts';
 import { MessageLog } from './message-log.ts';
 import { AmqpProtocol } from './protocol.ts';
 import { type ManagedBroker, restoreState, type State, saveState } from './rewind.ts';
 import { brokerTimers } from './timers.ts';
 import { Topology } from './topology.ts';
-
-/** The interval that a production broker proposes. It closes a connection after two silent intervals. */
-const DEFAULT_HEARTBEAT_MS = 60_000;
 
 export class RabbitMq implements Store, ManagedBroker {
   readonly name = NAME;
@@ -61,7 +58,7 @@ export class RabbitMq implements Store, ManagedBroker {
     this.agent = new Agent(node.agentSocket, this.log);
   }
 
-  /** A client with a read deadline would take a jump of the clock for missed heartbeats. */
+  /** Without the parameter, a Go client would ask for heartbeats, and take a jump of the clock for missed ones. */
   variables(port: number): Variables {
     return {
       AMQP_URL: `amqp://${GUEST}:${GUEST}@${LOOPBACK}:${port}?heartbeat=0`,
