@@ -6,11 +6,11 @@ import { STORE_NAMES, STORES } from './catalog.ts';
 import { CONTRACTS } from './testdata/contracts.ts';
 import { CLIENTS, type Client, environmentsOf, StoreProject } from './testdata/store-project.ts';
 
-const FATES: readonly (readonly [Fate, hasEffect: boolean, isAcknowledged: boolean])[] = [
-  ['deliver', true, true],
-  ['lose-request', false, false],
-  ['lose-response', true, false],
-  ['error', false, false],
+const FATES: readonly (readonly [Fate & string, hasEffect: boolean, exception: 'loss' | 'error' | undefined])[] = [
+  ['deliver', true, undefined],
+  ['lose-request', false, 'loss'],
+  ['lose-response', true, 'loss'],
+  ['error', false, 'error'],
 ];
 const SUITES = STORE_NAMES.flatMap((name) =>
   Object.entries({ '': {}, ...(IS_FULL_SIZE && CONTRACTS[name].variants) }).map(
@@ -56,12 +56,12 @@ describe.each(SUITES)('%s', (_, suite) => {
 
   test.each(writes.flatMap((write) => fates.map((fate) => [write, ...fate] as const)))(
     '%s with the fate %s',
-    async (write, fate, hasEffect, isAcknowledged) => {
+    async (write, fate, hasEffect, exception) => {
       onTestFinished(expectRestore);
       const { outcome } = await hold(write);
       expect(await observe()).toBe(initial);
       const reply = await release(fate);
-      expect(await outcome).toBe(isAcknowledged);
+      expect({ raised: await outcome }).toMatchObject({ raised: exception && contract.exceptions[exception] });
       expect((await observe()) !== initial).toBe(hasEffect);
       if (hasEffect) expect(reply).toMatchObject({ hasEffect: true, isTransient: false, isError: false });
       if (fate === 'error') expect(reply).toMatchObject({ hasEffect: false, isError: true });
@@ -73,7 +73,7 @@ describe.each(SUITES)('%s', (_, suite) => {
     expect(await release('defer-commit')).toMatchObject({ isTransient: true });
     expect(await observe()).toBe(initial);
     await release('deliver');
-    expect(await outcome).toBe(true);
+    expect(await outcome).toBeUndefined();
     expect(await observe()).not.toBe(initial);
     await expectRestore();
   });
@@ -181,16 +181,16 @@ async function expectChangesToMatchTables(): Promise<void> {
     );
 }
 
-/** Sends a command through the proxy. The outcome says whether the client saw it succeed. */
-async function hold(command: string): Promise<{ readonly outcome: Promise<boolean> }> {
+/** Sends a command through the proxy. The outcome is the client's exception, if it raises one. */
+async function hold(command: string): Promise<{ readonly outcome: Promise<unknown> }> {
   const actor = await contract.connect(urlOf('proxied'), environments.proxied);
   onTestFinished(() => actor.close());
   let isDone = false;
   const outcome = actor
     .run(command)
     .then(
-      () => true,
-      () => false,
+      () => undefined,
+      (error: unknown) => error,
     )
     .finally(() => {
       isDone = true;

@@ -7,7 +7,9 @@ import { RABBITMQ_CONTRACT } from '../rabbitmq/testdata/contract.ts';
 
 interface Contract {
   /** Further runs with FULL_TESTS=1, with another client or setup. */
-  readonly variants?: Readonly<Record<string, { readonly connect?: Connect; readonly setup?: string }>>;
+  readonly variants?: Readonly<Record<string, { readonly connect?: Connect; readonly setup?: string; readonly exceptions?: Contract['exceptions'] }>>;
+  /** The fields of the client's exception after a lost connection, and after an injected error. */
+  readonly exceptions: { readonly loss?: object; readonly error: object };
   readonly schema?: string;
   /** Runs before the snapshot. */
   readonly setup: string;
@@ -37,7 +39,7 @@ const SQL_SCHEMA = `
   insert into parts values (1, 1), (2, 3), (3, 7); insert into notes values (1, 1), (2, 3); insert into keyless values (3), (2), (1);`;
 const SQL_SETUP = "insert into keyless values (0); update items set name = 'setup' where id = 4";
 const SQLITE_JOURNAL = { setup: SQL_SETUP };
-const SQLITE_PYTHON = { connect: scriptClient('python3', new URL('../sqlite/testdata/client.py', import.meta.url)) };
+const SQLITE_PYTHON = { connect: scriptClient('python3', new URL('../sqlite/testdata/client.py', import.meta.url)), exceptions: { error: { name: 'OperationalError', message: 'database is locked' } } };
 
 function selects(...sources: string[]): string[] {
   return ['items', 'items where id = 7', 'parts', 'notes', 'keyless', 'ledger', 'added', ...sources].map((source) => `select * from ${source}`);
@@ -45,6 +47,7 @@ function selects(...sources: string[]): string[] {
 
 export const CONTRACTS: Record<StoreName, Contract> = {
   postgres: {
+    exceptions: { loss: { message: 'Connection terminated unexpectedly' }, error: { severity: 'ERROR', code: '40001' } },
     schema: `
       create table items (id serial primary key, name text);
       insert into items (name) select repeat('x', 300) from generate_series(1, 1000); ${SQL_SCHEMA}
@@ -78,6 +81,7 @@ export const CONTRACTS: Record<StoreName, Contract> = {
     unrestorable: ['refresh materialized view totals', 'create table added (n int)', 'drop table logs_1', 'truncate keyless', 'select lo_create(0)', 'create role added', 'create database added', "alter system set work_mem = '1MB'", 'select pg_advisory_lock(1)', 'begin; delete from keyless; savepoint s'],
   },
   mysql: {
+    exceptions: { loss: { code: 'PROTOCOL_CONNECTION_LOST' }, error: { code: 'ER_LOCK_WAIT_TIMEOUT', sqlState: 'HY000' } },
     schema: `
       create table items (id int auto_increment primary key, name text);
       insert into items (name) select 'x' from seq_1_to_1000; ${SQL_SCHEMA}
@@ -98,6 +102,7 @@ export const CONTRACTS: Record<StoreName, Contract> = {
     unrestorable: ['create table added (n int)', 'truncate keyless', 'insert into ledger values (1)', 'create user added', 'set global lock_wait_timeout = 5', 'set sql_log_bin = 0; delete from keyless'],
   },
   sqlite: {
+    exceptions: { error: { name: 'SqliteError', code: 'SQLITE_BUSY' } },
     variants: { 'a rollback journal': SQLITE_JOURNAL, Python: SQLITE_PYTHON, 'Python and a rollback journal': { ...SQLITE_PYTHON, ...SQLITE_JOURNAL } },
     schema: `
       create table items (id integer primary key autoincrement, name text);
@@ -114,6 +119,7 @@ export const CONTRACTS: Record<StoreName, Contract> = {
   rabbitmq: RABBITMQ_CONTRACT,
   kafka: KAFKA_CONTRACT,
   redis: {
+    exceptions: { loss: { message: 'Connection is closed.' }, error: { name: 'ReplyError' } },
     setup: 'SET a 1; SET cached 1 EX 100; RPUSH list x y; XADD jobs 1-1 n 1; XGROUP CREATE jobs g 0; SELECT 1; SET a other; SELECT 0',
     reads: ['MGET a b cached é; TTL a; TTL cached; LRANGE list 0 -1', 'XPENDING jobs g', 'SELECT 1; GET a; SELECT 0'],
     writes: ['SET b 1', 'INCR a', 'DEL a'],

@@ -1,4 +1,4 @@
-/** A client in another process. It reads one command per line as JSON, and answers `{ result }` or `{ error }`. */
+/** A client in another process. It reads one command per line as JSON, and answers `{ result }` or `{ error: { name, … } }`. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -19,7 +19,7 @@ export function scriptClient(program: string, script: URL): Connect {
     const run = async (command: string): Promise<unknown> => {
       child.stdin.write(`${JSON.stringify(command)}\n`);
       const { result, error } = JSON.parse((await lines.next()).value);
-      if (error !== undefined) throw new Error(error);
+      if (error !== undefined) throw Object.assign(new Error(), error);
       return result;
     };
     return { run, close: () => child.kill('SIGKILL') };

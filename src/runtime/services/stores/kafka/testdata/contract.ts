@@ -4,6 +4,7 @@ import kafkajs, { type Admin, type Kafka } from 'kafkajs';
 export const KAFKA_CONTRACT = {
   setup: 'create jobs 2; create empty 1; create done 1; send jobs 0 first; send jobs 1 é; send done 0 old; commit done 1',
   reads: ['read jobs', 'read empty', 'read done'],
+  exceptions: { loss: { cause: { name: 'KafkaJSConnectionClosedError' } }, error: { cause: { type: 'NOT_ENOUGH_REPLICAS' } } },
   writes: ['send jobs 0 new', 'send empty 0 new', 'send jobs 1 compressed gzip'],
   restorable: ['commit jobs 1', 'commit done 0', 'send jobs 0 a; send jobs 0 b; commit jobs 3'],
   unrestorable: ['send done 0 new'],

@@ -10,5 +10,5 @@ for line in sys.stdin:
         replies = [client[each.pop("$db", "app")].command(each) for each in json.loads(json.loads(line))]
         answer = {"result": replies[-1].get("cursor", {}).get("firstBatch")}
     except pymongo.errors.PyMongoError as error:
-        answer = {"error": type(error).__name__}
+        answer = {"error": {"name": type(error).__name__}}
     print(json.dumps(answer), flush=True)

@@ -17,7 +17,8 @@ export const connectMongoDb: Connect = async (url) => {
 };
 
 export const MONGODB_CONTRACT = {
-  variants: { PyMongo: { connect: scriptClient('python3', new URL('client.py', import.meta.url)) } },
+  variants: { PyMongo: { connect: scriptClient('python3', new URL('client.py', import.meta.url)), exceptions: { loss: { name: 'AutoReconnect' }, error: { name: 'OperationFailure' } } } },
+  exceptions: { loss: { name: 'MongoNetworkError' }, error: { name: 'MongoServerError' } },
   setup: commands(
     index({ n: 1 }),
     insert('items', ...Array.from({ length: 150 }, (_, position) => 150 - position)),

@@ -4,6 +4,7 @@ import { type ChannelModel, type ConfirmChannel, connect } from 'amqplib';
 export const RABBITMQ_CONTRACT = {
   setup: 'assertQueue jobs; assertQueue audit; assertQueue empty; assertExchange shop topic; bindQueue jobs shop #; bindQueue audit shop paid; publish shop paid first; publish shop new é',
   reads: ['peek jobs', 'peek audit', 'peek empty', 'peek added'],
+  exceptions: { loss: { message: 'channel closed' }, error: { message: 'message nacked' } },
   writes: ['publish shop paid both', 'publish shop new one', 'publish  empty direct'],
   restorable: ['get jobs; ackAll', 'purgeQueue audit', 'deleteQueue jobs', 'assertQueue added', 'bindQueue empty shop #; publish shop x y', 'unbindQueue audit shop paid; publish shop paid y', 'deleteExchange shop; purgeQueue jobs'],
   unrestorable: ['get jobs', 'assertQueue added; consume added'],

@@ -8,6 +8,6 @@ createInterface({ input: process.stdin }).on('line', (line) => {
   try {
     console.log(JSON.stringify({ result: sql.startsWith('select') ? db.prepare(sql).all() : void db.exec(sql) }));
   } catch (error) {
-    console.log(JSON.stringify({ error: error.message }));
+    console.log(JSON.stringify({ error: { name: error.name, code: error.code, message: error.message } }));
   }
 });

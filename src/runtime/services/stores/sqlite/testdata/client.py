@@ -8,5 +8,5 @@ for line in sys.stdin:
     try:
         answer = {"result": [db.execute(sql).fetchall() for sql in json.loads(line).split(";")][-1]}
     except sqlite3.Error as error:
-        answer = {"error": str(error)}
+        answer = {"error": {"name": type(error).__name__, "message": str(error)}}
     print(json.dumps(answer), flush=True)
