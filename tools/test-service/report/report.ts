@@ -123,7 +123,7 @@ function methodOf({ plan, record, isSearch }: ServiceResult): Pick<TestReport, '
         : 'the service may have several processes, and faults are injected with one for each action',
       `the serial orders continue for a virtual day after their last work; other schedules for ${formatDuration(Math.max(record.horizonMs, QUIET_MS.withoutFault.end))}, or ${formatDuration(Math.max(record.horizonMs, QUIET_MS.withFault.end))} after a fault`,
       `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, an outage lasts ${formatDuration(plan.outageMs)}, and a pause lasts ${formatDuration(plan.pauseMs)}`,
-      'the stores do not fail over or lose data, and a statement or pipeline is one step',
+      'the stores do not fail over or lose data, and a statement is one step',
     ],
   };
 }

@@ -2,6 +2,7 @@
 
 import { covers, findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
+import { singleStepNotes } from '../../../src/engines/services/oracles/vacuity.ts';
 import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
 import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
@@ -51,6 +52,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
   const isWhole = (result.obstacle ?? result.only ?? result.shard) === undefined;
   const stale = isWhole ? accepted.filter((id) => !scan.accepted.includes(id)) : [];
   const notes = [
+    ...singleStepNotes(result.progress?.singleSteps ?? []),
     scan.notes.length > 0 ? `${plural(scan.notes.length, 'note')} would fail only a strict scan.` : '',
     scan.accepted.length > 0 ? `${plural(scan.accepted.length, 'accepted finding')} occurred.` : '',
     stale.length > 0 ? `scan.accepted lists ${formatList(stale)}, which did not occur.` : '',

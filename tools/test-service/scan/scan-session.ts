@@ -268,8 +268,8 @@ export class ScanSession {
   private maskedProgress(): ScanResult['progress'] {
     const progress = structuredClone(this.result.progress);
     if (progress === undefined) return undefined;
-    const { undecided, ignored, notes, inexact } = progress;
-    return { ...progress, ...maskDeep({ undecided, ignored, notes, inexact }, this.mask) };
+    const { undecided, ignored, notes, inexact, singleSteps } = progress;
+    return { ...progress, ...maskDeep({ undecided, ignored, notes, inexact, singleSteps }, this.mask) };
   }
 
   /** The next call may not repeat an escape, which must still withhold `holds`. */

@@ -65,20 +65,24 @@ export function coverageNotes(plan: ServicePlan, coverage: Coverage): string[] {
   const calls = coverage.find('call').flat().sort();
   const more = calls.length > CALLS_MAX ? [`${calls.length - CALLS_MAX} more`] : [];
   const standby = standbyWorkers(plan, coverage).filter((worker) => coverage.has('roundTrip', worker));
-  const singleSteps = coverage.find('singleStep').flat().sort();
+
   const webhooks = coverage.find('webhook').map(([, event]) => event);
   const idle = plan.checks.filter((check) => !isExercised(check, plan, coverage)).map(({ name }) => `"${name}"`);
   return [
     ...(statuses.length > 0 ? [`Responses without faults: ${statuses.join('; ')}.`] : []),
     ...(calls.length > 0 ? [`Stub calls: ${formatList([...calls.slice(0, CALLS_MAX), ...more])}.`] : []),
     ...(webhooks.length > 0 ? [`Webhooks: ${formatList(webhooks.sort())}.`] : []),
-    ...(singleSteps.length > 0
-      ? [`Races inside ${formatList(singleSteps)} were not tested: each call ran as one step.`]
-      : []),
+    ...singleStepNotes(coverage.find('singleStep').flat()),
     ...(standby.length > 0 ? [`${formatList(standby)} worked only after a fault: ${STANDBY_REMEDY}.`] : []),
     ...(idle.length > 0 ? [`The data of ${formatList(idle)} never changed.`] : []),
     ...new Set(plan.checks.flatMap((check) => literalNotes(check, coverage))),
   ];
+}
+
+export function singleStepNotes(names: readonly string[]): string[] {
+  return names.length === 0
+    ? []
+    : [`Races inside ${formatList(names.toSorted())} were not tested: each call ran as one step.`];
 }
 
 /** A broker accepts a message that nobody consumes, and Kafka even creates a misspelled topic. */

@@ -40,6 +40,8 @@ export interface ScanProgress<Details> {
   inexact: InexactFields;
   /** The stores and stubs that got a round trip. */
   targets: string[];
+  /** The routines and batches that ran as one step. */
+  singleSteps: string[];
 }
 
 export type ScanEvent<Details> = { readonly index: number } & (
@@ -62,6 +64,7 @@ export function emptyProgress<Details>(planDigest: string, cases: readonly strin
     undecided: [],
     ignored: [],
     targets: [],
+    singleSteps: [],
   };
   return { planDigest, cases, inapplicable: 0, schedules: 0, faults: 0, inexact: { random: [], time: [] }, ...lists };
 }
@@ -105,6 +108,7 @@ export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: 
       progress.inapplicable += Number(!event.isApplicable);
       progress.covered = progress.covered.filter((key) => !key.startsWith(`${event.index} `));
       progress.inexact = { random: union(progress.inexact.random, random), time: union(progress.inexact.time, time) };
+      progress.singleSteps = union(progress.singleSteps, event.record?.coverage.find('singleStep').flat() ?? []);
       progress.targets = union(
         progress.targets,
         event.record?.coverage.find('roundTrip').map(([, target]) => target) ?? [],
