@@ -162,13 +162,18 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
     missing: 'No replayed request wrote to a store or stub',
     remedy: 'record a session that changes data',
   };
+  const hasCase = {
+    isMet: writes === 0 || exercised.cases > 0,
+    missing: 'No case applied',
+    remedy: shard === undefined ? 'record an HTTP request that changes data' : 'use fewer shards',
+  };
   const scope = `${only === undefined ? '' : ` of ${only}`}${shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`}`;
   const summary = `No new finding in a quick search${scope}: two requests at a time on ${plan.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption${faults > 0 ? ' or fault' : ''}.`;
   return withNotes(
     holdsIfExercised({
       ...evidence,
       summary,
-      requires: [hasWrite, ...escapeRequirements(escapes)],
+      requires: [hasWrite, hasCase, ...escapeRequirements(escapes)],
       unused: [...unused, ...unusedTargets(result)],
     }),
     [extent],

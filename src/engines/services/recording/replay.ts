@@ -107,19 +107,18 @@ export class Player {
     const hasEffect = effectsOf(own).length > 0;
     let delta = hasEffect ? await this.readChanges() : NO_CHANGE;
     const isUnchanged = delta !== undefined && delta.added.length + delta.removed.length === 0;
-    // A proxy must assume that a cursor or a function writes, which would make most pages a case.
+
     // An embedded store has a commit only if a statement changed a page.
     const isUncommitted = effectsOf(own).every(({ isLocal, isCommit }) => isLocal && !isCommit);
+    // A proxy must assume that a cursor or a function writes, which would make most pages a case.
     if (isUnchanged && (isUncommitted || ('method' in request && request.method === 'GET')))
       for (const exchange of own) if (!exchange.isStubCall) Object.assign(exchange, { hasEffect: false });
+    const { writes } = scheduler;
     if (effectsOf(own).length > 0 || request.waitMs) await runBackgroundWork(scheduler, request.waitMs ?? WAIT_MS);
     const jobs = work().filter((each) => !own.includes(each));
     const waitMs = request.waitMs ?? (effectsOf(jobs).length > 0 ? WAIT_MS : undefined);
     // Heartbeats change data too, and must not count for the next request.
-    const later =
-      scheduler.nowMs > 0 && exchangesOf(scheduler.events).length > own.length + 2
-        ? await this.readChanges()
-        : undefined;
+    const later = scheduler.writes > writes ? await this.readChanges() : undefined;
     if (delta && later && waitMs)
       delta = { added: [...delta.added, ...later.added], removed: [...delta.removed, ...later.removed] };
     const isOk = scheduler.responses.some(({ actor, ok }) => actor === 'A' && ok);

@@ -160,8 +160,7 @@ export class CaseSearch {
         ...(isFirstOfRequest && context.housekeeping.schedulers.size > 0 ? [] : (['exact-clock'] as const)),
       ],
       hasBudget: () => this.search === undefined || (this.quota > 0 && context.hasBudget()),
-      isWanted: (schedule) =>
-        schedule.deviations.some(isFault) === faults.length > 0 && (restarts || !context.isCovered(schedule)),
+      isWanted: (schedule) => schedule.deviations.some(isFault) === faults.length > 0 && !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
       onMemory: () => {
         this.needsRestarts = true;

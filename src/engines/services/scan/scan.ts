@@ -18,8 +18,6 @@ import type { ServiceRun } from '../schedule.ts';
 import { isFault } from '../schedule.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { scheduleKey } from '../search/frontier.ts';
-import { identifyFileCaches } from '../search/file-caches.ts';
-import type { Search } from '../search/search.ts';
 import { isPassed } from '../search/runner.ts';
 import type { CaseContext } from './case-search.ts';
 import { CaseSearch, Inapplicable, Undecided } from './case-search.ts';
@@ -57,8 +55,8 @@ export class Scan<Details> {
   private readonly options: ScanOptions<Details>;
   /** The first visits, the remaining schedules, and the cases that need a restart for each schedule. */
   private readonly queues: Readonly<Record<'first' | 'rest' | 'restarts', Task[]>>;
-  private readonly sharedFiles = new Set<string>();
-private hasFailed = false;
+
+  private hasFailed = false;
 
   constructor(options: ScanOptions<Details>) {
     const { cases, resume } = options;
@@ -98,7 +96,6 @@ private hasFailed = false;
     try {
       if (!(await search.visit(explorer, quota))) return void this.queues.rest.push(task);
       problems = search.problems();
-if (search.search) await this.checkSharedFiles(explorer, search.search);
     } catch (error) {
       if (error instanceof PreludeError || error instanceof Inapplicable) {
         const reason =
@@ -125,26 +122,21 @@ if (search.search) await this.checkSharedFiles(explorer, search.search);
     return this.emit({ type: 'finished', index, record, isApplicable });
   }
 
-  /** The experiment restarts the processes, so each file gets it once. */
-private async checkSharedFiles(explorer: Explorer, { orders, runner }: Search): Promise<void> {
-const { size } = this.sharedFiles;
-for (const { kind, target } of explorer.testbed.escapes()) if (kind === 'shared-file') this.sharedFiles.add(target);
-if (this.sharedFiles.size > size) await identifyFileCaches(explorer, itemAt(orders, 0), runner.context);
-}
-
-private taskOf(index: number, restarts: boolean): Task {
+  private taskOf(index: number, restarts: boolean): Task {
     const { options, progress } = this;
     const subject = itemAt(options.cases, index);
+    // A schedule that passed on reused processes does not count for the search with restarts.
+    const keyOf = (schedule: ServiceSchedule): string => `${scheduleKey(schedule)}${restarts ? ' fresh' : ''}`;
     const context: CaseContext = {
       ...options,
       retry: options.plan.retry,
       hasBudget: this.hasBudget,
-      isCovered: (schedule) => progress.covered.includes(`${index} ${scheduleKey(schedule)}`),
+      isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
       isKnown: (run, plan) => {
         const cause = causeOf(run, plan, subject.operations);
         return (this.acceptanceOf(cause, run, plan) ?? findingOf(progress, cause)) !== undefined;
       },
-      onEvent: (event, { plan }) => this.onSearchEvent(index, event, plan),
+      onEvent: (event, { plan }) => this.onSearchEvent(index, event, plan, keyOf),
       ignore: (reason) => this.emit({ type: 'ignored', index, reason }),
     };
     return {
@@ -153,13 +145,13 @@ private taskOf(index: number, restarts: boolean): Task {
     };
   }
 
-  private onSearchEvent(index: number, event: SearchEvent, plan: ServicePlan): void {
+  private onSearchEvent(index: number, event: SearchEvent, plan: ServicePlan, keyOf: typeof scheduleKey): void {
     const { name, operations } = itemAt(this.options.cases, index);
     if (event.type === 'schedule' && event.candidate !== undefined) {
       const { run, candidate, isLeaf } = event;
       const isDecided = isLeaf && (isPassed(run) || run.violation !== undefined);
       const hasFault = run.schedule.deviations.some((each) => isFault(each) && !run.missed.includes(each));
-      this.emit({ type: 'schedule', index, hasFault, covers: isDecided ? scheduleKey(candidate.schedule) : undefined });
+      this.emit({ type: 'schedule', index, hasFault, covers: isDecided ? keyOf(candidate.schedule) : undefined });
     }
     if (event.type !== 'finding' && event.type !== 'recurrence' && event.type !== 'note') return;
     const { run } = event;

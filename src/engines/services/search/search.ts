@@ -46,7 +46,7 @@ export interface SearchOptions extends Pick<RunnerContext, 'noteOf'> {
   readonly isWanted?: (schedule: ServiceSchedule) => boolean;
   /** Makes the search continue after a finding. A known violation is not confirmed. */
   readonly isKnown?: (run: ServiceRun) => boolean;
-  /** The variants of the serial orders that the caller covers otherwise. */
+  /** The variants of the serial orders that are left out. */
   readonly skips?: readonly ('shared-replica' | 'exact-clock')[];
   /** Is called instead of restarting the processes for each schedule, if they remember earlier ones. */
   readonly onMemory?: (() => void) | undefined;
