@@ -50,11 +50,7 @@ export function briefTestResult({
       steps === undefined
         ? faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected }))
         : [],
-    // The steps have the stale write, so it adds only its line.
-    conflict:
-      conflict && conflict.write?.source === conflict.statements[1]?.source
-        ? { ...conflict, write: undefined }
-        : conflict,
+    conflict,
     steps,
     rows,
     exception,

@@ -57,7 +57,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
     repeats: isSearch
       ? { failed: Math.min(1, record.failures), runs: 1 }
       : { failed: record.failures, runs: record.schedules },
-    ...(conflict && { conflict }),
+    ...(conflict && { conflict: withoutRepeatedLine(conflict) }),
     ...(exception && { exception }),
     // Callers may rely on these fields in every result that is not `holds`.
     ...(verdict.verdict !== 'holds' && { steps: [], sequence_diagram: '' }),
@@ -99,6 +99,12 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
       ...(isShown && shown.length < all.length ? [`Add trace {} for all ${all.length} steps.`] : []),
     ],
   };
+}
+
+/** The steps have the stale write, so the conflict repeats it only for a line of its own. */
+function withoutRepeatedLine(conflict: NonNullable<TestReport['conflict']>): TestReport['conflict'] {
+  const { write, ...rest } = conflict;
+  return write?.source === rest.statements[1]?.source ? rest : conflict;
 }
 
 function methodOf({ plan, record, isSearch }: ServiceResult): Pick<TestReport, 'evidence' | 'assumptions'> {
