@@ -4,7 +4,7 @@
  */
 import type { Explorer } from '../execution/explorer.ts';
 import { maskTimesAndTokens } from '../masks.ts';
-import { exchangesOf, type ServiceSchedule } from '../schedule.ts';
+import { exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import { isPassed, type RunnerContext } from './runner.ts';
 
 export async function identifyFileCaches(
@@ -12,8 +12,12 @@ export async function identifyFileCaches(
   serialOrder: ServiceSchedule,
   { housekeeping, record }: RunnerContext,
 ): Promise<void> {
+  const runFresh = (): Promise<ServiceRun> =>
+    explorer.run(serialOrder, housekeeping, { horizonMs: record.horizonMs, needsFresh: true });
   const traceOf = async (): Promise<string | undefined> => {
-    const run = await explorer.run(serialOrder, housekeeping, { horizonMs: record.horizonMs, needsFresh: true });
+    let run = await runFresh();
+    // As in the search, a run without a result gets a second attempt.
+    if (run.pending !== undefined) run = await runFresh();
     const work = exchangesOf(run.events).filter(({ isSignificant }) => isSignificant);
     const messages = work.map(({ actor, target, text }) => `${actor} ${target} ${maskTimesAndTokens(text)}`);
     return isPassed(run) ? messages.join('\n') : undefined;
