@@ -14,7 +14,7 @@ import { planOfCase } from '../plans/case-plan.ts';
 import type { ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import type { Step } from '../recording/step.ts';
-import type { ServiceRun } from '../schedule.ts';
+import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
 import { isFault } from '../schedule.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { scheduleKey } from '../search/frontier.ts';
