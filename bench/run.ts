@@ -8,7 +8,9 @@
  *   [--sets=raft,tuning,held-out,correct] [--protocols=NAME,NAME…] [--bugs=BUG,BUG…]
  * npm run bench -- test-apis [--seed=SEED] [--schedules=COUNT] [--rows=BUG,SYSTEM…]
  * npm run bench -- services [--rows=ROW,ROW…] [--stress-seconds=SECONDS] [--baseline=OTHER/dist/quorate.mjs]
- * npm run bench -- scan [--cases=CASE…]
+ * npm run bench -- scan [--cases=CASE…] [--seconds=SECONDS] [--baseline=OTHER/dist/quorate.mjs] [--baseline-seconds=SECONDS]
+ * npm run bench -- scan-scaling [--cases=views,workers,ids] [--seconds=SECONDS]
+ * npm run bench -- scan-races [--cases=CASE…]
  * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]
  *   [--baseline=OTHER/dist/quorate.mjs] [--cache=cold,warm] [--seconds=SECONDS]
  *
@@ -31,6 +33,8 @@ import { partitioning } from './partitioning.ts';
 import { quorum } from './quorum.ts';
 import { retry } from './retry.ts';
 import { scan } from './scan.ts';
+import { scanRaces } from './scan-races.ts';
+import { scanScaling } from './scan-scaling.ts';
 import { services } from './services.ts';
 import { simulation } from './simulation.ts';
 import { specifications } from './specifications.ts';
@@ -55,6 +59,8 @@ const TOPICS: readonly Topic[] = [
   storeReset,
   applications,
   scan,
+  scanScaling,
+  scanRaces,
   crash,
   knownBugs,
   knownBugChecks,

@@ -1,78 +1,137 @@
-/** Measures how soon `quorate scan` finds the races between requests in the applications benchmark. */
-import { spawn } from 'node:child_process';
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { text } from 'node:stream/consumers';
+/** Measures complete scans of six published applications, optionally beside another build. */
+import { access, readFile, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { APPLICATIONS } from './applications/catalog.ts';
-import { install } from './applications/install.ts';
 import { select } from './applications.ts';
-import { ROOT, withTestCommand } from './run-test-command.ts';
-import type { Topic } from './topic.ts';
+import { withTestCommand } from './run-test-command.ts';
+import { SUBJECTS, type Subject } from './scan/catalog.ts';
+import type { Measurement, ScanSetup } from './scan/measure.ts';
+import { countEarly, describeScan, EARLY_SECONDS, freshScan, prepare, readSeconds, warmUp } from './scan/measure.ts';
+import { type Check, median, type Topic } from './topic.ts';
 
-const SECONDS_MAX = 300;
+const SECONDS_DEFAULT = 240;
 
-/** The finding that is the reported bug. The other cases of the benchmark need a fault, or race between workers. */
-const RACES: Readonly<Record<string, RegExp>> = {
-  wagtail: /error-\S+ in POST \/admin\/pages\/add/,
-  oscar: /deadlock-partner-stockrecord/,
-  vendure: /race-.*addPaymentToOrder\) and .*addPaymentToOrder/,
-  'better-auth': /race-.*magic-link\/verify twice/,
-  'spring-session': /error-spring-session-attributes/,
-  kinto: /error-.* in DELETE \S+\/records\/:id twice/,
-  axes: /race-axes-accessattempt/,
-  'oidc-provider': /race-oidc-provider-.* in POST \/token twice/,
-};
+/** A measurement is absent if its scan failed. */
+interface Result extends Subject {
+  ours?: Measurement;
+  baseline?: Measurement;
+  lost?: readonly string[];
+}
 
 export const scan: Topic = {
   name: 'scan',
-  compares: 'the reported races between requests that `quorate scan` finds from a sequential recording',
-  options: ['cases'],
-  run(note, options) {
-    const names = select(options, 'cases', Object.keys(RACES));
-    return withTestCommand(async (_, scratch) => {
-      const context: Record<string, string> = {};
-      let found = 0;
-      for (const { name, releases, installCommand } of APPLICATIONS.filter((each) => names.includes(each.name))) {
-        const folder = await install(name, 'buggy', installCommand(releases.buggy!), note);
-        const test = parse(await readFile(join(folder, 'quorate.yaml'), 'utf8'));
-        for (const key of ['setup', 'actions', 'never', 'finally']) delete test[key];
-        await writeFile(join(folder, 'scan.yaml'), stringify(test));
-        const { seconds, report } = await scanUntilFound(name, folder, scratch);
-        found += Number(seconds <= SECONDS_MAX);
-        context[name] = seconds === Infinity ? 'not found' : `found after ${seconds.toFixed(0)} s`;
-        note(`${name}: ${context[name]}\n${report}`);
+  compares: 'the time of `quorate scan` on six applications, against another build',
+  options: ['cases', 'seconds', 'baseline', 'baseline-seconds'],
+  async run(note, options) {
+    const names = select(
+      options,
+      'cases',
+      SUBJECTS.map(({ name }) => name),
+    );
+    const seconds = readSeconds(options, 'seconds', SECONDS_DEFAULT);
+    const path = options.get('baseline');
+    const other =
+      path === undefined ? undefined : { build: resolve(path), seconds: readSeconds(options, 'baseline-seconds', 900) };
+    if (other) await access(other.build);
+    const results: Result[] = structuredClone(SUBJECTS.filter(({ name }) => names.includes(name)));
+    const context: Record<string, string> = {};
+    const checks: Check[] = [];
+    const measure = async (label: string, setup: ScanSetup): Promise<Measurement> => {
+      await warmUp(label, setup);
+      const measurement = await freshScan(label, setup);
+      context[label] = describeScan(measurement);
+      return measurement;
+    };
+    await withTestCommand(async (_, scratch) => {
+      for (const result of results) {
+        try {
+          const setup = await prepare(result, { build: join(scratch, 'quorate.mjs'), seconds, note });
+          result.ours = await measure(result.name, setup);
+          if (other === undefined) continue;
+          result.baseline = await measure(`${result.name}-baseline`, { ...setup, ...other });
+          result.lost = await findLost(result.ours, result.baseline, setup);
+          note(`${result.name}: baseline findings without a counterpart: ${describeLost(result)}`);
+        } catch (error) {
+          note(`${result.name}: ${String(error)}`);
+          checks.push({ claim: `${result.name} can be measured`, measured: String(error), holds: false });
+        }
       }
-      const claim = `at least two thirds are found within ${SECONDS_MAX} s each`;
-      return {
-        rows: [],
-        context,
-        checks: [{ claim, measured: `${found} of ${names.length}`, holds: 3 * found >= 2 * names.length }],
-      };
     });
+    const groups = { all: results, 'held out': results.filter(({ isHeldOut }) => isHeldOut) };
+    for (const [name, group] of Object.entries(groups).filter(([, each]) => each.length > 0))
+      for (const check of [...checkTimes(group), ...(other ? checkBaseline(group) : [])])
+        checks.push({ ...check, claim: `${name}: ${check.claim}` });
+    return { rows: [], context, checks };
   },
 };
 
-async function scanUntilFound(
-  name: string,
-  folder: string,
-  scratch: string,
-): Promise<{ seconds: number; report: string }> {
-  const startMs = performance.now();
-  const recording = join(ROOT, 'bench', 'recordings', `${name}.yaml`);
-  const child = spawn(
-    process.execPath,
-    [join(scratch, 'quorate.mjs'), 'scan', recording, '--file', 'scan.yaml', '--seconds', `${SECONDS_MAX}`],
-    { cwd: folder, env: { ...process.env, QUORATE_STATE_DIR: join(scratch, 'state') } },
+/**
+ * A counterpart has the same kind and subject, and shares a case. An id of version 0.3 can be computed only from a run, so
+ * one more scan accepts the remaining ids and reports those that occur.
+ */
+async function findLost(ours: Measurement, baseline: Measurement, setup: ScanSetup): Promise<string[]> {
+  const stem = (id: string): string => id.replace(/(-[\da-f]{6,7})+$/, '');
+  const accepted = baseline.report.scan.findings
+    .filter(
+      (old) =>
+        !ours.report.scan.findings.some(
+          ({ id, requests }) => stem(id) === stem(old.id) && requests.some((name) => old.requests.includes(name)),
+        ),
+    )
+    .map(({ id }) => id);
+  if (accepted.length === 0) return [];
+  setup.note(`scanning again to match ${accepted.join(', ')}`);
+  const file = 'scan-accepted.yaml';
+  const test = parse(await readFile(join(setup.folder, setup.file), 'utf8'));
+  await writeFile(join(setup.folder, file), stringify({ ...test, scan: { accepted } }));
+  const { report } = await freshScan('accepted', { ...setup, file });
+  return accepted.filter((id) => !report.scan.accepted.includes(id));
+}
+
+function describeLost({ lost }: Result): string {
+  return lost === undefined ? 'not measured' : lost.join(', ') || 'none';
+}
+
+function checkTimes(results: readonly Result[]): Check[] {
+  const count = results.filter(({ ours }) => ours?.isComplete && ours.seconds <= SECONDS_DEFAULT).length;
+  const share = (ours: Measurement): string =>
+    `${countEarly(ours)} of ${ours.findingSeconds.length}${ours.isComplete ? '' : ' (stopped)'}`;
+  return [
+    {
+      claim: `five in six scans finish within ${SECONDS_DEFAULT} s`,
+      measured: `${count} of ${results.length}`,
+      holds: 6 * count >= 5 * results.length,
+    },
+    {
+      claim: `two thirds of each application's findings come within ${EARLY_SECONDS} s`,
+      measured: results.map(({ name, ours }) => `${name} ${ours ? share(ours) : 'not measured'}`).join(', '),
+      holds: results.every(({ ours }) => ours?.isComplete && 3 * countEarly(ours) >= 2 * ours.findingSeconds.length),
+    },
+  ];
+}
+
+function checkBaseline(results: readonly Result[]): Check[] {
+  const withWorkers = results.filter(({ hasWorkers }) => hasWorkers);
+  return [
+    checkSpeedup('the median speedup', results, 3),
+    ...(withWorkers.length === 0 ? [] : [checkSpeedup('the median speedup with workers', withWorkers, 5)]),
+    {
+      claim: 'no finding of the baseline is lost',
+      measured: results.map((result) => `${result.name}: ${describeLost(result)}`).join('; '),
+      holds: results.every(({ lost }) => lost?.length === 0),
+    },
+  ];
+}
+
+/** A stopped scan of this build counts as a speedup of zero, so the median remains a lower bound. */
+function checkSpeedup(subject: string, results: readonly Result[], target: number): Check {
+  const speedup = median(
+    results.map(({ ours, baseline }) => (ours?.isComplete && baseline ? baseline.seconds / ours.seconds : 0)),
   );
-  const report = text(child.stdout);
-  let [seconds, errors] = [Infinity, ''];
-  for await (const line of createInterface(child.stderr)) {
-    errors += `${line}\n`;
-    if (!RACES[name]?.test(line) || child.killed) continue;
-    seconds = (performance.now() - startMs) / 1_000;
-    child.kill('SIGINT');
-  }
-  return { seconds, report: (await report) || errors };
+  const isExact = results.every(({ ours, baseline }) => ours?.isComplete && baseline?.isComplete);
+  return {
+    claim: `${subject} is at least ${target}`,
+    measured: `${isExact ? '' : 'at least '}${speedup.toFixed(2)}`,
+    holds: speedup >= target,
+  };
 }

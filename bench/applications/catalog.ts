@@ -15,7 +15,7 @@ export interface Application {
   readonly recoverySeconds?: number;
 }
 
-const DJANGO = 'django==5.2.20 psycopg2-binary==2.9.13';
+export const DJANGO = 'django==5.2.20 psycopg2-binary==2.9.13';
 const DJANGO_3 = 'django==3.2.25 psycopg2-binary==2.9.13';
 const KINTO_DEPENDENCIES =
   'pyramid==1.10.8 pyramid-multiauth==0.9.0 cornice==3.6.1 cornice-swagger==0.7.0 colander==1.8.3 jsonschema==3.2.0 sqlalchemy==1.3.24 zope.sqlalchemy==1.1 psycopg2-binary==2.9.13 setuptools==69.5.1';

@@ -5,7 +5,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-const CACHE = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'quorate-bench', 'applications');
+export const CACHE = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'quorate-bench', 'applications');
 
 /** Returns the folder. `command` runs in it, unless the same command has already succeeded there. */
 export async function install(

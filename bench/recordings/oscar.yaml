@@ -1,4 +1,4 @@
-# Two customers check out, one after the other.
+# Two customers check out, add to a wish list and write a review, one after the other.
 - { get: /accounts/profile/, headers: &ann { Cookie: sessionid=sessionann; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
 - { get: /basket/, headers: *ann }
 - { post: /basket/add/1/, headers: *ann, form: { quantity: 1 }, status: 302 }
@@ -9,6 +9,8 @@
 - { post: /checkout/preview/, headers: *ann, form: { action: place_order }, status: 302 }
 - { get: /checkout/thank-you/, headers: *ann }
 - { get: /accounts/orders/, headers: *ann }
+- { post: /accounts/wishlists/add/2/, headers: *ann, status: 302 }
+- { post: /catalogue/x_1/reviews/add/, headers: *ann, form: { title: Good, score: 4, body: As described }, status: 302 }
 - { get: /accounts/profile/, headers: &bob { Cookie: sessionid=sessionbob; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
 - { get: /basket/, headers: *bob }
 - { post: /basket/add/1/, headers: *bob, form: { quantity: 1 }, status: 302 }
@@ -19,3 +21,5 @@
 - { post: /checkout/preview/, headers: *bob, form: { action: place_order }, status: 302 }
 - { get: /checkout/thank-you/, headers: *bob }
 - { get: /accounts/orders/, headers: *bob }
+- { post: /accounts/wishlists/add/2/, headers: *bob, status: 302 }
+- { post: /catalogue/x_1/reviews/add/, headers: *bob, form: { title: Good, score: 4, body: As described }, status: 302 }

@@ -1,21 +1,23 @@
-# Two customers try the same coupon and check out, one after the other.
-- { post: /shop-api, headers: &guest { Cookie: "" }, json: { query: '{ products { items { name } } }' } }
-- { post: /shop-api, headers: *guest, json: { query: '{ product(id: 1) { variants { price } } }' } }
+# Two customers try the same coupon and check out, one after the other. An administrator then changes a price, which starts jobs.
+- { post: /shop-api, headers: &guest { Cookie: "" }, json: { query: '{ products { items { name } } }' }, status: 200 }
+- { post: /shop-api, headers: *guest, json: { query: '{ product(id: 1) { variants { price } } }' }, status: 200 }
 - { post: /shop-api, headers: *guest, json: { query: 'mutation { addItemToOrder(productVariantId: 1, quantity: 1) { __typename } }' }, save: { ann: { header: vendure-auth-token } } }
 - { post: /shop-api, headers: &ann { Cookie: "", Authorization: Bearer $ann }, json: { query: 'mutation { applyCouponCode(couponCode: "ONCE") { __typename } }' } }
-- { post: /shop-api, headers: *ann, json: { query: '{ activeOrder { total } }' } }
+- { post: /shop-api, headers: *ann, json: { query: '{ activeOrder { total } }' }, status: 200 }
 - { post: /shop-api, headers: *ann, json: { query: 'mutation { setCustomerForOrder(input: { emailAddress: "ann@example.com", firstName: "A", lastName: "B" }) { __typename } }' } }
-- { post: /shop-api, headers: *ann, json: { query: '{ eligibleShippingMethods { id } }' } }
+- { post: /shop-api, headers: *ann, json: { query: '{ eligibleShippingMethods { id } }' }, status: 200 }
 - { post: /shop-api, headers: *ann, json: { query: 'mutation { setOrderShippingMethod(shippingMethodId: [1]) { __typename } }' } }
 - { post: /shop-api, headers: *ann, json: { query: 'mutation { transitionOrderToState(state: "ArrangingPayment") { __typename } }' } }
 - { post: /shop-api, headers: *ann, json: { query: 'mutation { addPaymentToOrder(input: { method: "card", metadata: {} }) { __typename } }' } }
-- { post: /shop-api, headers: *guest, json: { query: '{ products { items { name } } }' } }
-- { post: /shop-api, headers: *guest, json: { query: '{ product(id: 1) { variants { price } } }' } }
+- { post: /shop-api, headers: *guest, json: { query: '{ products { items { name } } }' }, status: 200 }
+- { post: /shop-api, headers: *guest, json: { query: '{ product(id: 1) { variants { price } } }' }, status: 200 }
 - { post: /shop-api, headers: *guest, json: { query: 'mutation { addItemToOrder(productVariantId: 1, quantity: 1) { __typename } }' }, save: { bob: { header: vendure-auth-token } } }
-- { post: /shop-api, headers: &bob { Cookie: "", Authorization: Bearer $bob }, json: { query: 'mutation { applyCouponCode(couponCode: "ONCE") { __typename } }' } }
-- { post: /shop-api, headers: *bob, json: { query: '{ activeOrder { total } }' } }
+- { post: /shop-api, headers: &bob { Cookie: "", Authorization: Bearer $bob }, json: { query: 'mutation { applyCouponCode(couponCode: "ONCE") { __typename } }' }, status: 200 }
+- { post: /shop-api, headers: *bob, json: { query: '{ activeOrder { total } }' }, status: 200 }
 - { post: /shop-api, headers: *bob, json: { query: 'mutation { setCustomerForOrder(input: { emailAddress: "bob@example.com", firstName: "A", lastName: "B" }) { __typename } }' } }
-- { post: /shop-api, headers: *bob, json: { query: '{ eligibleShippingMethods { id } }' } }
+- { post: /shop-api, headers: *bob, json: { query: '{ eligibleShippingMethods { id } }' }, status: 200 }
 - { post: /shop-api, headers: *bob, json: { query: 'mutation { setOrderShippingMethod(shippingMethodId: [1]) { __typename } }' } }
 - { post: /shop-api, headers: *bob, json: { query: 'mutation { transitionOrderToState(state: "ArrangingPayment") { __typename } }' } }
 - { post: /shop-api, headers: *bob, json: { query: 'mutation { addPaymentToOrder(input: { method: "card", metadata: {} }) { __typename } }' } }
+- { post: /admin-api, headers: *guest, json: { query: 'mutation { login(username: "superadmin", password: "superadmin") { __typename } }' }, save: { admin: { header: vendure-auth-token } } }
+- { post: /admin-api, headers: { Cookie: "", Authorization: Bearer $admin }, json: { query: 'mutation { updateProductVariants(input: [{ id: 1, price: 1200 }]) { price } }' } }

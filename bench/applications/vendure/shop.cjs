@@ -6,6 +6,7 @@ const config = {
   authOptions: { tokenMethod: ['cookie', 'bearer'], cookieOptions: { secret: 'test' } },
   dbConnectionOptions: { type: 'postgres', url: process.env.DATABASE_URL, synchronize: isSeed },
   paymentOptions: { paymentMethodHandlers: [v.dummyPaymentHandler] },
+  plugins: process.env.HAS_WORKER ? [v.DefaultJobQueuePlugin.init({}), v.DefaultSearchPlugin.init({})] : [],
   logger: new v.DefaultLogger({ level: v.LogLevel.Warn }),
 };
 const named = (name) => [{ languageCode: 'en', name, slug: name, description: '' }];
@@ -39,4 +40,5 @@ async function seed({ app }) {
   });
   process.exit(0);
 }
-v.bootstrap(config).then((app) => isSeed && seed({ app }));
+if (process.argv[2] === 'worker') v.bootstrapWorker(config).then((worker) => worker.startJobQueue());
+else v.bootstrap(config).then((app) => isSeed && seed({ app }));

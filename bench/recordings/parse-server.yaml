@@ -1,0 +1,21 @@
+# Two players sign up and keep scores. One creates a team, and the other joins it.
+- { post: /parse/installations, headers: &guest { X-Parse-Application-Id: app }, json: { deviceType: android, installationId: phone-of-ann } }
+- { post: /parse/users, headers: *guest, json: { username: ann, password: correct-horse-7 }, save: { ann: sessionToken, ann_id: objectId } }
+- { get: /parse/users/me, headers: &ann { X-Parse-Application-Id: app, X-Parse-Session-Token: $ann } }
+- { get: /parse/config, headers: *ann }
+- { post: /parse/classes/Score, headers: *ann, json: { points: 1 }, save: { score: objectId } }
+- { get: /parse/classes/Score, headers: *ann }
+- { put: /parse/classes/Score/$score, headers: *ann, json: { points: { __op: Increment, amount: 1 } } }
+- { get: /parse/classes/Score/$score, headers: *ann }
+- { post: /parse/classes/Team, headers: *ann, json: { name: red, members: [ann] }, save: { team: objectId } }
+- { put: /parse/users/$ann_id, headers: *ann, json: { email: ann@example.com } }
+- { get: /parse/users/me, headers: *ann }
+- { post: /parse/users, headers: *guest, json: { username: bob, password: battery-staple-9 }, save: { bob: sessionToken } }
+- { get: /parse/users/me, headers: &bob { X-Parse-Application-Id: app, X-Parse-Session-Token: $bob } }
+- { get: /parse/classes/Team, headers: *bob }
+- { put: /parse/classes/Team/$team, headers: *bob, json: { members: { __op: AddUnique, objects: [bob] } } }
+- { get: /parse/classes/Team/$team, headers: *bob }
+- { get: '/parse/classes/Score?order=-points', headers: *bob }
+- { delete: /parse/classes/Score/$score, headers: *ann }
+- { get: /parse/sessions, headers: *ann }
+- { post: /parse/logout, headers: *ann, json: {} }

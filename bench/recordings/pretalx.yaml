@@ -1,0 +1,21 @@
+# An organizer enters a talk, accepts it, gives it a slot and releases the schedule.
+- { get: /api/events/conf/, headers: &ann { Authorization: Token ann } }
+- { get: /api/events/conf/submission-types/, headers: *ann }
+- { post: /api/events/conf/rooms/, headers: *ann, json: { name: { en: Hall } }, save: { room: id } }
+- { get: /api/events/conf/rooms/, headers: *ann }
+- { post: /api/events/conf/tags/, headers: *ann, json: { tag: keynote, color: "#336699" } }
+- { get: /api/events/conf/tags/, headers: *ann }
+- { post: /api/events/conf/submissions/, headers: *ann, json: { title: Raft, abstract: A tour, submission_type: 1, content_locale: en }, save: { talk: code } }
+- { get: /api/events/conf/submissions/, headers: *ann }
+- { post: /api/events/conf/submissions/$talk/add-speaker/, headers: *ann, json: { email: bob@example.com } }
+- { get: /api/events/conf/speakers/, headers: *ann }
+- { patch: /api/events/conf/submissions/$talk/, headers: *ann, json: { title: Raft in practice } }
+- { get: /api/events/conf/submissions/$talk/, headers: *ann }
+- { post: /api/events/conf/submissions/$talk/accept/, headers: *ann }
+- { get: '/api/events/conf/submissions/?state=accepted', headers: *ann }
+- { post: /api/events/conf/submissions/$talk/confirm/, headers: *ann }
+- { get: /api/events/conf/schedules/wip/, headers: *ann, save: { slot: slots.0 } }
+- { patch: /api/events/conf/slots/$slot/, headers: *ann, json: { room: $room, start: "2040-05-01T10:00:00Z" } }
+- { get: /api/events/conf/slots/$slot/, headers: *ann }
+- { post: /api/events/conf/schedules/release/, headers: *ann, json: { version: first } }
+- { get: /api/events/conf/schedules/, headers: *ann }

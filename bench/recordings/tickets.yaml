@@ -1,0 +1,25 @@
+# Two customers sign up, add credit, buy a ticket, review the event and get a refund.
+- { get: /events }
+- { post: /users, json: { name: ann } }
+- { get: /account, headers: &ann { Authorization: Bearer ann } }
+- { post: /deposits, headers: *ann, json: { amount: 60 } }
+- { post: /redemptions, headers: *ann, json: { code: WELCOME } }
+- { get: /events/1, headers: *ann }
+- { post: /events/1/orders, headers: *ann, save: { ann_order: id } }
+- { get: /account, headers: *ann }
+- { put: /events/1/review, headers: *ann, json: { stars: 2 } }
+- { get: /events/1, headers: *ann }
+- { post: /orders/$ann_order/refund, headers: *ann }
+- { get: /account, headers: *ann }
+- { get: /events }
+- { post: /users, json: { name: bob } }
+- { get: /account, headers: &bob { Authorization: Bearer bob } }
+- { post: /deposits, headers: *bob, json: { amount: 60 } }
+- { post: /redemptions, headers: *bob, json: { code: SPRING } }
+- { get: /events/1, headers: *bob }
+- { post: /events/1/orders, headers: *bob, save: { bob_order: id } }
+- { get: /account, headers: *bob }
+- { put: /events/1/review, headers: *bob, json: { stars: 2 } }
+- { get: /events/1, headers: *bob }
+- { post: /orders/$bob_order/refund, headers: *bob }
+- { get: /account, headers: *bob }
