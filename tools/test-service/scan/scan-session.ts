@@ -2,6 +2,7 @@
 
 import { Explorer } from '../../../src/engines/services/execution/explorer.ts';
 import type { Housekeeping } from '../../../src/engines/services/execution/housekeeping.ts';
+import { IdleWork } from '../../../src/engines/services/execution/idle-work.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
@@ -123,11 +124,13 @@ export class ScanSession {
     const explorer = await this.openExplorer();
     const housekeeping = await explorer.learnHousekeeping();
     const { plan, cases } = await this.planScan(input, explorer, housekeeping);
+    context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
     const scan: Scan<SavedFinding> = new Scan({
       ...settings,
       plan,
       cases,
       housekeeping,
+      idleWork: await IdleWork.learn(plan, explorer, housekeeping),
       steps: result.steps,
       resume: settings.saved?.resume,
       hasBudget: () => this.hasBudget(),
@@ -142,7 +145,7 @@ export class ScanSession {
       },
     });
     result.progress = scan.progress;
-    context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
+
     const count = Math.min(
       settings.threads,
       testbeds.cores,

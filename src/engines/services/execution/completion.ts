@@ -1,5 +1,6 @@
 /** Evaluates the checks during a run, and decides when and how the run ends. */
 import { formatList } from '../../../kernel/format.ts';
+import { maskTimesAndTokens } from '../masks.ts';
 import type { StoredData } from '../oracles/outcome.ts';
 import { readStoredData } from '../oracles/read-outcome.ts';
 import { findViolation } from '../oracles/run-checks.ts';
@@ -44,6 +45,8 @@ export class Completion {
   private hasPassed = false;
   private lastStubTimerMs = -Infinity;
   private postponements = 0;
+  /** The lasting data and outside calls of a test without checks, apart from times and random tokens. */
+  private state: { readonly text: string; readonly sinceMs: number } | undefined;
 
   /** A passing run ends after a quiet period of at least `horizonMs`. */
   constructor(scheduler: Scheduler, restarts: Restarts, hasFault: boolean, horizonMs: number) {
@@ -88,9 +91,17 @@ export class Completion {
     if (violation?.when === 'never') return { violation };
     this.hasPassed = violation === undefined && (this.hasPassed || progress.quietMs >= this.quietMs.end);
     const endsEarly = violation === undefined && !awaitsPoint && this.horizonMs < QUIET_MS_MAX;
-    if (endsEarly ? progress.quietMs < this.horizonMs : !isOver) return undefined;
+    const isQuiet = endsEarly ? progress.quietMs >= this.horizonMs : isOver;
+    if (!isQuiet && (awaitsPoint || !this.hasRepeatedForADay())) return undefined;
     const pending = this.whyUnfinished(violation);
     return pending === undefined ? { violation } : { pending };
+  }
+
+  /** A daily job with a new id is progress each time, even if it changes nothing. */
+  private hasRepeatedForADay(): boolean {
+    const { nowMs, progress } = this.scheduler;
+    const unchangedMs = Math.min(nowMs - (this.state?.sinceMs ?? nowMs), this.msSinceStubTimers());
+    return unchangedMs >= QUIET_MS_MAX && progress.quietMs >= this.quietMs.end;
   }
 
   /** Negative while a timer is pending. */
@@ -116,7 +127,12 @@ export class Completion {
     const checks = plan.checks.toSorted((a, b) => Number(a.when === 'finally') - Number(b.when === 'finally'));
     const violation = await findViolation(checks, testbed, this.scheduler);
     this.final = { version: progress.version, writes, effects, stepMs: progress.nextStepMs('idle'), violation };
-    if (checks.length === 0) this.finalData = await readStoredData(testbed);
+    if (checks.length > 0) return;
+    this.finalData = await readStoredData(testbed);
+    const { tables, entries } = this.finalData;
+    const calls = testbed.calls().filter(({ method }) => method !== 'GET');
+    const text = maskTimesAndTokens(JSON.stringify([tables, entries.filter(({ expires }) => !expires), calls.length]));
+    if (text !== this.state?.text) this.state = { text, sinceMs: this.scheduler.nowMs };
   }
 
   /** A failed `finally` check is a violation only if no more work can follow. */

@@ -225,7 +225,7 @@ export class Execution {
     const { injector } = this;
     if (this.hasOverdueTimers) {
       this.hasOverdueTimers = false;
-      await this.scheduler.testbed.advance(0, injector.paused);
+      await this.scheduler.testbed.advance(0, [...injector.paused, ...this.scheduler.suspended]);
       return undefined;
     }
     if (await injector.endDue()) return undefined;

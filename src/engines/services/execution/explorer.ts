@@ -32,6 +32,8 @@ interface Deployment {
   /** The requests before the snapshot. Undefined once the processes have been replaced. */
   setup: ServicePlan['setup'] | undefined;
   isUsed?: true;
+  /** The workers that have not run since the last reset. */
+  suspended?: readonly string[];
   initialData?: StoredData | undefined;
   last?: { readonly run: ServiceRun; readonly execution: Execution };
 }
@@ -110,9 +112,11 @@ export class Explorer {
       this.deployment.setup = undefined;
       this.deployment = await deploy(this.plan, this.testbed, this.options);
     }
-    Object.assign(this.deployment, { isUsed: true, last: undefined });
+    const { suspendsWorkers, workers, prelude = [] } = this.plan;
+    const suspended = suspendsWorkers && hasJumps && !prelude.some(({ waitMs }) => waitMs) ? workers : [];
+    Object.assign(this.deployment, { isUsed: true, last: undefined, suspended });
     const { supervisor } = this.deployment;
-    const session = await continueSetup(supervisor, this.plan.prelude ?? [], this.deployment.session);
+    const session = await continueSetup(supervisor, prelude, this.deployment.session);
     if (session === undefined) throw new PreludeError();
     return { supervisor, session, isFresh, restartReason };
   }
@@ -166,6 +170,7 @@ export class Explorer {
   /**
    * Restarts the `broken` processes and the schedulers, including those that this attempt reveals. A run with jumps can
    * keep a scheduler that the jumps of the idle period left silent, such as a server with a timer for idle connections.
+   * A scheduler that stayed suspended remembers no later time.
    */
   private async restore(
     { schedulers, senders }: Housekeeping,
@@ -174,12 +179,14 @@ export class Explorer {
   ): Promise<string | undefined> {
     for (;;) {
       const known = [...schedulers];
-      const kept = known.filter((actor) => hasJumps && !senders.has(actor));
+      const kept = known.filter((actor) =>
+        senders.has(actor) ? this.deployment.suspended?.includes(actor) : hasJumps,
+      );
       const obstacle = await this.restoreWith([...subtract(known, kept), ...broken], kept);
       if (obstacle === undefined) return undefined;
       const stale = this.testbed.staleSchedulers();
       // A broker's client sends heartbeats that are no round trips, so it is not silent.
-      const hidden = kept.filter((actor) => stale.includes(actor));
+      const hidden = kept.filter((actor) => stale.includes(actor) && !senders.has(actor));
       for (const actor of stale) schedulers.add(actor);
       for (const actor of hidden) senders.add(actor);
       if (schedulers.size === known.length && hidden.length === 0) return obstacle;

@@ -49,6 +49,8 @@ export class Scheduler implements ClientContext {
   readonly webhooks: Webhooks = new Webhooks(this);
   readonly lastExchanges = new Map<string, Exchange>();
   readonly hasFault: boolean;
+  /** These processes get no reply and no timer. */
+  readonly suspended: readonly string[];
   nowMs = 0;
   /** The number of released points that may have changed data. */
   writes = 0;
@@ -70,10 +72,13 @@ export class Scheduler implements ClientContext {
     this.plan = plan;
     this.testbed = testbed;
     this.hasFault = schedule?.deviations.some(isFault) ?? false;
+    this.suspended = plan.suspendsWorkers && schedule && !schedule.isExact ? plan.workers : [];
     // Earlier errors belong to the startup or to another schedule.
     testbed.takeUnheldErrors();
     this.progress = new Progress(housekeeping);
-    this.order = [...new Set([...(schedule?.order ?? []), ...actorsOf(plan)])];
+    this.order = [...new Set([...(schedule?.order ?? []), ...actorsOf(plan)])].filter(
+      (actor) => !this.suspended.includes(actor),
+    );
     this.routing = new Routing(plan, schedule?.isShared === true);
   }
 
@@ -171,7 +176,7 @@ export class Scheduler implements ClientContext {
     this.progress.onJump(ms);
     if (ms >= this.waitMs) this.progress.onWaitEnd();
     this.nowMs += ms;
-    await this.testbed.advance(ms, suspended);
+    await this.testbed.advance(ms, [...suspended, ...this.suspended]);
   }
 
   /** The time until the first date for which a client waits, or Infinity. */
@@ -188,7 +193,7 @@ export class Scheduler implements ClientContext {
   }
 
   heldProcesses(): string[] {
-    return this.testbed.held().map(({ actor }) => actor);
+    return this.testbed.held().flatMap(({ actor }) => (this.suspended.includes(actor) ? [] : actor));
   }
 
   prefer(actors: readonly string[]): void {

@@ -64,6 +64,11 @@ export function planCases(steps: readonly Step[], options: CaseOptions): ScanCas
     .sort((a, b) => a.pass - b.pass);
 }
 
+/** Each request has one such case, which also searches its late background work. */
+export function isRaceWithItself({ kind, first, second }: ScanCase): boolean {
+  return kind === 'race' && first === second;
+}
+
 class CasePlanner {
   readonly requests: readonly Step[];
   private readonly steps: readonly Step[];

@@ -14,6 +14,8 @@ export interface ServicePlan {
   /** The long-running command of each actor that has one. */
   readonly processes: ReadonlyMap<string, ServiceCommand>;
   readonly workers: readonly string[];
+  /** The workers run only in the setup, and under the exact clock. */
+  readonly suspendsWorkers?: true;
   readonly setup: readonly ClientRequest[];
   /** Continues the setup before each schedule, and is not part of the snapshot. */
   readonly prelude?: readonly ClientRequest[];

@@ -8,7 +8,7 @@ import { maskValues } from '../masks.ts';
 import { effectChecks, noteOfEffect, promisesIdempotency } from '../oracles/effects.ts';
 import { subjectsOf } from '../oracles/outcome.ts';
 import { interleavingRequirements } from '../oracles/requirements.ts';
-import type { ScanCase } from '../plans/cases.ts';
+import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import type { Exchange, ServiceRun, ServiceSchedule } from '../schedule.ts';
 import { effectsOf, exchangesOf, isFault } from '../schedule.ts';
@@ -26,7 +26,7 @@ export class Undecided extends Error {}
 /** The requests of the case cannot race from its state. The message is a clause, or empty if that is to be expected. */
 export class Inapplicable extends Error {}
 
-export interface CaseContext extends Pick<SearchOptions, 'faults'> {
+export interface CaseContext extends Pick<SearchOptions, 'faults' | 'idleWork'> {
   readonly housekeeping: Housekeeping;
   readonly retry: ServicePlan['retry'];
   readonly hasBudget: () => boolean;
@@ -149,15 +149,18 @@ export class CaseSearch {
 
   private open(explorer: Explorer, plan: ServicePlan, { faults = [], noteOf }: Partial<SearchOptions> = {}): Search {
     const { subject, context, restarts } = this;
-    const isFirstOfRequest = subject.kind === 'race' && subject.first === subject.second;
+    const hasScheduler = [...context.housekeeping.schedulers].some(
+      (actor) => !(plan.suspendsWorkers && plan.workers.includes(actor)),
+    );
     explorer.switchPlan(plan);
     const search: Search = new Search(plan, context.housekeeping, {
       faults,
       noteOf,
+      idleWork: context.idleWork,
       depth: 'quick',
       skips: [
         ...(subject.hasTwoUsers ? [] : (['shared-replica'] as const)),
-        ...(isFirstOfRequest && context.housekeeping.schedulers.size > 0 ? [] : (['exact-clock'] as const)),
+        ...(isRaceWithItself(subject) && hasScheduler ? [] : (['exact-clock'] as const)),
       ],
       hasBudget: () => this.search === undefined || (this.quota > 0 && context.hasBudget()),
       isWanted: (schedule) => schedule.deviations.some(isFault) === faults.length > 0 && !context.isCovered(schedule),

@@ -7,11 +7,12 @@ import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { type Explorer, PreludeError } from '../execution/explorer.ts';
+import { WorkersAffected } from '../execution/idle-work.ts';
 import type { Cause } from '../findings/cause.ts';
 import { causeOf } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';
 import { planOfCase } from '../plans/case-plan.ts';
-import type { ScanCase } from '../plans/cases.ts';
+import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import type { Step } from '../recording/step.ts';
 import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
@@ -34,7 +35,7 @@ export interface Evidence {
   readonly serialResults: ServicePlan['serialResults'];
 }
 
-export interface ScanOptions<Details> extends Pick<CaseContext, 'housekeeping' | 'faults' | 'hasBudget'> {
+export interface ScanOptions<Details> extends Pick<CaseContext, 'housekeeping' | 'idleWork' | 'faults' | 'hasBudget'> {
   /** The environment and the setup of the test file. */
   readonly plan: ServicePlan;
   readonly steps: readonly Step[];
@@ -70,7 +71,11 @@ export class Scan<Details> {
             cases.map(({ name }) => name),
           );
     const open = [...cases.keys()].filter((index) => !this.progress.finished.includes(index));
-    this.queues = { first: open.map((index) => this.taskOf(index, false)), rest: [], restarts: [] };
+    this.queues = {
+      first: open.map((index) => this.taskOf(index, this.needsWorkers(index) ? 'plain' : 'suspended')),
+      rest: [],
+      restarts: [],
+    };
   }
 
   /** Several testbeds may work at once. Each returns when it finds no task or the budget ends. */
@@ -97,6 +102,7 @@ export class Scan<Details> {
       if (!(await search.visit(explorer, quota))) return void this.queues.rest.push(task);
       problems = search.problems();
     } catch (error) {
+      if (error instanceof WorkersAffected) return this.visit(explorer, this.taskOf(index, 'plain'), quota);
       if (error instanceof PreludeError || error instanceof Inapplicable) {
         const reason =
           error instanceof PreludeError
@@ -108,7 +114,7 @@ export class Scan<Details> {
       else if (error instanceof FailureError) problems = [error.failure.message];
       else throw error;
     }
-    if (search.needsRestarts) return void this.queues.restarts.push(this.taskOf(index, true));
+    if (search.needsRestarts) return void this.queues.restarts.push(this.taskOf(index, 'restarts'));
     const record = search.search?.record;
     for (const reason of problems) this.emit({ type: 'undecided', index, reason });
     if (record?.comparisons.skipped)
@@ -122,14 +128,29 @@ export class Scan<Details> {
     return this.emit({ type: 'finished', index, record, isApplicable });
   }
 
-  private taskOf(index: number, restarts: boolean): Task {
+  /** The data of an earlier request may lead a late job to tables that the idle workers never read. */
+  private needsWorkers(index: number): boolean {
+    const { idleWork, cases, steps } = this.options;
+    const subject = itemAt(cases, index);
+    const { kind, first, second = first, prelude } = subject;
+    if (idleWork === undefined || kind === 'job' || kind === 'effects') return true;
+    const relevant =
+      isRaceWithItself(subject) || kind === 'crash'
+        ? steps.filter(({ number }) => number <= first.number)
+        : [first, ...prelude, second];
+    return relevant.some(({ work, delta, writesFiles }) => writesFiles || idleWork.isAffectedBy(work, delta));
+  }
+
+  private taskOf(index: number, mode: 'suspended' | 'plain' | 'restarts'): Task {
     const { options, progress } = this;
     const subject = itemAt(options.cases, index);
-    // A schedule that passed on reused processes does not count for the search with restarts.
-    const keyOf = (schedule: ServiceSchedule): string => `${scheduleKey(schedule)}${restarts ? ' fresh' : ''}`;
+    // A schedule that passed with a shortcut does not count for the search without it.
+    const keyOf = (schedule: ServiceSchedule): string => `${scheduleKey(schedule)} ${mode}`;
+    const base: ServicePlan = { ...options.plan, ...(mode === 'suspended' && { suspendsWorkers: true }) };
     const context: CaseContext = {
       ...options,
       retry: options.plan.retry,
+      idleWork: base.suspendsWorkers && options.idleWork,
       hasBudget: this.hasBudget,
       isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
       isKnown: (run, plan) => {
@@ -141,7 +162,7 @@ export class Scan<Details> {
     };
     return {
       index,
-      search: new CaseSearch(subject, planOfCase(options.plan, options.steps, subject), context, restarts),
+      search: new CaseSearch(subject, planOfCase(base, options.steps, subject), context, mode === 'restarts'),
     };
   }
 

@@ -6,6 +6,7 @@ import { movesWebhook } from '../deviations.ts';
 import type { RunOptions } from '../execution/execution.ts';
 import type { ExploredRun, Explorer } from '../execution/explorer.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
+import { type IdleWork, WorkersAffected } from '../execution/idle-work.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
 import { markReads } from '../findings/serial-reads.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
@@ -35,6 +36,8 @@ export interface RunnerContext {
   readonly housekeeping: Housekeeping;
   readonly record: Readonly<SearchRecord>;
   readonly emit: Emit;
+  /** Present if the plan suspends its workers. A run that needs them throws `WorkersAffected`. */
+  readonly idleWork?: IdleWork | undefined;
   /** Classifies the violations of checks that the caller has generated. */
   readonly noteOf?: ((run: ServiceRun) => NoteReason | undefined) | undefined;
 }
@@ -65,6 +68,7 @@ export class Runner {
       emit({ type: 'obstacle', reason: obstacle, run });
       throw new Inconclusive(obstacle);
     }
+    if (!schedule.isExact) this.requireUnaffectedWorkers(explorer, run);
     if (run.restartReason !== undefined) emit({ type: 'restart', reason: run.restartReason, isPermanent: false });
     if (schedule.deviations.length === 0) this.learn(run);
     const judged = schedule.deviations.length === 0 ? run : await this.judge(explorer, run, options.suspect);
@@ -86,6 +90,16 @@ export class Runner {
   async measure(explorer: Explorer, order: ServiceSchedule, template: SerialResult): Promise<SerialResult> {
     const outcome = await this.serial.normalized(order, { run: (each) => this.attempt(explorer, each) });
     return outcome === undefined ? {} : measureResult(outcome, template);
+  }
+
+  private requireUnaffectedWorkers(explorer: Explorer, { events, outcome, pending }: ServiceRun): void {
+    const { idleWork } = this.context;
+    if (idleWork === undefined) return;
+    const hasMessage = idleWork.hasMessage(explorer.testbed.held());
+    // The message would reach the worker in a later schedule.
+    if (hasMessage) explorer.discardProcesses();
+    if (hasMessage || pending !== undefined || idleWork.isAffectedBy(exchangesOf(events), outcome))
+      throw new WorkersAffected();
   }
 
   private learn(run: ExploredRun): void {

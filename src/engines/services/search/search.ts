@@ -32,7 +32,7 @@ import { hasFirstUseWork, warmUp } from './warm-up.ts';
 const COST_MAX = 2;
 const A_DAY = { horizonMs: QUIET_MS_MAX };
 
-export interface SearchOptions extends Pick<RunnerContext, 'noteOf'> {
+export interface SearchOptions extends Pick<RunnerContext, 'noteOf' | 'idleWork'> {
   readonly faults: readonly DeviationKind[];
   /** `quick` stops after the likely schedules. */
   readonly depth: 'quick' | 'full';
@@ -66,7 +66,8 @@ export class Search {
     this.plan = plan;
     this.options = options;
     this.record = new SearchRecord(plan, options.depth);
-    this.runner = new Runner({ plan, housekeeping, record: this.record, emit: this.emit, noteOf: options.noteOf });
+    const { noteOf, idleWork } = options;
+    this.runner = new Runner({ plan, housekeeping, record: this.record, emit: this.emit, noteOf, idleWork });
     const orders = serialOrders(plan.actions, ({ identity }) => identity).map((order) => ({ order, deviations: [] }));
     const [only, second] = plan.actions;
     // A later request can interrupt a job only in an order in which that job goes first.

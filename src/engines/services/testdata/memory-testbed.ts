@@ -148,6 +148,7 @@ lastStubTimerMs = (): number => -Infinity;
   };
   publish: Testbed['publish'] = (_actor, _message, onResult) => onResult('no broker');
   onPause = (): void => {};
+  fileWrites = (): number => 0;
   tables = this.changes;
   held = (): RoundTrip[] => [...this.trips];
   takeUnheldErrors = (): [] => [];

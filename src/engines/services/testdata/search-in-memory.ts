@@ -24,17 +24,7 @@ export async function search(
   service: Service,
   { bound = 1, ...options }: Partial<TestOptions> & { readonly bound?: number } = {},
 ): Promise<SearchRecord & { readonly testbeds: readonly MemoryTestbed[] }> {
-  const programs: Record<string, Program> = service.background ? { service: service.background } : {};
-  const all = [...service.actions.flat(), ...Object.values(service.workers ?? {})];
-  const nameOf = (program: Program): string => `/p${all.indexOf(program)}`;
-  for (const program of all) programs[nameOf(program)] = program;
-  const plan = planOf(service, nameOf);
-  const checks = { never: service.never ?? (() => false), finally: service.finally ?? (() => false) };
-  const testbeds: MemoryTestbed[] = [];
-  const open = async (): Promise<Testbed> => {
-    testbeds.push(new MemoryTestbed(plan.testbed, { programs, checks, seed: service.seed ?? {} }));
-    return Object.assign(testbeds.at(-1) ?? {}, service.testbed) as unknown as Testbed;
-  };
+  const { plan, testbeds, open } = deployInMemory(service);
   const record = await searchService(
     plan,
     { open } as Testbeds,
@@ -51,6 +41,21 @@ export async function search(
     },
   );
   return Object.assign(record, { testbeds });
+}
+
+export function deployInMemory(service: Service): { plan: ServicePlan; testbeds: MemoryTestbed[]; open: () => Promise<Testbed> } {
+  const programs: Record<string, Program> = service.background ? { service: service.background } : {};
+  const all = [...service.actions.flat(), ...Object.values(service.workers ?? {})];
+  const nameOf = (program: Program): string => `/p${all.indexOf(program)}`;
+  for (const program of all) programs[nameOf(program)] = program;
+  const plan = planOf(service, nameOf);
+  const checks = { never: service.never ?? (() => false), finally: service.finally ?? (() => false) };
+  const testbeds: MemoryTestbed[] = [];
+  const open = async (): Promise<Testbed> => {
+    testbeds.push(new MemoryTestbed(plan.testbed, { programs, checks, seed: service.seed ?? {} }));
+    return Object.assign(testbeds.at(-1) ?? {}, service.testbed) as unknown as Testbed;
+  };
+  return { plan, testbeds, open };
 }
 
 function planOf(service: Service, nameOf: (program: Program) => string): ServicePlan {

@@ -1,0 +1,84 @@
+/**
+ * The statements that the workers send in a day without requests. A run that changes the result of none of them cannot
+ * affect a worker, so the workers may stay suspended.
+ */
+
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { RoundTrip } from '../../../kernel/testbed.ts';
+import { maskValues } from '../masks.ts';
+import { baseName } from '../oracles/check-inputs.ts';
+import type { Delta } from '../oracles/outcome.ts';
+import { subjectsOf } from '../oracles/outcome.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+import type { Exchange } from '../schedule.ts';
+import { effectsOf, exchangesOf } from '../schedule.ts';
+import { isOpaque, resourcesOf } from '../search/conflicts.ts';
+import type { Explorer } from './explorer.ts';
+import type { Housekeeping } from './housekeeping.ts';
+import { QUIET_MS_MAX } from './progress.ts';
+
+/** A run with suspended workers may have affected one. */
+export class WorkersAffected extends Error {}
+
+export class IdleWork {
+  private readonly workers: readonly string[];
+  private readonly names: ReadonlySet<string>;
+  /** The tables and keys of each store or stub. Undefined if the workers may access any. */
+  private readonly resources = new Map<string, ReadonlySet<string> | undefined>();
+
+  /** Returns undefined if the workers must always run. */
+  static async learn(plan: ServicePlan, explorer: Explorer, housekeeping: Housekeeping): Promise<IdleWork | undefined> {
+    const { workers, actions, testbed } = plan;
+    // A broker evicts a suspended consumer, and a worker may read data through another service.
+    const hasBroker = Object.values(testbed.stores).some(({ views }) =>
+      Object.values(views).some(({ message }) => message),
+    );
+    if (workers.length === 0 || hasBroker || Object.keys(testbed.services ?? {}).length > 0) return undefined;
+    const requestCounts = Object.fromEntries(actions.map(({ actor }) => [actor, 0]));
+    const { events, pending, realTimePrograms } = await explorer.run(
+      { order: [], deviations: [], requestCounts, isExact: true },
+      housekeeping,
+      { horizonMs: QUIET_MS_MAX, isProbe: true, needsFresh: false },
+    );
+    const exchanges = exchangesOf(events).filter(({ actor }) => workers.includes(actor));
+    if (pending !== undefined || realTimePrograms.length > 0) return undefined;
+    return new IdleWork(plan, exchanges, Object.keys(await explorer.testbed.changes()));
+  }
+
+  constructor({ workers, testbed }: ServicePlan, exchanges: readonly Exchange[], tables: readonly string[]) {
+    const known = new Set(tables.map(nameOf));
+    this.workers = workers;
+    this.names = new Set(exchanges.map(({ name }) => name));
+    for (const [target, own] of groupBy(exchanges, (each) => each.target)) {
+      const names = own.flatMap(resourcesOf).map(nameOf);
+      // A view may read any table.
+      const hasView = testbed.stores[target]?.isSql === true && names.some((name) => !known.has(name));
+      this.resources.set(target, hasView || own.some(isOpaque) ? undefined : new Set(names));
+    }
+  }
+
+  /** The `delta` reveals the writes of triggers and cascades. */
+  isAffectedBy(work: readonly Exchange[], delta: Delta | undefined): boolean {
+    const changed = delta === undefined ? [] : subjectsOf(delta);
+    const isOwn = ({ actor }: Exchange): boolean => this.workers.includes(actor);
+    if (work.some((each) => isOwn(each) && !this.names.has(each.name))) return true;
+    return effectsOf(work).some((effect) => {
+      if (isOwn(effect) || !this.resources.has(effect.target)) return false;
+      const names = this.resources.get(effect.target);
+      return (
+        names === undefined ||
+        isOpaque(effect) ||
+        [...(effect.writes ?? []), ...changed].some((name) => names.has(nameOf(name)))
+      );
+    });
+  }
+
+  /** Whether something other than a poll waits for a worker, such as a notification. */
+  hasMessage(held: readonly RoundTrip[]): boolean {
+    return held.some(({ actor, template }) => this.workers.includes(actor) && !this.names.has(maskValues(template)));
+  }
+}
+
+function nameOf(resource: string): string {
+  return baseName(maskValues(resource));
+}

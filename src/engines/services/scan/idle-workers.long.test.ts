@@ -1,0 +1,116 @@
+/** Compares scans that suspend their workers with scans in which the workers always run. */
+import { expect, test } from 'vitest';
+import { Explorer } from '../execution/explorer.ts';
+import { IdleWork } from '../execution/idle-work.ts';
+import { planCases } from '../plans/cases.ts';
+import { Player } from '../recording/replay.ts';
+import { usageOf } from '../recording/usage.ts';
+import type { Program, Routine } from '../testdata/memory-testbed.ts';
+import { every, increment, MINUTE, steps } from '../testdata/programs.ts';
+import { deployInMemory, search } from '../testdata/search-in-memory.ts';
+import { Scan } from './scan.ts';
+
+const HOUR = 60 * MINUTE;
+
+const HANDLERS: Record<string, Program> = {
+  'loses an update': increment,
+  'is atomic': steps(['push', 'n']),
+  'enqueues a job': steps(['set', 'jobs', 1]),
+  'publishes a job only between two writes': steps(['set', 'jobs', 1], ['set', 'jobs', 0], ['push', 'n']),
+  *'enqueues a job only when it is repeated'() {
+    if (yield ['push', 'n']) yield ['set', 'jobs', 1];
+  },
+};
+
+const JOBS: Record<string, Program> = {
+  'reads other data': steps(['get', 'other']),
+  *'sends a job without claiming it'() {
+    if (yield ['get', 'jobs']) {
+      yield ['call', '/send'];
+      yield ['set', 'jobs', 0];
+    }
+  },
+  *'resets the counter'() {
+    if (yield ['get', 'n']) yield ['set', 'n', 0];
+  },
+};
+
+async function scan(handler: Program, worker: Program, suspends: boolean) {
+  const deployed = deployInMemory({ actions: [handler, handler], workers: { w1: worker, w2: worker } });
+  // The keys of this store are not tables.
+  Object.assign(deployed.plan.testbed.stores.db!, { isSql: false });
+  const explorer = await Explorer.open(deployed.plan, await deployed.open(), async () => {});
+  const housekeeping = await explorer.learnHousekeeping();
+  const player = new Player(await explorer.prepare(housekeeping, { needsFresh: false }), housekeeping);
+  const replay = await player.replay([{ number: 1, request: deployed.plan.actions[0]!.requests[0]! }]);
+  const usage = { ...usageOf(replay.steps), unread: [] };
+  const plan = { ...deployed.plan, usage };
+  const running = new Scan({
+    plan,
+    housekeeping,
+    steps: replay.steps,
+    cases: planCases(replay.steps, { names: new Map(), usage, faultyStubs: [], hasWorkers: true, hasKills: false }),
+    idleWork: suspends ? await IdleWork.learn(plan, explorer, housekeeping) : undefined,
+    faults: [],
+    accepted: [],
+    resume: undefined,
+    hasBudget: () => true,
+    describe: () => true,
+    onEvent: () => {},
+  });
+  return async () => {
+    await running.work(explorer);
+    const { findings, undecided } = running.progress;
+    return { symptoms: findings.flatMap(({ symptoms }) => symptoms), undecided };
+  };
+}
+
+test('suspended workers change no finding', async () => {
+  const verdicts = new Set<boolean>();
+  for (const [request, handler] of Object.entries(HANDLERS))
+    for (const [name, job] of Object.entries(JOBS))
+      for (const periodMs of [2_000, HOUR]) {
+        const resultOf = async (suspends: boolean) => (await scan(handler, every(periodMs, job), suspends))();
+        const expected = await resultOf(false);
+        expect(await resultOf(true), `a request ${request}, and a worker ${name} every ${periodMs} ms`).toEqual(
+          expected,
+        );
+        verdicts.add(expected.symptoms.length > 0);
+      }
+  expect(verdicts.size).toBe(2);
+});
+
+test('a worker that no request affects gets no reply during the cases', async () => {
+  let polls = 0;
+  function* poll(): Routine {
+    yield ['get', 'other'];
+    polls += 1;
+  }
+  const finish = await scan(steps(['push', 'n']), every(2_000, poll), true);
+  const before = polls;
+  expect(await finish()).toEqual({ symptoms: [], undecided: [] });
+  expect(polls).toBe(before);
+});
+
+test.each([
+  { changes: 'nothing', keepsCount: false, isShort: true },
+  { changes: 'a counter', keepsCount: true, isShort: false },
+])('a daily job that changes $changes ends a run within days: $isShort', async ({ keepsCount, isShort }) => {
+  function* handler(): Routine {
+    yield ['push', 'n'];
+    yield ['spawn', dailyJobs()];
+  }
+  function* dailyJobs(): Routine {
+    for (let id = 1; id <= 10; id++) {
+      yield ['sleep', 24 * HOUR];
+      yield ['set', 'job', id];
+      if (!keepsCount) yield ['set', 'job', 0];
+    }
+  }
+  let days: number | undefined;
+  await search(
+    { actions: [handler] },
+    { bound: 0, onProgress: ({ shown }) => (days ??= shown!.events.at(-1)!.atMs / (24 * HOUR)) },
+  );
+  expect(days! < 3).toBe(isShort);
+});
