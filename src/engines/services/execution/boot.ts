@@ -31,22 +31,18 @@ export interface BootOptions {
   readonly sleep: (ms: number) => Promise<void>;
 }
 
-/** Round trips are released one actor at a time, so replicas that migrate at startup do not race. */
+/** Round trips are released one actor at a time, so one replica finishes a migration at startup before another begins it. */
 export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: BootOptions): Promise<Supervisor> {
   const { plan, testbed } = supervisor;
   const scheduler = new Scheduler(supervisor);
+  const restarted = new Set<string>();
   await testbed.settle();
   for (;;) {
-    for (const [actor, { reason }] of supervisor.exits)
-      failToStart(
-        supervisor,
-        actor,
-        `ended at startup with ${reason}`,
-        /EADDRINUSE|already in use/i.test(logOf(testbed, actor))
-          ? 'If its port is fixed in the source, declare it, as in port: 3000.'
-          : 'It must keep running. A command that ends belongs under actions, as { run: COMMAND }.',
-      );
     if (isLazy || scheduler.runnable().length === 0) await supervisor.probe();
+    if (await restartCrashed(supervisor, restarted, scheduler.nowMs)) {
+      scheduler.progress.quietMs = 0;
+      continue;
+    }
     const [starting] = supervisor.starting;
     const point = scheduler
       .runnable()
@@ -76,6 +72,36 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
     );
     await testbed.settle();
   }
+}
+
+/**
+ * A process may crash because a replica migrated after both had read the catalog. It gets one more start, once the other
+ * replicas listen or seem to wait for it. Returns whether a process was restarted.
+ */
+async function restartCrashed(supervisor: Supervisor, restarted: Set<string>, nowMs: number): Promise<boolean> {
+  const { plan, testbed, exits, starting } = supervisor;
+  const replicas = [...plan.processes.keys()].filter((actor) => !plan.workers.includes(actor) && !exits.has(actor));
+  for (const [actor, { reason, isSuccess }] of exits)
+    if (isSuccess || restarted.has(actor) || replicas.length === 0)
+      failToStart(
+        supervisor,
+        actor,
+        `ended at startup with ${reason}`,
+        remedyForExit(isSuccess, logOf(testbed, actor)),
+      );
+  const [crashed] = exits.keys();
+  if (crashed === undefined || (nowMs < MINUTE_MS && replicas.some((actor) => starting.has(actor)))) return false;
+  restarted.add(crashed);
+  await supervisor.restart(crashed);
+  return true;
+}
+
+function remedyForExit(isSuccess: boolean, log: string): string {
+  if (/EADDRINUSE|already in use/i.test(log))
+    return 'If its port is fixed in the source, declare it, as in port: 3000.';
+  return isSuccess
+    ? 'It must keep running. A command that ends belongs under actions, as { run: COMMAND }.'
+    : 'Fix the error in its output. A missing setting belongs under env, as in env: { NAME: value }.';
 }
 
 function haveWorkersStarted({ nowMs, progress }: Scheduler, isLazy: boolean): boolean {
