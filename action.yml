@@ -66,9 +66,17 @@ runs:
         args=()
         while IFS= read -r -d '' word; do args+=("$word"); done <"$words"
 
+        annotations=$(mktemp)
+        if [ "${args[0]}" = scan ]; then args=(scan --annotations "$annotations" "${args[@]:1}"); fi
+
+        # The output quotes the tested program, so the runner must not parse it as workflow commands.
+        token=$(node -p 'crypto.randomUUID()')
+        echo "::stop-commands::$token"
         report=$(mktemp)
         code=0
         quorate "${args[@]}" 2>&1 | tee "$report" || code=$?
+        printf '\n::%s::\n' "$token"
+        cat "$annotations"
         echo "exit-code=$code" >>"$GITHUB_OUTPUT"
         # Indentation makes a code block that the report cannot close. A job summary is limited to 1 MiB.
         { printf '### quorate: exit code %s\n\n' "$code"; head -c 100000 "$report" | sed 's/^/    /'; } >>"$GITHUB_STEP_SUMMARY"

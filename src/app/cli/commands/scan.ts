@@ -6,6 +6,7 @@ import { addCommand, DETAILED, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { runCall } from './run-call.ts';
+import { type ReportFlags, withScanReports } from './scan-reports.ts';
 import { faultsOf } from './test.ts';
 
 const FIELDS = {
@@ -54,15 +55,22 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--threads <n>', 'the number of copies of the service; default one per core')
     .option('--shard <i/n>', 'scan one share of the cases, e.g. 2/4')
     .option('--restart', 'discard the progress of a stopped scan')
+    .option('--html <file>', 'write an HTML page with all findings')
+    .option('--junit <file>', 'write a JUnit XML report')
+    .option('--sarif <file>', 'write a SARIF report with the source lines')
+    .option('--annotations <file>', 'write annotations for GitHub Actions')
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON')
-    .action(async (words: string[], flags: ScanFlags) => {
+    .action(async (words: string[], flags: ScanFlags & ReportFlags) => {
       const tool = cli.registry.find('test_service');
-      const input = {
-        ...(applyAssignments({}, fieldAssignments(FIELDS, flags), inputSchemaOf(tool)) as object),
-        ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
-        scan: words.length > 1 ? words : (words[0] ?? true),
-      };
-      cli.setExitCode(await runCall(cli, tool, input, { json: flags.json === true, limitsResultSize: false }));
+      const code = await withScanReports(flags, cli, (options) => {
+        const input = {
+          ...(applyAssignments({}, fieldAssignments(FIELDS, flags), inputSchemaOf(tool)) as object),
+          ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
+          scan: words.length > 1 ? words : (words[0] ?? true),
+        };
+        return runCall(cli, tool, input, { ...options, json: flags.json === true, limitsResultSize: false });
+      });
+      cli.setExitCode(code);
     });
 }

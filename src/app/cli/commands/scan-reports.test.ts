@@ -1,0 +1,123 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import type { ScanDetails, ScanFinding } from '../../../../tools/test-service/scan/schema.ts';
+import { fail } from '../../../kernel/failure.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
+import { withScanReports } from './scan-reports.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'quorate-reports-'));
+for (const folder of ['.git', 'api']) mkdirSync(join(root, folder));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const at = (name: string): string => join(root, name);
+const read = (name: string): string => readFileSync(at(name), 'utf8');
+const sarif = (): unknown => (JSON.parse(read('sarif')) as { runs: unknown[] }).runs[0];
+const flags = {
+  file: at('api'),
+  sarif: at('sarif'),
+  junit: at('junit'),
+  html: at('html'),
+  annotations: at('annotations'),
+};
+const cli = {
+  version: '1.0.0',
+  terminal: { nowMs: () => 0, err: { write: () => undefined, isTerminal: false, columns: 80 } },
+};
+
+async function report(verdict: string, details: Partial<ScanDetails> = {}, summary = 'Summary.'): Promise<void> {
+  const scan = { findings: [], not_replayed: [], undecided: [], not_reached: [], ...details };
+  await withScanReports(flags, cli, async ({ postProcess }) => {
+    await postProcess?.({ verdict, summary, scan }, {} as ToolExecutor);
+  });
+}
+
+function finding(source: string, text = 'text'): ScanFinding {
+  const conflict = {
+    text,
+    statements: [{ step: 1, text, source: '../lib/db.py:3' }],
+    write: { step: 2, text, source },
+  };
+  return {
+    id: 'race-1',
+    kind: 'race',
+    text,
+    requests: [text],
+    rows: [text],
+    exception: text,
+    conflict,
+    secrets: [],
+    kept: [],
+    reduced: true,
+  };
+}
+
+function location(uri: string, startLine: number): object {
+  return { physicalLocation: { artifactLocation: { uri }, region: { startLine } } };
+}
+
+function expectIncomplete(reason: string): void {
+  expect(sarif()).toMatchObject({ invocations: [{ executionSuccessful: false }] });
+  expect(read('junit')).toContain('errors="1"');
+  expect(read('annotations')).toMatch(/^::error file=api\/quorate.yaml,line=1,/);
+  expect(read('html')).not.toContain('Holds.');
+  for (const name of ['sarif', 'junit', 'annotations', 'html']) expect(read(name)).toContain(reason);
+}
+
+test('a finding is located at its write, relative to the repository', async () => {
+  await report('violated', { findings: [finding('a b,c.py:7')] });
+  expect(sarif()).toMatchObject({
+    results: [
+      { ruleId: 'race', locations: [location('api/a%20b%2Cc.py', 7)], relatedLocations: [location('lib/db.py', 3)] },
+    ],
+  });
+  expect(read('annotations')).toMatch(/^::error file=api\/a b%2Cc.py,line=7,.*\n::notice file=lib\/db.py,line=3,/);
+  expect(read('junit')).toContain('tests="1" failures="1" errors="0"');
+});
+
+test('the location falls back to another statement, and then to the test file', async () => {
+  const outside = finding('/opt/orm.py:9');
+  await report('violated', { findings: [outside, { ...outside, conflict: undefined }] });
+  expect(sarif()).toMatchObject({
+    results: [{ locations: [location('lib/db.py', 3)] }, { locations: [location('api/quorate.yaml', 1)] }],
+  });
+});
+
+test('a scan that holds passes in every format', async () => {
+  await report('holds');
+  expect(sarif()).toMatchObject({ invocations: [{ executionSuccessful: true }], results: [] });
+  expect(read('junit')).toContain('tests="1" failures="0" errors="0"');
+  expect(read('annotations')).toBe('');
+  expect(read('html')).toContain('Holds.');
+});
+
+test('an unknown scan passes in no format', async () => {
+  await report('unknown', {}, 'No case applied.');
+  expectIncomplete('No case applied.');
+});
+
+test('a stopped scan with findings is also incomplete', async () => {
+  await report('violated', { findings: [finding('a.py:1')], not_reached: ['POST /pay twice'] });
+  expectIncomplete('POST /pay twice');
+});
+
+test('bad input replaces the reports of an earlier scan', async () => {
+  await report('holds');
+  const reject = (): never => fail('input/invalid', { message: 'no recording', nextStep: 'Add one.' });
+  await expect(withScanReports(flags, cli, reject)).rejects.toThrow('no recording');
+  expectIncomplete('no recording');
+});
+
+test('user text is escaped in every format', async () => {
+  const text = '<img>[a](1){0}%0A\n::warning::x\r';
+  await report('violated', { findings: [finding('<img>.py:1', text)], notes: [text] }, text);
+  expect(read('html') + read('junit')).not.toContain('<img');
+  expect(
+    read('annotations')
+      .trimEnd()
+      .split(/[\r\n]/),
+  ).toHaveLength(2);
+  expect(read('annotations')).toContain('title=race%3A <img>[a](1){0}%250A%0A%3A%3Awarning');
+  expect(read('sarif')).toContain(String.raw`\\[a\\](1){{0}}`);
+});

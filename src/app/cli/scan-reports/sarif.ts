@@ -1,0 +1,53 @@
+/** Renders the problems of a scan as SARIF 2.1.0. */
+import type { SourceLine } from './locator.ts';
+import { INCOMPLETE, type Problem } from './problems.ts';
+
+const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
+
+const RULES: Readonly<Record<Problem['kind'], string>> = {
+  leak: 'A response leaks a value of another client.',
+  race: 'Concurrent requests match no serial order.',
+  'both-succeed': 'A request succeeds although its effect is lost.',
+  'wrong-effect': 'A race changes the arguments of an outside call.',
+  'duplicate-effect': 'A fault duplicates an outside call.',
+  'lost-effect': 'A fault loses an outside call.',
+  hang: 'A request gets no response.',
+  deadlock: 'Concurrent requests deadlock.',
+  error: 'A race causes a 5xx response.',
+  'partial-write': 'A crash leaves a partial write.',
+  'stale-cache': 'A race leaves a stale cache entry.',
+  response: 'A response matches no serial order.',
+  [INCOMPLETE]: 'The scan is incomplete.',
+};
+
+export function renderSarif(problems: readonly Problem[], version: string): string {
+  const kinds = new Set(problems.map(({ kind }) => kind));
+  const rules = [...kinds].map((id) => ({ id, shortDescription: { text: RULES[id] } }));
+  const run = {
+    tool: { driver: { name: 'quorate', version, rules } },
+    invocations: [{ executionSuccessful: !kinds.has(INCOMPLETE) }],
+    results: problems.map(({ id, kind, message, location, related }) => ({
+      ruleId: kind,
+      level: 'error',
+      message: messageOf(message),
+      locations: [locationOf(location)],
+      relatedLocations: related.map((each, index) => ({
+        id: index + 1,
+        ...locationOf(each),
+        message: messageOf(each.text),
+      })),
+      partialFingerprints: { 'findingId/v1': id },
+    })),
+  };
+  return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs: [run] }, undefined, 2)}\n`;
+}
+
+/** SARIF reads braces as placeholders (section 3.11.5), and brackets as links (section 3.11.6). */
+function messageOf(text: string): object {
+  return { text: text.replaceAll(/[{}]/g, '$&$&').replaceAll(/[\\[\]]/g, '\\$&') };
+}
+
+function locationOf({ path, line }: SourceLine): object {
+  const uri = path.split('/').map(encodeURIComponent).join('/');
+  return { physicalLocation: { artifactLocation: { uri, uriBaseId: '%SRCROOT%' }, region: { startLine: line } } };
+}
