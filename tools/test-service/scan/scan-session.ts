@@ -6,21 +6,14 @@ import { IdleWork } from '../../../src/engines/services/execution/idle-work.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
-import { subjectsOf } from '../../../src/engines/services/oracles/outcome.ts';
-import { planCases } from '../../../src/engines/services/plans/cases.ts';
-import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
 import { Player } from '../../../src/engines/services/recording/replay.ts';
 import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
-import type { Step } from '../../../src/engines/services/recording/step.ts';
-import { isGet } from '../../../src/engines/services/recording/step.ts';
-import { usageOf } from '../../../src/engines/services/recording/usage.ts';
 import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence, ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import { Scan } from '../../../src/engines/services/scan/scan.ts';
 import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
-import { effectsOf } from '../../../src/engines/services/schedule.ts';
 import { openAdditional } from '../../../src/engines/services/search/search-service.ts';
-import { formatList, plural } from '../../../src/kernel/format.ts';
+import { plural } from '../../../src/kernel/format.ts';
 import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import type { IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
@@ -29,8 +22,8 @@ import { withNotes } from '../../../src/kernel/verdict.ts';
 import type { TestContext } from '../../testing/context.ts';
 import { onStop } from '../run-search.ts';
 import type { SavedSearch } from '../saved-search.ts';
+import { planScan } from './plan-scan.ts';
 import type { RecordingInput } from './replay-recording.ts';
-import { replayRecording } from './replay-recording.ts';
 import type { ScanReport, ScanResult } from './report.ts';
 import { reportScan } from './report.ts';
 import type { Destination, SavedFinding } from './save-finding.ts';
@@ -123,7 +116,7 @@ export class ScanSession {
     context.progress(0, 1_000, 'starting the service and replaying the recording');
     const explorer = await this.openExplorer();
     const housekeeping = await explorer.learnHousekeeping();
-    const { plan, cases } = await this.planScan(input, explorer, housekeeping);
+    const { plan, cases } = await this.plan(input, explorer, housekeeping);
     context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
     const scan: Scan<SavedFinding> = new Scan({
       ...settings,
@@ -170,52 +163,27 @@ export class ScanSession {
     );
   }
 
-  private async planScan(
+  private async plan(
     input: RecordingInput,
     explorer: Explorer,
     housekeeping: Housekeeping,
   ): Promise<Pick<ScanOptions<never>, 'plan' | 'cases'>> {
-    const { settings, testbeds, context, result } = this;
-    const { plan, faults } = settings;
-    const openPlayer = async (needsFresh = false): Promise<Player> =>
-      new Player(await explorer.prepare(housekeeping, { needsFresh }), housekeeping);
-    const { steps, failures, silent, ignored } = await replayRecording(input, testbeds, openPlayer, (requests) => {
-      this.mask = createSecretMask([
-        ...testbeds.secrets(),
-        ...this.values
-          .find(requests)
-          .filter(({ isSecret }) => isSecret)
-          .map(plainText),
-      ]);
+    const { settings, testbeds, context, detector } = this;
+    const { plan, cases, replay } = await planScan(input, settings, {
+      testbeds,
+      detector,
+      openPlayer: async (needsFresh = false) =>
+        new Player(await explorer.prepare(housekeeping, { needsFresh }), housekeeping),
+      onRequests: (requests) => {
+        const secrets = this.values.find(requests).filter(({ isSecret }) => isSecret);
+        this.mask = createSecretMask([...testbeds.secrets(), ...secrets.map(plainText)]);
+      },
+      notice: (line) => context.notice?.(this.mask(line)),
     });
-    const [names, usage] = [nameOperations(steps, this.detector), usageOf(steps)];
-    const faultyStubs = faults.length === 0 ? [] : Object.keys(plan.testbed.stubs);
-    const cases = planCases(steps, {
-      names,
-      usage,
-      faultyStubs,
-      hasWorkers: plan.workers.length > 0,
-      hasKills: faults.includes('kill'),
-    });
-    // A request that came too late for a job still gets its chance in the race with that job.
-    const idle = silent.filter((step) => !cases.some(({ kind, second }) => kind === 'job' && second === step));
-    const notReplayed = [
-      ...failures,
-      ...idle.map(
-        (step) =>
-          `${step.number}. ${names.get(step)}: it changed nothing; if that is right, give it its status or expect`,
-      ),
-    ];
-    Object.assign(result, { steps, notReplayed, ignored });
-    for (const step of steps.filter((each) => !isGet(each)))
-      context.notice?.(
-        this.mask(
-          `${step.number}. ${names.get(step)}: ${step.status ?? 'done'}, changed ${formatList(changedTargets(step)) || 'nothing'}.`,
-        ),
-      );
+    Object.assign(this.result, replay);
     const obstacle = findEscapeObstacle(explorer.testbed.escapes());
     if (obstacle !== undefined) throw new Inconclusive(obstacle);
-    return { plan: { ...plan, usage }, cases: selectCases(cases, settings) };
+    return { plan, cases: selectCases(cases, settings) };
   }
 
   /** The most severe finding goes first. */
@@ -298,12 +266,4 @@ async function onEach(
     explorers.map((opening) => opening.then((explorer) => explorer && work(explorer))),
   );
   for (const result of results) if (result.status === 'rejected') throw result.reason;
-}
-
-function changedTargets(step: Step): string[] {
-  return [
-    ...subjectsOf(step.delta),
-    ...(step.writesFiles ? ['files'] : []),
-    ...new Set(effectsOf(step.work).flatMap(({ isStubCall, target }) => (isStubCall ? target : []))),
-  ];
 }

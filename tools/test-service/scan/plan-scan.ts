@@ -1,0 +1,66 @@
+/** Replays a recording, says what it covers, and derives its cases. */
+import { subjectsOf } from '../../../src/engines/services/oracles/outcome.ts';
+import { planCases } from '../../../src/engines/services/plans/cases.ts';
+import type { ClientRequest } from '../../../src/engines/services/plans/service-plan.ts';
+import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
+import type { Player } from '../../../src/engines/services/recording/replay.ts';
+import { isGet, type Step } from '../../../src/engines/services/recording/step.ts';
+import { usageOf } from '../../../src/engines/services/recording/usage.ts';
+import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
+import { effectsOf } from '../../../src/engines/services/schedule.ts';
+import { formatList } from '../../../src/kernel/format.ts';
+import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
+import type { IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
+import { type RecordingInput, replayRecording } from './replay-recording.ts';
+import type { ScanResult } from './report.ts';
+
+export interface PlanContext {
+  readonly testbeds: IsolatedTestbeds;
+  readonly detector: SecretDetector;
+  readonly openPlayer: (needsFresh?: boolean) => Promise<Player>;
+  /** Is called before the replay, whose messages may quote the requests. */
+  readonly onRequests: (requests: readonly ClientRequest[]) => void;
+  readonly notice: (line: string) => void;
+}
+
+export interface ScanPlan extends Pick<ScanOptions<never>, 'plan' | 'cases'> {
+  readonly replay: Pick<ScanResult, 'steps' | 'notReplayed' | 'ignored'>;
+}
+
+export async function planScan(
+  input: RecordingInput,
+  { plan, faults }: Pick<ScanOptions<never>, 'plan' | 'faults'>,
+  { testbeds, detector, openPlayer, onRequests, notice }: PlanContext,
+): Promise<ScanPlan> {
+  const { steps, failures, silent, ignored } = await replayRecording(input, testbeds, openPlayer, onRequests);
+  const [names, usage] = [nameOperations(steps, detector), usageOf(steps)];
+  const cases = planCases(steps, {
+    names,
+    usage,
+    faultyStubs: faults.length === 0 ? [] : Object.keys(plan.testbed.stubs),
+    hasWorkers: plan.workers.length > 0,
+    hasKills: faults.includes('kill'),
+  });
+  // A request that came too late for a job still gets its chance in the race with that job.
+  const idle = silent.filter((step) => !cases.some(({ kind, second }) => kind === 'job' && second === step));
+  const notReplayed = [
+    ...failures,
+    ...idle.map(
+      (step) =>
+        `${step.number}. ${names.get(step)}: it changed nothing; if that is right, give it its status or expect`,
+    ),
+  ];
+  for (const step of steps.filter((each) => !isGet(each)))
+    notice(
+      `${step.number}. ${names.get(step)}: ${step.status ?? 'done'}, changed ${formatList(changedTargets(step)) || 'nothing'}.`,
+    );
+  return { plan: { ...plan, usage }, cases, replay: { steps, notReplayed, ignored: [...ignored] } };
+}
+
+function changedTargets(step: Step): string[] {
+  return [
+    ...subjectsOf(step.delta),
+    ...(step.writesFiles ? ['files'] : []),
+    ...new Set(effectsOf(step.work).flatMap(({ isStubCall, target }) => (isStubCall ? target : []))),
+  ];
+}
