@@ -1,5 +1,5 @@
 # Two customers check out, add to a wish list and write a review, one after the other.
-- { get: /accounts/profile/, headers: &ann { Cookie: sessionid=sessionann; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
+- { get: /accounts/profile/, headers: &ann { Cookie: sessionid=5k2m8x1q7w4e9r3t6y0sessionann; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
 - { get: /basket/, headers: *ann }
 - { post: /basket/add/1/, headers: *ann, form: { quantity: 1 }, status: 302 }
 - { get: /checkout/, headers: *ann }
@@ -11,7 +11,7 @@
 - { get: /accounts/orders/, headers: *ann }
 - { post: /accounts/wishlists/add/2/, headers: *ann, status: 302 }
 - { post: /catalogue/x_1/reviews/add/, headers: *ann, form: { title: Good, score: 4, body: As described }, status: 302 }
-- { get: /accounts/profile/, headers: &bob { Cookie: sessionid=sessionbob; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
+- { get: /accounts/profile/, headers: &bob { Cookie: sessionid=5k2m8x1q7w4e9r3t6y0sessionbob; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, X-CSRFToken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa } }
 - { get: /basket/, headers: *bob }
 - { post: /basket/add/1/, headers: *bob, form: { quantity: 1 }, status: 302 }
 - { get: /checkout/, headers: *bob }

@@ -6,7 +6,7 @@ env: { DJANGO_SETTINGS_MODULE: settings }
 actions:
   ann: &order
     post: /checkout/preview/
-    headers: { Cookie: sessionid=session$ACTOR; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa }
+    headers: { Cookie: sessionid=5k2m8x1q7w4e9r3t6y0session$ACTOR; csrftoken=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa }
     form: { action: place_order, csrfmiddlewaretoken: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa }
     status: 302
   bob: *order

@@ -23,4 +23,4 @@ for name, products in [("ann", [1, 2]), ("bob", [2, 1])]:
     for product in products:
         client.post(f"/basket/add/{product}/", {"quantity": 1})
     client.get("/checkout/shipping-method/")
-    Session.objects.filter(pk=client.session.session_key).update(session_key=f"session{name}")
+    Session.objects.filter(pk=client.session.session_key).update(session_key=f"5k2m8x1q7w4e9r3t6y0session{name}")

@@ -50,7 +50,7 @@ def show_account():
 
 @web.post("/users")
 def sign_up():
-    if sql("select from users where name = %s", request.json["name"]):
+    if sql("select 1 from users where name = %s", request.json["name"]):
         abort(409)
     sql("insert into users (name) values (%s)", request.json["name"])
     return {}, 201
