@@ -28,7 +28,7 @@ const FOUND_PERCENT_MIN = 90;
 const MEDIAN_SECONDS_MAX = 20;
 const PEAK_MB_MAX = 500;
 const LIMITS: Readonly<Record<string, readonly [number, 'seconds' | 'schedules']>> = {
-  'wagtail fixed': [60, 'seconds'],
+  'wagtail fixed': [45, 'seconds'],
   'oscar fixed': [60, 'seconds'],
   'bullmq fixed': [60, 'seconds'],
   'celery fixed': [60, 'seconds'],
@@ -51,6 +51,7 @@ export function checkTargets(trials: readonly Trial[]): Check[] {
       bugs.filter(({ application }) => application.set === 'held-out'),
       timed,
     ),
+    ...stressChecks(bugs, timed),
     ...falseAlarmChecks(ours.filter(({ version }) => version === 'fixed')),
     ...timed.flatMap(limitChecks),
     ...memoryChecks(ours.flatMap(({ peakMb }) => peakMb ?? [])),
@@ -77,6 +78,26 @@ function bugChecks(subject: string, bugs: readonly Trial[], timed: readonly Tria
       claim: `at least ${FOUND_PERCENT_MIN}% of the ${subject} are found, in a median of at most ${MEDIAN_SECONDS_MAX} s`,
       measured: scores.join('; '),
       holds: 100 * found.length >= FOUND_PERCENT_MIN * ours.length && median(found) <= MEDIAN_SECONDS_MAX,
+    },
+  ];
+}
+
+function stressChecks(bugs: readonly Trial[], timed: readonly Trial[]): Check[] {
+  const found = bugs.filter(({ verdict }) => verdict === 'violated');
+  const pairs = found
+    .filter((trial) => timed.includes(trial))
+    .flatMap((ours) =>
+      found
+        .filter(({ arm, application }) => arm === 'stress' && application === ours.application)
+        .map((stress) => ({ ours: ours.seconds, stress: stress.seconds })),
+    );
+  if (pairs.length === 0) return [];
+  const [ours, stress] = [median(pairs.map((each) => each.ours)), median(pairs.map((each) => each.stress))];
+  return [
+    {
+      claim: "the median time on the bugs that both find is at most the stress test's",
+      measured: `${ours.toFixed(1)} s against ${stress.toFixed(1)} s, on ${pairs.length} bugs`,
+      holds: ours <= stress,
     },
   ];
 }
