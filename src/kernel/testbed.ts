@@ -146,6 +146,8 @@ export interface Statement {
 
 export interface Reply {
   readonly text: string;
+  /** A checksum of the whole result, which `text` may abbreviate. Absent if the proxy does not see the result. */
+  readonly digest?: number;
   /** The statement would leave no trace if its connection closed now. */
   readonly isTransient: boolean;
   readonly isError: boolean;
@@ -159,6 +161,8 @@ export interface Reply {
   /** Replaces the `writes` of a statement for which only the execution reveals them. */
   readonly writes?: readonly string[];
 }
+
+export type Revert = () => void;
 
 export type OnReply = (reply: Reply) => void;
 
@@ -286,6 +290,11 @@ export interface Testbed extends TestbedProcesses, TestbedTraffic, TestbedClock,
   recreate(): Promise<void>;
   /** Saves the data and the time of day. */
   snapshot(): Promise<void>;
+  /**
+   * Precedes a further `snapshot`. Returns a function that makes the current snapshot the target of `restore` again, or
+   * undefined if the changes since then cannot be undone. The functions must be called in reverse order.
+   */
+  keepSnapshot(): Promise<Revert | undefined>;
   /** Returns to the snapshot with the same processes. False if that is impossible. The timers of `mayBeStale` need not follow. */
   restore(mayBeStale?: readonly string[]): Promise<boolean>;
   /** Why `restore` last returned false, as a clause such as `a schedule changed the schema`. */

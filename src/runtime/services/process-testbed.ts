@@ -9,6 +9,7 @@ import type {
   HttpRequest,
   HttpResponse,
   Observations,
+  Revert,
   RoundTrip,
   Row,
   ServiceCommand,
@@ -112,6 +113,15 @@ export class ProcessTestbed implements Testbed {
     this.sources.setStarting(false);
     this.stubs.snapshot();
     await this.stores.snapshot();
+  }
+
+  async keepSnapshot(): Promise<Revert | undefined> {
+    const reverts = [this.time.keepSnapshot(), this.isolation.files.store.keepSnapshot(), this.stubs.keepSnapshot()];
+    for (const store of this.stores.all) reverts.push(await store.keepSnapshot?.());
+    if (reverts.includes(undefined)) return undefined;
+    return () => {
+      for (const revert of reverts) revert?.();
+    };
   }
 
   /** The time of day returns too, because seeded rows and tokens would otherwise expire after a few schedules. */

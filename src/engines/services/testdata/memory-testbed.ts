@@ -73,6 +73,13 @@ export class MemoryTestbed implements Partial<Testbed> {
     this.trace = [];
   }
 
+  async keepSnapshot(): ReturnType<Testbed['keepSnapshot']> {
+    const { saved } = this;
+    return () => {
+      this.saved = saved;
+    };
+  }
+
   async restore(): Promise<boolean> {
     return this.reset();
   }
@@ -229,7 +236,7 @@ lastStubTimerMs = (): number => -Infinity;
     const [kind, key, argument = 0] = operation;
     const old = this.data[key] ?? 0;
     const reply = (text: string, hasEffect: boolean): void =>
-      onReply({ text, hasEffect, isTransient: kind === 'get', isError: fate === 'error', isDeadlock: false, isInTransaction: false });
+      onReply({ text, digest: Number(text) || 0, hasEffect, isTransient: kind === 'get', isError: fate === 'error', isDeadlock: false, isInTransaction: false });
     if (fate === 'error') reply('error', false);
     if (fate === 'error' || fate === 'lose-request') this.resume(thread, new Error(fate));
     else if ((kind === 'lock' && old > 0) || (kind === 'pop' && old === 0)) {

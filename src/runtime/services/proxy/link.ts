@@ -4,6 +4,7 @@
  */
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { crc32 } from 'node:zlib';
 import { invariant } from '../../../kernel/invariant.ts';
 import { parseStoreName } from '../../../kernel/service-names.ts';
 import type { Fate, OnReply, Reply, RoundTrip, Statement, UnheldError } from '../../../kernel/testbed.ts';
@@ -73,6 +74,8 @@ export class Link {
   private readonly forwarded: Forwarded[] = [];
   /** The first of these messages is held, and the others wait behind it. */
   private readonly incoming: Incoming[] = [];
+  /** The checksum of the messages of the current reply. */
+  private digest = 0;
   private heldRequest: RoundTrip | undefined;
   private heldMessage: RoundTrip | undefined;
   private transaction: { readonly statements: Statement[]; hasEffect: boolean } = { statements: [], hasEffect: false };
@@ -241,7 +244,11 @@ export class Link {
     this.forward([{ request: head, withheld, onResult }]);
   }
 
-  private replyOf({ canFail, isRead, isCommit }: Statement, results: readonly Result[], isTail = false): Reply {
+  private replyOf(
+    { canFail, isRead, isCommit, isLocal }: Statement,
+    results: readonly Result[],
+    isTail = false,
+  ): Reply {
     const { isInTransaction } = this.options.protocol;
     const isError = results.some((result) => result.isError);
     const commitsEffect = (isCommit === true || (isTail && !isInTransaction)) && !isError && this.transaction.hasEffect;
@@ -250,6 +257,7 @@ export class Link {
         .map(({ text }) => text)
         .filter(Boolean)
         .join('; '),
+      ...(!isLocal && { digest: crc32(results.map(({ digest }) => digest).join()) }),
       // A view may call a function that writes, so in SQL only an open transaction counts.
       isTransient: canFail && (isInTransaction ?? isRead),
       isError,
@@ -349,9 +357,12 @@ export class Link {
     }
     (entry?.withheld ?? this.output).push(bytes);
     if (entry?.withheld === undefined) onReceived?.();
-    if (entry === undefined || result === undefined) return;
+    if (entry === undefined) return;
+    const digest = crc32(bytes, this.digest);
+    this.digest = result === undefined ? digest : 0;
+    if (result === undefined) return;
     this.forwarded.shift();
-    entry.onResult?.(result);
+    entry.onResult?.({ digest, ...result });
     if (this.options.protocol.isInTransaction) this.transaction.hasEffect ||= result.hasEffect;
     else this.transaction = { statements: [], hasEffect: false };
   }

@@ -26,6 +26,8 @@ export interface Request {
 /** The summary of the reply to one request. */
 export interface Result {
   readonly text: string;
+  /** A checksum of the result, for a protocol whose messages differ between two equal results. */
+  readonly digest?: number;
   readonly isError: boolean;
   /** For a commit, the link adds the effects of the transaction. */
   readonly hasEffect: boolean;

@@ -103,6 +103,28 @@ describe.each(SUITES)('%s', (_, suite) => {
     await expectChangesToMatchTables();
   });
 
+  test('restore returns to each kept snapshot, in reverse order', async () => {
+    onTestFinished(redeploy);
+    const kept = [];
+    for (const write of writes) {
+      const state = await observe();
+      await apply(write);
+      const revert = await testbed.keepSnapshot();
+      expect(revert === undefined).toBe(Object.values(STORES[name].views).some(({ message }) => message));
+      if (revert === undefined) return;
+      kept.unshift({ state, revert });
+      await testbed.snapshot();
+      await apply(writes[0]!);
+      expect(await testbed.restore()).toBe(true);
+    }
+    for (const { state, revert } of kept) {
+      await apply(writes[0]!);
+      revert();
+      expect([await testbed.restore(), await observe()]).toEqual([true, state]);
+      await expectChangesToMatchTables();
+    }
+  });
+
   test('recreate undoes a write that has only reached the log of the server', async () => {
     await redeploy();
     await apply(writes[1]!);

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import { attempt, fail } from '../../../kernel/failure.ts';
-import type { BrokerMessage, Exit, Row, Testbed } from '../../../kernel/testbed.ts';
+import type { BrokerMessage, Exit, Revert, Row, Testbed } from '../../../kernel/testbed.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from '../host/activity.ts';
@@ -32,6 +32,8 @@ export interface Store {
   /** Loads an image, which another testbed may have sealed. It is always the same one, and no actor is connected. */
   recreate(image: string): Promise<void>;
   snapshot(): Promise<void>;
+  /** See `Testbed`. Without it, a store has only its latest snapshot. */
+  keepSnapshot?(): Promise<Revert | undefined>;
   /** Returns to the snapshot while the actors stay connected, or returns the reason why only `recreate` can. */
   restore(hasTransaction: boolean): Promise<string | undefined>;
   evict?(): Promise<boolean>;

@@ -1,6 +1,6 @@
 /** Records the calls and events of all stubs. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { CallRow, Row } from '../../../kernel/testbed.ts';
+import type { CallRow, Revert, Row } from '../../../kernel/testbed.ts';
 import type { StubResponse } from './messages.ts';
 
 /** The response that a repeated idempotency key gets. */
@@ -55,6 +55,11 @@ export class StubLog {
     this.snapshotMs = this.wallMs();
     this.setupEvents += this.events.length;
     this.events = [];
+  }
+
+  keepSnapshot(): Revert {
+    const { snapshotLength, snapshotMs, setupEvents } = this;
+    return () => void Object.assign(this, { snapshotLength, snapshotMs, setupEvents });
   }
 
   restore(): void {

@@ -5,7 +5,7 @@ import { urlVariableOf } from '../../../kernel/expand-variables.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Webhook } from '../../../kernel/stubs.ts';
-import type { HttpRequest, HttpResponse, Views } from '../../../kernel/testbed.ts';
+import type { HttpRequest, HttpResponse, Revert, Views } from '../../../kernel/testbed.ts';
 import { findModule } from '../../files/find-program.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Variables } from '../host/launcher.ts';
@@ -111,6 +111,14 @@ export class StubSet {
     this.proxies.stubLog.snapshot();
     for (const { module } of this.all) module?.snapshot();
     this.seeded = this.all.filter(({ mock }) => mock?.isRunning);
+  }
+
+  /** A module or a mock server has only one snapshot, which must therefore stay the same. */
+  keepSnapshot(): Revert | undefined {
+    const { stubLog } = this.proxies;
+    const called = stubLog.calls().map(({ stub }) => stub);
+    const hasChanged = this.all.some(({ name, module, mock }) => (module ?? mock) && called.includes(name));
+    return hasChanged || stubLog.events.length > 0 ? undefined : stubLog.keepSnapshot();
   }
 
   /** Returns a clause if the snapshot cannot be restored. */

@@ -1,7 +1,7 @@
 /** Implements the time operations of a testbed. ADR 18 explains how the two clocks move. */
 import { setTimeout } from 'node:timers/promises';
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Deadline } from '../../../../kernel/testbed.ts';
+import type { Deadline, Revert } from '../../../../kernel/testbed.ts';
 import { BRIEF_MS } from './page-layout.ts';
 import { PendingTimers, type TimeContext, type Timer } from './pending-timers.ts';
 import { ProcessClocks } from './process-clocks.ts';
@@ -62,6 +62,13 @@ export class TimeController {
 
   snapshot(): void {
     this.snapshotWallMs = this.context.clock.wallMs;
+  }
+
+  keepSnapshot(): Revert {
+    const { snapshotWallMs } = this;
+    return () => {
+      this.snapshotWallMs = snapshotWallMs;
+    };
   }
 
   /** Returns false if a process does not follow the time of day back to the snapshot. */

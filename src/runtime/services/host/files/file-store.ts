@@ -1,6 +1,8 @@
 /** Snapshots and resets the private view like a store, and records which actor uses which file in a schedule. */
+
 import { constants, copyFileSync, linkSync, lstatSync, renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
+import type { Revert } from '../../../../kernel/testbed.ts';
 import { isFile } from '../../../files/find-program.ts';
 import type { Launch } from '../isolation/supervisor-channel.ts';
 import type { ThreadMonitor } from '../thread-monitor.ts';
@@ -44,6 +46,8 @@ export class FileStore {
   private readonly restarted = new Set<string>();
   /** The entries that those have created, such as a servlet container's temporary folder, with their owners. */
   private readonly restartPaths = new Map<string, string>();
+  /** The entries of the restarts that a snapshot includes. A return to an earlier snapshot may remove them. */
+  private readonly earlierRestartPaths = new Map<string, string>();
   private readonly startupPaths = new Set<string>();
   /** The actors for which each process has worked in this schedule, the current one last. */
   private readonly served = new Map<string, readonly string[]>();
@@ -74,6 +78,7 @@ export class FileStore {
     this.obstacle = undefined;
     this.residents.clear();
     this.startupPaths.clear();
+    this.earlierRestartPaths.clear();
     this.stopped = [];
   }
 
@@ -92,6 +97,16 @@ export class FileStore {
     this.beginSchedule(held);
   }
 
+  keepSnapshot(): Revert | undefined {
+    const { schedule } = this.marks;
+    if (schedule === undefined || this.openForWriting(() => true).some((file) => this.mayBeCached(file)))
+      return undefined;
+    return () => {
+      this.marks.schedule = schedule;
+      for (const [path, owner] of this.earlierRestartPaths) this.restartPaths.set(path, owner);
+    };
+  }
+
   /** Returns the reason if only a new deployment can reset the files. */
   restore(): string | undefined {
     const { schedule, first = 0 } = this.marks;
@@ -99,6 +114,7 @@ export class FileStore {
     if (schedule - first > RETAINED_CHANGES_MAX) return 'restarts have replaced many files';
     // A process that was restarted between two schedules needs the files of its own startup.
     if (this.stopped.some((actor) => this.restarted.has(actor))) {
+      for (const [path, owner] of this.restartPaths) this.earlierRestartPaths.set(path, owner);
       this.snapshot();
       return undefined;
     }

@@ -4,7 +4,7 @@
  */
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
-import type { TableChanges } from '../../../../kernel/testbed.ts';
+import type { Revert, TableChanges } from '../../../../kernel/testbed.ts';
 import { rowDifference } from '../row-difference.ts';
 import { isVerificationDue, OBSTACLES } from '../store.ts';
 import { type BinlogEvent, readBinlog } from './binlog.ts';
@@ -39,7 +39,8 @@ export async function copyMigratedTables(run: Run): Promise<void> {
   await run(`create database ${MIGRATED_DATABASE}`);
   // The server saves statistics only after a delay, so the table would look empty to the optimizer after a restart.
   for (const table of (await describeSchema(run)).values())
-    if (await copyTable(table, MIGRATED_DATABASE, run)) await run(`analyze table ${table.quoted}`);
+    if (await copyTable(table, `${MIGRATED_DATABASE}.${copyName(table.id)}`, run))
+      await run(`analyze table ${table.quoted}`);
 }
 
 export async function readMigrated(run: Run): Promise<Baseline> {
@@ -58,6 +59,8 @@ export class Rewinder {
   private position: number;
   private current: Schema;
   private saved: Snapshot | undefined;
+  /** The number of kept snapshots, whose copies the next one must not replace. */
+  private level = 0;
   private restores = 0;
 
   /** The server is in the migrated state, and the statements of `run` are not logged. */
@@ -85,7 +88,9 @@ export class Rewinder {
     const { changed } = await this.changesSince(0, this.migrated);
     const copies = new Map<string, string>();
     for (const [id, table] of this.current) {
-      const copy = changed.has(id) ? await copyTable(table, 'quorate', this.run) : this.migrated.copies.get(id);
+      const copy = changed.has(id)
+        ? await copyTable(table, `quorate.${copyName(id)}_${this.level}`, this.run)
+        : this.migrated.copies.get(id);
       if (copy !== undefined) copies.set(id, copy);
     }
     this.saved = {
@@ -96,6 +101,15 @@ export class Rewinder {
       settings: await this.settings(),
       small: (await this.run<{ id: string }>(SMALL_TABLES)).map(({ id }) => id),
     };
+  }
+
+  async keepSnapshot(): Promise<Revert | undefined> {
+    const { saved, level } = this;
+    if (saved === undefined) return undefined;
+    const { changed, hasDdl } = await this.changesSince(saved.events, saved);
+    if (hasDdl || [...changed.keys()].some((id) => saved.schema.get(id)?.hasTriggers)) return undefined;
+    this.level += 1;
+    return () => void Object.assign(this, { saved, level });
   }
 
   /** Returns the obstacle if the server must be recreated. */
@@ -171,9 +185,8 @@ export class Rewinder {
 }
 
 /** Returns the name of the copy, or undefined if the table is empty. */
-async function copyTable(table: TableDescription, database: string, run: Run): Promise<string | undefined> {
+async function copyTable(table: TableDescription, copy: string, run: Run): Promise<string | undefined> {
   if (table.type === 'SEQUENCE' || (await run(`select 1 from ${table.quoted} limit 1`)).length === 0) return undefined;
-  const copy = `${database}.${copyName(table.id)}`;
   await run(
     `create or replace table ${copy} like ${table.quoted}; ${copyRows(table, table.quoted, copy)}; analyze table ${copy}`,
   );

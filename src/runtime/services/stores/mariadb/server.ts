@@ -1,8 +1,10 @@
 /** A private MariaDB server in a temporary folder, for services that use MySQL's protocol. */
+
 import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { type Connection, createConnection, type QueryError } from 'mysql2/promise';
 import { invariant } from '../../../../kernel/invariant.ts';
+import type { Revert } from '../../../../kernel/testbed.ts';
 import { Inconclusive, type Observations, type Row, type Table } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
@@ -169,6 +171,10 @@ class MariaDb implements Database {
       await this.run(`create table if not exists quorate.${name} (${definitions.join(', ')}) engine = MyISAM`);
     }
     await this.rewinder.snapshot();
+  }
+
+  keepSnapshot(): Promise<Revert | undefined> {
+    return this.rewinder.keepSnapshot();
   }
 
   /** Any transaction blocks the ALTER TABLE that resets a counter. */

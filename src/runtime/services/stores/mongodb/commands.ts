@@ -1,4 +1,5 @@
 /** Classifies MongoDB's commands, and summarizes their replies. An unknown command is held, and may access anything. */
+import { crc32 } from 'node:zlib';
 import type { Document } from 'bson';
 import type { Statement } from '../../../../kernel/testbed.ts';
 import type { Result } from '../../proxy/protocol.ts';
@@ -70,7 +71,9 @@ export function resultOf(command: Document, { isRead }: Statement, reply: Docume
     if (batch) return [`${batch.length} found`, ...batch.slice(0, ROWS_SHOWN).map(toJson)].join(' ');
     return isRead ? toJson(reply.values ?? n) : 'ok';
   };
-  return { text: describe().slice(0, TEXT_LENGTH_MAX), isError: error !== undefined, hasEffect };
+  const text = describe();
+  const digest = crc32(text + toJson(batch));
+  return { text: text.slice(0, TEXT_LENGTH_MAX), digest, isError: error !== undefined, hasEffect };
 }
 
 /** ObjectIds, dates and integers beyond 2^53 become text, and decimals become numbers. */

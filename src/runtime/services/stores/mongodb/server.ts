@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { deserialize, serialize } from 'node:v8';
-import type { Row } from '../../../../kernel/testbed.ts';
+import type { Revert, Row } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
@@ -144,13 +144,19 @@ class MongoDb implements Store {
     this.saved = await this.collections.read();
   }
 
+  async keepSnapshot(): Promise<Revert | undefined> {
+    const { saved } = this;
+    if ((await this.findRedefined()) !== undefined) return undefined;
+    return () => {
+      this.saved = saved;
+    };
+  }
+
   /** A process creates its indexes only once, so it must restart if they are dropped. */
   async restore(): Promise<string | undefined> {
-    const { saved } = this;
-    for (const [namespace, collection] of await this.collections.read())
-      if (definitionOf(collection) !== definitionOf(saved.get(namespace)))
-        return `a schedule changed the indexes or options of ${collection.name}`;
-    await this.load(saved);
+    const redefined = await this.findRedefined();
+    if (redefined !== undefined) return `a schedule changed the indexes or options of ${redefined.name}`;
+    await this.load(this.saved);
     return undefined;
   }
 
@@ -160,6 +166,12 @@ class MongoDb implements Store {
       this.rows.set(collection, rows);
       return rows;
     });
+  }
+
+  private async findRedefined(): Promise<Collection | undefined> {
+    return [...(await this.collections.read())].find(
+      ([namespace, collection]) => definitionOf(collection) !== definitionOf(this.saved.get(namespace)),
+    )?.[1];
   }
 
   /** The writes that an open transaction has blocked must finish before the data is replaced. */

@@ -5,9 +5,11 @@
  * The server still has the newer pages in its buffers. A restored file therefore gets a new number in pg_class, as after
  * VACUUM FULL, which makes every session reopen it. Sessions also cache the catalogs, so those are never rewound.
  */
+
 import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { groupBy } from '../../../../kernel/group-by.ts';
+import type { Revert } from '../../../../kernel/testbed.ts';
 import { isUnchangedCopy } from '../data-folder.ts';
 import { isVerificationDue, OBSTACLES } from '../store.ts';
 import type { Cluster } from './cluster.ts';
@@ -51,11 +53,15 @@ export class Rewinder {
   /** Whether a catalog may have changed since the snapshot. True before it. */
   hasCatalogChanges = true;
   snapshots = 0;
+  /** Grows with each snapshot whose catalogs may differ from those of the previous one. */
+  catalogVersion = 0;
   private readonly cluster: Cluster;
   private readonly data: string;
   private readonly image: string;
   /** The relations of the snapshot, by their current file. */
   private relations = new Map<string, Relation>();
+  /** The `saved` paths of the earlier snapshots that are kept. */
+  private kept: ReadonlySet<string> = new Set();
   private position = 0;
   private beforeSnapshot: Blocks = new Map();
   private recent: Blocks = new Map();
@@ -85,6 +91,7 @@ export class Rewinder {
       return;
     }
     await this.readLog();
+    this.catalogVersion += Number(this.hasCatalogChanges);
     const relations = await this.prepareRelations();
     await this.readLog();
     await cluster.checkpoint(relations.some(({ isUnlogged }) => isUnlogged));
@@ -97,6 +104,26 @@ export class Rewinder {
     if (this.recent === undefined) this.beforeSnapshot = undefined;
     this.hasCatalogChanges = false;
     await this.skipLog();
+  }
+
+  async keepSnapshot(): Promise<Revert | undefined> {
+    if ((this.permanentObstacle ?? (await this.findObstacle())) !== undefined) return undefined;
+    // The next snapshot still adds its hint bits to `recent`.
+    const { recent, kept } = this;
+    const beforeSnapshot = structuredClone(this.beforeSnapshot);
+    const saved = new Map([...this.relations.values()].map((relation) => [relation.file, relation.saved]));
+    this.kept = new Set([...kept, ...saved.values()]);
+    return () => {
+      for (const [current, relation] of this.relations) {
+        const earlier = saved.get(relation.file) ?? relation.saved;
+        if (earlier === relation.saved) continue;
+        this.discard(relation.saved, new Set(saved.values()));
+        this.relations.set(current, { ...relation, saved: earlier });
+        const blocks = [recent, this.recent].flatMap((each) => [...(each?.get(relation.file) ?? [])]);
+        this.recent?.set(relation.file, new Set(blocks));
+      }
+      Object.assign(this, { beforeSnapshot, kept });
+    };
   }
 
   /** Returns the obstacle if the cluster must be recreated. */
@@ -179,11 +206,15 @@ export class Rewinder {
     const previous = this.relations.get(relation.file);
     if (isUnchangedCopy(path)) return { ...relation, saved: join(this.image, relation.file) };
     if (previous !== undefined && !isWrittenSinceSaved(path)) return previous;
-    if (previous?.saved.startsWith(join(this.data, 'snapshot'))) emptyRelation(previous.saved);
+    if (previous !== undefined) this.discard(previous.saved, this.kept);
     const saved = join(this.data, 'snapshot', `${this.snapshots}-${index}`);
     copyRelation(path, saved, undefined);
     markAsSaved(path);
     return { ...relation, file: this.originalFile(relation.file), saved };
+  }
+
+  private discard(saved: string, needed: ReadonlySet<string>): void {
+    if (saved.startsWith(join(this.data, 'snapshot')) && !needed.has(saved)) emptyRelation(saved);
   }
 
   private async findObstacle(): Promise<string | undefined> {

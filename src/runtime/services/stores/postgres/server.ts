@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { DatabaseError } from 'pg-protocol';
 import { invariant } from '../../../../kernel/invariant.ts';
-import type { Observations, Row } from '../../../../kernel/testbed.ts';
+import type { Observations, Revert, Row } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
@@ -159,6 +159,10 @@ class Postgres implements Database {
       this.hasRowSecurity ||= (await cluster.query(name, FORCED_POLICIES)).length > 0;
     if (this.hasRowSecurity) await cluster.admin(dropSuperuser(cluster.server.password));
     return rewinder.snapshot();
+  }
+
+  keepSnapshot(): Promise<Revert | undefined> {
+    return this.running.rewinder.keepSnapshot();
   }
 
   restore(): Promise<string | undefined> {

@@ -29,7 +29,7 @@ export class TableReader {
   private readonly cluster: Cluster;
   private readonly rewinder: Rewinder;
   private readonly migrated: Schema;
-  private described: { readonly snapshot: number; readonly schema: Schema } | undefined;
+  private described: { readonly version: number; readonly schema: Schema } | undefined;
 
   constructor(cluster: Cluster, rewinder: Rewinder, migrated: Schema) {
     this.cluster = cluster;
@@ -68,12 +68,13 @@ export class TableReader {
   private async schema(): Promise<Schema> {
     const { rewinder } = this;
     await rewinder.readLog();
-    if (this.described?.snapshot === rewinder.snapshots && !rewinder.hasCatalogChanges) return this.described.schema;
+    if (this.described?.version === rewinder.catalogVersion && !rewinder.hasCatalogChanges)
+      return this.described.schema;
     const tables = [...(await describeSchema(this.cluster, false))];
     const schema = new Map(
       tables.map(([label, table]) => [label, { ...table, file: rewinder.originalFile(table.file) }]),
     );
-    if (!rewinder.hasCatalogChanges) this.described = { snapshot: rewinder.snapshots, schema };
+    if (!rewinder.hasCatalogChanges) this.described = { version: rewinder.catalogVersion, schema };
     return schema;
   }
 

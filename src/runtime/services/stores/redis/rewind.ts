@@ -1,5 +1,7 @@
 /** Returns the server to a saved state. Client-side caching names the changed keys, and is invisible to other clients. */
+
 import { groupBy } from '../../../../kernel/group-by.ts';
+import type { Revert } from '../../../../kernel/testbed.ts';
 import { OBSTACLES } from '../store.ts';
 import { type Command, type RedisClient, stringsOf } from './client.ts';
 import { countKeys, type SavedKey, saveKeys } from './keys.ts';
@@ -60,6 +62,12 @@ export class Rewinder {
     this.byName = groupBy(this.saved.keys, ({ key }) => key);
     this.streams = this.saved.keys.filter(({ isStream }) => isStream).map(({ key }) => key);
     await this.forgetChanges();
+  }
+
+  keepSnapshot(): Revert {
+    const { saved, byName, streams } = this;
+    // Another count makes `restore` compare the settings, and load all keys.
+    return () => void Object.assign(this, { saved, byName, streams, administration: '' });
   }
 
   /** Returns the obstacle if the processes must restart, because they may rely on a setting that they made. */

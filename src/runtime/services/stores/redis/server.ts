@@ -1,7 +1,7 @@
 /** A private Redis or Valkey server without persistence. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { deserialize, serialize } from 'node:v8';
-import type { Row } from '../../../../kernel/testbed.ts';
+import type { Revert, Row } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
@@ -101,6 +101,10 @@ export class Redis implements Store {
 
   snapshot(): Promise<void> {
     return this.rewinder.snapshot();
+  }
+
+  async keepSnapshot(): Promise<Revert> {
+    return this.rewinder.keepSnapshot();
   }
 
   restore(): Promise<string | undefined> {

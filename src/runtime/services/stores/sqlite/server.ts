@@ -1,7 +1,9 @@
 /** A private copy of a SQLite database. The application runs its own SQLite, under the library in native/sqlite. */
+
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../../kernel/failure.ts';
+import type { Revert } from '../../../../kernel/testbed.ts';
 import { Inconclusive, type Observations, type Row } from '../../../../kernel/testbed.ts';
 import { isAllowed, isFile } from '../../../files/find-program.ts';
 import { compileC } from '../../../native/compile-c.ts';
@@ -120,6 +122,14 @@ class Sqlite implements Database, CodecContext {
 
   async snapshot(): Promise<void> {
     this.saved = this.committed();
+  }
+
+  async keepSnapshot(): Promise<Revert | undefined> {
+    const { saved } = this;
+    if (layoutOf(this.committed().content) !== layoutOf(saved.content)) return undefined;
+    return () => {
+      this.saved = saved;
+    };
   }
 
   async restore(hasTransaction: boolean): Promise<string | undefined> {
