@@ -46,6 +46,7 @@ export interface Experiments {
   readonly run: (schedule: ServiceSchedule) => Promise<unknown>;
   /** Present for a confirming run: the outcome that it should reproduce. */
   readonly suspect?: Outcome | undefined;
+  readonly isSuspectConfirmed?: boolean | undefined;
 }
 
 export class SerialOutcomes {
@@ -165,7 +166,7 @@ export class SerialOutcomes {
   private async refine(
     sample: Sample,
     orders: readonly ServiceSchedule[],
-    { run, suspect }: Experiments,
+    { run, suspect, isSuspectConfirmed }: Experiments,
     compare: Compare,
     isComparable: (outcome: Outcome) => boolean = () => true,
   ): Promise<Comparison | undefined> {
@@ -182,6 +183,7 @@ export class SerialOutcomes {
     const isOpen = (): boolean => comparison === undefined || comparison.mismatch !== undefined;
     const mayBeChance = (): boolean =>
       suspect !== undefined &&
+      !isSuspectConfirmed &&
       sample.setup !== undefined &&
       differencesOf(comparison?.mismatch).every(({ fields }) => fields.length > 0);
     for (const schedule of this.experimentsFor(sample, orders, mayBeChance)) {

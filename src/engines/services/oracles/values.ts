@@ -12,14 +12,14 @@ import { isObject } from './success.ts';
 const DATE_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?/;
 /** A time, a UUID, a run of Base64, a decimal fraction or a word. The split decides only how much one mask covers. */
 const VALUE = new RegExp(
-  [
+  `(${[
     DATE_TIME.source,
     '[\\da-fA-F]{8}(?:-[\\da-fA-F]{4}){3}-[\\da-fA-F]{12}',
     '(?=[\\w+/%-]{0,40}[A-Z])[\\w+/%-]{16,}={0,2}',
     '\\d+\\.\\d+',
     '[\\p{L}\\d]+',
-  ].join('|'),
-  'gu',
+  ].join('|')})`,
+  'u',
 );
 /** Each replica has its own port, and a stub numbers its ids in the order of the calls. */
 const REPLICA_PORT = '(?<=(?:127\\.0\\.0\\.1|localhost):)\\d+';
@@ -82,12 +82,17 @@ export class Splitter {
   private mapText(raw: string, field: string, visitor: Visitor): string {
     const text = raw.replace(this.ownNumbers, '?');
     if (this.unsplit.has(field)) return visitor.value({ field, slot: field, text });
-    const separators = text.split(VALUE);
+    // The values have the odd indexes.
+    const parts = text.split(VALUE);
+    const separators = parts.filter((_, index) => index % 2 === 0);
     visitor.shape?.(field, 'text', separators.join('\0'));
-    let index = 0;
-    return text.replace(VALUE, (part) =>
-      visitor.value({ field, slot: `${field} ${index++}/${separators.length}`, text: part }),
-    );
+    return parts
+      .map((part, index) =>
+        index % 2 === 0
+          ? part
+          : visitor.value({ field, slot: `${field} ${index >> 1}/${separators.length}`, text: part }),
+      )
+      .join('');
   }
 }
 

@@ -38,6 +38,8 @@ export class Variation {
   readonly slots = new Map<string, Slot>();
   /** The slots that had equal values in a repetition with the same setup. */
   private readonly repeatable = new Set<string>();
+  /** Memoizes the split, because each comparison of a case splits the same pages. */
+  private readonly values = new WeakMap<Item, Value[]>();
 
   constructor(stubs: readonly string[], repetitions: readonly Repetition[]) {
     this.splitter = new Splitter(stubs);
@@ -47,9 +49,12 @@ export class Variation {
   }
 
   valuesOf(items: readonly Item[]): Value[] {
-    const values: Value[] = [];
-    for (const item of items) this.splitter.map(item, { value: (value) => String(values.push(value)) });
-    return values;
+    return items.flatMap((item) => {
+      const values = this.values.get(item) ?? [];
+      if (!this.values.has(item)) this.splitter.map(item, { value: (value) => String(values.push(value)) });
+      this.values.set(item, values);
+      return values;
+    });
   }
 
   /** Whether the value is like the random ids of its slot, of which two are equal only if one is a copy of the other. */
