@@ -55,3 +55,12 @@ test('a second user is first brought to the same point', () => {
     ),
   ).toEqual(['1|5 after [2,4]']);
 });
+
+test('a second user who repeats the first one adds no pair that the first has, in either role', () => {
+  expect(pairsOf('ann /pay stock', 'ann /ship stock', 'bob /pay stock', 'bob /ship stock').sort()).toEqual([
+    '1|2 after []',
+    '1|3 after []',
+    '1|4 after [3]',
+    '2|4 after [3]',
+  ]);
+});

@@ -19,10 +19,11 @@ import { hasMainEffect } from '../recording/usage.ts';
 import type { Exchange } from '../schedule.ts';
 import { effectsOf, labelOf } from '../schedule.ts';
 import { affects, isDurable, isOpaque, resourcesOf } from '../search/conflicts.ts';
+import { changedRows } from './changed-rows.ts';
 import type { ClientRequest, DataUsage } from './service-plan.ts';
 
 /** The likely bugs come first, and cases that need a restart or conflict only on bookkeeping come last. */
-const PASS = { likely: 0, other: 1, crash: 2, incidental: 3 };
+const PASS = { likely: 0, other: 1, last: 2 };
 
 export interface ScanCase {
   /**
@@ -43,6 +44,8 @@ export interface ScanCase {
   readonly prelude: readonly Step[];
   /** Two users do the same thing, so a variable of one process could mix them up. */
   readonly hasTwoUsers?: boolean;
+  /** The two users send the same request, so one order mirrors the other. */
+  readonly isSymmetric?: boolean;
   readonly pass: number;
 }
 
@@ -75,12 +78,14 @@ class CasePlanner {
   private readonly options: CaseOptions;
   private readonly users: ReadonlyMap<Step, string>;
   private readonly credentials: ReadonlySet<string>;
+  private readonly rows: ReadonlyMap<Step, ReadonlySet<string>>;
   private readonly planned = new Counter();
 
   constructor(steps: readonly Step[], options: CaseOptions) {
     this.steps = steps;
     this.options = options;
     this.requests = steps.filter(({ request, hasFailed }) => 'method' in request && !hasFailed);
+    this.rows = changedRows(steps, options.usage.incidental);
     this.credentials = credentialNames(steps);
     const userOf = ({ request }: Step): string =>
       fieldsOf(request)
@@ -96,7 +101,7 @@ class CasePlanner {
     const name = this.nameOf(first);
     const isMain = hasMainEffect(first, usage);
     const isNew = this.planned.add(this.operationOf(first)) === 1;
-    const pass = isMain ? PASS[isNew ? 'likely' : 'other'] : PASS.incidental;
+    const pass = isMain ? PASS[isNew ? 'likely' : 'other'] : PASS.last;
     const single = { first, prelude: [], operations: { A: [name] } };
     const copies = { ...single, second: first, operations: { A: [name], B: [name] } };
     const cases: ScanCase[] = [{ ...copies, kind: 'race', name: `${name} twice`, pass }];
@@ -110,14 +115,13 @@ class CasePlanner {
         ...this.byAnotherUser(first),
       );
       if (hasKills && first.work.filter((each) => each.actor === 'A' && isDurable(each)).length > 1)
-        cases.push({ ...single, kind: 'crash', name: `${name} with a kill`, pass: PASS.crash });
+        cases.push({ ...single, kind: 'crash', name: `${name} with a kill`, pass: PASS.last });
     }
     return [...cases, ...this.pairsOf(first)];
   }
 
   /** A request races with the next conflicting request of each operation, by the same user and by another. */
   private pairsOf(first: Step): ScanCase[] {
-    const { usage } = this.options;
     const seen = new Counter();
     return this.requests
       .filter(({ number }) => number > first.number)
@@ -143,40 +147,46 @@ class CasePlanner {
           });
         // No client can race a request with the one whose response it needs.
         if (!isRival || needsFirst || seen.add(kind) > 1) return cases;
-        const [own = [], other = []] = [first, second].map(({ work }) =>
-          work.filter(
-            (each) =>
-              isOpaque(each) || resourcesOf(each).some((resource) => !usage.incidental.includes(maskValues(resource))),
-          ),
-        );
-        const isMain = conflicts(own, other);
-        // The conflict on a session is the same in all pairs that send the same statements for it.
-        const key = isMain
-          ? `${this.operationOf(first)} ${kind}`
-          : [first, second]
-              .map(({ work }) => work.filter((each) => !own.includes(each) && !other.includes(each)).map(labelOf))
-              .join(` ${isOtherUser} `);
-        const isRepeated = this.planned.add(key) > 1;
-        if (isRepeated && !isMain) return cases;
-        const areWrites = isMain && !isRepeated && hasMainEffect(first, usage) && hasMainEffect(second, usage);
-        const isLikely = subjectsOf(first.delta).some(
-          (each) => !usage.incidental.includes(each) && subjectsOf(second.delta).includes(each),
-        );
-        const pass = areWrites ? PASS[isLikely ? 'likely' : 'other'] : PASS.incidental;
-        return [
-          ...cases,
-          {
-            kind: 'race',
-            name: `${a} and ${b}`,
-            operations: { A: [a], B: [b] },
-            first,
-            second,
-            prelude,
-            pass,
-            hasTwoUsers: isOtherUser && a === b,
-          },
-        ];
+        const pass = this.passOfPair(first, second);
+        if (pass === undefined) return cases;
+        const operations = { A: [a], B: [b] };
+        const users = {
+          hasTwoUsers: isOtherUser && a === b,
+          isSymmetric: this.withoutUser(first) === this.withoutUser(second),
+        };
+        return [...cases, { kind: 'race', name: `${a} and ${b}`, operations, first, second, prelude, pass, ...users }];
       });
+  }
+
+  /** Returns undefined if an earlier pair has the same conflict. */
+  private passOfPair(first: Step, second: Step): number | undefined {
+    const { usage } = this.options;
+    const isOtherUser = this.users.get(first) !== this.users.get(second);
+    const isNew = (...key: unknown[]): boolean => this.planned.add(JSON.stringify([isOtherUser, ...key])) === 1;
+    const isMain = (each: Exchange): boolean =>
+      isOpaque(each) || resourcesOf(each).some((resource) => !usage.incidental.includes(maskValues(resource)));
+    // The conflict on a session is the same in all pairs that send the same statements for it.
+    if (!conflicts(first.work.filter(isMain), second.work.filter(isMain))) {
+      const statements = [first, second].map(({ work }) => work.filter((each) => !isMain(each)).map(labelOf));
+      return isNew('statements', statements) ? PASS.last : undefined;
+    }
+    const changeSameData = subjectsOf(first.delta).some(
+      (each) => !usage.incidental.includes(each) && subjectsOf(second.delta).includes(each),
+    );
+    // A second user who repeats the first one's requests repeats their pairs too, also with the roles exchanged.
+    const isCopy = !isNew('requests', [first, second].map((step) => this.withoutUser(step)).sort());
+    if (isCopy && !changeSameData) return undefined;
+    const isFirst = isNew('operations', this.operationOf(first), this.operationOf(second)) && !isCopy;
+    if (!isFirst || !hasMainEffect(first, usage)) return PASS.last;
+    // The second user may have been refused what the first one got.
+    if (isOtherUser && this.nameOf(first) === this.nameOf(second)) return PASS.likely;
+    if (!hasMainEffect(second, usage)) return PASS.last;
+    return PASS[[...(this.rows.get(first) ?? [])].some((row) => this.rows.get(second)?.has(row)) ? 'likely' : 'other'];
+  }
+
+  private withoutUser(step: Step): string {
+    const request = rewriteTexts(step.request, (field) => (this.identifiesUser(field) ? '' : undefined));
+    return `${this.operationOf(step)} ${canonicalJson({ ...request, save: {} })}`;
   }
 
   /** The same request with the credentials of another user, preferably of one who also ran its operation. */
@@ -189,7 +199,7 @@ class CasePlanner {
     const donor =
       others.find((step) => this.nameOf(step) === name) ?? others.findLast((step) => !isGet(step)) ?? others.at(-1);
     if (donor === undefined) return [];
-    const fields = fieldsOf(donor.request).filter((field) => this.isCredential(field) || CSRF_NAME.test(field.name));
+    const fields = fieldsOf(donor.request).filter((field) => this.identifiesUser(field));
     const request = rewriteTexts(
       first.request,
       (own) => fields.find(({ place, name: each }) => place === own.place && each === own.name)?.value,
@@ -209,6 +219,7 @@ class CasePlanner {
         prelude,
         pass: PASS.other,
         hasTwoUsers: true,
+        isSymmetric: true,
       },
     ];
   }
@@ -241,6 +252,10 @@ class CasePlanner {
 
   private isCredential({ place, name }: Field): boolean {
     return (place === 'header' || place === 'cookie') && this.credentials.has(name);
+  }
+
+  private identifiesUser(field: Field): boolean {
+    return this.isCredential(field) || CSRF_NAME.test(field.name);
   }
 
   private nameOf(step: Step): string {

@@ -17,7 +17,7 @@ export interface ServicePlan {
   /** The workers run only in the setup, and under the exact clock. */
   readonly suspendsWorkers?: true;
   readonly setup: readonly ClientRequest[];
-  /** Continues the setup before each schedule, and is not part of the snapshot. */
+  /** Continues the setup. The next plan can start without it, on the same processes. */
   readonly prelude?: readonly ClientRequest[];
   /** The variables that requests take from the environment. */
   readonly secrets?: Readonly<Record<string, string | number>>;
