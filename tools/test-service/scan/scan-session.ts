@@ -34,7 +34,7 @@ import { selectCases } from './select-cases.ts';
 const SAVE_INTERVAL_MS = 20_000;
 /** A shorter scan ends before another testbed could help. */
 const CASES_PER_TESTBED = 8;
-/** The reduction of the saved tests may exceed the budget by this share of it, and gets this share of a call's time. */
+/** The reduction of the saved tests gets this share of the time of the search, and at most this share of a call's time. */
 const REDUCTION = { share: 1 / 3, secondsMin: 60 };
 
 interface Settings
@@ -192,12 +192,10 @@ export class ScanSession {
     housekeeping: Housekeeping,
   ): Promise<void> {
     const { settings, context, unreduced, values } = this;
-    const { seconds, plan } = settings;
-    const endMs =
-      Math.max(this.startMs + 1_000 * seconds, context.programs.nowMs()) +
-      1_000 * Math.max(REDUCTION.secondsMin, REDUCTION.share * seconds);
+    const nowMs = context.programs.nowMs();
+    const endMs = nowMs + Math.max(1_000 * REDUCTION.secondsMin, REDUCTION.share * (nowMs - this.startMs));
     const hasTime = (): boolean => this.result.obstacle === undefined && context.programs.nowMs() < endMs;
-    const reducer = new Reducer({ setup: plan.setup, housekeeping, values, hasTime });
+    const reducer = new Reducer({ setup: settings.plan.setup, housekeeping, values, hasTime });
     if (unreduced.length > 0) context.notice?.(`Reducing the tests of ${plural(unreduced.length, 'finding')}.`);
     unreduced.sort((a, b) => a.cause.rank - b.cause.rank);
     await onEach(explorers, async (explorer) => {

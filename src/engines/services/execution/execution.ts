@@ -44,6 +44,8 @@ export interface RunOptions {
   readonly isConfirming?: boolean;
   /** Until this time, the exact clock follows all timers even while the checks pass. */
   readonly suspectUntilMs?: number;
+  /** The budget of the exact clock after that time, while the actors are idle and the checks pass. */
+  readonly restBudget?: 'brief' | 'sparse';
   /** The run only looks for jobs that jumps skip, so the exact clock follows few periods while the checks pass. */
   readonly isProbe?: boolean;
 }
@@ -262,12 +264,14 @@ export class Execution {
       options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
     const isPastSuspect = isAtRest && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
     const isWaiting = progress.quietMs >= (scheduler.waitMs < Infinity ? QUIET_MS.withFault.end : QUIET_MS_MAX);
-    const isBrief = isWaiting || (isPastSuspect && this.completion.isPassing);
+    const { restBudget = 'brief' } = options;
+    const budget = isWaiting ? 'brief' : isPastSuspect && this.completion.isPassing ? restBudget : 'full';
     // Tracing would double the cost of the thousands of polls that follow.
-    if (isPastSuspect && this.completion.failingCheck !== undefined) testbed.traceSources(false);
+    if (budget === 'sparse' || (isPastSuspect && this.completion.failingCheck !== undefined))
+      testbed.traceSources(false);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
-    const stepMs = clock.limit(ms, deadlines, now, BUDGETS[isBrief ? 'brief' : 'full']);
+    const stepMs = clock.limit(ms, deadlines, now, BUDGETS[budget]);
     const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
     if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
     await this.jump(stepMs, suspended);

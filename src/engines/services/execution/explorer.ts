@@ -1,13 +1,13 @@
 /** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
 import { FailureError, fail } from '../../../kernel/failure.ts';
-import type { Testbed } from '../../../kernel/testbed.ts';
+import type { Revert, Testbed } from '../../../kernel/testbed.ts';
 import { isOutage } from '../deviations.ts';
 import type { StoredData } from '../oracles/outcome.ts';
 import { readStoredData } from '../oracles/read-outcome.ts';
 import { findViolation } from '../oracles/run-checks.ts';
 import { subtract } from '../oracles/state-difference.ts';
 import { storeViews } from '../oracles/store-views.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
+import type { ClientRequest, ServicePlan } from '../plans/service-plan.ts';
 import { type Exchange, exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import { awaitStartup, type BootOptions, continueSetup, runIdlePeriod, runSetup } from './boot.ts';
 import type { Session } from './build-request.ts';
@@ -26,15 +26,23 @@ export interface ExploredRun extends ServiceRun {
 /** A request of the plan's prelude failed. */
 export class PreludeError extends Error {}
 
+interface Snapshot {
+  /** The requests of the setup and the prelude that it includes. */
+  readonly requests: readonly ClientRequest[];
+  readonly session: Session;
+  /** Present if the testbed can return to the snapshot before this one. */
+  readonly previous?: { readonly snapshot: Snapshot; readonly revert: Revert } | undefined;
+  initialData?: StoredData;
+}
+
 interface Deployment {
   readonly supervisor: Supervisor;
-  readonly session: Session;
-  /** The requests before the snapshot. Undefined once the processes have been replaced. */
-  setup: ServicePlan['setup'] | undefined;
+  snapshot: Snapshot;
+  readonly isTraced?: boolean;
+  isDiscarded?: true;
   isUsed?: true;
   /** The workers that have not run since the last reset. */
   suspended?: readonly string[];
-  initialData?: StoredData | undefined;
   last?: { readonly run: ServiceRun; readonly execution: Execution };
 }
 
@@ -42,11 +50,19 @@ export class Explorer {
   readonly testbed: Testbed;
   private plan: ServicePlan;
   private readonly options: BootOptions;
+  private readonly firstSetup: ServicePlan['setup'];
   private deployment: Deployment;
   /** The combinations of a command, a store and a fault from which a process has recovered. */
   private readonly recoveries = new Set<string>();
 
-  static async open(plan: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']): Promise<Explorer> {
+  /** If `isTraced`, the first run can confirm a violation without another deployment. */
+  static async open(
+    plan: ServicePlan,
+    testbed: Testbed,
+    sleep: BootOptions['sleep'],
+    isTraced = false,
+  ): Promise<Explorer> {
+    testbed.traceSources(isTraced);
     await testbed.recreate();
     const seeds = await entriesOf(testbed);
     const supervisor = await awaitStartup(new Supervisor(plan, testbed), { isLazy: false, sleep });
@@ -58,13 +74,14 @@ export class Explorer {
     const options = { isLazy, sleep };
     const deployment = isLazy ? await deploy(plan, testbed, options) : await finishDeployment(supervisor);
     await validateChecks(plan, testbed);
-    return new Explorer(plan, testbed, options, deployment);
+    return new Explorer(plan, testbed, options, { ...deployment, isTraced });
   }
 
   private constructor(plan: ServicePlan, testbed: Testbed, options: BootOptions, deployment: Deployment) {
     this.plan = plan;
     this.testbed = testbed;
     this.options = options;
+    this.firstSetup = plan.setup;
     this.deployment = deployment;
   }
 
@@ -91,9 +108,9 @@ export class Explorer {
   ): Promise<ExploredRun> {
     const { isFresh, restartReason, ...deployment } = await this.prepare(housekeeping, options, !schedule.isExact);
     const execution = new Execution(deployment, housekeeping, schedule, options);
-    const run = await execution.run(await this.readInitialData());
+    const run = await execution.run(await this.readInitialData(deployment.session));
     this.deployment.last = { run, execution };
-    return { ...run, snapshot: this.deployment.session, isFresh, restartReason };
+    return { ...run, snapshot: this.deployment.snapshot, isFresh, restartReason };
   }
 
   /** Returns to the state after the setup and prelude of the plan. */
@@ -101,27 +118,25 @@ export class Explorer {
     housekeeping: Housekeeping,
     { needsFresh, isConfirming = false }: { readonly needsFresh: boolean; readonly isConfirming?: boolean },
     hasJumps = false,
-  ): Promise<Pick<Deployment, 'supervisor' | 'session'> & Pick<ExploredRun, 'isFresh' | 'restartReason'>> {
-    const { isUsed } = this.deployment;
+  ): Promise<
+    Pick<Deployment, 'supervisor'> & Pick<Snapshot, 'session'> & Pick<ExploredRun, 'isFresh' | 'restartReason'>
+  > {
+    const { isUsed, isTraced } = this.deployment;
     this.testbed.traceSources(isConfirming);
     const restartReason = needsFresh
       ? undefined
       : ((await this.reset(housekeeping, hasJumps)) ?? (await this.extendSetup()));
     const isFresh = !isUsed || needsFresh || restartReason !== undefined;
-    if (isFresh && (isUsed || isConfirming)) {
-      this.deployment.setup = undefined;
-      this.deployment = await deploy(this.plan, this.testbed, this.options);
-    }
+    if (isFresh && (isUsed || (isConfirming && !isTraced))) await this.redeploy();
+    Object.assign(this.deployment, { isUsed: true, last: undefined, suspended: [] });
+    const session = await this.runPrelude();
     const { suspendsWorkers, workers, prelude = [] } = this.plan;
-    const suspended = suspendsWorkers && hasJumps && !prelude.some(({ waitMs }) => waitMs) ? workers : [];
-    Object.assign(this.deployment, { isUsed: true, last: undefined, suspended });
-    const { supervisor } = this.deployment;
-    const session = await continueSetup(supervisor, prelude, this.deployment.session);
-    if (session === undefined) throw new PreludeError();
-    return { supervisor, session, isFresh, restartReason };
+    const haveWorkersRun = session !== this.deployment.snapshot.session && prelude.some(({ waitMs }) => waitMs);
+    if (suspendsWorkers && hasJumps && !haveWorkersRun) this.deployment.suspended = workers;
+    return { supervisor: this.deployment.supervisor, session, isFresh, restartReason };
   }
 
-  /** The plan must have the same processes. They keep running if its setup continues the current one. */
+  /** The plan must have the same processes. They keep running if its setup continues that of a kept snapshot. */
   switchPlan(plan: ServicePlan): void {
     this.plan = plan;
     this.deployment.supervisor.plan = plan;
@@ -130,32 +145,72 @@ export class Explorer {
 
   /** Makes the next run start fresh processes. */
   discardProcesses(): void {
-    this.deployment.setup = undefined;
+    this.deployment.isDiscarded = true;
   }
 
-  private async readInitialData(): Promise<StoredData | undefined> {
-    const { plan, testbed, deployment } = this;
-    if (plan.checks.length > 0) return undefined;
-    if (plan.prelude?.length) return readStoredData(testbed);
-    deployment.initialData ??= await readStoredData(testbed);
-    return deployment.initialData;
+  /** Keeps a snapshot after the first plan's setup, so that a later plan can start there on the same processes. */
+  private async redeploy(): Promise<void> {
+    const { plan, testbed, options, firstSetup } = this;
+    this.discardProcesses();
+    if (firstSetup.length < plan.setup.length) {
+      this.deployment = await deploy({ ...plan, setup: firstSetup }, testbed, options);
+      this.deployment.supervisor.plan = plan;
+      if ((await this.extendSetup()) === undefined) return;
+      this.discardProcesses();
+    }
+    this.deployment = await deploy(plan, testbed, options);
+  }
+
+  private async readInitialData(session: Session): Promise<StoredData | undefined> {
+    const { snapshot } = this.deployment;
+    if (this.plan.checks.length > 0) return undefined;
+    if (session !== snapshot.session) return readStoredData(this.testbed);
+    snapshot.initialData ??= await readStoredData(this.testbed);
+    return snapshot.initialData;
   }
 
   /** Runs the part of the setup that the snapshot lacks. Returns the reason if that needs a new deployment. */
   private async extendSetup(): Promise<string | undefined> {
-    const { supervisor, setup } = this.deployment;
-    if (!setup?.every((request, index) => request === this.plan.setup[index])) return 'the setup has changed';
-    if (setup.length === this.plan.setup.length) return undefined;
-    const session = await continueSetup(supervisor, this.plan.setup.slice(setup.length), this.deployment.session);
+    const { supervisor, snapshot, isDiscarded } = this.deployment;
+    const { setup } = this.plan;
+    if (isDiscarded) return 'the setup has changed';
+    if (snapshot.requests.length >= setup.length) return undefined;
+    const session = await continueSetup(supervisor, setup.slice(snapshot.requests.length), snapshot.session);
     if (session === undefined) return 'the setup failed on used processes';
-    this.deployment = await finishDeployment(supervisor, session);
+    const revert = await this.testbed.keepSnapshot();
+    this.deployment.snapshot = await takeSnapshot(this.testbed, setup, session, revert && { snapshot, revert });
     return undefined;
+  }
+
+  /** The prelude gets a snapshot only if the next plan can undo it. Otherwise it runs before each schedule. */
+  private async runPrelude(): Promise<Session> {
+    const { supervisor, snapshot } = this.deployment;
+    const requests = requestsBefore(this.plan);
+    if (snapshot.requests.length === requests.length) return snapshot.session;
+    const session = await continueSetup(supervisor, requests.slice(snapshot.requests.length), snapshot.session);
+    if (session === undefined) throw new PreludeError();
+    const revert = await this.testbed.keepSnapshot();
+    if (revert === undefined) return session;
+    this.deployment.snapshot = await takeSnapshot(this.testbed, requests, session, { snapshot, revert });
+    return this.deployment.snapshot.session;
+  }
+
+  private isOnPath({ requests }: Snapshot): boolean {
+    const path = requestsBefore(this.plan);
+    return requests.every((request, index) => request === path[index]);
   }
 
   /** Returns the reason if the next schedule needs a new deployment. */
   private async reset(housekeeping: Housekeeping, hasJumps: boolean): Promise<string | undefined> {
-    const { last, isUsed, setup } = this.deployment;
-    if (!isUsed || setup === undefined) return undefined;
+    const { deployment } = this;
+    const { last, isUsed, isDiscarded } = deployment;
+    if (!isUsed || isDiscarded) return undefined;
+    while (deployment.snapshot.previous !== undefined && !this.isOnPath(deployment.snapshot)) {
+      deployment.snapshot.previous.revert();
+      // A suspended scheduler remembers the time of the later snapshot.
+      Object.assign(deployment, { snapshot: deployment.snapshot.previous.snapshot, suspended: [] });
+    }
+    if (!this.isOnPath(deployment.snapshot)) return 'the setup has changed';
     if (last === undefined) return this.restore(housekeeping);
     const { run, execution } = last;
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
@@ -250,12 +305,25 @@ async function deploy(plan: ServicePlan, testbed: Testbed, options: BootOptions)
   return finishDeployment(await awaitStartup(new Supervisor(plan, testbed), options));
 }
 
-async function finishDeployment(supervisor: Supervisor, afterSetup?: Session): Promise<Deployment> {
-  const session = afterSetup ?? (await runSetup(supervisor));
-  await supervisor.testbed.snapshot();
-  const epochMs = supervisor.testbed.wallMs();
-  await supervisor.testbed.alignTimers();
-  return { supervisor, session: { ...session, epochMs }, setup: supervisor.plan.setup };
+async function finishDeployment(supervisor: Supervisor): Promise<Deployment> {
+  const { testbed, plan } = supervisor;
+  return { supervisor, snapshot: await takeSnapshot(testbed, plan.setup, await runSetup(supervisor)) };
+}
+
+async function takeSnapshot(
+  testbed: Testbed,
+  requests: readonly ClientRequest[],
+  session: Session,
+  previous?: Snapshot['previous'],
+): Promise<Snapshot> {
+  await testbed.snapshot();
+  const epochMs = testbed.wallMs();
+  await testbed.alignTimers();
+  return { requests, session: { ...session, epochMs }, previous };
+}
+
+function requestsBefore({ setup, prelude = [] }: ServicePlan): ClientRequest[] {
+  return [...setup, ...prelude];
 }
 
 async function entriesOf(testbed: Testbed): Promise<string[]> {

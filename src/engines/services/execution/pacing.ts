@@ -11,13 +11,19 @@ export interface Budget {
   readonly periods: number;
   /** The consecutive wakeups of a thread that lead to no round trip. */
   readonly silentPeriods: number;
+  /** A wakeup counts as one poll per round trip, up to this many, which bounds the cost of a job queue's maintenance. */
+  readonly pollsPerWakeup: number;
+  /** Deadlines are rounded up to a multiple of this, so that the timers of all processes share their stops. */
+  readonly resolutionMs: number;
 }
 
 export const BUDGETS = {
   /** While work is in progress or a check fails. */
-  full: { periods: 3_000, silentPeriods: 300 },
+  full: { periods: 3_000, silentPeriods: 300, pollsPerWakeup: 3, resolutionMs: 1 },
+  /** While all actors are idle, and only a rare poll could still find work. */
+  sparse: { periods: 1_050, silentPeriods: 300, pollsPerWakeup: 1, resolutionMs: 1_000 },
   /** While all actors are idle and all checks pass. */
-  brief: { periods: 20, silentPeriods: 20 },
+  brief: { periods: 20, silentPeriods: 20, pollsPerWakeup: 3, resolutionMs: 1 },
 } as const satisfies Record<string, Budget>;
 
 /** A thread with a long period keeps its deadlines when another thread of its actor has used up the polls. */
@@ -26,8 +32,6 @@ const OWN_PERIODS_SHARE = 1 / 20;
 const TOTAL_PERIODS_FACTOR = 4;
 /** Other timers of its thread may use up the wakeups of an actor that polls this often. */
 const FAST_POLLER = { pollsMin: 300, periodMsMax: 10_000 };
-/** A wakeup counts as one poll per round trip, up to this many, which bounds the cost of a job queue's maintenance. */
-const POLLS_PER_WAKEUP_MAX = 3;
 /** A prefork server replaces the workers whose heartbeats a step has skipped, so each further step costs a startup. */
 const RESPAWNS_MAX = 3;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -43,6 +47,7 @@ export class Pacing {
   /** The threads that took the place of skipped ones, and get no budget of their own. */
   private readonly replacements = new Set<number>();
   private lastSkip: { readonly all: readonly Deadline[]; readonly skipped: readonly Deadline[] } | undefined;
+  private budget: Budget = BUDGETS.full;
   private respawns = 0;
   private total = 0;
   private due: readonly Deadline[] = [];
@@ -54,11 +59,16 @@ export class Pacing {
     { wallMs, quietMs }: { readonly wallMs: number; readonly quietMs: number },
     budget: Budget,
   ): number {
+    this.budget = budget;
     this.noticeRespawn(deadlines);
     const passed = deadlines.filter(({ remainingMs }) => remainingMs < ms);
     this.skipped.clear();
     const followed = passed.filter((deadline) => this.isFollowed(deadline, budget));
-    const stops = followed.map(({ remainingMs }) => Math.max(1, Math.ceil(remainingMs)));
+    const phaseMs = Math.floor(wallMs) % budget.resolutionMs;
+    const stops = followed.map(
+      ({ remainingMs }) =>
+        budget.resolutionMs * Math.ceil((phaseMs + Math.max(1, remainingMs)) / budget.resolutionMs) - phaseMs,
+    );
     if (followed.length < passed.length) {
       for (const { id, owner } of passed) {
         const polls = this.polls.of(owner);
@@ -88,7 +98,7 @@ export class Pacing {
   }
 
   onRoundTrip(process: string): void {
-    if (this.pollsOfWakeup.add(process) <= POLLS_PER_WAKEUP_MAX) this.polls.add(process);
+    if (this.pollsOfWakeup.add(process) <= this.budget.pollsPerWakeup) this.polls.add(process);
   }
 
   private noticeRespawn(deadlines: readonly Deadline[]): void {

@@ -5,16 +5,20 @@ import type { Explorer } from '../execution/explorer.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
 import { maskValues } from '../masks.ts';
+import { baseName } from '../oracles/check-inputs.ts';
 import { effectChecks, noteOfEffect, promisesIdempotency } from '../oracles/effects.ts';
 import { subjectsOf } from '../oracles/outcome.ts';
 import { interleavingRequirements } from '../oracles/requirements.ts';
 import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
+import type { Step } from '../recording/step.ts';
 import type { Exchange, ServiceRun, ServiceSchedule } from '../schedule.ts';
-import { effectsOf, exchangesOf, isFault } from '../schedule.ts';
+import { effectsOf, exchangesOf, isFault, labelOf } from '../schedule.ts';
+import { isOpaque, resourcesOf } from '../search/conflicts.ts';
 import type { SearchEvent } from '../search/events.ts';
 import type { SearchOptions } from '../search/search.ts';
 import { Search } from '../search/search.ts';
+import { firstUseWrites } from '../search/warm-up.ts';
 
 /** A request is repeated this often in search of a limit, which finds those of up to ten. */
 export const REPEATS_MAX = 12;
@@ -26,7 +30,7 @@ export class Undecided extends Error {}
 /** The requests of the case cannot race from its state. The message is a clause, or empty if that is to be expected. */
 export class Inapplicable extends Error {}
 
-export interface CaseContext extends Pick<SearchOptions, 'faults' | 'idleWork'> {
+export interface CaseContext extends Pick<SearchOptions, 'faults' | 'idleWork' | 'repeatable' | 'recovery'> {
   readonly housekeeping: Housekeeping;
   readonly retry: ServicePlan['retry'];
   readonly hasBudget: () => boolean;
@@ -60,7 +64,7 @@ export class CaseSearch {
     if (this.search === undefined) this.search = await this.begin(explorer);
     else {
       explorer.switchPlan(this.search.plan);
-      // These processes have not handled the requests yet.
+      // These processes may not have handled the requests yet, and a new snapshot needs its own serial run.
       await this.search.runner.attempt(explorer, itemAt(this.search.orders, 0));
     }
     await this.search.explore(explorer);
@@ -157,6 +161,10 @@ export class CaseSearch {
       faults,
       noteOf,
       idleWork: context.idleWork,
+      repeatable: context.repeatable,
+      recovery: context.recovery,
+      skipsEquivalent: [subject.first, subject.second ?? subject.first].every(namesItsChanges),
+      isSymmetric: subject.isSymmetric,
       depth: 'quick',
       skips: [
         ...(subject.hasTwoUsers ? [] : (['shared-replica'] as const)),
@@ -165,9 +173,7 @@ export class CaseSearch {
       hasBudget: () => this.search === undefined || (this.quota > 0 && context.hasBudget()),
       isWanted: (schedule) => schedule.deviations.some(isFault) === faults.length > 0 && !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
-      onMemory: () => {
-        this.needsRestarts = true;
-      },
+      onMemory: (cold, warm) => this.onMemory(firstUseWrites(cold, warm)),
       onEvent: (event) => {
         if (event.type === 'schedule' && event.candidate) this.quota -= 1;
         context.onEvent(event, search);
@@ -194,16 +200,43 @@ export class CaseSearch {
       const expected = writtenBy(first.work).filter(
         (name) => subjectsOf(first.delta).includes(name) && !usage?.incidental.includes(name),
       );
-      this.needsRestarts ||= !this.restarts && expected.some((name) => !written.includes(name));
+      const missing = expected.filter((name) => !written.includes(name));
+      if (missing.length > 0) this.onMemory(missing);
     }
     if (actions.length > 1 && first !== second && !runs.some((each) => hasSucceeded(each, 'B')))
       throw new Inapplicable('the second request succeeded in no order');
+  }
+
+  /**
+   * A process may write some tables only at their first use, as it does a registry of schemas. The race of a request with
+   * itself covers that conflict for each pair in which the other request sends no further statements to those tables.
+   */
+  private onMemory(tables: readonly string[] | undefined): void {
+    const { subject } = this;
+    const [own = [], other = []] = [subject.first, subject.second ?? subject.first].map(({ work }) =>
+      work
+        .filter((each) => isOpaque(each) || resourcesOf(each).some((name) => tables?.includes(maskValues(name))))
+        .map(labelOf),
+    );
+    const isCovered =
+      tables !== undefined &&
+      subject.kind === 'race' &&
+      !isRaceWithItself(subject) &&
+      (own.every((label) => other.includes(label)) || other.every((label) => own.includes(label))) &&
+      own.length + other.length > 0;
+    this.needsRestarts ||= !this.restarts && !isCovered;
   }
 
   private mayBeMemory(problem: string): Undecided {
     this.needsRestarts = !this.restarts;
     return new Undecided(problem);
   }
+}
+
+/** False if a trigger, a cascade or a file may connect the request with another. */
+function namesItsChanges({ work, delta, writesFiles }: Step): boolean {
+  const named = effectsOf(work).flatMap(({ writes = [] }) => writes.map((name) => baseName(maskValues(name))));
+  return !writesFiles && subjectsOf(delta).every((subject) => named.includes(baseName(maskValues(subject))));
 }
 
 function hasSucceeded({ responses }: ServiceRun, actor: string): boolean {

@@ -1,14 +1,9 @@
 /** Compares scans that suspend their workers with scans in which the workers always run. */
 import { expect, test } from 'vitest';
-import { Explorer } from '../execution/explorer.ts';
-import { IdleWork } from '../execution/idle-work.ts';
-import { planCases } from '../plans/cases.ts';
-import { Player } from '../recording/replay.ts';
-import { usageOf } from '../recording/usage.ts';
 import type { Program, Routine } from '../testdata/memory-testbed.ts';
 import { every, increment, MINUTE, steps } from '../testdata/programs.ts';
-import { deployInMemory, search } from '../testdata/search-in-memory.ts';
-import { Scan } from './scan.ts';
+import { prepareScan } from '../testdata/scan-in-memory.ts';
+import { search } from '../testdata/search-in-memory.ts';
 
 const HOUR = 60 * MINUTE;
 
@@ -35,35 +30,8 @@ const JOBS: Record<string, Program> = {
   },
 };
 
-async function scan(handler: Program, worker: Program, suspends: boolean) {
-  const deployed = deployInMemory({ actions: [handler, handler], workers: { w1: worker, w2: worker } });
-  // The keys of this store are not tables.
-  Object.assign(deployed.plan.testbed.stores.db!, { isSql: false });
-  const explorer = await Explorer.open(deployed.plan, await deployed.open(), async () => {});
-  const housekeeping = await explorer.learnHousekeeping();
-  const player = new Player(await explorer.prepare(housekeeping, { needsFresh: false }), housekeeping);
-  const replay = await player.replay([{ number: 1, request: deployed.plan.actions[0]!.requests[0]! }]);
-  const usage = { ...usageOf(replay.steps), unread: [] };
-  const plan = { ...deployed.plan, usage };
-  const running = new Scan({
-    plan,
-    housekeeping,
-    steps: replay.steps,
-    cases: planCases(replay.steps, { names: new Map(), usage, faultyStubs: [], hasWorkers: true, hasKills: false }),
-    idleWork: suspends ? await IdleWork.learn(plan, explorer, housekeeping) : undefined,
-    faults: [],
-    accepted: [],
-    resume: undefined,
-    hasBudget: () => true,
-    describe: () => true,
-    onEvent: () => {},
-  });
-  return async () => {
-    await running.work(explorer);
-    const { findings, undecided } = running.progress;
-    return { symptoms: findings.flatMap(({ symptoms }) => symptoms), undecided };
-  };
-}
+const scan = (handler: Program, worker: Program, suspends: boolean) =>
+  prepareScan([handler], { workers: { w1: worker, w2: worker }, suspends });
 
 test('suspended workers change no finding', async () => {
   const verdicts = new Set<boolean>();

@@ -63,7 +63,7 @@ export class Reducer {
   async reduce(explorer: Explorer, evidence: Evidence): Promise<Reduction | undefined> {
     const { setup, hasTime } = this.context;
     const { plan, run } = evidence;
-    // A prelude runs before each schedule, so every trial can start from one snapshot.
+    // Every trial can run its prelude from one snapshot.
     const whole = { ...plan, setup, prelude: [...plan.setup.slice(setup.length), ...(plan.prelude ?? [])] };
     const schedule = portable(run.schedule);
     const behavesAlike = await this.openTrials(explorer, whole, { ...run, schedule });
@@ -116,11 +116,18 @@ export class Reducer {
         .catch(ignoreFailedSetup);
       return run && behaviorOf(run, plan, violation);
     };
-    const cold = await observe(whole, serial);
-    const warm = await observe(whole, serial);
-    needsFresh = cold?.end !== warm?.end;
-    const expected = new Map([[serial as ServiceSchedule, needsFresh ? cold : warm]]);
-    if (!whole.isAtomic) expected.set(schedule, await observe(whole, schedule));
+    const expected = new Map<ServiceSchedule, Behavior | undefined>();
+    // Copies of the requests are in no snapshot, so they run again and reveal what the processes remember.
+    const repeat = (each: ServiceSchedule): Promise<Behavior | undefined> =>
+      observe({ ...whole, prelude: whole.prelude?.map((request) => ({ ...request })) ?? [] }, each);
+    const first = await repeat(serial);
+    expected.set(serial, await repeat(serial));
+    if (!whole.isAtomic) expected.set(schedule, await repeat(schedule));
+    needsFresh =
+      first === undefined ||
+      first.end !== expected.get(serial)?.end ||
+      (!whole.isAtomic && expected.get(schedule)?.end !== behaviorOf(failing, whole, violation).end);
+    if (needsFresh) for (const each of schedules) expected.set(each, await observe(whole, each));
     return async (plan) => {
       for (const each of schedules) {
         const behavior = await observe(plan, each);
@@ -144,7 +151,11 @@ export class Reducer {
     const attempt = async (): Promise<Omit<Evidence, 'needsTwoReplicas'> | undefined> => {
       explorer.switchPlan(plan);
       await search.runFirst(explorer);
-      const run = await search.runner.attempt(explorer, failing.schedule, { needsFresh: true, suspect: failing });
+      const run = await search.runner.attempt(explorer, failing.schedule, {
+        needsFresh: true,
+        suspect: failing,
+        isSuspectConfirmed: true,
+      });
       if (run.violation?.kind !== failing.violation?.kind || run.violation?.check !== failing.violation?.check)
         return undefined;
       return { plan, run, serialResults: await search.resultsToRemember(explorer, run) };

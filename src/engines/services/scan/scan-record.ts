@@ -46,7 +46,7 @@ export interface ScanProgress<Details> {
 
 export type ScanEvent<Details> = { readonly index: number } & (
   | { readonly type: 'schedule'; readonly hasFault: boolean; readonly covers: string | undefined }
-  /** Only the first violation of a finding has `details`. */
+  /** A violation has `details` unless it is known. */
   | { readonly type: 'violation'; readonly cause: Cause; readonly details?: Details }
   | { readonly type: 'accepted'; readonly cause: Cause; readonly id: string }
   | { readonly type: 'note'; readonly cause: Cause; readonly reason: NoteReason; readonly violation: Violation }
@@ -69,12 +69,9 @@ export function emptyProgress<Details>(planDigest: string, cases: readonly strin
   return { planDigest, cases, inapplicable: 0, schedules: 0, faults: 0, inexact: { random: [], time: [] }, ...lists };
 }
 
-export function findingOf<Details>(
-  { findings }: ScanProgress<Details>,
-  { keys, read }: Cause,
-): Finding<Details> | undefined {
-  const byKey = keys.map((key) => findings.find((finding) => finding.keys.includes(key))).find(Boolean);
-  return byKey ?? findings.find((finding) => read !== undefined && read === finding.read);
+/** Whether a finding has this cause, with a consequence that is at least as severe. */
+export function isKnown({ findings }: ScanProgress<unknown>, cause: Cause): boolean {
+  return findings.some((finding) => hasCause(finding, cause) && finding.rank <= cause.rank);
 }
 
 export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: ScanEvent<Details>): void {
@@ -117,29 +114,39 @@ export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: 
   }
 }
 
+/** Merges all findings that share a key with the violation, so that the result does not depend on the order of the cases. */
 function addViolation<Details>(
-  progress: ScanProgress<Details>,
+  { findings, cases }: ScanProgress<Details>,
   cause: Cause,
   name: string,
   details: Details | undefined,
 ): void {
   const { symptom, subject, rank, read, keys } = cause;
-  const finding = findingOf(progress, cause);
-  if (finding !== undefined) {
-    finding.keys = union(finding.keys, keys);
-    finding.symptoms = union(finding.symptoms, [symptom]);
-    finding.cases = union(finding.cases, [name]);
-  } else if (details !== undefined)
-    progress.findings.push({
-      kind: symptom.kind,
-      subject,
-      rank,
-      read,
-      keys: [...keys],
-      symptoms: [symptom],
-      cases: [name],
-      details,
-    });
+  const related = findings.filter((finding) => hasCause(finding, cause));
+  const own = { kind: symptom.kind, subject, rank, keys: [...keys], symptoms: [symptom], cases: [name] };
+  const [worst] = [...related, ...(details === undefined ? [] : [{ ...own, read, details }])].sort(
+    (a, b) => a.rank - b.rank,
+  );
+  if (worst === undefined) return;
+  const all = [...related, own];
+  const merged = {
+    ...worst,
+    subject: all.flatMap((each) => (each.rank === worst.rank ? each.subject : [])).sort()[0] ?? subject,
+    keys: union([], [...all.flatMap((each) => each.keys), ...related.flatMap((each) => each.read ?? [])]),
+    symptoms: union(
+      [],
+      all.flatMap((each) => each.symptoms),
+    ),
+    cases: union(
+      [],
+      all.flatMap((each) => each.cases),
+    ).sort((a, b) => cases.indexOf(a) - cases.indexOf(b)),
+  };
+  findings.splice(0, findings.length, ...findings.filter((finding) => !related.includes(finding)), merged);
+}
+
+function hasCause({ keys, read }: Finding<unknown>, cause: Cause): boolean {
+  return [...cause.keys, cause.read].some((key) => key !== undefined && (key === read || keys.includes(key)));
 }
 
 function union<Each>(first: readonly Each[], second: readonly Each[]): Each[] {

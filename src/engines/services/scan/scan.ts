@@ -19,11 +19,12 @@ import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
 import { isFault } from '../schedule.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { scheduleKey } from '../search/frontier.ts';
+import { Recovery } from '../search/recovery.ts';
 import { isPassed } from '../search/runner.ts';
 import type { CaseContext } from './case-search.ts';
 import { CaseSearch, Inapplicable, Undecided } from './case-search.ts';
 import type { ScanEvent, ScanProgress } from './scan-record.ts';
-import { applyScanEvent, emptyProgress, findingOf } from './scan-record.ts';
+import { applyScanEvent, emptyProgress, isKnown } from './scan-record.ts';
 
 /** Every case gets this many schedules before any case gets more. */
 const FIRST_VISIT_SCHEDULES = 8;
@@ -57,6 +58,8 @@ export class Scan<Details> {
   /** The first visits, the remaining schedules, and the cases that need a restart for each schedule. */
   private readonly queues: Readonly<Record<'first' | 'rest' | 'restarts', Task[]>>;
 
+  /** The results of experiments that hold for every case. */
+  private readonly shared = { repeatable: new Set<string>(), recovery: new Recovery() };
   private hasFailed = false;
 
   constructor(options: ScanOptions<Details>) {
@@ -151,11 +154,12 @@ export class Scan<Details> {
       ...options,
       retry: options.plan.retry,
       idleWork: base.suspendsWorkers && options.idleWork,
+      ...this.shared,
       hasBudget: this.hasBudget,
       isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
       isKnown: (run, plan) => {
         const cause = causeOf(run, plan, subject.operations);
-        return (this.acceptanceOf(cause, run, plan) ?? findingOf(progress, cause)) !== undefined;
+        return this.acceptanceOf(cause, run, plan) !== undefined || isKnown(progress, cause);
       },
       onEvent: (event, { plan }) => this.onSearchEvent(index, event, plan, keyOf),
       ignore: (reason) => this.emit({ type: 'ignored', index, reason }),
@@ -181,7 +185,7 @@ export class Scan<Details> {
     if (id !== undefined) this.emit({ type: 'accepted', index, cause, id });
     else if (event.type === 'note' && run.violation)
       this.emit({ type: 'note', index, cause, reason: event.reason, violation: run.violation });
-    else if (event.type === 'finding' && findingOf(this.progress, cause) === undefined)
+    else if (event.type === 'finding' && !isKnown(this.progress, cause))
       this.emit({ type: 'violation', index, cause, details: this.options.describe(cause, { ...event, plan }, name) });
     else this.emit({ type: 'violation', index, cause });
   }

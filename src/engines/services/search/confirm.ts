@@ -9,6 +9,7 @@ import { differencesOf } from '../oracles/violation.ts';
 import { canShareReplica } from '../plans/service-plan.ts';
 import type { Deviation, ServiceRun } from '../schedule.ts';
 import { exchangesOf, hasDiverged, isFault } from '../schedule.ts';
+import { Recovery } from './recovery.ts';
 import type { AttemptOptions } from './runner.ts';
 import { isPassed, type Runner } from './runner.ts';
 
@@ -84,14 +85,19 @@ async function removeShortcuts(runner: Runner, explorer: Explorer, suspect: Expl
   const exact = { ...schedule, deviations, isExact: true } as const;
   const hasJumped = events.some(({ kind }) => kind === 'clock');
   const lastWorkMs = exchangesOf(events).findLast(({ isSignificant }) => isSignificant)?.atMs ?? 0;
+  const recovery = violation?.kind === 'partial' ? (runner.context.recovery ?? new Recovery()) : undefined;
   const options = {
     suspect,
-    // No check fails while a killed request awaits its recovery, which may come once in a thousand polls.
-    suspectUntilMs: violation?.kind === 'partial' ? Infinity : lastWorkMs,
+    suspectUntilMs: lastWorkMs,
+    // No check fails while a killed request awaits its recovery.
+    ...recovery?.optionsFor(suspect),
     ...(deviations.length === 0 && { horizonMs: QUIET_MS_MAX }),
   };
   const runExactly = async (): Promise<ServiceRun> => {
-    const run = await runner.attempt(explorer, exact, { ...options, needsFresh: true, isConfirming: true });
+    const attempt = (fresh: Explorer): Promise<ServiceRun> =>
+      runner.attempt(fresh, exact, { ...options, needsFresh: true, isConfirming: true });
+    const run = (await runner.context.spare?.use(attempt)) ?? (await attempt(explorer));
+    recovery?.learn(run);
     return run.violation === undefined ? run : withPlainestClock(run, suspect);
   };
 

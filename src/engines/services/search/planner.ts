@@ -14,7 +14,11 @@ export class Planner {
   private readonly serialRuns: readonly ServiceRun[];
   private readonly likelihood: Likelihood;
 
-  constructor(space: Space, serialRuns: readonly ServiceRun[]) {
+  private readonly isSymmetric: boolean;
+
+  /** If the actions are symmetric, two orders with the same statements are likely to have the same bugs. */
+  constructor(space: Space, serialRuns: readonly ServiceRun[], isSymmetric = false) {
+    this.isSymmetric = isSymmetric;
     this.space = space;
     this.serialRuns = serialRuns;
     this.likelihood = new Likelihood(space.plan, serialRuns);
@@ -28,9 +32,8 @@ export class Planner {
       const { order, isShared, isSpaced } = run.schedule;
       // Copies of an action that differ only in $ACTOR are likely to behave alike in either order.
       const known = shapes.size;
-      const isNew =
-        shapes.add(JSON.stringify([isShared, isSpaced, order.map((actor) => programOf(space.plan, actor))])).size >
-        known;
+      const shape = this.isSymmetric ? statementsOf(run) : order.map((actor) => programOf(space.plan, actor));
+      const isNew = shapes.add(JSON.stringify([isShared, isSpaced, shape])).size > known;
       return this.childrenOf(run, { cost: 0, stage: isNew ? STAGE.likely : STAGE.rest, path: childPath('', index) }, 1);
     });
     const labels = new Set(serialRuns.flatMap(({ events }) => exchangesOf(events).map(labelOf)));
@@ -67,4 +70,8 @@ export class Planner {
       };
     });
   }
+}
+
+function statementsOf({ events }: ServiceRun): string[] {
+  return exchangesOf(events).flatMap((each) => (each.isSignificant ? `${labelOf(each)} ${each.hasEffect}` : []));
 }

@@ -23,12 +23,16 @@ import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
 import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
 import { exchangesOf, hasDiverged, isFault } from '../schedule.ts';
 import type { Emit } from './events.ts';
+import type { Recovery } from './recovery.ts';
 import type { SearchRecord } from './search-record.ts';
+import type { Spare } from './spare.ts';
 
 export type AttemptOptions = Partial<RunOptions> & {
   readonly needsFresh?: boolean;
   /** The failing run that this one should reproduce. */
   readonly suspect?: ServiceRun;
+  /** An earlier confirmation has ruled out that the suspect failed by chance. */
+  readonly isSuspectConfirmed?: boolean;
 };
 
 export interface RunnerContext {
@@ -38,6 +42,10 @@ export interface RunnerContext {
   readonly emit: Emit;
   /** Present if the plan suspends its workers. A run that needs them throws `WorkersAffected`. */
   readonly idleWork?: IdleWork | undefined;
+  /** Lends a testbed whose processes are fresh, if there is one. */
+  readonly spare?: Spare | undefined;
+  /** Is shared between the searches of a scan. */
+  readonly recovery?: Recovery | undefined;
   /** Classifies the violations of checks that the caller has generated. */
   readonly noteOf?: ((run: ServiceRun) => NoteReason | undefined) | undefined;
 }
@@ -71,7 +79,7 @@ export class Runner {
     if (!schedule.isExact) this.requireUnaffectedWorkers(explorer, run);
     if (run.restartReason !== undefined) emit({ type: 'restart', reason: run.restartReason, isPermanent: false });
     if (schedule.deviations.length === 0) this.learn(run);
-    const judged = schedule.deviations.length === 0 ? run : await this.judge(explorer, run, options.suspect);
+    const judged = schedule.deviations.length === 0 ? run : await this.judge(explorer, run, options);
     if (judged.violation === undefined) return judged;
     markReads(judged, [...this.serialRuns.values()], plan);
     const reason = plan.isStrict ? undefined : (noteOf(judged, plan) ?? this.context.noteOf?.(judged));
@@ -111,7 +119,11 @@ export class Runner {
     this.serialRuns.set(orderName(schedule), run);
   }
 
-  private async judge(explorer: Explorer, run: ExploredRun, suspect?: ServiceRun): Promise<ExploredRun> {
+  private async judge(
+    explorer: Explorer,
+    run: ExploredRun,
+    { suspect, isSuspectConfirmed }: AttemptOptions = {},
+  ): Promise<ExploredRun> {
     const { plan, emit } = this.context;
     const { schedule, unanswered, realTimePrograms } = run;
     const failing = (violation: Violation): ExploredRun => ({ ...run, violation, pending: undefined });
@@ -125,6 +137,7 @@ export class Runner {
     const comparison = await this.serial.judge(sample, {
       run: (each) => this.attempt(explorer, each),
       suspect: suspect?.outcome,
+      isSuspectConfirmed,
     });
     const { mismatch, isUnrepeatable } = comparison ?? {};
     // Only the author of a test knows whether a stale cache is a bug. A scan reports it, so that it can be accepted.

@@ -12,9 +12,12 @@ import { identifyFileCaches } from './file-caches.ts';
 import type { SearchOptions } from './search.ts';
 import { Search } from './search.ts';
 import { SearchRecord } from './search-record.ts';
+import { Spare } from './spare.ts';
 
 /** Most failures come early, and starting more testbeds would only delay them. */
 const HEAD_START_MS = 1_000;
+/** The second testbed stays fresh for this many schedules. */
+const RESERVED_SCHEDULES = 12;
 
 export interface TestOptions extends Pick<SearchOptions, 'faults' | 'depth' | 'shard' | 'resume' | 'hasBudget'> {
   /** Replaces the search, and runs `runs` times. */
@@ -33,32 +36,45 @@ export async function searchService(
   options: TestOptions,
 ): Promise<SearchRecord> {
   const { scenario, sleep, onProgress, onSerialResults } = options;
-  const open = async (): Promise<Explorer> => Explorer.open(plan, await testbeds.open(), sleep);
+  const spare = new Spare();
   let record = new SearchRecord(plan, options.depth);
   try {
-    const explorer = await open();
+    const explorer = await Explorer.open(plan, await testbeds.open(), sleep);
     const search = new Search(
       { ...plan, ...(onSerialResults && { serialResults: undefined }) },
       await explorer.learnHousekeeping(),
       {
         ...options,
         skips: scenario === undefined || scenario.isShared ? [] : ['shared-replica'],
-        onEvent: ({ type }, current) => (type === 'schedule' || type === 'planned') && onProgress(current),
+        spare,
+        onEvent: ({ type }, current) => {
+          if (current.schedules >= RESERVED_SCHEDULES) spare.release();
+          if (type === 'schedule' || type === 'planned') onProgress(current);
+        },
       },
     );
     record = search.record;
+    const opening = Array.from({ length: scenario === undefined ? options.threads - 1 : 0 }, (_, index) =>
+      openAdditional(async () => {
+        await sleep(HEAD_START_MS);
+        if (record.unconfirmed.size > 0 || record.failure !== undefined) return undefined;
+        const testbed = await testbeds.open();
+        const deployment = openAdditional(() => Explorer.open(plan, testbed, sleep, index === 0));
+        if (index === 0) spare.offer(deployment);
+        return deployment;
+      }),
+    );
     const first = await search.runFirst(explorer);
     const obstacle = findObstacle(plan, first, explorer.testbed.demandsTls());
     if (obstacle !== undefined) throw new Inconclusive(obstacle);
     onSerialResults?.(await search.measure(explorer, (order) => plan.serialResults?.[order]));
     if (scenario !== undefined) await search.replay(explorer, first, scenario, options.runs);
     else {
-      const others = Array.from({ length: options.threads - 1 }, () =>
+      const others = opening.map((each, index) =>
         openAdditional(async () => {
-          await sleep(HEAD_START_MS);
-          if (record.unconfirmed.size > 0 || record.failure !== undefined) return undefined;
-          const other = await open();
-          if (record.restartReason === undefined)
+          const other = await each;
+          if (index === 0) await spare.released;
+          if (other && record.restartReason === undefined && record.failure === undefined)
             await search.runner.attempt(other, first.schedule, { horizonMs: QUIET_MS_MAX });
           return other;
         }),

@@ -19,6 +19,7 @@ import { isFault } from '../schedule.ts';
 import { serialOrders } from './branching.ts';
 import type { Result } from './confirm.ts';
 import { confirm, needsTwoReplicas, stabilize, withoutNeedlessFaults } from './confirm.ts';
+import { Equivalence } from './equivalence.ts';
 import type { Emit, SearchEvent } from './events.ts';
 import type { Candidate } from './frontier.ts';
 import { STAGE, scheduleKey } from './frontier.ts';
@@ -32,7 +33,7 @@ import { hasFirstUseWork, warmUp } from './warm-up.ts';
 const COST_MAX = 2;
 const A_DAY = { horizonMs: QUIET_MS_MAX };
 
-export interface SearchOptions extends Pick<RunnerContext, 'noteOf' | 'idleWork'> {
+export interface SearchOptions extends Pick<RunnerContext, 'noteOf' | 'idleWork' | 'recovery' | 'spare'> {
   readonly faults: readonly DeviationKind[];
   /** `quick` stops after the likely schedules. */
   readonly depth: 'quick' | 'full';
@@ -44,12 +45,18 @@ export interface SearchOptions extends Pick<RunnerContext, 'noteOf' | 'idleWork'
   readonly onEvent: (event: SearchEvent, record: SearchRecord) => void;
   /** Selects the schedules to run. */
   readonly isWanted?: (schedule: ServiceSchedule) => boolean;
+  /** The actions differ only in their user. */
+  readonly isSymmetric?: boolean | undefined;
   /** Makes the search continue after a finding. A known violation is not confirmed. */
   readonly isKnown?: (run: ServiceRun) => boolean;
   /** The variants of the serial orders that are left out. */
   readonly skips?: readonly ('shared-replica' | 'exact-clock')[];
+  /** Skips the schedules that are equivalent to another. The statements must name everything that the requests change. */
+  readonly skipsEquivalent?: boolean;
+  /** The work of the requests whose repetition on the same processes changed nothing. It is shared between searches. */
+  readonly repeatable?: Set<string> | undefined;
   /** Is called instead of restarting the processes for each schedule, if they remember earlier ones. */
-  readonly onMemory?: (() => void) | undefined;
+  readonly onMemory?: ((cold: ServiceRun, warm: ServiceRun) => void) | undefined;
 }
 
 export class Search {
@@ -60,14 +67,24 @@ export class Search {
   private readonly options: SearchOptions;
   private readonly exactOrders = new Set<string>();
   private planner: Planner | undefined;
+  private equivalence: Equivalence | undefined;
   private started = 0;
 
   constructor(plan: ServicePlan, housekeeping: Housekeeping, options: SearchOptions) {
     this.plan = plan;
     this.options = options;
     this.record = new SearchRecord(plan, options.depth);
-    const { noteOf, idleWork } = options;
-    this.runner = new Runner({ plan, housekeeping, record: this.record, emit: this.emit, noteOf, idleWork });
+    const { noteOf, idleWork, recovery, spare } = options;
+    this.runner = new Runner({
+      plan,
+      housekeeping,
+      record: this.record,
+      emit: this.emit,
+      noteOf,
+      idleWork,
+      recovery,
+      spare,
+    });
     const orders = serialOrders(plan.actions, ({ identity }) => identity).map((order) => ({ order, deviations: [] }));
     const [only, second] = plan.actions;
     // A later request can interrupt a job only in an order in which that job goes first.
@@ -123,7 +140,12 @@ export class Search {
     if (record.failure !== undefined) return undefined;
     emit({ type: 'horizon', ms: exact.longestDelayMs });
     emit({ type: 'exhausted', cost: 0 });
-    this.planner = new Planner({ plan, faults: options.faults, polls: runner.context.housekeeping.polls }, runs);
+    this.planner = new Planner(
+      { plan, faults: options.faults, polls: runner.context.housekeeping.polls },
+      runs,
+      options.isSymmetric,
+    );
+    if (options.skipsEquivalent) this.equivalence = new Equivalence(plan, runs);
     this.fillFrontier(this.planner.initial([exact, { ...cold, schedule: { ...cold.schedule, isCold: true } }]));
     return runs;
   }
@@ -137,6 +159,7 @@ export class Search {
       (record.failure === undefined || options.isKnown !== undefined) &&
       options.hasBudget(candidate.cost, this.started);
     for (;;) {
+      this.removeEquivalent();
       if (frontier.count(record.lastStage) === 0) this.emit({ type: 'exhausted', cost: 1 });
       const queue = frontier.generation(options.depth === 'quick' ? STAGE.likely : STAGE.beyond).reverse();
       if (!mayStart(queue.at(-1))) break;
@@ -221,8 +244,8 @@ export class Search {
     if (record.restartReason !== undefined) return cold;
     const repeat = (): Promise<ServiceRun> =>
       runner.attempt(explorer, cold.schedule, plan.checks.length > 0 ? A_DAY : {});
-    const { warm, restartReason: reason } = await warmUp(plan, cold, repeat);
-    if (reason !== undefined) options.onMemory?.();
+    const { warm, restartReason: reason } = await warmUp(plan, cold, repeat, options.repeatable);
+    if (reason !== undefined) options.onMemory?.(cold, warm);
     if (reason === undefined || options.onMemory) return warm;
     this.emit({ type: 'restart', reason, isPermanent: true });
     return cold;
@@ -232,7 +255,9 @@ export class Search {
   private fillFrontier(all: readonly Candidate[]): void {
     const { record } = this;
     const { shard = { index: 1, count: 1 }, resume } = this.options;
-    const candidates = all.filter(this.isWanted);
+    const candidates = all
+      .filter(this.isWanted)
+      .map((each) => (this.equivalence?.isAtLongCommit(each.schedule) ? { ...each, rank: 0 } : each));
     const isOwn = ({ schedule }: Candidate): boolean =>
       Number.parseInt(scheduleKey(schedule), 16) % shard.count === shard.index - 1;
     const bounded = candidates.filter(({ stage }) => stage <= record.lastStage);
@@ -248,6 +273,7 @@ export class Search {
   private async runCandidate(explorer: Explorer, candidate: Candidate): Promise<void> {
     const { record, runner, options, planner } = this;
     const { frontier } = record;
+    if (this.equivalence?.covers(candidate.schedule)) return frontier.remove(candidate);
     const index = this.started++;
     const horizon = candidate.schedule.deviations.length === 0 ? A_DAY : {};
     const { run, needsExactClock } = await this.resolve(
@@ -261,6 +287,7 @@ export class Search {
     }
     frontier.remove(candidate);
     if (needsExactClock) return this.addExactOrder(candidate);
+    if (run.pending === undefined && run.missed.length === 0) this.equivalence?.add(run);
     frontier.isTruncated ||= options.depth === 'quick' || !options.hasBudget(COST_MAX, this.started);
     const costMax = frontier.isTruncated ? Math.max(1, candidate.cost) : COST_MAX;
     const children =
@@ -268,6 +295,12 @@ export class Search {
     for (const child of children.filter(this.isWanted)) frontier.add(child);
     const isLeaf = children.every(({ stage }) => stage > record.lastStage);
     this.emit({ type: 'schedule', run, cost: candidate.cost, index, candidate, isLeaf });
+  }
+
+  private removeEquivalent(): void {
+    const { frontier } = this.record;
+    for (const candidate of this.equivalence ? frontier.list(STAGE.likely) : [])
+      if (this.equivalence?.covers(candidate.schedule)) frontier.remove(candidate);
   }
 
   /** Searches the candidate's serial order again, with the exact clock. */

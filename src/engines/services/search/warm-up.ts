@@ -1,26 +1,33 @@
 /** Warms processes up until two runs agree, and decides whether they can then stand in for fresh ones. */
 
+import { maskValues } from '../masks.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
-import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
+import { type Exchange, effectsOf, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
 import { isOpaque } from './conflicts.ts';
 
 /** A prefork server has several processes to warm up. */
 const RUNS_MAX = 5;
 const LABEL_LENGTH_MAX = 80;
 
-/** `restartReason` is a clause, present if each schedule needs fresh processes. */
+/**
+ * `restartReason` is a clause, present if each schedule needs fresh processes. A run needs no repetition if all of its
+ * work is in `repeatable`.
+ */
 export async function warmUp(
   plan: ServicePlan,
   cold: ServiceRun,
   repeat: () => Promise<ServiceRun>,
+  repeatable = new Set<string>(),
 ): Promise<{ readonly warm: ServiceRun; readonly restartReason?: string }> {
+  if (repeatable.size > 0 && signaturesOf(plan, cold).every((each) => repeatable.has(each))) return { warm: cold };
   let previous = cold;
   for (let runs = 1; ; runs++) {
     const warm = await repeat();
     const restartReason = differenceOf(plan, cold, warm);
     if (restartReason !== undefined) return { warm, restartReason };
-    if (runs === RUNS_MAX || workOf(warm).map(labelOf).sort().join() === workOf(previous).map(labelOf).sort().join())
-      return { warm };
+    const isStable = labelsOf(workOf(warm)) === labelsOf(workOf(previous));
+    if (isStable) for (const signature of signaturesOf(plan, warm)) repeatable.add(signature);
+    if (isStable || runs === RUNS_MAX) return { warm };
     previous = warm;
   }
 }
@@ -32,9 +39,31 @@ export function hasFirstUseWork(run: ServiceRun, cold: ServiceRun, warm: Service
   return workOf(run).some((exchange) => firstUse.has(labelOf(exchange)));
 }
 
+/** The statements of the run, and for each action that writes, its requests with their statuses. */
+function signaturesOf({ actions }: ServicePlan, run: ServiceRun): string[] {
+  const work = workOf(run);
+  const writers = actions.filter(({ actor }) => effectsOf(work).some((each) => each.actor === actor));
+  const statusesOf = (actor: string): unknown[] =>
+    run.responses.flatMap((each) => (each.actor === actor ? each.status : []));
+  return [...work.map(labelOf), ...writers.map(({ actor, identity }) => JSON.stringify([identity, statusesOf(actor)]))];
+}
+
+function labelsOf(work: readonly Exchange[]): string {
+  return work.map(labelOf).sort().join();
+}
+
+/** The tables and keys that only the cold run writes, or undefined if the two runs also differ otherwise. */
+export function firstUseWrites(cold: ServiceRun, warm: ServiceRun): string[] | undefined {
+  const missing = missingEffects(cold, warm);
+  const isOnlyDifference =
+    endOf(cold) === endOf(warm) &&
+    missingEffects(warm, cold).length === 0 &&
+    missing.length > 0 &&
+    missing.every((each) => !each.isStubCall && !isOpaque(each));
+  return isOnlyDifference ? missing.flatMap(({ writes = [] }) => writes.map(maskValues)) : undefined;
+}
+
 function differenceOf(plan: ServicePlan, cold: ServiceRun, warm: ServiceRun): string | undefined {
-  const endOf = ({ responses, violation, pending }: ServiceRun): string =>
-    JSON.stringify([responses.map(({ status }) => status), violation?.check, pending]);
   if (endOf(cold) !== endOf(warm)) return 'a second run on the same processes ended differently';
   const [added] = missingEffects(warm, cold);
   if (added !== undefined) return `only a second run on the same processes sent ${nameOf(added)}`;
@@ -58,14 +87,17 @@ function isDeclaration(exchange: Exchange, { checks }: ServicePlan, run: Service
 
 /** The changes of one run that the other lacks, in any order and by any actor. */
 function missingEffects(run: ServiceRun, other: ServiceRun): Exchange[] {
-  const effectsOf = (each: ServiceRun): Exchange[] =>
-    workOf(each).filter(({ hasEffect, isCommit, isRead }) => hasEffect && !isCommit && !isRead);
-  const labels = effectsOf(other).map(labelOf);
-  return effectsOf(run).filter((exchange) => {
+  const writesOf = (each: ServiceRun): Exchange[] => effectsOf(workOf(each)).filter(({ isCommit }) => !isCommit);
+  const labels = writesOf(other).map(labelOf);
+  return writesOf(run).filter((exchange) => {
     const index = labels.indexOf(labelOf(exchange));
     if (index >= 0) labels.splice(index, 1);
     return index < 0;
   });
+}
+
+function endOf({ responses, violation, pending }: ServiceRun): string {
+  return JSON.stringify([responses.map(({ status }) => status), violation?.check, pending]);
 }
 
 function workOf({ events }: ServiceRun): Exchange[] {

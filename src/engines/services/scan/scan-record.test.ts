@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import type { Cause } from '../findings/cause.ts';
+import { findingId } from '../findings/finding-id.ts';
+import { serialOrders } from '../search/branching.ts';
+import { applyScanEvent, emptyProgress, isKnown } from './scan-record.ts';
+
+const CAUSES = (
+  [
+    ['orders', 1, ['a']],
+    ['stock', 1, ['b']],
+    ['audit', 13, ['a', 'b']],
+    ['users', 1, ['c']],
+  ] as const
+).map(
+  ([subject, rank, keys]): Cause => ({
+    symptom: { kind: 'race', operations: [subject], details: [] },
+    subject,
+    rank,
+    keys,
+    read: undefined,
+  }),
+);
+
+test('the findings do not depend on the order in which the cases end', () => {
+  const actions = CAUSES.map((_, index) => ({ actor: `${index}`, identity: `${index}`, requests: [] }));
+  const results = serialOrders(actions, ({ identity }) => identity).map((order) => {
+    const progress = emptyProgress<number>('', ['c0', 'c1', 'c2', 'c3']);
+    for (const index of order.map(Number)) {
+      const cause = CAUSES[index]!;
+      applyScanEvent(progress, {
+        type: 'violation',
+        index,
+        cause,
+        ...(!isKnown(progress, cause) && { details: cause.rank }),
+      });
+    }
+    return progress.findings
+      .map(({ kind, subject, symptoms, cases, details }) => [findingId(kind, subject, symptoms), cases.join(), details])
+      .sort((a, b) => (a[0]! < b[0]! ? -1 : 1));
+  });
+  expect(results).toEqual(
+    Array.from({ length: 24 }, () => [
+      [
+        findingId(
+          'race',
+          'orders',
+          CAUSES.slice(0, 3).map(({ symptom }) => symptom),
+        ),
+        'c0,c1,c2',
+        1,
+      ],
+      [findingId('race', 'users', [CAUSES[3]!.symptom]), 'c3', 1],
+    ]),
+  );
+});
