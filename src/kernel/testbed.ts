@@ -208,6 +208,8 @@ export interface HttpRequest {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string | undefined;
+  /** The bytes of a body that may not be text. They are sent instead of `body`. */
+  readonly chunks?: readonly Uint8Array[] | undefined;
 }
 
 export interface HttpResponse {
@@ -215,6 +217,8 @@ export interface HttpResponse {
   readonly origin?: string;
   readonly status: number;
   readonly body: string;
+  /** Present if `body` lacks some of it, because the content is binary or long. */
+  readonly bytes?: Uint8Array;
   readonly cookies: readonly string[];
   /** By lowercase name. */
   readonly headers?: Readonly<Record<string, string>>;
@@ -393,8 +397,10 @@ export interface TestbedServices {
   readonly isConfined: boolean;
   /** A variable that the tested processes inherit. */
   variable(name: string): string | undefined;
-  /** Parses a HAR file or a list of requests. */
-  readRecording(directory: string, path: string): Promise<unknown>;
+  /** Parses a list of requests, or a HAR file. The entries of that go to `onEntry`, and are not in the result. */
+  readRecording(directory: string, path: string, onEntry: (entry: unknown) => void): Promise<unknown>;
+  /** Reads the file that `field` of the test file names. */
+  readFile(directory: string, path: string, field: string): Promise<Uint8Array>;
   openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;

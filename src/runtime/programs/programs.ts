@@ -190,7 +190,9 @@ function createServerServices(
     },
     writeFile: (folder, name, text) => {
       mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), text, { mode: text.startsWith('#!') ? 0o700 : 0o600 });
+      writeFileSync(join(folder, name), text, {
+        mode: typeof text === 'string' && text.startsWith('#!') ? 0o700 : 0o600,
+      });
     },
     removeFolder: (folder) => {
       // A server that is still dying may add a file. The end of the call removes the rest.
@@ -237,11 +239,14 @@ function createTestbedServices(host: Host): TestbedServices {
   return {
     isConfined: host.scope.isConfined,
     variable: (name) => programEnvironment(process.env)[name],
-    readRecording: async (directory, path) =>
+    readRecording: async (directory, path, onEntry) =>
       (await import('../services/recording-file.ts')).readRecordingFile(
         resolve(host.scope.directory, directory, path),
         host.scope,
+        onEntry,
       ),
+    readFile: async (directory, path, field) =>
+      (await import('../services/input-file.ts')).readInputFile(directory, path, field, host.scope),
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
     projectState: (testFile, outputs) => projectState(resolve(host.scope.directory, testFile), outputs),
     loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),
