@@ -20,6 +20,7 @@ import { requireServers } from '../testing/context.ts';
 import { rejectUnsupportedFaults, requestedFaults } from '../testing/driver-support.ts';
 import type { TestReport, TestRequest } from '../testing/schema.ts';
 import { hasArgument, rejectArguments } from '../testing/test-mode.ts';
+import { type ResolvedFile, withEnvironment } from './file/load-environment.ts';
 import { loadPlan } from './file/load-plan.ts';
 import { rethrowWithField } from './file/refused-command.ts';
 import { EXAMPLE } from './file/reject-field.ts';
@@ -31,12 +32,9 @@ import { runSearch, type SearchSettings } from './run-search.ts';
 import { SavedSearch } from './saved-search.ts';
 import { toSchedule } from './scenario.ts';
 
-export async function runServiceTest(
-  source: TestFile,
-  request: TestRequest,
-  context: TestContext,
-): Promise<TestReport> {
+export async function runServiceTest(given: TestFile, request: TestRequest, context: TestContext): Promise<TestReport> {
   const { programs, providedArguments = [] } = context;
+  const source = await withEnvironment(given, requireServers(programs));
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   invariant(programs.testbeds !== undefined, 'a call that can read a test file can open testbeds');
   const plan = await loadPlan({ ...file, strict: request.strict ?? file.strict }, source.directory, programs.testbeds);
@@ -61,7 +59,7 @@ export async function runServiceTest(
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
   const deviations =
     plan.checks.length === 0 ? deviationsOf(plan.isAtomic ? ['kill'] : []) : faultDeviations({ ...request, faults });
-  const onSerialResults = request.update_serial ? serialUpdater(source, plan, context, notes) : undefined;
+  const onSerialResults = request.update_serial ? serialUpdater(given, plan, context, notes) : undefined;
   const settings = { faults: deviations, onSerialResults, depth, shard, scenario, runs, seconds, schedules, threads };
   const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
   const testbeds = await programs.testbeds
@@ -78,7 +76,7 @@ export async function runServiceTest(
       hasDiverged(record.shown)
     ) {
       testbeds.close();
-      return await searchInstead(source, request, context);
+      return await searchInstead(given, request, context);
     }
     const result = {
       plan,
@@ -117,7 +115,7 @@ function serialUpdater(
       path: 'update_serial',
       received: name,
       expected: 'a test that quorate scan has saved',
-      nextStep: 'Remove this argument, or name a file such as quorate-finding-ID.yaml.',
+      nextStep: 'Remove this argument, or name a file such as quorate-findings/ID.yaml.',
     });
   return (serial) => {
     const edited = parseDocument(text);
@@ -141,7 +139,7 @@ export function parseShard(text: string): SearchSettings['shard'] {
 
 /** Each depth and shard of a test file has its own checkpoint, so that they can run side by side. */
 async function openSavedSearch(
-  { directory, name, document }: TestFile,
+  { directory, name, document, environment }: ResolvedFile,
   { depth, shard, faults }: SearchSettings,
   { restart }: TestRequest,
   { programs: { testbeds }, checkpoints, outputPaths = [] }: TestContext,
@@ -149,7 +147,7 @@ async function openSavedSearch(
   if (checkpoints === undefined || testbeds === undefined) return undefined;
   const slot = checkpoints.slot(JSON.stringify(['service search 1', directory, name.split('/').at(-1), depth, shard]));
   return SavedSearch.open(slot, restart !== true, (earlierOutputs) => ({
-    ...testbeds.projectState(name, [...earlierOutputs, ...outputPaths]),
+    ...testbeds.projectState(environment, [...earlierOutputs, ...outputPaths]),
     file: fingerprint(JSON.stringify(document)),
     faults: faults.toSorted().join(),
   }));

@@ -3,8 +3,10 @@
 import type { Action, ClientRequest, SaveSource } from '../../../src/engines/services/plans/service-plan.ts';
 import { METHODS } from '../../../src/engines/services/plans/service-plan.ts';
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
+import { defined } from '../../../src/kernel/defined.ts';
 import { messageOf } from './load-message.ts';
 import { resolveStubRequest } from './load-stubs.ts';
+import { partsOf } from './load-uploads.ts';
 import { reject } from './reject-field.ts';
 import { ACTIONS_MAX, type FileRequest, type ServiceFile, serverNames } from './service-file-schema.ts';
 
@@ -57,7 +59,10 @@ function parseRequest(written: FileRequest, field: string, file: ServiceFile): C
   const targets = METHODS.flatMap((method) =>
     request[method] === undefined ? [] : { method: method.toUpperCase(), path: request[method] },
   );
-  const bodies = [json, form, body].filter((each) => each !== undefined).length;
+  const upload = defined({ multipart: partsOf(request.multipart), bodyFile: request.body_file });
+  if (request.stub !== undefined && Object.keys(upload).length > 0)
+    reject(field, 'a stub takes no upload', request, 'json, form or body');
+  const bodies = [json, form, body, ...Object.values(upload)].filter((each) => each !== undefined).length;
   const [target] = targets;
   for (const [name, source] of Object.entries(save))
     if (typeof source === 'object') validateSource(source, `${field}.save.${name}`, file);
@@ -77,6 +82,7 @@ function parseRequest(written: FileRequest, field: string, file: ServiceFile): C
       json,
       form,
       body,
+      ...upload,
       status,
       expect,
       save,
@@ -85,7 +91,7 @@ function parseRequest(written: FileRequest, field: string, file: ServiceFile): C
     field,
     'this is neither one HTTP request nor one command',
     request,
-    `one of ${METHODS.join(', ')} with at most one of json, form and body; or run`,
+    `one of ${METHODS.join(', ')} with at most one of json, form, body, multipart and body_file; or run`,
   );
 }
 

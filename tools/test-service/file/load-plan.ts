@@ -8,6 +8,7 @@ import { isolationOf } from '../isolation.ts';
 import { actionsOf, requestOf } from './load-actions.ts';
 import { processesOf, serviceSpecsOf, withServiceStores } from './load-services.ts';
 import { stubsOf } from './load-stubs.ts';
+import { loadUploads } from './load-uploads.ts';
 import { reject } from './reject-field.ts';
 import type { ServiceFile } from './service-file-schema.ts';
 import { hasOneReplica, storeSpecsOf } from './store-specs.ts';
@@ -30,10 +31,10 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     file,
     checks.some((check) => 'sql' in check),
   );
+  const requests = [...setup, ...actions.flatMap((action) => [...(action.setup ?? []), ...action.requests])];
   const others = [
     ...[...stubOptions.values()].flatMap(({ run }) => (run === undefined ? [] : { command: run })),
-    ...setup,
-    ...actions.flatMap((action) => [...(action.setup ?? []), ...action.requests]),
+    ...requests,
     ...checks,
     ...Object.values(stores).flatMap(({ schema }) => schema ?? []),
   ];
@@ -60,6 +61,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     workers: processes.flatMap(({ name, isWorker }) => (isWorker ? name : [])),
     setup,
     secrets,
+    uploads: await loadUploads(requests, directory, services),
     actions,
     checks,
     allowedErrors: file.allow_errors,

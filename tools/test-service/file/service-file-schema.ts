@@ -5,6 +5,7 @@ import type { Json } from '../../../src/kernel/canonical-json.ts';
 import { STORE_NAMES, STORES, type StoreName } from '../../../src/runtime/services/stores/catalog.ts';
 import { SECONDS_MAX, testRequestSchema } from '../../testing/schema.ts';
 import { isolationFields } from '../isolation.ts';
+import { uploadFields } from './load-uploads.ts';
 import { stubSettings } from './stub-schema.ts';
 
 export const ACTIONS_MAX = 6;
@@ -61,6 +62,7 @@ const request = z.strictObject({
   json: json.optional().describe('A JSON body.'),
   form: fields.optional().describe('A URL-encoded body.'),
   body: z.string().optional().describe('Any other body.'),
+  ...uploadFields,
   status: status.optional().describe('The status that counts as success; default any below 400.'),
   expect: json.optional().describe('Text or JSON that the body must contain to count as success.'),
   save: z
@@ -81,6 +83,10 @@ const scan = z.strictObject({
     .union([origin, z.record(name, origin)])
     .optional()
     .describe('The address of the service in a HAR file, or of each service.'),
+  openapi: z
+    .union([text, z.strictObject({ get: z.string().startsWith('/') })])
+    .optional()
+    .describe('An OpenAPI file, or { get: PATH } if the service serves it. The scan lists the writes that it lacks.'),
   accepted: z.array(text).default([]).describe('The ids of findings that do not fail a scan.'),
 });
 const finding = z.strictObject({
@@ -159,6 +165,7 @@ const namedService = z.strictObject({
 export const serviceFileSchema = z.strictObject({
   $schema: z.string().optional(),
   description: z.string().optional(),
+  environment: text.optional().describe('Another test file, whose services, stores, stubs and folder this test uses.'),
   service: command.optional().describe('The command of the HTTP service.'),
   port,
   services: z.record(name, namedService).default({}).describe('Several services, which call each other at NAME_URL.'),
