@@ -69,7 +69,7 @@ export async function warmUp(label: string, setup: ScanSetup): Promise<void> {
 /** Removes the saved tests first, because a new file in the folder can invalidate the migration cache. */
 export async function freshScan(label: string, setup: ScanSetup, ...flags: string[]): Promise<Measurement> {
   for (const name of await readdir(setup.folder))
-    if (name.startsWith('quorate-finding-')) await rm(join(setup.folder, name));
+    if (name.startsWith('quorate-finding')) await rm(join(setup.folder, name), { recursive: true });
   return measureScan(label, setup, '--restart', ...flags);
 }
 

@@ -6,6 +6,7 @@ import { fingerprint } from '../../kernel/canonical-json.ts';
 import type { ProjectState } from '../../kernel/testbed.ts';
 import { codeFingerprint } from '../files/code-fingerprint.ts';
 import { isDirectory, isFile } from '../files/find-program.ts';
+import { isOutputName } from '../files/output-names.ts';
 import { findProjectRoot } from '../files/source-tree.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
 import { stateDirectory } from '../store/state-directory.ts';
@@ -13,7 +14,6 @@ import { stateDirectory } from '../store/state-directory.ts';
 /** These differ between two terminals of one user. */
 const SESSION_VARIABLE =
   /^(?:_|SHLVL|(?:OLD)?PWD|COLUMNS|LINES|WINDOWID|STY|GPG_TTY|TMUX(?:_PANE)?|TERM|(?:TERM|SSH|XDG_SESSION|VSCODE|GNOME_TERMINAL)_\w+)$/;
-const SAVED_SCENARIO = /^quorate-(?:scenario|finding)-[\w.-]+\.yaml$/;
 
 /** `testFile` may be the folder of a quorate.yaml. */
 export function projectState(testFile: string, outputPaths: readonly string[]): ProjectState {
@@ -27,7 +27,7 @@ export function projectState(testFile: string, outputPaths: readonly string[]): 
   const variables = Object.entries(programEnvironment(process.env)).filter(([name]) => !SESSION_VARIABLE.test(name));
   return {
     version: packageJson.version,
-    code: () => codeFingerprint(root, (path) => outputs.has(path) || SAVED_SCENARIO.test(basename(path)), startMs),
+    code: () => codeFingerprint(root, (path) => outputs.has(path) || isOutputName(basename(path)), startMs),
     environment: fingerprint(Object.fromEntries(variables)),
     outputs: [...outputs],
   };

@@ -1,6 +1,7 @@
 /** Records the files that a migration command used, as a build system does, so that a later run can tell if any changed. */
 import { readdirSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
+import { isOutputName } from '../../files/output-names.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 
 /** Python examines the source of each compiled file, and npm lists its logs only to delete old ones. */
@@ -57,7 +58,7 @@ function signatureOf(path: string): string {
   try {
     if (path.endsWith('/'))
       return readdirSync(path)
-        .filter((name) => !IRRELEVANT.test(join(path, name)))
+        .filter((name) => !IRRELEVANT.test(join(path, name)) && !isOutputName(name) && !name.endsWith('.har'))
         .sort()
         .join('/');
     const stats = statSync(path, { throwIfNoEntry: false });
