@@ -99,10 +99,10 @@ export class ScanSession {
       saved?.resume?.planDigest === digest
         ? `It resumed after ${plural(earlier ?? 0, 'case')}.`
         : saved?.describeStart(digest);
-    const { notReplayed, ignored, obstacle } = result;
+    const { notReplayed, ignored, obstacle, coverage } = result;
     const masked = {
       ...result,
-      ...maskDeep({ notReplayed, ignored, obstacle }, this.mask),
+      ...maskDeep({ notReplayed, ignored, obstacle, coverage }, this.mask),
       progress: this.maskedProgress(),
     };
     return withNotes(reportScan(masked, accepted, testbeds.escapes()), [
