@@ -1,10 +1,12 @@
 /** The client's side of an action. Each request has its own connection, so none meets one that the service has closed. */
+import { isUtf8 } from 'node:buffer';
 import { request } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import type { HttpRequest, HttpResponse } from '../../kernel/testbed.ts';
 import { LOOPBACK } from './proxy/link.ts';
 
-const BODY_BYTES_MAX = 4_000_000;
+/** A browser needs all of a large script, but checks and reports read only the start of a body. */
+const BYTES_MAX = { text: 4_000_000, whole: 100_000_000 };
 
 /** Returns the loopback address on which the port accepts connections. */
 export async function findListener(port: number): Promise<string | undefined> {
@@ -22,10 +24,11 @@ export async function findListener(port: number): Promise<string | undefined> {
 /** Resolves to undefined after a connection error. */
 export function sendRequest(
   address: { readonly host: string; readonly port: number },
-  { method, path, headers, body }: HttpRequest,
+  { method, path, headers, body: text, chunks: upload }: HttpRequest,
   watch: (socket: Socket) => Socket,
 ): Promise<HttpResponse | undefined> {
   const origin = `http://${address.host === LOOPBACK ? LOOPBACK : `[${address.host}]`}:${address.port}`;
+  const body = upload === undefined ? text : Buffer.concat(upload);
   // Only now is the replica known that a header such as Origin must name. An empty Cookie header only overrides the jar.
   const sent = Object.entries(headers)
     .filter(([name, value]) => name !== 'cookie' || value !== '')
@@ -47,13 +50,13 @@ export function sendRequest(
         Object.entries(response.headers).map(([name, value]) => [name, String(value)]),
       );
       const chunks: Buffer[] = [];
-      response.on('data', (chunk: Buffer) => socket.bytesRead <= BODY_BYTES_MAX && chunks.push(chunk));
+      response.on('data', (chunk: Buffer) => socket.bytesRead <= BYTES_MAX.whole && chunks.push(chunk));
       response.on('error', () => resolve(undefined));
       response.on('end', () =>
         resolve({
           origin,
           status,
-          body: Buffer.concat(chunks).toString(),
+          ...contentOf(Buffer.concat(chunks)),
           cookies: response.headers['set-cookie'] ?? [],
           headers: received,
         }),
@@ -61,4 +64,9 @@ export function sendRequest(
     });
     outgoing.on('error', () => resolve(undefined)).end(body);
   });
+}
+
+function contentOf(bytes: Buffer): Pick<HttpResponse, 'body' | 'bytes'> {
+  const body = bytes.toString('utf8', 0, BYTES_MAX.text);
+  return bytes.length <= BYTES_MAX.text && isUtf8(bytes) ? { body } : { body, bytes };
 }

@@ -1,25 +1,29 @@
 /** Finds out whether the recording is a HAR file, a list of requests or a command, and reads it. */
 
-import { readHar } from '../../../src/engines/services/recording/har.ts';
+import type { ClientRequest, ServicePlan, Uploads } from '../../../src/engines/services/plans/service-plan.ts';
+import { HarReader } from '../../../src/engines/services/recording/har.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
+import type { ServiceCommand, TestbedServices } from '../../../src/kernel/testbed.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import { requestOf } from '../file/load-actions.ts';
+import { loadUploads } from '../file/load-uploads.ts';
 import { reject } from '../file/reject-field.ts';
-import { type FileRequest, type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
+import { type FileRequest, type ServiceFile, serverNames, serviceFileSchema } from '../file/service-file-schema.ts';
 
 const FILE_NAME = /\.(?:har|har\.gz|json|ya?ml)$/i;
 export const USAGE =
-  'For example: quorate scan session.har, quorate scan requests.yaml, or quorate scan -- sh smoke.sh.';
+  'Record a browser with quorate record, or run quorate scan session.har, quorate scan requests.yaml, or quorate scan -- sh smoke.sh.';
 
 /** `argument` is relative to the working directory, and the key of the test file to `directory`. */
 export async function loadRecording(
   argument: string | readonly string[] | undefined,
   file: ServiceFile,
-  { directory, services: named = {} }: TestbedSpec,
+  { testbed: { directory }, uploads }: ServicePlan,
   services: TestbedServices,
 ): Promise<Recording | { readonly command: ServiceCommand }> {
+  const read = (requests: readonly ClientRequest[]): Promise<Uploads> =>
+    loadUploads(requests, directory, services, uploads);
   const given = argument ?? file.scan?.recording;
   if (given === undefined) return failOnRecording('there is no recording', undefined);
   // An inline command would let a caller without write access choose what runs.
@@ -31,26 +35,33 @@ export async function loadRecording(
       'scan: { recording: sh smoke.sh }, with "scan":true',
     );
   if (typeof given !== 'string')
-    return argument === undefined ? fromList(given as FileRequest[], file) : { command: argument };
+    return argument === undefined ? fromList(given as FileRequest[], file, read) : { command: argument };
   if (!FILE_NAME.test(given) || (argument === undefined && /\s/.test(given))) return { command: given };
-  const document = await services.readRecording(argument === undefined ? directory : '.', given);
+  const names = serverNames(file);
+  const har = new HarReader(originsOf(file, names), names, uploads);
+  const document = await services.readRecording(argument === undefined ? directory : '.', given, (entry) =>
+    har.add(entry),
+  );
   if (Array.isArray(document)) {
     const source = {
       name: given,
       nextStep: 'For example: [{ post: /orders, save: { id: id } }, { post: /orders/$id/pay }]',
     };
-    return fromList(checkDocument(serviceFileSchema.shape.setup, document, source), file);
+    return fromList(checkDocument(serviceFileSchema.shape.setup, document, source), file, read);
   }
   const entries = (document as { log?: { entries?: unknown } } | null)?.log?.entries;
   if (!Array.isArray(entries)) return failOnRecording('the file has neither log.entries nor a list of requests', given);
-  const names = Object.keys(named);
-  return readHar(entries, originsOf(file, names), names[0]);
+  return har.finish();
 }
 
-function fromList(requests: readonly FileRequest[], file: ServiceFile): Recording {
-  const recording = new Recording();
-  for (const [index, request] of requests.entries())
-    recording.entries.push({ number: index + 1, request: requestOf(request, `scan.recording[${index}]`, file) });
+async function fromList(
+  list: readonly FileRequest[],
+  file: ServiceFile,
+  readUploads: (requests: readonly ClientRequest[]) => Promise<Uploads>,
+): Promise<Recording> {
+  const requests = list.map((request, index) => requestOf(request, `scan.recording[${index}]`, file));
+  const recording = new Recording(await readUploads(requests));
+  recording.entries.push(...requests.map((request, index) => ({ number: index + 1, request })));
   return recording;
 }
 

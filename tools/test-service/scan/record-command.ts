@@ -1,8 +1,8 @@
 /** Records the requests that a command sends to `$SERVICE_URL`. */
 
-import { Recording } from '../../../src/engines/services/recording/recording.ts';
+import type { Uploads } from '../../../src/engines/services/plans/service-plan.ts';
+import { isStream, NO_RESPONSE, Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { Player } from '../../../src/engines/services/recording/replay.ts';
-import { toAction } from '../../../src/engines/services/recording/request-fields.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { plural } from '../../../src/kernel/format.ts';
@@ -16,20 +16,20 @@ export async function recordCommand(
   command: ServiceCommand,
   testbeds: IsolatedTestbeds,
   player: Player,
+  uploads: Uploads | undefined,
 ): Promise<{ readonly recording: Recording; readonly writers: readonly number[] }> {
-  const recording = new Recording();
+  const recording = new Recording(uploads);
   const writers: number[] = [];
   let count = 0;
   const { exit, refused } = await testbeds.record(command, async (received, service) => {
     count += 1;
-    // The wait for the end of a stream would move the clock by a day.
-    if (/websocket|^text\/event-stream/i.test(received.headers.upgrade ?? received.headers.accept ?? '')) {
+    if (isStream(received)) {
       recording.unused.push(`${count}. A WebSocket or event stream was refused`);
       return undefined;
     }
     const request = { ...received, headers: { cookie: '', ...received.headers } };
-    const { step, response } = await player.send(count, { ...toAction(request), service, save: {} });
-    recording.add(count, request, response ?? { status: 0, body: '', cookies: [] }, service);
+    const { step, response } = await player.forward(count, request, service);
+    recording.add({ number: count, request, response: response ?? NO_RESPONSE, service, calls: [] });
     if (isWriting(step)) writers.push(count);
     return response;
   });
@@ -39,7 +39,7 @@ export async function recordCommand(
       message: `the command sent no request to $SERVICE_URL, and ended with ${exit.reason}`,
       path: 'recording',
       received: refused.length === 0 ? output : `refused access to ${refused.join(', ')}; ${output}`,
-      expected: 'a command that takes the address of the service from SERVICE_URL',
+      expected: 'a command that takes the address of the service from SERVICE_URL or PORT',
       nextStep: 'If it reads another variable, map that in the test file: env: { BASE_URL: $SERVICE_URL }.',
     });
   if (!exit.isSuccess)

@@ -1,9 +1,11 @@
 /** Fills the variables and cookies of a client's session into a request of the test file. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { expandVariables, variableText } from '../../../kernel/expand-variables.ts';
+import { invariant } from '../../../kernel/invariant.ts';
 import type { BrokerMessage, HttpRequest } from '../../../kernel/testbed.ts';
-import type { HttpAction, PublishAction } from '../plans/service-plan.ts';
+import type { HttpAction, PublishAction, Uploads } from '../plans/service-plan.ts';
 import { type CookieJar, cookieHeader } from './cookies.ts';
+import { describeMultipart, encodeMultipart, MULTIPART_TYPE } from './multipart.ts';
 
 export interface Session {
   readonly variables: Map<string, Json>;
@@ -14,7 +16,8 @@ export interface Session {
   readonly epochMs?: number;
 }
 
-export function buildRequest(action: HttpAction, session: Session): HttpRequest {
+/** Without `uploads`, the request only describes its files. */
+export function buildRequest(action: HttpAction, session: Session, uploads?: Uploads): HttpRequest {
   const { cookies } = session;
   const expand = (text: string): string => fillText(text, session);
   const { method, path, json, form } = action;
@@ -30,9 +33,43 @@ export function buildRequest(action: HttpAction, session: Session): HttpRequest 
       new URLSearchParams(Object.entries(form).map(([name, value]): [string, string] => [name, expand(value)])),
     );
   }
+  if (action.bodyFile !== undefined) headers['content-type'] = 'application/octet-stream';
   if (cookies.size > 0) headers.cookie = cookieHeader(cookies);
   for (const [name, value] of Object.entries(action.headers)) headers[name.toLowerCase()] = expand(value);
-  return { method, path: expand(path), headers, body, ...(action.stub !== undefined && { stub: action.stub }) };
+  const request = {
+    method,
+    path: expand(path),
+    headers,
+    body,
+    ...(action.stub !== undefined && { stub: action.stub }),
+  };
+  return withUploads(request, action, expand, uploads);
+}
+
+function withUploads(
+  request: HttpRequest,
+  { bodyFile, multipart }: HttpAction,
+  expand: (text: string) => string,
+  uploads: Uploads | undefined,
+): HttpRequest {
+  const contentOf = (file: string): Uint8Array => {
+    const content = uploads?.get(file);
+    invariant(content !== undefined, 'the plan has every uploaded file');
+    return content;
+  };
+  if (bodyFile !== undefined) return { ...request, body: `@${bodyFile}`, chunks: uploads && [contentOf(bodyFile)] };
+  if (multipart === undefined) return request;
+  const parts = multipart.map(({ text, filename, ...part }) => ({
+    ...part,
+    text: text && expand(text),
+    filename: filename && expand(filename),
+  }));
+  return {
+    ...request,
+    headers: { ...request.headers, 'content-type': MULTIPART_TYPE },
+    body: describeMultipart(parts),
+    chunks: uploads && encodeMultipart(parts, contentOf),
+  };
 }
 
 export function buildMessage({ message, json, body = '' }: PublishAction, session: Session): BrokerMessage {

@@ -198,7 +198,7 @@ export class Client {
     }
     testbed.send(
       this.context.processOf(this.actor, request.service),
-      buildRequest({ ...request, path: this.redirect?.path ?? request.path }, this.session),
+      buildRequest({ ...request, path: this.redirect?.path ?? request.path }, this.session, plan.uploads),
       (response) => {
         this.response = response;
         if (response === undefined) return onResult(NO_RESPONSE);

@@ -14,6 +14,13 @@ export function storeCookies(jar: CookieJar, headers: readonly string[], wallMs:
   }
 }
 
+/** Adds Max-Age to a cookie with Expires, for a client whose clock differs from the virtual one. */
+export function withMaxAge(header: string, wallMs: number): string {
+  // oxlint-disable-next-line no-restricted-globals -- Parsing a date in GMT reads no clock.
+  const seconds = Math.floor((Date.parse(/;\s*expires=([^;]*)/i.exec(header)?.[1] ?? '') - wallMs) / 1_000);
+  return Number.isNaN(seconds) || /;\s*max-age=/i.test(header) ? header : `${header}; Max-Age=${Math.max(0, seconds)}`;
+}
+
 export function cookieHeader(jar: CookieJar): string {
   return [...jar].map((cookie) => cookie.join('=')).join('; ');
 }

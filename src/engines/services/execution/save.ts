@@ -55,7 +55,7 @@ function refine(whole: Json | undefined, { field, match }: SaveSource): Json | u
 }
 
 /** One scalar per line, so that a pattern meets no JSON escapes. */
-function textOf(value: Json): string {
+export function textOf(value: Json): string {
   return typeof value === 'object' && value !== null
     ? Object.values(value as Row)
         .map(textOf)

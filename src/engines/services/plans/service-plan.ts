@@ -7,6 +7,9 @@ import type { UserModule } from '../../../kernel/user-module.ts';
 /** The replica that receives the webhooks, unless the actions share one. */
 export const WEBHOOK_REPLICA = 'webhook-replica';
 
+/** The folder of the saved findings. A recorded upload has its path in this folder, but is written only for a finding. */
+export const FINDINGS_FOLDER = 'quorate-findings';
+
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
 
 export interface ServicePlan {
@@ -21,6 +24,8 @@ export interface ServicePlan {
   readonly prelude?: readonly ClientRequest[];
   /** The variables that requests take from the environment. */
   readonly secrets?: Readonly<Record<string, string | number>>;
+  /** A scan adds the files of its recording. */
+  readonly uploads?: Uploads;
   readonly actions: readonly Action[];
   readonly checks: readonly Check[];
   /** The errors that a race may cause without being a violation. */
@@ -93,11 +98,22 @@ export interface HttpAction {
   readonly json?: Json | undefined;
   readonly form?: Readonly<Record<string, string>> | undefined;
   readonly body?: string | undefined;
+  /** The upload that is the whole body. */
+  readonly bodyFile?: string | undefined;
+  readonly multipart?: readonly FormPart[] | undefined;
   /** The status that counts as success, instead of any below 400. */
   readonly status?: number | undefined;
   /** The text or JSON that the body of a successful response contains. */
   readonly expect?: Json | undefined;
 }
+
+/** A part of a `multipart/form-data` body. It has either `text`, or the path of an upload as `file`. */
+export type FormPart = { readonly name: string } & {
+  readonly [Key in 'text' | 'file' | 'filename' | 'type']?: string | undefined;
+};
+
+/** The content of uploaded files by path. Requests hold only the path, so that they stay small JSON values. */
+export type Uploads = Map<string, Uint8Array>;
 
 export interface PublishAction extends Pick<HttpAction, 'json' | 'body'> {
   readonly message: Omit<BrokerMessage, 'body' | 'isJson'>;
@@ -108,6 +124,12 @@ export type Check = { readonly name: string; readonly when: 'never' | 'finally' 
   | { readonly command: ServiceCommand }
   | { readonly module: UserModule }
 );
+
+/** The paths of the files that the request uploads. */
+export function uploadsOf(request: ClientRequest): string[] {
+  if (!('method' in request)) return [];
+  return [request.bodyFile ?? [], ...(request.multipart ?? []).map(({ file }) => file ?? [])].flat();
+}
 
 /** The actors that a schedule orders. The replicas of several services only work for them. */
 export function actorsOf({ testbed }: ServicePlan): string[] {

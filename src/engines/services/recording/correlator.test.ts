@@ -59,3 +59,43 @@ test.each(Object.entries(CONVERSATIONS))('the replay sends what the client would
     correlator.learn(request, complete(received), complete(live[index]![1]));
   }
 });
+
+type Mail = (values: typeof LIVE) => [text: string, request: Partial<HttpRequest>];
+
+const MAILS: Record<string, Mail> = {
+  'a link at the end of a sentence': ({ slug }) => [
+    `Open http://app.test/verify?t=${slug}${slug}.`,
+    { path: `/verify?t=${slug}${slug}` },
+  ],
+  'two values in a path': ({ slug, order }) => [
+    `http://app.test/reset/${slug}/${order}.${slug}x/ `,
+    { path: `/reset/${slug}/${order}.${slug}x/` },
+  ],
+  'a short code': ({ user }) => [
+    `Order 91${user}234 has the code 1${user}23.`,
+    { body: json({ code: `1${user}23`, year: 2026 }) },
+  ],
+};
+
+function replayMail(mail: Mail, hasRecordedCalls: boolean): HttpRequest {
+  const correlator = new Correlator();
+  const correlate = (sent: Partial<HttpRequest>) =>
+    correlator.correlate(toAction({ method: 'POST', path: '/', headers: {}, body: undefined, ...sent }));
+  const callsOf = (values: typeof LIVE) => [
+    { stub: 'mail', body: { text: `In 2026: ${mail(values)[0]}` } },
+    { stub: 'mail', body: { text: 'Welcome' } },
+  ];
+  const response = { status: 200, body: '', cookies: [] };
+  const calls = { recorded: hasRecordedCalls ? callsOf(RECORDED) : undefined, live: callsOf(LIVE) };
+  correlator.learn(correlate({}), response, response, calls);
+  return buildRequest(correlate(mail(RECORDED)[1]), { variables: correlator.variables, cookies: new Map() });
+}
+
+test.each(Object.entries(MAILS))('the replay takes a token from its own mail: %s', (_, mail) => {
+  expect(replayMail(mail, true)).toMatchObject(mail(LIVE)[1]);
+});
+
+test("a browser's recording lacks the mail, so a link is matched by the name and length of its token", () => {
+  const mail = MAILS['a link at the end of a sentence']!;
+  expect(replayMail(mail, false)).toMatchObject(mail(LIVE)[1]);
+});

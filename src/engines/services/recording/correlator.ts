@@ -12,13 +12,16 @@ import type { HttpAction, SaveSource } from '../plans/service-plan.ts';
 import { type Field, rewriteFields } from './request-fields.ts';
 import { type ResponseValue, readValue, valuesOf } from './response-values.ts';
 import { routeOf } from './step.ts';
+import { type Calls, patternsFor, readCallValue, sourceInCalls } from './token-patterns.ts';
 
 const ID_SUFFIX = /(?:(?:^|[_-])(?:ids?|pk|uuid|number|slug)|Ids?|IDs?)$/;
 const REFERENCE_NAME =
   /^(?:from|to|parent|owner|author|assignee|source|target|destination|sender|recipient)(?:$|[_A-Z])/;
 export const CSRF_NAME = /[cx]srf|authenticity|^_token$/i;
 const TOKEN_LENGTH_MIN = 6;
-const CONTEXT_LENGTHS = [8, 16, 32, 64, 128];
+/** A token that is derived from the time can be equal in two runs, and still differ in a later one. */
+const STABLE_TOKEN_LENGTH_MIN = 20;
+const NO_CALLS: Calls = { recorded: undefined, live: [] };
 
 export type CorrelatedRequest = HttpAction & { readonly save: Record<string, SaveSource> };
 
@@ -26,6 +29,7 @@ interface Origin extends ResponseValue {
   /** The request whose response had the value. It gains a `save` entry at the first use. */
   readonly request: CorrelatedRequest;
   readonly live: HttpResponse;
+  readonly calls?: Calls;
   /** The client had sent the value before. */
   readonly isEcho: boolean;
 }
@@ -37,7 +41,10 @@ export class Correlator {
   /** The latest cookies and CSRF tokens by name, for a recording that lacks the response that issued them. */
   private readonly latest = new Map<string, Origin>();
   /** The recorded bodies, the latest first. */
-  private readonly pages: (Pick<Origin, 'request' | 'live'> & { readonly recorded: HttpResponse })[] = [];
+  private readonly pages: (Pick<Origin, 'request' | 'live'> & {
+    readonly recorded: HttpResponse;
+    readonly calls: Calls;
+  })[] = [];
   private readonly sent = new Set<string>();
   private readonly names = new Counter();
 
@@ -45,7 +52,7 @@ export class Correlator {
     return { ...rewriteFields(action, (field) => this.referenceFor(field)), save: {} };
   }
 
-  learn(request: CorrelatedRequest, recorded: HttpResponse, live: HttpResponse): void {
+  learn(request: CorrelatedRequest, recorded: HttpResponse, live: HttpResponse, calls: Calls = NO_CALLS): void {
     for (const value of valuesOf(recorded)) {
       const origins = this.byValue.get(value.text) ?? [];
       origins.push({ ...value, request, live, isEcho: this.sent.has(value.text) });
@@ -58,7 +65,7 @@ export class Correlator {
     }
     for (const value of valuesOf(live).filter(({ name, isCookie }) => isCookie ?? CSRF_NAME.test(name)))
       this.latest.set(value.name, { ...value, request, live, isEcho: false });
-    this.pages.unshift({ request, live, recorded });
+    this.pages.unshift({ request, live, recorded, calls });
   }
 
   private referenceFor(field: Field): string | undefined {
@@ -67,10 +74,11 @@ export class Correlator {
     this.sent.add(text);
     const origins = this.byValue.get(text) ?? this.byValue.get(decodeCookie(text));
     const latest = field.place === 'cookie' || CSRF_NAME.test(field.name) ? this.latest.get(field.name) : undefined;
+    const isUnknown = origins === undefined && isToken(text);
     const fallback =
-      origins === undefined && isToken(text)
-        ? ((isNew ? this.findInPages(field.name, text) : undefined) ?? latest)
-        : undefined;
+      (isUnknown && isNew ? this.findInPages(field.name, text) : undefined) ??
+      (isUnknown ? latest : undefined) ??
+      (origins === undefined && isNew ? this.findInCalls(field, text) : undefined);
     if (fallback !== undefined) this.byValue.set(text, [fallback]);
     const origin = fallback ?? selectOrigin(origins ?? [], field);
     const live = origin && liveValueOf(origin);
@@ -88,18 +96,35 @@ export class Correlator {
     return `\${${name}}`;
   }
 
-  /** Derives a pattern from the shortest text before the value that selects it in an earlier body. */
+  /** A value that stays equal is left alone, since it is usually a part of the page's text. */
   private findInPages(name: string, text: string): Origin | undefined {
-    const page = /^[\w%.~+/=-]+$/.test(text)
-      ? this.pages.find(({ recorded }) => recorded.body.includes(text))
-      : undefined;
+    const page = this.pages.find(({ recorded }) => recorded.body.includes(text));
     if (page === undefined || page.live.body.includes(text)) return undefined;
-    const end = page.recorded.body.indexOf(text);
-    const value = /^[\w%.~-]+$/.test(text) ? '([\\w%.~-]+)' : '([\\w%.~+/=-]+)';
-    return CONTEXT_LENGTHS.map((length): Origin => {
-      const before = page.recorded.body.slice(Math.max(0, end - length), end).replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
-      return { ...page, source: { match: before + value }, name: name || 'id', owner: '', text, isEcho: false };
-    }).find((origin) => readValue(origin.source, page.recorded) === text && liveValueOf(origin) !== undefined);
+    return patternsFor(text, page.recorded.body)
+      .map((match): Origin => ({ ...page, source: { match }, name: name || 'id', owner: '', text, isEcho: false }))
+      .find((origin) => readValue(origin.source, page.recorded) === text && liveValueOf(origin) !== undefined);
+  }
+
+  /** Finds a token or code that reached the user through a stub, as in a confirmation mail. */
+  private findInCalls(field: Field, text: string): Origin | undefined {
+    const isCode = /^\d{4,}$/.test(text);
+    if (!(isToken(text) || isCode) || field.place === 'cookie') return undefined;
+    for (const { request, live, calls } of this.pages) {
+      const source = sourceInCalls(text, field, calls);
+      const origin = source && {
+        source,
+        request,
+        live,
+        calls,
+        name: field.name || 'token',
+        owner: '',
+        text,
+        isEcho: false,
+      };
+      // An address, a date or an amount in a mail is the same in every run.
+      if (origin && (liveValueOf(origin) !== text || text.length >= STABLE_TOKEN_LENGTH_MIN)) return origin;
+    }
+    return undefined;
   }
 
   /** A renewed cookie keeps its variable, so that the next request does not seem to depend on this response. */
@@ -133,7 +158,8 @@ function selectOrigin(origins: readonly Origin[], field: Field): Origin | undefi
   return fits(best) && (best.isCookie || (best.request.method === 'POST' && best.name === 'id')) ? best : undefined;
 }
 
-function liveValueOf({ source, live }: Origin): Json | undefined {
+function liveValueOf({ source, live, calls }: Origin): Json | undefined {
+  if (source.stub !== undefined) return readCallValue(source, calls?.live ?? []);
   if (source.cookie === undefined) return readValue(source, live) ?? undefined;
   const cookie = valuesOf({ ...live, body: '' }).find(({ name, isCookie }) => isCookie && name === source.cookie);
   return cookie && decodeCookie(cookie.text);

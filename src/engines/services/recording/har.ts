@@ -2,14 +2,23 @@
 import * as z from 'zod';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { HttpRequest, HttpResponse } from '../../../kernel/testbed.ts';
-import { Recording } from './recording.ts';
+import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
+import { isObject } from '../oracles/success.ts';
+import type { Uploads } from '../plans/service-plan.ts';
+import { type RecordedExchange, Recording, whyHarmless } from './recording.ts';
 
 const LOCAL_HOST = /^(?:127\.|0\.0\.0\.0$|\[::1\]$)|(?:^|\.)localhost$/;
+/** The content that a reader keeps in memory. */
+const LENGTH_MAX = { requests: 100_000_000, responses: 50_000_000 };
+const SHORT_BODY_LENGTH = 2_000;
+const PATH_LENGTH_MAX = 2_000;
 
 const text = z.string().catch('');
 const pairs = z.array(z.object({ name: z.string(), value: text })).catch([]);
-const content = z.object({ mimeType: text, text, params: pairs }).catch({ mimeType: '', text: '', params: [] });
+/** The reader of the file replaces base64 by `text`, or by `bytes` if it is binary. */
+const content = z
+  .object({ mimeType: text, text, params: pairs, bytes: z.instanceof(Uint8Array).optional().catch(undefined) })
+  .catch({ mimeType: '', text: '', params: [] });
 const entrySchema = z.object({
   startedDateTime: z.coerce.date().transform(Number).catch(Number.NaN),
   request: z.object({
@@ -23,46 +32,130 @@ const entrySchema = z.object({
     postData: content,
   }),
   response: z.object({ status: z.number(), headers: pairs, cookies: pairs, content, redirectURL: text }),
+  _quorate: z
+    .object({ service: z.string().optional(), calls: z.array(z.custom<Row>(isObject)) })
+    .optional()
+    .catch(undefined),
 });
 
 type HarEntry = z.output<typeof entrySchema>;
 
-/** `given` has the service of each origin. By default, the origin with the most writes is `defaultService`. */
-export function readHar(
-  items: readonly unknown[],
-  given: ReadonlyMap<string, string | undefined>,
-  defaultService: string | undefined,
-): Recording {
-  const recording = new Recording();
-  const entries = items.flatMap((item, index) => {
-    const { data, error } = entrySchema.safeParse(item);
-    if (error)
-      recording.unused.push(`${index + 1}. The entry has no valid ${error.issues[0]?.path.join('.') || 'request'}`);
-    return data === undefined ? [] : { ...data, number: index + 1 };
-  });
-  const recorded = rankOrigins(entries);
-  const origins = given.size > 0 ? given : new Map(recorded.slice(0, 1).map((origin) => [origin, defaultService]));
-  for (const origin of origins.keys()) if (!recorded.includes(origin)) failOnOrigin(origin, recorded);
-  const sites = [...origins.keys()].map((origin) => siteOf(new URL(origin)));
-  for (const entry of entries.sort((a, b) => a.startedDateTime - b.startedDateTime || 0)) {
-    const { url, method } = entry.request;
-    if (origins.has(url.origin))
-      recording.add(entry.number, requestOf(entry), responseOf(entry), origins.get(url.origin));
-    else if (given.size === 0 && isUnsafe(entry) && sites.includes(siteOf(url)))
-      recording.unused.push(
-        `${entry.number}. ${method} to ${url.origin}: the scan took ${recorded[0]} as the service; set scan.origin`,
-      );
-    else recording.ignore(`requests to ${url.host || 'no host'}`);
+interface Item extends RecordedExchange {
+  readonly origin: URL;
+  readonly startMs: number;
+  /** It came after the memory limit, and has no content. */
+  readonly isDropped: boolean;
+}
+
+/** Takes the entries one at a time, and keeps only the content that a replay can use. */
+export class HarReader {
+  private readonly given: ReadonlyMap<string, string | undefined>;
+  private readonly services: readonly string[];
+  private readonly recording: Recording;
+  private readonly items: Item[] = [];
+  private readonly lengths = { requests: 0, responses: 0 };
+  private readonly origins = new Map<string, URL>();
+  private count = 0;
+
+  /** `given` has the service of each origin. By default, the origin with the most writes is the first of `services`. */
+  constructor(given: ReadonlyMap<string, string | undefined>, services: readonly string[], uploads?: Uploads) {
+    this.given = given;
+    this.services = services;
+    this.recording = new Recording(uploads);
   }
-  return recording;
+
+  add(item: unknown): void {
+    this.count += 1;
+    const { data: entry, error } = entrySchema.safeParse(item);
+    if (entry === undefined) {
+      this.recording.unused.push(
+        `${this.count}. The entry has no valid ${error.issues[0]?.path.join('.') || 'request'}`,
+      );
+      return;
+    }
+    const { url } = entry.request;
+    const { service, calls } = entry._quorate ?? {};
+    const origin = this.origins.get(url.origin) ?? new URL(url.host === '' ? 'about:' : `${url.protocol}//${url.host}`);
+    this.origins.set(url.origin, origin);
+    const [request, response] = [requestOf(entry), responseOf(entry)];
+    const isForeign = this.given.size > 0 && !this.given.has(url.origin) && entry._quorate === undefined;
+    const isSkipped = isForeign || whyHarmless(request, response) !== undefined;
+    const isDropped = !isSkipped && !this.hasRoomFor(request, response);
+    const content = isSkipped || isDropped ? outlineOf(request, response) : { request, response: this.limit(response) };
+    this.items.push({
+      number: this.count,
+      origin,
+      startMs: entry.startedDateTime,
+      service,
+      calls,
+      isDropped,
+      ...content,
+    });
+  }
+
+  finish(): Recording {
+    const { recording, items, services } = this;
+    const recorded = rankOrigins(items);
+    // A file of quorate record names the service of each request.
+    const own = items.filter(({ calls }) => calls !== undefined);
+    const given = own.length > 0 ? new Map(own.map(({ origin, service }) => [origin.origin, service])) : this.given;
+    const origins = given.size > 0 ? given : new Map(recorded.slice(0, 1).map((origin) => [origin, services[0]]));
+    for (const [origin, service] of origins) {
+      if (!recorded.includes(origin)) failOnOrigin(origin, recorded);
+      if (service === undefined ? services.length > 0 : !services.includes(service)) failOnService(service, services);
+    }
+    const sites = [...origins.keys()].map((origin) => siteOf(new URL(origin)));
+    for (const item of items.sort((a, b) => a.startMs - b.startMs || 0)) {
+      const { number, origin: url, request } = item;
+      if (origins.has(url.origin) && item.isDropped)
+        recording.stopAt(number, `a scan takes ${LENGTH_MAX.requests / 1e6} MB of requests`);
+      else if (origins.has(url.origin)) recording.add({ ...item, service: origins.get(url.origin) });
+      else if (given.size === 0 && isUnsafe(item) && sites.includes(siteOf(url)))
+        recording.unused.push(
+          `${number}. ${request.method} to ${url.origin}: the scan took ${recorded[0]} as the service; set scan.origin`,
+        );
+      else recording.ignore(`requests to ${url.host || 'no host'}`);
+    }
+    return recording;
+  }
+
+  private hasRoomFor({ path, headers, body = '', chunks }: HttpRequest, response: HttpResponse): boolean {
+    this.lengths.requests += JSON.stringify([path, headers, response.headers]).length + (chunks?.[0] ?? body).length;
+    return this.lengths.requests <= LENGTH_MAX.requests;
+  }
+
+  /** A request that needs a token from a dropped body fails in the replay, and is then reported. */
+  private limit(response: HttpResponse): HttpResponse {
+    this.lengths.responses += response.body.length;
+    if (this.lengths.responses <= LENGTH_MAX.responses || response.body.length <= SHORT_BODY_LENGTH) return response;
+    this.recording.ignore(`long response bodies after the first ${LENGTH_MAX.responses / 1e6} MB`);
+    return { ...response, body: '' };
+  }
+}
+
+/** The parts of a skipped exchange that classify it, and its renewed cookies. */
+function outlineOf(
+  { method, path, headers: { cookie } }: HttpRequest,
+  { status, cookies, headers }: HttpResponse,
+): Pick<Item, 'request' | 'response'> {
+  return {
+    request: {
+      method,
+      path: path.slice(0, PATH_LENGTH_MAX),
+      headers: cookie && cookies.length > 0 ? { cookie } : {},
+      body: '',
+    },
+    response: { status, cookies, body: '', headers: { 'content-type': headers?.['content-type'] ?? '' } },
+  };
 }
 
 /** Analytics may send more writes than the application, so local hosts and the site of the first page come first. */
-function rankOrigins(entries: readonly HarEntry[]): string[] {
-  const web = entries.filter(({ request }) => request.url.protocol.startsWith('http'));
-  const page = web.find((entry) => !isUnsafe(entry) && entry.response.content.mimeType.includes('html')) ?? web[0];
-  const sites = [page && siteOf(page.request.url), 'localhost'];
-  return [...groupBy(web, ({ request }) => request.url.origin)]
+function rankOrigins(items: readonly Item[]): string[] {
+  const web = items.filter(({ origin }) => origin.protocol.startsWith('http'));
+  const page =
+    web.find((item) => !isUnsafe(item) && item.response.headers?.['content-type']?.includes('html')) ?? web[0];
+  const sites = [page && siteOf(page.origin), 'localhost'];
+  return [...groupBy(web, ({ origin }) => origin.origin)]
     .map(([origin, group]) => ({
       origin,
       site: sites.lastIndexOf(siteOf(new URL(origin))),
@@ -76,7 +169,7 @@ function siteOf({ hostname }: URL): string {
   return LOCAL_HOST.test(hostname) ? 'localhost' : hostname.split('.').slice(-2).join('.');
 }
 
-function isUnsafe({ request }: HarEntry): boolean {
+function isUnsafe({ request }: Item): boolean {
   return !['GET', 'HEAD', 'OPTIONS'].includes(request.method);
 }
 
@@ -86,11 +179,11 @@ function requestOf({ request: { method, url, headers: list, cookies, postData } 
   );
   if (cookies.length > 0) headers.cookie ??= cookies.map(({ name, value }) => `${name}=${value}`).join('; ');
   if (postData.mimeType !== '') headers['content-type'] ??= postData.mimeType;
-  delete headers['content-encoding'];
+  if (postData.bytes === undefined) delete headers['content-encoding'];
   const params = postData.mimeType.includes('urlencoded') ? postData.params : [];
   const body =
     postData.text || String(new URLSearchParams(params.map(({ name, value }): [string, string] => [name, value])));
-  return { method, path: url.pathname + url.search, headers, body };
+  return { method, path: url.pathname + url.search, headers, body, chunks: postData.bytes && [postData.bytes] };
 }
 
 /** Firefox joins the Set-Cookie headers with newlines. */
@@ -112,6 +205,16 @@ function headersOf(list: HarEntry['request']['headers']): Record<string, string>
   return Object.fromEntries(
     groups.map(([name, group]) => [name, group.map(({ value }) => value).join(name === 'cookie' ? '; ' : ', ')]),
   );
+}
+
+function failOnService(service: string | undefined, services: readonly string[]): never {
+  return fail('input/invalid', {
+    message: 'the recording was made with other services than the test file has',
+    path: 'recording',
+    received: service ?? 'one unnamed service',
+    expected: services.join(', ') || 'one unnamed service',
+    nextStep: 'Record it again with this test file: quorate record',
+  });
 }
 
 function failOnOrigin(origin: string, recorded: readonly string[]): never {

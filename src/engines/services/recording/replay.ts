@@ -1,10 +1,11 @@
 /** Sends the requests of a recording in order, and records what each one reads and writes. */
 
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { HttpResponse } from '../../../kernel/testbed.ts';
+import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
 import { runBackgroundWork, runClient } from '../execution/boot.ts';
 import type { Session } from '../execution/build-request.ts';
 import { buildRequest } from '../execution/build-request.ts';
+import { withMaxAge } from '../execution/cookies.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
 import { readableBody, visibleText } from '../execution/html.ts';
 import { Scheduler } from '../execution/scheduler.ts';
@@ -17,6 +18,7 @@ import { graphqlField, isSuccess } from '../oracles/success.ts';
 import type { ClientRequest, HttpAction } from '../plans/service-plan.ts';
 import { type Exchange, effectsOf, exchangesOf } from '../schedule.ts';
 import { Correlator } from './correlator.ts';
+import { toAction } from './request-fields.ts';
 import { isWriting, routeOf, type Step } from './step.ts';
 import { hasMainEffect, usageOf } from './usage.ts';
 
@@ -27,7 +29,7 @@ const NO_CHANGE: Delta = { added: [], removed: [] };
 
 /** A request with its recorded response, or one from a list, which has its own variables. */
 export type Entry = { readonly number: number } & (
-  | { readonly action: HttpAction; readonly response: HttpResponse }
+  | { readonly action: HttpAction; readonly response: HttpResponse; readonly calls?: readonly Row[] | undefined }
   | { readonly request: ClientRequest }
 );
 
@@ -39,10 +41,12 @@ export interface Replay {
   readonly silent: readonly Step[];
 }
 
-interface Sent {
+export interface Sent {
   readonly step: Step;
   readonly response: HttpResponse | undefined;
   readonly problem: string | undefined;
+  /** The stub calls of the request and of its background jobs. */
+  readonly calls: readonly Row[];
 }
 
 export class Player {
@@ -89,6 +93,23 @@ export class Player {
     return { steps, failures, silent };
   }
 
+  /** Passes on the request of a client that is being recorded, and that keeps its own cookies. */
+  async forward(number: number, request: HttpRequest, service: string | undefined): Promise<Sent> {
+    const { plan, testbed } = this.supervisor;
+    const startMs = testbed.wallMs();
+    const action = toAction({ ...request, headers: { cookie: '', ...request.headers } }, plan.uploads);
+    const { response, ...sent } = await this.send(number, { ...action, service, save: {} });
+    return {
+      ...sent,
+      response: response && { ...response, cookies: response.cookies.map((each) => withMaxAge(each, startMs)) },
+    };
+  }
+
+  /** The tables of the SQL stores, once a request has been sent. */
+  tables(): string[] {
+    return Object.keys(this.data?.tables ?? {});
+  }
+
   /** The request of the step expects the response that it got, so that it can be a part of a setup. */
   async send(number: number, request: ClientRequest): Promise<Sent> {
     const { supervisor } = this;
@@ -96,6 +117,7 @@ export class Player {
     await supervisor.probe();
     this.data ??= await readStoredData(supervisor.testbed);
     const headers = 'method' in request ? Object.values(buildRequest(request, this.session).headers) : [];
+    const earlierCalls = supervisor.testbed.calls().length;
     const fileWrites = supervisor.testbed.fileWrites();
     const scheduler = new Scheduler(supervisor, undefined, this.housekeeping);
     const { session, response, problem } = await runClient(scheduler, 'A', [request], this.session);
@@ -134,7 +156,8 @@ export class Player {
       jobs,
       work: work(),
     };
-    return { step, response, problem: isOk ? problem : `got ${describeResponse(response)}` };
+    const calls = supervisor.testbed.calls().slice(earlierCalls);
+    return { step, response, calls, problem: isOk ? problem : `got ${describeResponse(response)}` };
   }
 
   /** The changes since the last call, or undefined while a table is locked. */
@@ -157,7 +180,7 @@ export class Player {
       return { ...sent, problem: `recorded ${recorded.status}, but got ${describeResponse(live)}` };
     if (live.status >= 500)
       return { ...sent, problem: `it failed in the recording too, with ${describeResponse(live)}` };
-    correlator.learn(request, recorded, live);
+    correlator.learn(request, recorded, live, { recorded: entry.calls, live: sent.calls });
     return { ...sent, problem: undefined };
   }
 }

@@ -4,7 +4,8 @@ import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpRequest } from '../../../kernel/testbed.ts';
 import { parseCookies } from '../execution/cookies.ts';
 import { isObject } from '../oracles/success.ts';
-import type { ClientRequest, HttpAction } from '../plans/service-plan.ts';
+import type { ClientRequest, HttpAction, Uploads } from '../plans/service-plan.ts';
+import { extractUploads } from './uploads.ts';
 
 /** These describe the recorded connection or the cache of its client. */
 const DROPPED_HEADER =
@@ -26,8 +27,9 @@ export interface Field {
 /** Returns undefined to keep the value. */
 type Rewrite = (field: Field) => string | undefined;
 
-/** Escapes dollar signs, because an action expands variables. */
-export function toAction({ method, path, headers: all, body }: HttpRequest): HttpAction {
+/** Escapes dollar signs, because an action expands variables. The files of the request are added to `uploads`. */
+export function toAction(request: HttpRequest, uploads: Uploads = new Map()): HttpAction {
+  const { method, path, headers: all, body } = request;
   const escaped = (text: string): string => text.replaceAll(/\$(?!SERVICE_URL)/g, '$$$$');
   const kept = Object.entries(all).filter(
     ([name]) => !DROPPED_HEADER.test(name) && !(name === 'if-none-match' && method === 'GET'),
@@ -36,7 +38,17 @@ export function toAction({ method, path, headers: all, body }: HttpRequest): Htt
     kept.map(([name, value]) => [name, escaped(name === 'referer' ? value.replace(/\?.*/, '') : value)]),
   );
   const action = { method, path: escaped(path), headers };
-  if (!body) return action;
+  const upload = extractUploads(request, uploads);
+  if (upload?.multipart !== undefined) {
+    delete headers['content-type'];
+    const multipart = upload.multipart.map(({ text, filename, ...part }) => ({
+      ...part,
+      text: text && escaped(text),
+      filename: filename && escaped(filename),
+    }));
+    return { ...action, multipart };
+  }
+  if (upload !== undefined || !body) return { ...action, ...upload };
   const type = headers['content-type'] ?? '';
   // A number with this many digits would lose precision.
   const json = /[:,[]\s*-?\d{16}/.test(body) ? body : jsonOrText(body);
@@ -52,7 +64,7 @@ export function toAction({ method, path, headers: all, body }: HttpRequest): Htt
 }
 
 export function rewriteFields<Action extends HttpAction>(action: Action, rewrite: Rewrite): Action {
-  const { cookies, json, form, body } = action;
+  const { cookies, json, form, body, multipart } = action;
   const [path = '', query = ''] = action.path.split(/(\?.*)/s);
   const embedded = (text: string, place: Field['place']): string =>
     text.replace(EMBEDDED_FIELD, (value, ...names) => rewrite({ place, name: names.find(Boolean), value }) ?? value);
@@ -69,6 +81,10 @@ export function rewriteFields<Action extends HttpAction>(action: Action, rewrite
     json: json && mapJson(json, '', inBody),
     form: form && mapValues(form, (name, value) => inBody({ place: 'body', name, value }) ?? value),
     body: body && embedded(body, 'body'),
+    multipart: multipart?.map(({ text, ...part }) => ({
+      ...part,
+      text: text && (inBody({ place: 'body', name: part.name, value: text }) ?? text),
+    })),
   };
 }
 
@@ -79,7 +95,7 @@ export function rewriteTexts(request: ClientRequest, rewrite: Rewrite): ClientRe
     rewrite({ place, name, value }) ?? value;
   const http = 'message' in request ? { ...request, method: '', path: '', headers: request.message.headers } : request;
   // An outer text is rewritten before the fields that it contains, which then need a second pass.
-  const { path, headers, cookies, json, form, body } = rewriteFields<HttpAction>(
+  const { path, headers, cookies, json, form, body, multipart } = rewriteFields<HttpAction>(
     rewriteFields<HttpAction>(http, rewrite),
     rewrite,
   );
@@ -97,6 +113,7 @@ export function rewriteTexts(request: ClientRequest, rewrite: Rewrite): ClientRe
     ...content,
     cookies,
     form,
+    multipart,
     path: path.replaceAll(/(?<=[?&](?:([^=&]*)=|(?=[^=&]*(?:&|$))))[^&]+/g, (value, name = 'query') =>
       whole('query', name, value),
     ),
