@@ -1,16 +1,14 @@
 /** Replays a recording, says what it covers, and derives its cases. */
-import { subjectsOf } from '../../../src/engines/services/oracles/outcome.ts';
 import { planCases } from '../../../src/engines/services/plans/cases.ts';
 import type { ClientRequest } from '../../../src/engines/services/plans/service-plan.ts';
 import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
 import type { Player } from '../../../src/engines/services/recording/replay.ts';
-import { isGet, type Step } from '../../../src/engines/services/recording/step.ts';
 import { usageOf } from '../../../src/engines/services/recording/usage.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
-import { effectsOf } from '../../../src/engines/services/schedule.ts';
-import { formatList } from '../../../src/kernel/format.ts';
+import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import type { IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
+import { coverageOf, describeGaps, describeWrite } from './coverage.ts';
 import { type RecordingInput, replayRecording } from './replay-recording.ts';
 import type { ScanResult } from './report.ts';
 
@@ -24,7 +22,7 @@ export interface PlanContext {
 }
 
 export interface ScanPlan extends Pick<ScanOptions<never>, 'plan' | 'cases'> {
-  readonly replay: Pick<ScanResult, 'steps' | 'notReplayed' | 'ignored'>;
+  readonly replay: Pick<ScanResult, 'steps' | 'notReplayed' | 'ignored' | 'coverage' | 'planDigest'>;
 }
 
 export async function planScan(
@@ -32,7 +30,7 @@ export async function planScan(
   { plan, faults }: Pick<ScanOptions<never>, 'plan' | 'faults'>,
   { testbeds, detector, openPlayer, onRequests, notice }: PlanContext,
 ): Promise<ScanPlan> {
-  const { steps, failures, silent, ignored } = await replayRecording(input, testbeds, openPlayer, onRequests);
+  const { steps, failures, silent, ignored, player } = await replayRecording(input, testbeds, openPlayer, onRequests);
   const [names, usage] = [nameOperations(steps, detector), usageOf(steps)];
   const cases = planCases(steps, {
     names,
@@ -50,17 +48,17 @@ export async function planScan(
         `${step.number}. ${names.get(step)}: it changed nothing; if that is right, give it its status or expect`,
     ),
   ];
-  for (const step of steps.filter((each) => !isGet(each)))
-    notice(
-      `${step.number}. ${names.get(step)}: ${step.status ?? 'done'}, changed ${formatList(changedTargets(step)) || 'nothing'}.`,
-    );
-  return { plan: { ...plan, usage }, cases, replay: { steps, notReplayed, ignored: [...ignored] } };
-}
-
-function changedTargets(step: Step): string[] {
-  return [
-    ...subjectsOf(step.delta),
-    ...(step.writesFiles ? ['files'] : []),
-    ...new Set(effectsOf(step.work).flatMap(({ isStubCall, target }) => (isStubCall ? target : []))),
-  ];
+  const coverage = coverageOf(
+    steps,
+    (step) => names.get(step) ?? '',
+    player.tables(),
+    await input.operations?.(player),
+  );
+  for (const line of [...coverage.writes.map(describeWrite), ...describeGaps(coverage)]) notice(line);
+  const planDigest = fingerprint(cases.map(({ first, name }) => [first.number, name]));
+  return {
+    plan: { ...plan, usage },
+    cases,
+    replay: { steps, notReplayed, ignored: [...ignored], coverage, planDigest },
+  };
 }

@@ -6,8 +6,9 @@ import { singleStepNotes } from '../../../src/engines/services/oracles/vacuity.t
 import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
 import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
-import type { Occurrence, ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
+import type { Finding, Occurrence, ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { emptyProgress } from '../../../src/engines/services/scan/scan-record.ts';
+import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
@@ -23,7 +24,7 @@ import {
 import type { TestReport } from '../../testing/schema.ts';
 import { describeNote } from '../report/describe-violation.ts';
 import type { SavedFinding } from './save-finding.ts';
-import type { ScanDetails } from './schema.ts';
+import type { ScanCoverage, ScanDetails } from './schema.ts';
 import type { Selection } from './select-cases.ts';
 
 const ASSUMPTIONS = [
@@ -38,6 +39,9 @@ export interface ScanResult extends Selection {
   steps: readonly Step[];
   notReplayed: string[];
   ignored: string[];
+  coverage?: ScanCoverage | undefined;
+  /** Covers the cases of all shards. */
+  planDigest?: string;
   progress?: ScanProgress<SavedFinding> | undefined;
   /** A sentence that says why the scan ended early. */
   obstacle?: string | undefined;
@@ -52,6 +56,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
   const isWhole = (result.obstacle ?? result.only ?? result.shard) === undefined;
   const stale = isWhole ? accepted.filter((id) => !scan.accepted.includes(id)) : [];
   const notes = [
+    describeGaps(scan.coverage),
     ...singleStepNotes(result.progress?.singleSteps ?? []),
     scan.notes.length > 0 ? `${plural(scan.notes.length, 'note')} would fail only a strict scan.` : '',
     scan.accepted.length > 0 ? `${plural(scan.accepted.length, 'accepted finding')} occurred.` : '',
@@ -62,7 +67,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
   ];
   return {
     ...withNotes(verdictOf(result, scan, escapes), notes),
-    scan,
+    scan: result.shard === undefined ? scan : { ...scan, shard: shardOf(result, scan, escapes) },
     evidence: [],
     assumptions: ASSUMPTIONS,
     references: [],
@@ -70,9 +75,18 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
       findings.length === 0
         ? []
         : [
-            'After a fix, run the saved test of the finding. To accept a finding, list its id under scan.accepted in the test file.',
+            'After a fix, run the saved test of the finding, or all of them with quorate test quorate-findings. To accept a finding, list its id under scan.accepted in the test file.',
           ],
   };
+}
+
+export function describeGaps(coverage: ScanCoverage | undefined): string {
+  const { unwritten_tables: tables = [], missing_operations: operations = [] } = coverage ?? {};
+  const gaps = [
+    ...(tables.length > 0 ? [`wrote nothing to ${plural(tables.length, 'table')}`] : []),
+    ...(operations.length > 0 ? [`lacks ${plural(operations.length, 'writing operation')} of scan.openapi`] : []),
+  ];
+  return gaps.length === 0 ? '' : `The recording ${gaps.join(', and ')}.`;
 }
 
 function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails {
@@ -80,14 +94,12 @@ function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails
   const idOf = ({ symptom, subject }: Occurrence): string => findingId(symptom.kind, subject, [symptom]);
   const broad = progress.accepted.filter(({ id, symptom }) => !covers(id, symptom));
   return {
-    findings: progress.findings
-      .toSorted((a, b) => a.rank - b.rank || b.cases.length - a.cases.length)
-      .map(({ kind, subject, symptoms, cases, details }) => ({
-        id: findingId(kind, subject, symptoms),
-        kind,
-        requests: cases,
-        ...details,
-      })),
+    findings: rankedFindings(result).map(({ kind, subject, symptoms, cases, details }) => ({
+      id: findingId(kind, subject, symptoms),
+      kind,
+      requests: cases,
+      ...details,
+    })),
     accepted: accepted.filter((id) => progress.accepted.some((each) => each.id === id)),
     broad_ids: [...groupBy(broad, ({ id }) => id)].map(([id, group]) => ({
       id,
@@ -95,6 +107,7 @@ function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails
       narrower: group.map(idOf),
     })),
     notes: progress.notes.map((note) => `${note.case}: ${describeNote(note.reason, note.violation)} [${idOf(note)}]`),
+    ...(result.coverage && { coverage: result.coverage }),
     not_compared: [
       ...progress.inexact.random.toSorted(),
       ...progress.inexact.time.toSorted().map((field) => `${field} (time)`),
@@ -106,12 +119,32 @@ function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails
   };
 }
 
-/** The stubs and stores of the test file that a whole scan never used. */
-function unusedTargets({ plan: { testbed }, steps, progress, only, shard }: ScanResult): UnusedInput[] {
+function rankedFindings({ progress }: ScanResult): Finding<SavedFinding>[] {
+  return (progress?.findings ?? []).toSorted((a, b) => a.rank - b.rank || b.cases.length - a.cases.length);
+}
+
+function shardOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[]): ScanDetails['shard'] {
+  return {
+    plan: result.planDigest ?? '',
+    passed: verdictOf(result, scan, escapes, false).verdict === 'holds',
+    causes: rankedFindings(result).map(({ kind, subject, rank, keys, read }) => ({
+      prefix: findingId(kind, subject, []),
+      rank,
+      keys: [...keys, ...(read === undefined ? [] : [{ read }])].map(fingerprint),
+    })),
+    unused: result.only === undefined ? idleTargets(result) : [],
+  };
+}
+
+/** The stubs and stores of the test file that the scan never used. */
+function idleTargets({ plan: { testbed }, steps, progress }: ScanResult): string[] {
   const used = [...(progress?.targets ?? []), ...steps.flatMap(({ work }) => work.map(({ target }) => target))];
   const stores = Object.keys(testbed.stores).filter((name) => testbed.stores[name]?.isExposed);
-  const idle = [...Object.keys(testbed.stubs), ...stores].filter((name) => !used.includes(name));
-  if (idle.length === 0 || (only ?? shard) !== undefined) return [];
+  return [...Object.keys(testbed.stubs), ...stores].filter((name) => !used.includes(name));
+}
+
+export function unusedTargets(idle: readonly string[]): UnusedInput[] {
+  if (idle.length === 0) return [];
   return [
     {
       what: `No request or job used ${formatList(idle)}`,
@@ -120,10 +153,11 @@ function unusedTargets({ plan: { testbed }, steps, progress, only, shard }: Scan
   ];
 }
 
-function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[]): Verdict {
+function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[], needsCase = true): Verdict {
   const { plan, steps, progress, obstacle, only, shard } = result;
   const { inapplicable = 0, schedules = 0, faults = 0 } = progress ?? {};
   const [cases = 0, finished = 0] = [progress?.cases.length, progress?.finished.length];
+  const idle = unusedTargets((only ?? shard) === undefined ? idleTargets(result) : []);
   const writes = steps.filter(isWriting).length;
   const exercised = {
     requests: steps.length,
@@ -151,10 +185,7 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
   const [first] = scan.findings;
   if (first !== undefined) {
     const summary = `${plural(scan.findings.length, 'new finding')}; the most severe is in ${first.requests[0]}.`;
-    return withNotes(violated({ ...evidence, summary }), [
-      ...notes,
-      obstacle ?? unusedTargets(result).map(describeUnused).join(''),
-    ]);
+    return withNotes(violated({ ...evidence, summary }), [...notes, obstacle ?? idle.map(describeUnused).join('')]);
   }
   if (obstacle !== undefined) return withNotes(unknown({ ...evidence, summary: obstacle }), notes);
   const hasWrite = {
@@ -163,7 +194,7 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
     remedy: 'record a session that changes data',
   };
   const hasCase = {
-    isMet: writes === 0 || exercised.cases > 0,
+    isMet: !needsCase || writes === 0 || exercised.cases > 0,
     missing: 'No case applied',
     remedy: shard === undefined ? 'record an HTTP request that changes data' : 'use fewer shards',
   };
@@ -174,7 +205,7 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
       ...evidence,
       summary,
       requires: [hasWrite, hasCase, ...escapeRequirements(escapes)],
-      unused: [...unused, ...unusedTargets(result)],
+      unused: [...unused, ...idle],
     }),
     [extent],
   );

@@ -13,6 +13,7 @@ import { withNotes } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import type { TestContext } from '../../testing/context.ts';
 import { testRequestSchema } from '../../testing/schema.ts';
+import { withEnvironment } from '../file/load-environment.ts';
 import { loadPlan } from '../file/load-plan.ts';
 import { rethrowWithField } from '../file/refused-command.ts';
 import { EXAMPLE } from '../file/reject-field.ts';
@@ -22,6 +23,7 @@ import { TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
 import { SavedSearch } from '../saved-search.ts';
 import type { ServiceRequest } from '../schema.ts';
 import { faultDeviations, parseShard } from '../service-test.ts';
+import { loadOpenApi } from './coverage.ts';
 import { loadRecording, USAGE } from './load-recording.ts';
 import type { ScanReport } from './report.ts';
 import type { SavedFinding } from './save-finding.ts';
@@ -43,10 +45,11 @@ const ARGUMENTS = [
 ];
 const TEST_KEYS = ['actions', 'never', 'finally', 'finding'];
 
-export async function runScan(source: TestFile, request: ServiceRequest, context: TestContext): Promise<ScanReport> {
+export async function runScan(given: TestFile, request: ServiceRequest, context: TestContext): Promise<ScanReport> {
   const { programs, checkpoints, outputPaths = [], providedArguments = [] } = context;
   const { testbeds: services, servers } = programs;
   invariant(services !== undefined && servers !== undefined, 'a call that can read a test file can open testbeds');
+  const source = await withEnvironment(given, servers);
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
   const faults = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
@@ -58,8 +61,9 @@ export async function runScan(source: TestFile, request: ServiceRequest, context
     services,
     faults.length > 0,
   );
-  const recording = await loadRecording(argument, file, plan.testbed, services);
+  const recording = await loadRecording(argument, file, plan, services);
   if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
+  const operations = await loadOpenApi(file, source.directory, services);
   const slot = checkpoints?.slot(
     JSON.stringify([
       'service scan 1',
@@ -72,7 +76,7 @@ export async function runScan(source: TestFile, request: ServiceRequest, context
   const saved =
     slot &&
     (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, (earlierOutputs) => ({
-      ...services.projectState(source.name, [...earlierOutputs, ...outputPaths]),
+      ...services.projectState(source.environment, [...earlierOutputs, ...outputPaths]),
       file: fingerprint(JSON.stringify([source.document, recording])),
       faults: faults.join(),
     })));
@@ -99,12 +103,15 @@ export async function runScan(source: TestFile, request: ServiceRequest, context
   const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
   try {
     const session = new ScanSession(
-      { ...settings, source: { ...source, document }, writeFile: servers.writeFile.bind(servers) },
+      { ...settings, source: { ...source, document, own: given }, writeFile: servers.writeFile.bind(servers) },
       testbeds,
       context,
     );
     const notes = unused.length === 0 ? [] : [`${formatList(unused)} had no effect on the scan.`];
-    return withNotes(await session.run(recording), [...notes, ...isolationNotes(testbeds)]);
+    return withNotes(await session.run({ recording, operations, uploads: plan.uploads }), [
+      ...notes,
+      ...isolationNotes(testbeds),
+    ]);
   } catch (error) {
     throw explainError(error, testbeds);
   } finally {
@@ -113,7 +120,7 @@ export async function runScan(source: TestFile, request: ServiceRequest, context
 }
 
 /** The placeholders give the plan two replicas, and a database for the checks on outside calls. */
-async function loadEnvironment(
+export async function loadEnvironment(
   file: ServiceFile,
   directory: string,
   services: TestbedServices,

@@ -1,4 +1,4 @@
-/** Describes a finding, and saves it beside the test file as an ordinary test with its scenario. */
+/** Describes a finding, and saves it in the folder of the findings as an ordinary test with its scenario. */
 import { stringify } from 'yaml';
 import { Counter } from '../../../src/engines/services/counter.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
@@ -7,7 +7,12 @@ import { MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
 import { noteOf } from '../../../src/engines/services/oracles/notes.ts';
 import { subjectOf } from '../../../src/engines/services/oracles/outcome.ts';
 import { differencesOf } from '../../../src/engines/services/oracles/violation.ts';
-import type { ClientRequest } from '../../../src/engines/services/plans/service-plan.ts';
+import {
+  type ClientRequest,
+  FINDINGS_FOLDER,
+  type Uploads,
+  uploadsOf,
+} from '../../../src/engines/services/plans/service-plan.ts';
 import type { OpaqueValue } from '../../../src/engines/services/recording/secrets.ts';
 import { basicCredentials, type OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { variablesOf } from '../../../src/engines/services/recording/step.ts';
@@ -18,6 +23,8 @@ import { itemAt } from '../../../src/kernel/invariant.ts';
 import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import type { ServerServices, TestFile } from '../../../src/kernel/server-services.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
+import { type ResolvedFile, uninheritedKeys } from '../file/load-environment.ts';
+import { multipartOf } from '../file/load-uploads.ts';
 import type { ServiceFile } from '../file/service-file-schema.ts';
 import { rowsOf } from '../report/describe-violation.ts';
 import { explainRun } from '../report/explain-run.ts';
@@ -30,8 +37,8 @@ const ROW_LENGTH_MAX = 300;
 const TWO_REPLICAS = ' This schedule needs two processes: if only one is deployed, set replicas: 1.';
 
 export interface Destination {
-  /** Its document has only the environment and the setup. */
-  readonly source: TestFile;
+  /** Its document has only the environment and the setup. `own` is the file as written. */
+  readonly source: ResolvedFile & { readonly own: TestFile };
   readonly mask: Mask;
   readonly values: OpaqueValues;
   readonly placeholders: ReadonlySet<string>;
@@ -60,13 +67,13 @@ export function saveTest(
   evidence: Evidence & Partial<Reduction>,
   destination: Destination,
 ): SavedTest {
-  const { source, values, placeholders, writeFile } = destination;
+  const { source, values, placeholders } = destination;
   const { plan, run, isComplete: reduced = false } = evidence;
   const {
     setup: ownSetup = [],
     secrets: ownSecrets = [],
-    ...environment
-  } = source.document as Partial<Pick<ServiceFile, 'setup' | 'secrets'>>;
+    ...settings
+  } = uninheritedKeys(source.document as object) as Partial<Pick<ServiceFile, 'setup' | 'secrets'>>;
   const setup = [...plan.setup.slice(ownSetup.length), ...(plan.prelude ?? [])];
   const requests = [...setup, ...plan.actions.flatMap((action) => action.requests)];
   const recorded = values
@@ -92,7 +99,8 @@ export function saveTest(
   const isSecret = (text: string): boolean => references.has(text) || mask(text) !== text;
   const test = {
     description: describeViolation(maskDeep(run, mask), plan.checks),
-    ...environment,
+    ...environmentOf(source),
+    ...settings,
     ...(secrets.length > 0 && { secrets }),
     depth: 'quick',
     retry: plan.retry,
@@ -100,30 +108,52 @@ export function saveTest(
     actions: plan.actions.map(({ requests: all }) => (all.length === 1 ? written(itemAt(all, 0)) : all.map(written))),
     ...oracleOf(evidence, isSecret),
   };
+  const uploads = requests.flatMap(uploadsOf).filter((path) => path.startsWith(`${FINDINGS_FOLDER}/`));
   const kept = [
     ...requests
       .flatMap((request) => ('headers' in request ? Object.keys(request.headers) : []))
       .map((name) => `header ${name}`),
+    ...uploads.map((path) => `upload ${path}`),
     ...recorded.filter(({ text }) => !references.has(text)).map(({ field }) => `${field.place} ${field.name}`),
   ];
-  const saved = { secrets: secrets.map(nameOf), kept: [...new Set(kept)], reduced };
+  const files = writeFiles(findingId(symptom.kind, subject, [symptom]), destination, {
+    test,
+    scenario: toScenario(maskDeep(portable(run.schedule), mask)),
+    uploads: new Map([...(plan.uploads ?? [])].filter(([path]) => uploads.includes(path))),
+  });
+  return { secrets: secrets.map(nameOf), kept: [...new Set(kept)], reduced, ...files };
+}
 
-  const folder = /\.(?:ya?ml|json)$/i.test(source.name) ? source.name.replace(/[^/]*$/, '') : `${source.name}/`;
-  const name = `quorate-finding-${findingId(symptom.kind, subject, [symptom])}`;
-  const write = (file: string, document: object): string => {
-    writeFile(source.directory, file, stringify(document, { aliasDuplicateObjects: false, lineWidth: 0 }));
+/** An environment cannot have one of its own, so the test repeats the keys by which the scanned file differs from it. */
+function environmentOf({ environment, document, own }: Destination['source']): object {
+  const uninherited = uninheritedKeys(document as object);
+  const isOverride = (key: string): boolean =>
+    'environment' in Object(own.document) && key in Object(own.document) && !(key in uninherited);
+  return {
+    environment: `../${environment.replace(/.*\//s, '')}`,
+    ...Object.fromEntries(Object.entries(document as object).filter(([key]) => isOverride(key))),
+  };
+}
+
+function writeFiles(
+  id: string,
+  { source: { name, directory, own }, writeFile }: Destination,
+  { test, scenario, uploads }: { readonly test: object; readonly scenario: object; readonly uploads: Uploads },
+): Pick<SavedTest, 'test_file' | 'scenario_file'> {
+  const named = /\.(?:ya?ml|json)$/i.test(name) ? name.replace(/[^/]*$/, '') : `${name}/`;
+  const folder = directory === own.directory ? named : `${directory}/`;
+  const write = (suffix: string, document: object): string => {
+    const file = `${FINDINGS_FOLDER}/${id}${suffix}`;
+    writeFile(directory, file, stringify(document, { aliasDuplicateObjects: false, lineWidth: 0 }));
     return folder + file;
   };
   try {
-    const file = write(`${name}.yaml`, test);
-    return {
-      ...saved,
-      test_file: file,
-      scenario_file: write(`${name}.scenario.yaml`, { file, ...toScenario(maskDeep(portable(run.schedule), mask)) }),
-    };
+    for (const [path, content] of uploads) writeFile(directory, path, content);
+    const file = write('.yaml', test);
+    return { test_file: file, scenario_file: write('.scenario.yaml', { file, ...scenario }) };
   } catch {
     // A read-only folder must not hide the finding.
-    return saved;
+    return {};
   }
 }
 
@@ -171,10 +201,12 @@ function fileRequestOf({ save, waitMs, ...request }: ClientRequest): object {
     const { message, ...content } = request;
     return { publish: message.fields, headers: message.headers, ...content, ...common };
   }
-  const { method, path, headers, ...rest } = request;
+  const { method, path, headers, multipart, bodyFile, ...rest } = request;
   return {
     [method.toLowerCase()]: path,
     ...(Object.keys(headers).length > 0 && { headers }),
+    multipart: multipart && multipartOf(multipart),
+    body_file: bodyFile,
     ...rest,
     ...common,
   };

@@ -20,6 +20,36 @@ const finding = z.object({
   reduced: z.boolean().describe('Whether that test has only what the failure needs.'),
 });
 
+const coverage = z.object({
+  writes: z
+    .array(
+      z.object({
+        number: z.int().describe('The position in the recording.'),
+        operation: z.string().describe('The route.'),
+        status: z.int().nullable().describe('The HTTP status in the replay.'),
+        changed: lines.describe('The tables, keys and stubs that it changed.'),
+      }),
+    )
+    .describe('The replayed requests, except those that only read with GET.'),
+  unwritten_tables: lines.describe('The SQL tables that no request changed.'),
+  missing_operations: lines.optional().describe('The writing operations of scan.openapi without a successful request.'),
+});
+
+const shard = z.object({
+  plan: z.string().describe('Equal for the shards that divide the same cases.'),
+  passed: z.boolean().describe('The verdict is holds, or would be if one of its cases had applied.'),
+  causes: z
+    .array(
+      z.object({
+        prefix: z.string().describe('The id without its hashes.'),
+        rank: z.number().describe('Lower is more severe.'),
+        keys: lines.describe('Findings with a common key have one cause.'),
+      }),
+    )
+    .describe('One for each finding.'),
+  unused: lines.describe('The stubs and stores that this shard did not use.'),
+});
+
 export const scanSchema = z.object({
   findings: z.array(finding).describe('The new findings, the most severe first.'),
   accepted: lines.describe('The accepted findings that occurred.'),
@@ -33,6 +63,8 @@ export const scanSchema = z.object({
     )
     .describe('The accepted ids that cover every caller of a statement.'),
   notes: lines.describe('The anomalies that are probably harmless. They are findings with strict.'),
+  coverage: coverage.optional().describe('What the recording covers; absent if the replay did not finish.'),
+  shard: shard.optional().describe('What quorate sweep needs to merge this shard with the others.'),
   not_compared: lines.describe('The fields with random values, and the times, which have a tolerance.'),
   not_reached: lines.describe('The cases that a stopped scan did not finish.'),
   not_replayed: lines.describe('The requests that did not behave as recorded.'),
@@ -41,4 +73,5 @@ export const scanSchema = z.object({
 });
 
 export type ScanFinding = z.output<typeof finding>;
+export type ScanCoverage = z.output<typeof coverage>;
 export type ScanDetails = z.output<typeof scanSchema>;

@@ -21,11 +21,14 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
     broad_ids: broad,
     not_reached: notReached,
     not_compared: notCompared,
+    coverage,
   } = scan as ScanDetails;
   const inner = narrower(page);
   const section = (heading: string, lines: readonly string[]): Section[] =>
     lines.length === 0 ? [] : [{ lines: [page.paint('heading', heading), ...indented(lines)] }];
   const list = (items: readonly string[]): string[] => bullets(shorten(items, ITEMS_MAX.list), inner);
+  const names = (items: readonly string[]): string[] =>
+    items.length === 0 ? [] : wrapText(shorten(items, ITEMS_MAX.list).join(', '), inner.columns);
   return joinSections([
     ...resultSections({ summary, verdict }, page),
     ...findings.flatMap((finding, index) => section(`${index + 1}. ${finding.id}`, findingLines(finding, inner))),
@@ -35,12 +38,11 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
     ),
     ...section('Not reached', list(notReached)),
     ...section('Not replayed', list(notReplayed)),
+    ...section('Tables that no request wrote', names(coverage?.unwritten_tables ?? [])),
+    ...section('Operations that the recording lacks', list(coverage?.missing_operations ?? [])),
     ...section('Undecided', list(undecided)),
     ...section('Ignored', list(ignored)),
-    ...section(
-      'Not compared exactly',
-      notCompared.length === 0 ? [] : wrapText(shorten(notCompared, ITEMS_MAX.list).join(', '), inner.columns),
-    ),
+    ...section('Not compared exactly', names(notCompared)),
     ...resultSections({ next_steps }, page),
   ]);
 }
