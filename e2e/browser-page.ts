@@ -4,7 +4,7 @@ import type { Browser } from './browser.ts';
 import { expectThat } from './check.ts';
 
 const evaluated = z.looseObject({
-  result: z.looseObject({ value: z.unknown() }),
+  result: z.looseObject({ value: z.unknown().optional() }),
   exceptionDetails: z.looseObject({ text: z.string() }).optional(),
 });
 /** Keys need these extra fields to trigger the browser's default action. */
@@ -38,12 +38,23 @@ export class BrowserPage {
     for (const domain of ['Page', 'Runtime', 'Log']) await page.send(`${domain}.enable`);
     await page.send('Performance.enable', { timeDomain: 'threadTicks' });
     await page.send('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: false });
-    const loaded = new Promise<void>((resolve) => {
-      browser.onEvent(({ method }) => method === 'Page.loadEventFired' && resolve());
-    });
-    await page.send('Page.navigate', { url });
-    await loaded;
+    await page.goTo(url);
     return page;
+  }
+
+  goTo(url: string): Promise<void> {
+    return this.load(() => this.send('Page.navigate', { url }));
+  }
+
+  /** Clicks a button that submits its form, and waits for the next page. */
+  submit(selector: string): Promise<void> {
+    return this.load(() => this.dispatchClick(selector));
+  }
+
+  async chooseFile(selector: string, path: string): Promise<void> {
+    const expression = `document.querySelector(${JSON.stringify(selector)})`;
+    const { result } = evaluated.parse(await this.send('Runtime.evaluate', { expression }));
+    await this.send('DOM.setFileInputFiles', { objectId: result.objectId, files: [path] });
   }
 
   /** Evaluates a JavaScript expression and awaits its value. */
@@ -57,10 +68,7 @@ export class BrowserPage {
 
   /** Clicks the center of an element. */
   async click(selector: string): Promise<void> {
-    const at = await this.centerOf(selector);
-    for (const type of ['mousePressed', 'mouseReleased']) {
-      await this.send('Input.dispatchMouseEvent', { type, ...at, button: 'left', clickCount: 1 });
-    }
+    await this.dispatchClick(selector);
     await this.nextFrame();
   }
 
@@ -103,6 +111,21 @@ export class BrowserPage {
   async screenshot(): Promise<Buffer> {
     const response = await this.send('Page.captureScreenshot', { format: 'png' });
     return Buffer.from(z.object({ data: z.string() }).parse(response).data, 'base64');
+  }
+
+  private async load(navigate: () => Promise<unknown>): Promise<void> {
+    const loaded = new Promise<void>((resolve) => {
+      this.browser.onEvent(({ method }) => method === 'Page.loadEventFired' && resolve());
+    });
+    await navigate();
+    await loaded;
+  }
+
+  private async dispatchClick(selector: string): Promise<void> {
+    const at = await this.centerOf(selector);
+    for (const type of ['mousePressed', 'mouseReleased']) {
+      await this.send('Input.dispatchMouseEvent', { type, ...at, button: 'left', clickCount: 1 });
+    }
   }
 
   private async centerOf(selector: string): Promise<z.infer<typeof point>> {

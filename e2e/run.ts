@@ -25,6 +25,7 @@ import { installPackages } from './install-packages.ts';
 import { outboxChecks } from './outbox.ts';
 import { packageChecks } from './packages.ts';
 import { productChecks } from './products.ts';
+import { recordChecks } from './record.ts';
 import { recorderChecks } from './recorders.ts';
 import { recoveryChecks } from './recovery.ts';
 import { retryTargetChecks } from './retry-targets.ts';
@@ -91,6 +92,7 @@ async function main(scratch: string): Promise<number> {
     ...packageChecks(context),
     ...historyPageChecks(context),
     ...diagramChecks(context),
+    ...recordChecks(context),
   ];
   const selected =
     name === '' ? checks.filter(({ isOptIn }) => isOptIn !== true) : filterChecks(checks, name === 'all' ? '' : name);

@@ -21,6 +21,7 @@ import { addExampleCommand } from './commands/example.ts';
 import { addInitCommand } from './commands/init.ts';
 import { addLogsCommand } from './commands/logs.ts';
 import { addMaelstromCommand } from './commands/maelstrom.ts';
+import { addRecordCommand } from './commands/record.ts';
 import { addScanCommand } from './commands/scan.ts';
 import { addServeCommand } from './commands/serve.ts';
 import { addSetupCommand } from './commands/setup.ts';
@@ -90,8 +91,9 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addDoctorCommand(program, session);
   program.commandsGroup('Test your code:');
   addInitCommand(program, cli);
-  addTestCommand(program, session);
+  addRecordCommand(program, session);
   addScanCommand(program, session);
+  addTestCommand(program, session);
   addCheckCommand(program, session);
   addMaelstromCommand(program, session);
   program.commandsGroup('Check a design:');
@@ -118,6 +120,8 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   return program.addHelpText(
     'after',
     examples([
+      ['quorate example vouchers', 'copy a web service with a race to ./vouchers'],
+      ['quorate test vouchers/quorate.yaml', 'find the race; in your own service, start with quorate init'],
       ['quorate example raft', 'copy a Raft node with a bug to ./raft'],
       ['quorate test raft/raft.mjs', 'find the bug in deterministic simulation'],
       ['quorate solve consensus --nodes 5 --failures 2', 'recommend a protocol and settings, with failure scenarios'],
