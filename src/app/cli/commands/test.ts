@@ -1,10 +1,12 @@
 /** `quorate test`: tests the user's program with fault injection, using the tool `test_implementation`. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
+import { fail } from '../../../kernel/failure.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
+import { isDirectory } from '../../../runtime/files/find-program.ts';
 import { inputSchemaOf, type JsonSchema } from '../../../runtime/registry/json-schema.ts';
 import type { CommandContext } from '../context.ts';
 import { addCommand, type Examples } from '../help.ts';
@@ -13,6 +15,7 @@ import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { loadReplayInput, TARGET_FIELDS } from '../input/replay-input.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { renderTestRunJunit } from '../render/test-run-junit.ts';
+import type { Suite } from '../suite/find-tests.ts';
 import { type FileFlags, type OutputFile, outputFiles, writeOutputFiles, writeText } from './output-files.ts';
 import { restoreResult } from './restore-result.ts';
 import { runCall } from './run-call.ts';
@@ -79,26 +82,31 @@ interface TestFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
 
 const TEST_FILE_DEFAULT = 'quorate.yaml';
 
+/** These flags read or write the result of one test. */
+const SINGLE_TEST_FLAGS = ['scenario', 'replay', 'save', 'trace', 'detailed', ...Object.keys(FILES)];
+
 const DESCRIPTION =
-  'Runs your program as a cluster, injects faults while clients use it, and reports which guarantee ' +
-  'was violated, and by which steps. The program is a node that implements the Maelstrom protocol: one JSON message per line on ' +
+  'Runs your program with fault injection, and reports which guarantee was violated, and by which steps.\n\n' +
+  'A test file, quorate.yaml, describes a web service with PostgreSQL, MariaDB, SQLite, MongoDB, Redis, RabbitMQ, Kafka and stubs. ' +
+  'The search reorders its round trips, loses responses, and pauses and kills its processes. quorate init drafts the file. ' +
+  'Several files, or a folder such as quorate-findings, run one after another.\n\n' +
+  'A program runs as a cluster. It is a node that implements the Maelstrom protocol: one JSON message per line on ' +
   'standard input and output. Put -- before the program if it takes options.\n\n' +
   'JavaScript, TypeScript, Go and Python nodes run unchanged in deterministic simulation, which searches many fault schedules. A failure is ' +
   'shrunk and saved as a scenario file, which --scenario runs again. Other programs and servers run in real time, with one schedule: ' +
   'leader-churn,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run. ' +
   '--scenario works there too, except for the steps elect and timeout, power loss on nodes, and steps on single messages between servers.\n\n' +
-  'A test file, quorate.yaml, can describe a web service with PostgreSQL, MariaDB, Redis and HTTP stubs. The search then reorders its round trips, loses responses, and pauses and kills its processes; quorate example payments has one.\n\n' +
-  'It can instead describe real servers, their client and their faults. Each server gets a network namespace where Linux allows it. A test file can also give Maelstrom nodes several roles, spare nodes and a command to upgrade to.\n\n' +
+  'A test file can instead describe real servers, their client and their faults. Each server gets a network namespace where Linux allows it. A test file can also give Maelstrom nodes several roles, spare nodes and a command to upgrade to.\n\n' +
   'With a command and a recovery check, it tests crash consistency at every file operation; quorate example crash has one.\n\n' +
   'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
 
 const EXAMPLES: Examples = [
+  ['quorate example payments && cd payments && npm install && quorate test', 'find a double charge in a web service'],
   ['quorate test examples/raft/raft.mjs --save failing.yaml', 'search for bugs in a key-value store'],
   [
     'quorate test --scenario failing.yaml --trace step=2',
     'run the failing schedule, and show the messages of one step',
   ],
-  ['quorate example payments && cd payments && npm install && quorate test', 'find a double charge in a web service'],
   ['quorate test --store etcd --scenario failover.yaml', 'run your own fault schedule on real servers'],
   ['quorate test examples/broadcast/broadcast.py --workload broadcast --nodes 3', 'another workload'],
   ['quorate test examples/bank/node.mjs --workload examples/bank/bank.ts --nodes 1', 'your own API'],
@@ -130,7 +138,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     examples: EXAMPLES,
   }).argument(
     '[program...]',
-    'the command that starts a node, e.g. ./raft.mjs, or a test file; default ./quorate.yaml',
+    'the command that starts a node, e.g. ./raft.mjs, or test files or their folder; default ./quorate.yaml',
   );
   addTestOptions(command).action((programArgs: string[], flags: TestFlags) => runTest(cli, programArgs, flags));
 }
@@ -139,6 +147,8 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
   const tool = cli.registry.find('test_implementation');
   const files = outputFiles(FILES, flags);
   const schema = inputSchemaOf(tool);
+  const suite = await suiteOf(programArgs);
+  if (suite !== undefined) return runTests(cli, suite, inputOf([], flags, [], schema), flags);
   const { stdin } = cli.terminal;
   const fromFile = flags.scenario === undefined ? {} : await loadScenarioFile(flags.scenario, stdin.chunks);
   const request = withDefaultFile(overrideScenarioFile(fromFile, inputOf(programArgs, flags, files, schema)), flags);
@@ -146,6 +156,7 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
     flags.replay === undefined
       ? { input: request, notes: [] }
       : await loadReplayInput(flags.replay, stdin.chunks, request, schema);
+  if (!TARGET_FIELDS.some((name) => name in input)) failWithoutTarget();
   const startMs = cli.terminal.nowMs();
   const code = await runCall(cli, tool, input, {
     json: flags.json === true,
@@ -166,6 +177,38 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
     },
   });
   cli.setExitCode(code);
+}
+
+/** A folder without tests may be the package of a Go node. */
+async function suiteOf(paths: readonly string[]): Promise<Suite | undefined> {
+  const areTests = paths.every((path) => isDirectory(path) || /\.ya?ml$/i.test(path));
+  if (!areTests || !(paths.length > 1 || paths.some(isDirectory))) return undefined;
+  const suite = (await import('../suite/find-tests.ts')).findTests(paths);
+  const isPackage = paths.some((path) => isDirectory(path) && readdirSync(path).some((name) => name.endsWith('.go')));
+  return suite.files.length === 0 && isPackage ? undefined : suite;
+}
+
+async function runTests(cli: CommandContext, suite: Suite, input: object, flags: TestFlags): Promise<void> {
+  const flag = SINGLE_TEST_FLAGS.find((name) => name in flags);
+  if (flag !== undefined)
+    fail('input/conflict', {
+      message: 'this flag applies to one test',
+      path: `--${flag}`,
+      received: 'a folder or several test files',
+      expected: 'one test file',
+      nextStep: 'Name one of the files, or use --junit or --json for all of them.',
+    });
+  const { runSuite } = await import('../suite/run-suite.ts');
+  cli.setExitCode(await runSuite(cli, suite, { input, json: flags.json === true, junit: flags.junit }));
+}
+
+function failWithoutTarget(): never {
+  return fail('input/conflict', {
+    message: 'there is nothing to test',
+    received: `no argument, and no ${TEST_FILE_DEFAULT} in this folder`,
+    expected: 'a test file, a folder of test files, or the command of a node',
+    nextStep: 'For a web service, draft its test file with quorate init. For a node: quorate test ./node.mjs',
+  });
 }
 
 function inputOf(

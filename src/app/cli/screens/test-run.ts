@@ -6,15 +6,21 @@ import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 /** Omits what repeats the summary. A passing real run keeps its statistics, since courses set targets for them. */
 export function testOverview(brief: ToolResult, result: ToolResult): ToolResult {
   const { history, repeats, statistics, findings: _, ...rest } = brief;
+  const { mode, basis } = brief;
   const findings = result.findings as TestReport['findings'];
+  // A service runs on a virtual clock, so its mode and latencies say nothing.
+  const isService = 'round_trips' in Object(result.exercised);
+  const isQuick = (result.search as TestReport['search'])?.depth === 'quick' && basis === 'exhaustive';
   const isMeasured = result.mode === 'real' && result.verdict === 'holds';
   const present = Object.entries(rest).filter(([, value]) => !Array.isArray(value) || value.length > 0);
   return {
-    ...Object.fromEntries(present),
     ...defined({
+      ...Object.fromEntries(present),
+      mode: isService ? undefined : mode,
+      basis: isService && result.verdict === 'unknown' ? undefined : isQuick ? 'quick search' : basis,
       ...findingsOverview(findings, String(result.summary)),
       history: history === result.verdict ? undefined : history,
-      statistics: isMeasured ? result.statistics : statistics,
+      statistics: isService ? undefined : isMeasured ? result.statistics : statistics,
       repeats: (repeats as { readonly runs: number } | undefined)?.runs === 1 ? undefined : repeats,
     }),
   };
