@@ -25,6 +25,8 @@ const outcomeSchema = z.object({
   steps: z.array(z.string()).optional(),
   /** Present for the search of a service. */
   search: z.object({ depth: z.string(), plan: z.string(), covered: z.array(z.string()).optional() }).optional(),
+  /** Present for a shard of a scan. */
+  scan: z.looseObject({ not_reached: z.array(z.string()), shard: z.looseObject({ passed: z.boolean() }) }).optional(),
   failure: z
     .object({
       code: z.string(),
@@ -49,7 +51,7 @@ const SUMMED_FIELDS = ['runs_done', 'runs_broken', 'states', 'claims_checked', '
 
 export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile[] | undefined): JobOutcome {
   if (!result.ok) return { ...failedOutcome(result.failure), ...defined({ inputs }) };
-  const { summary, verdict, basis, exercised, hash, reproduce, scenario, steps, search } = result.value;
+  const { summary, verdict, basis, exercised, hash, reproduce, scenario, steps, search, scan } = result.value;
   const counts = SUMMED_FIELDS.flatMap((name) => {
     const value = name === 'schedules' ? (exercised as ToolResult | undefined)?.schedules : result.value[name];
     const count = typeof value === 'object' && value !== null ? (value as { distinct?: unknown }).distinct : value;
@@ -60,6 +62,7 @@ export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile
     counts: Object.fromEntries(counts),
     ...defined({ verdict, basis, exercised, hash: typeof hash === 'string' ? hash : undefined, reproduce, inputs }),
     ...defined({ search: outcomeSchema.shape.search.safeParse(search).data }),
+    ...defined({ scan: outcomeSchema.shape.scan.safeParse(scan).data }),
     ...(verdict === 'violated' && scenario !== undefined && defined({ scenario, steps })),
   });
 }

@@ -36,6 +36,8 @@ export interface SweepOptions {
   /** Receives warnings, and the reasons why jobs are rerun. */
   readonly onNotice: (text: string) => void;
   readonly workers: JobRunner | SweepQueue;
+  /** Replaces `reportOnSweep`. */
+  readonly report?: typeof reportOnSweep | undefined;
 }
 
 interface JobProgress {
@@ -66,7 +68,7 @@ export async function runSweep(sweep: Sweep, options: SweepOptions): Promise<Swe
   const run: SweepRun = { ...options, sweep, file, isQueued: !('threads' in workers), outcomes: new Map(), notes: [] };
   await reuseStored(run, await file.read());
   await runVerified(run, sweep.jobs);
-  const report = reportOnSweep(sweep, run.outcomes);
+  const report = (options.report ?? reportOnSweep)(sweep, run.outcomes);
   if (report.done === report.jobs) {
     // Once the user has corrected a file or a worker, the same command reruns only the jobs that failed.
     const isRetryable = /^(?:file|queue)\//.test(report.failure?.code ?? '') && report.verdicts.failed !== report.jobs;

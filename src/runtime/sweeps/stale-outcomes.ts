@@ -45,9 +45,17 @@ export function describeMismatch({ input, current }: Mismatch, isQueued: boolean
 }
 
 /** Why a stored outcome cannot be reused although its recorded inputs match; undefined if it can. */
-export function reasonToDiscard({ failure, verdict, search, exercised, inputs = [] }: JobOutcome): string | undefined {
+export function reasonToDiscard({
+  failure,
+  verdict,
+  search,
+  scan,
+  exercised,
+  inputs = [],
+}: JobOutcome): string | undefined {
   if (failure !== undefined) return 'an error may have been corrected since';
   if (search !== undefined && verdict === 'unknown') return 'the search of a service had not finished';
+  if (scan !== undefined && (verdict === 'unknown' || scan.not_reached.length > 0)) return 'a scan had not finished';
   // A simulated search is deterministic, and the sources of its project are among the inputs.
   if (exercised?.schedules !== undefined && inputs.some(({ kind }) => kind === 'sources')) return undefined;
   const startedProgram = inputs.some(({ kind }) => kind === 'program');

@@ -56,10 +56,7 @@ const ROWS_MAX = 100;
 
 export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOutcome>): SweepReport {
   const { tool, jobs } = sweep;
-  const done = jobs.flatMap(({ index, varied }) => {
-    const outcome = outcomes.get(index);
-    return outcome === undefined ? [] : [{ varied, outcome }];
-  });
+  const done = finishedJobs(sweep, outcomes);
   const violation = firstWith('violated', done);
   const { reproduce, steps, scenario } = violation?.outcome ?? {};
   const failed = firstWith('failed', done);
@@ -89,6 +86,22 @@ export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOut
     }),
     hash: fingerprint(done.map(({ outcome }) => ({ ...outcome, inputs: undefined }))),
   };
+}
+
+/** That every job has run, and none has failed. */
+export function requirementsOfJobs(
+  sweep: Sweep,
+  outcomes: ReadonlyMap<number, JobOutcome>,
+): [Requirement, Requirement] {
+  const [haveRun, haveStarted] = requirementsOf(sweep.jobs.length, finishedJobs(sweep, outcomes));
+  return [haveRun, haveStarted];
+}
+
+function finishedJobs({ jobs }: Sweep, outcomes: ReadonlyMap<number, JobOutcome>): FinishedJob[] {
+  return jobs.flatMap(({ index, varied }) => {
+    const outcome = outcomes.get(index);
+    return outcome === undefined ? [] : [{ varied, outcome }];
+  });
 }
 
 /** `2 holds, 1 violated` */
@@ -148,7 +161,7 @@ function jobsWithoutVerdict(done: readonly FinishedJob[]): readonly UnusedInput[
   ];
 }
 
-function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requirement, ...Requirement[]] {
+function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requirement, Requirement, Requirement] {
   const { failed = 0, unknown = 0 } = tally(done);
   const firstFailed = firstWith('failed', done);
   const { message = '', path, next_step: nextStep = 'correct the arguments' } = firstFailed?.outcome.failure ?? {};
