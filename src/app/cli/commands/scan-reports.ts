@@ -1,7 +1,9 @@
 /** Writes the report files of `quorate scan`. */
+import type { Command } from 'commander';
 import type { ScanDetails } from '../../../../tools/test-service/scan/schema.ts';
 import { FailureError, renderFailure } from '../../../kernel/failure.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { renderAnnotations } from '../scan-reports/annotations.ts';
 import { renderScanPage } from '../scan-reports/html.ts';
 import { renderScanJunit } from '../scan-reports/junit.ts';
@@ -10,24 +12,38 @@ import { problemsOf, type ScanOutcome } from '../scan-reports/problems.ts';
 import { renderSarif } from '../scan-reports/sarif.ts';
 import type { Terminal } from '../terminal.ts';
 import { writeText } from './output-files.ts';
-import type { RunCallOptions } from './run-call.ts';
 
 const FORMATS = ['annotations', 'sarif', 'junit', 'html'] as const;
 type Format = (typeof FORMATS)[number];
 
 export type ReportFlags = { readonly [Flag in Format | 'file']?: string };
 
+export function addReportOptions(command: Command): Command {
+  return command
+    .option('--html <file>', 'write an HTML page with all findings of a scan')
+    .option('--junit <file>', 'write them as a JUnit XML report')
+    .option('--sarif <file>', 'write them as a SARIF report with the source lines')
+    .option('--annotations <file>', 'write them as annotations for GitHub Actions');
+}
+
+export function reportPaths(flags: ReportFlags): string[] {
+  return FORMATS.flatMap((format) => flags[format] ?? []);
+}
+
 /** Writes the reports even if `run` throws, so that CI never reads the pass of an earlier scan. */
 export async function withScanReports<Value>(
   flags: ReportFlags,
   { version, terminal }: { readonly version: string; readonly terminal: Pick<Terminal, 'err' | 'nowMs'> },
-  run: (options: Pick<RunCallOptions, 'outputPaths' | 'postProcess'>) => Promise<Value>,
+  run: (options: {
+    readonly outputPaths: readonly string[];
+    readonly postProcess: (result: ToolResult) => Promise<ToolResult>;
+  }) => Promise<Value>,
 ): Promise<Value> {
   const startMs = terminal.nowMs();
   let outcome: ScanOutcome = { verdict: 'unknown', summary: 'The scan ended with an internal error.' };
   try {
     return await run({
-      outputPaths: FORMATS.flatMap((format) => flags[format] ?? []),
+      outputPaths: reportPaths(flags),
       postProcess: (result) => {
         const { verdict, summary, scan } = result;
         outcome = { verdict: verdict as VerdictStatus, summary: String(summary), scan: scan as ScanDetails };

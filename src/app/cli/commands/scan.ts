@@ -6,7 +6,7 @@ import { addCommand, DETAILED, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { runCall } from './run-call.ts';
-import { type ReportFlags, withScanReports } from './scan-reports.ts';
+import { addReportOptions, type ReportFlags, withScanReports } from './scan-reports.ts';
 import { faultsOf } from './test.ts';
 
 const FIELDS = {
@@ -29,17 +29,17 @@ const DESCRIPTION =
   'Replays one ordinary sequence of requests against the service of quorate.yaml, which needs no actions or checks. ' +
   'Each writing request then races with itself and with the requests that conflict with it. It is killed between its writes, and gets faults if it calls a stub. ' +
   'The scan reports outcomes that no serial order gives, 5xx responses, deadlocks, partial writes, and duplicated or lost outside effects. ' +
-  'It saves each finding as a test file with its scenario.\n\n' +
+  'It saves each finding in quorate-findings, as a test file with its scenario.\n\n' +
   'Exit codes: 0 no new finding, 1 a new finding, 2 bad input, 3 no verdict (e.g. a request could not be replayed), 70 internal error.';
 
 const EXAMPLES: Examples = [
-  ['quorate scan session.har', 'a session that your browser saved'],
+  ['quorate scan session.har', 'a session that quorate record or your browser saved'],
   ['quorate scan requests.yaml', 'a list of requests, written as in setup'],
   ['quorate scan -- sh smoke.sh', 'any command that calls $SERVICE_URL'],
 ];
 
 export function addScanCommand(program: Command, cli: CommandContext): void {
-  addCommand(program, 'scan', {
+  const command = addCommand(program, 'scan', {
     calls: { tool: 'test_service', argument: 'scan', fields: { ...FIELDS, faults: 'faults' } },
     summary: 'find the races of a service from recorded requests',
     description: DESCRIPTION,
@@ -54,11 +54,8 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--only <route>', 'scan only the routes that contain this text')
     .option('--threads <n>', 'the number of copies of the service; default one per core')
     .option('--shard <i/n>', 'scan one share of the cases, e.g. 2/4')
-    .option('--restart', 'discard the progress of a stopped scan')
-    .option('--html <file>', 'write an HTML page with all findings')
-    .option('--junit <file>', 'write a JUnit XML report')
-    .option('--sarif <file>', 'write a SARIF report with the source lines')
-    .option('--annotations <file>', 'write annotations for GitHub Actions')
+    .option('--restart', 'discard the progress of a stopped scan');
+  addReportOptions(command)
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON')
     .action(async (words: string[], flags: ScanFlags & ReportFlags) => {

@@ -3,11 +3,14 @@
  */
 
 import { randomUUID } from 'node:crypto';
+import { resolve } from 'node:path';
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { type IgnoredArgument, unusedArguments } from '../../../kernel/ignored-arguments.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import { splitAtCommas } from '../../../kernel/split-at-commas.ts';
+import { codeFingerprint } from '../../../runtime/files/code-fingerprint.ts';
+import { isFile } from '../../../runtime/files/find-program.ts';
 import { projectState } from '../../../runtime/programs/project-state.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import type { ListedTool } from '../../../runtime/registry/tool-registry.ts';
@@ -22,8 +25,9 @@ import {
 } from '../../../runtime/sweeps/plan-sweep.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { parseInteger } from './parse-integer.ts';
+import { type ReportFlags, reportPaths } from './scan-reports.ts';
 
-export interface SweepFlags {
+export interface SweepFlags extends Omit<ReportFlags, 'file'> {
   readonly each: readonly string[];
   readonly seeds?: string;
   readonly shards?: string;
@@ -43,6 +47,8 @@ export interface SweepPlan {
   readonly sweep: Sweep;
   /** Notes about flags that have no effect. */
   readonly notes: readonly string[];
+  /** The jobs are the shards of a scan. */
+  readonly isScan: boolean;
 }
 
 /** Maximum number of seeds that a tool runs per call. */
@@ -68,6 +74,14 @@ export function planOf(
     { path: 'include', reason: 'a sweep keeps only the summary, verdict and counts of a job' },
   ]);
   const shards = shardsOf(tool, common, flags);
+  const isScan = shards !== undefined && Boolean(common.scan);
+  if (!isScan && reportPaths(flags).length > 0)
+    fail('input/conflict', {
+      message: 'a sweep writes report files only for the shards of a scan',
+      received: reportPaths(flags).join(', '),
+      expected: 'test_service with scan and --shards',
+      nextStep: 'For example: quorate sweep test_service scan=session.har --shards 4 --html scan.html',
+    });
   // Only a detailed result lists the schedules that a shard covered.
   const jobs =
     shards === undefined
@@ -76,6 +90,7 @@ export function planOf(
   return {
     sweep: planSweep({ tool: tool.name, ...jobs, seeds, shards, unused }, version),
     notes: ignoredFlags(flags, isExplicit),
+    isScan,
   };
 }
 
@@ -135,9 +150,10 @@ function seedsOf(
   };
 }
 
-function shardsOf(tool: ListedTool, common: Arguments, { shards, each, seeds }: SweepFlags): Shards | undefined {
+function shardsOf(tool: ListedTool, common: Arguments, flags: SweepFlags): Shards | undefined {
+  const { shards, each, seeds } = flags;
   if (shards === undefined) return undefined;
-  const { file } = common;
+  const { scan, file = scan ? 'quorate.yaml' : undefined } = common;
   const conflicts = [
     ...('shard' in (inputSchemaOf(tool).properties ?? {}) ? [] : [tool.name]),
     ...(each.length > 0 ? ['--each'] : []),
@@ -146,17 +162,20 @@ function shardsOf(tool: ListedTool, common: Arguments, { shards, each, seeds }: 
   ];
   if (conflicts.length > 0 || typeof file !== 'string') {
     return fail('input/conflict', {
-      message: '--shards splits one search of a service',
+      message: '--shards splits one search or scan of a service',
       path: '--shards',
       received: conflicts.join(', ') || 'no file',
-      expected: 'test_implementation with a test file, and nothing else that selects the jobs or schedules',
+      expected:
+        'test_implementation with a test file or test_service with scan, and nothing else that selects the jobs or schedules',
       nextStep: 'For example: quorate sweep test_implementation file=quorate.yaml --shards 8',
     });
   }
   const count = parseInteger('--shards', shards, { max: SHARDS_MAX });
   // A project that is too large to fingerprint never resumes.
-  const { code, environment } = projectState(file, []);
-  return { count, project: (code() ?? randomUUID()) + environment };
+  const { code, environment } = projectState(file, reportPaths(flags));
+  // The recording may be outside the project.
+  const recording = typeof scan === 'string' && isFile(scan) ? codeFingerprint(resolve(scan)) : '';
+  return { count, project: (code() ?? randomUUID()) + environment + recording };
 }
 
 function shardAxis({ count }: Shards): Axis {

@@ -13,7 +13,7 @@ import type { SweepReport } from '../../../runtime/sweeps/sweep-report.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
 import { withShellAdvice } from '../advice/shell-advice.ts';
 import type { CliContext, CommandContext } from '../context.ts';
-import { type ExitCode, exitCodeOf } from '../exit-code.ts';
+import { exitCodeOf } from '../exit-code.ts';
 import { addCommand, DETAILED } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
 import { createProgressBar, noticeWriter } from '../progress-bar.ts';
@@ -21,15 +21,17 @@ import { pageFor } from '../render/page.ts';
 import { resultSections } from '../render/result.ts';
 import { fitScreen, joinSections } from '../render/screen.ts';
 import { DETAILED_HINT, shellOf } from '../screens/print-result.ts';
+import { renderScan } from '../screens/scan.ts';
 import type { Terminal } from '../terminal.ts';
 import { parseInteger } from './parse-integer.ts';
+import { addReportOptions, withScanReports } from './scan-reports.ts';
 import { saveScenario } from './scenario-file.ts';
 import { planOf, type SweepFlags, type SweepPlan } from './sweep-plan.ts';
 
 const THREADS_MAX = 1_000;
 
 export function addSweepCommand(program: Command, cli: CommandContext): void {
-  addCommand(program, 'sweep', {
+  const sweepCommand = addCommand(program, 'sweep', {
     summary: 'run a tool over many seeds or settings in parallel',
     description:
       'Calls a tool for every combination of the values in --each, and for --seeds. The result is the same for any number ' +
@@ -59,21 +61,32 @@ export function addSweepCommand(program: Command, cli: CommandContext): void {
     .option('-s, --seeds <count>', 'number of seeds to run')
     .option('--first-seed <number>', 'seed of the first run', '1')
     .option('--per-job <seeds>', 'seeds per job (1 for test_implementation)', '1000')
-    .option('--shards <count>', 'split the search of a service into this many jobs; for test_implementation')
+    .option('--shards <count>', 'split the search or scan of a service into this many jobs')
     .option('-q, --queue <address>', 'Redis or Valkey server that holds the jobs, e.g. redis://127.0.0.1:6379')
     .option('--name <name>', 'name of the sweep in the queue; default: derived from the arguments')
     .option('-t, --threads <count>', 'number of local threads, without --queue; default: one per core')
-    .option('--files <folder>', 'a folder with input files, besides the working directory; repeatable', repeatable, [])
+    .option('--files <folder>', 'a folder with input files, besides the working directory; repeatable', repeatable, []);
+  addReportOptions(sweepCommand)
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON')
     .action(async (name: string, assignments: string[], flags: SweepFlags, command: Command) => {
       const isExplicit = (flag: string): boolean => command.getOptionValueSource(flag) === 'cli';
       const plan = planOf(cli.registry.find(name), assignments, flags, isExplicit, cli.version);
-      cli.setExitCode(await runSweepCommand(cli, plan, flags));
+      const { file } = plan.sweep.jobs[0]?.input ?? {};
+      const report = await withScanReports(
+        { ...flags, ...(typeof file === 'string' && { file }) },
+        cli,
+        async ({ postProcess }) => postProcess(await runSweepCommand(cli, plan, flags)),
+      );
+      cli.setExitCode(exitCodeOf({ ok: true, value: report }));
     });
 }
 
-async function runSweepCommand(cli: CommandContext, { sweep, notes }: SweepPlan, flags: SweepFlags): Promise<ExitCode> {
+async function runSweepCommand(
+  cli: CommandContext,
+  { sweep, notes, isScan }: SweepPlan,
+  flags: SweepFlags,
+): Promise<SweepReport> {
   const { terminal, version, stateDirectory, createJobRunner } = cli;
   const directory = resolve();
   const fileRoots = [...rootsOfDirectory(directory), ...flags.files.map((folder) => existingFolder(folder))];
@@ -102,6 +115,7 @@ async function runSweepCommand(cli: CommandContext, { sweep, notes }: SweepPlan,
     signal: cli.interruption(),
     workers,
     onNotice,
+    report: isScan ? (await import('../sweep/scan-report.ts')).reportOnScanSweep : undefined,
     onProgress: ({ done, jobs, verdicts }, { fraction, message }) => {
       const counts = done === 0 ? '' : ` (${describeCounts(verdicts)})`;
       const current = message === undefined ? '' : `; running job: ${message}`;
@@ -112,12 +126,13 @@ async function runSweepCommand(cli: CommandContext, { sweep, notes }: SweepPlan,
   const report = { ...withNotes(result, [...notes, ...(await saveViolation(result, sweep, terminal))]) };
   if (report.done < report.jobs) onNotice('Stopped. Run the same command again to resume.');
   terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderReport(report, cli));
-  return exitCodeOf({ ok: true, value: report });
+  return report;
 }
 
 function renderReport(report: SweepReport, cli: CommandContext): string {
   const page = pageFor(cli.terminal.out, cli.terminal.environment);
   const shell = shellOf(cli);
+  if ('scan' in report && shell.command.opts().detailed !== true) return renderScan(report, page);
   const sections = resultSections(withShellAdvice(withoutScenario(report), shell), page, ['verdict', 'next_steps']);
   const full = joinSections(sections);
   const isFull = shell.command.opts().detailed === true || fitScreen(sections, [], page) === full;

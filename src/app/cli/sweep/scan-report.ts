@@ -1,0 +1,108 @@
+/** The report of a sweep over the shards of a scan: one verdict, and one list of findings. */
+import { mergeShards } from '../../../../tools/test-service/scan/merge-shards.ts';
+import { describeGaps, unusedTargets } from '../../../../tools/test-service/scan/report.ts';
+import { type ScanDetails, scanSchema } from '../../../../tools/test-service/scan/schema.ts';
+import { defined } from '../../../kernel/defined.ts';
+import { plural } from '../../../kernel/format.ts';
+import { describeUnused, holdsIfExercised, type Verdict, violated, withNotes } from '../../../kernel/verdict.ts';
+import type { JobOutcome } from '../../../runtime/sweeps/job-outcome.ts';
+import type { Sweep } from '../../../runtime/sweeps/plan-sweep.ts';
+import { reportOnSweep, requirementsOfJobs, type SweepReport } from '../../../runtime/sweeps/sweep-report.ts';
+
+export type ScanSweepReport = SweepReport & { readonly scan: ScanDetails };
+
+export function reportOnScanSweep(sweep: Sweep, byIndex: ReadonlyMap<number, JobOutcome>): ScanSweepReport {
+  const outcomes = sweep.jobs.flatMap(({ index }) => byIndex.get(index) ?? []);
+  const shards = outcomes.flatMap(({ scan }) => (scan === undefined ? [] : scanSchema.parse(scan)));
+  const scan = mergeShards(shards);
+  const counts = (name: string): number[] => outcomes.map(({ exercised }) => exercised?.[name] ?? 0);
+  const total = (name: string): number => counts(name).reduce((sum, count) => sum + count, 0);
+  // Every shard replays the whole recording.
+  const exercised = {
+    requests: Math.max(0, ...counts('requests')),
+    writing_requests: Math.max(0, ...counts('writing_requests')),
+    cases: total('cases'),
+    schedules: total('schedules'),
+    faults: total('faults'),
+  };
+  const open = outcomes.filter(({ scan: each, verdict }) => verdict === 'unknown' && each?.shard?.passed !== true);
+  const verdict = verdictOf(sweep, byIndex, { shards, scan, open, exercised });
+  const notes = [
+    `${shards.length} of ${plural(sweep.jobs.length, 'shard')} ran ${plural(exercised.cases, 'case')} in ${plural(exercised.schedules, 'schedule')}.`,
+    scan.not_reached.length > 0
+      ? `The budget ended before ${plural(scan.not_reached.length, 'case')}: run the same command again, or raise seconds.`
+      : '',
+    open[0] === undefined ? '' : `The first shard without a verdict: ${open[0].summary}`,
+    describeGaps(scan.coverage),
+  ];
+  const { tool, jobs, done, verdicts, totals, failure, rows, hash } = reportOnSweep(sweep, byIndex);
+  return {
+    ...withNotes(verdict, notes),
+    scan,
+    tool,
+    jobs,
+    done,
+    verdicts,
+    totals,
+    ...defined({ failure, rows }),
+    hash,
+  };
+}
+
+interface Merged {
+  readonly shards: readonly ScanDetails[];
+  readonly scan: ScanDetails;
+  /** The shards without a verdict. */
+  readonly open: readonly JobOutcome[];
+  readonly exercised: Readonly<Record<string, number>> & { readonly cases: number };
+}
+
+function verdictOf(
+  sweep: Sweep,
+  byIndex: ReadonlyMap<number, JobOutcome>,
+  { shards, scan, open, exercised }: Merged,
+): Verdict {
+  const plans = new Set(shards.flatMap(({ shard }) => shard?.plan || []));
+  const requires = [
+    ...requirementsOfJobs(sweep, byIndex),
+    {
+      isMet: open.length === 0,
+      missing: `${plural(open.length, 'shard')} had no verdict`,
+      remedy: 'correct the cause, and run the same command again',
+    },
+    {
+      isMet: plans.size <= 1,
+      missing: `The shards had ${plans.size} different plans, so a case may have run in none of them`,
+      remedy: 'give all workers the same code and recording, and make the recording repeatable',
+    },
+  ] as const;
+  const idle = shards[0]?.shard?.unused.filter((name) => shards.every(({ shard }) => shard?.unused.includes(name)));
+  const unused = [...sweep.unused, ...unusedTargets(shards.length === sweep.jobs.length ? (idle ?? []) : [])];
+  const evidence = { basis: 'sampled', exercised } as const;
+  const [first] = scan.findings;
+  return first === undefined
+    ? holdsIfExercised({
+        ...evidence,
+        summary:
+          'No new finding in a quick search: two requests at a time, in the likely schedules with one preemption or fault.',
+        requires: [
+          ...requires,
+          {
+            isMet: exercised.cases > 0 || requires.some(({ isMet }) => !isMet),
+            missing: 'No case applied',
+            remedy: 'record an HTTP request that changes data',
+          },
+        ],
+        unused,
+      })
+    : withNotes(
+        violated({
+          ...evidence,
+          summary: `${plural(scan.findings.length, 'new finding')}; the most severe is in ${first.requests[0]}.`,
+        }),
+        [
+          ...requires.flatMap(({ isMet, missing, remedy }) => (isMet ? [] : `${missing}: ${remedy}.`)),
+          ...unused.map(describeUnused),
+        ],
+      );
+}

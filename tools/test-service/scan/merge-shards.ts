@@ -1,0 +1,62 @@
+/** Merges the results of the shards of one scan, and groups their findings by cause as a single scan does. */
+import { groupBy } from '../../../src/kernel/group-by.ts';
+import { itemAt } from '../../../src/kernel/invariant.ts';
+import type { ScanDetails, ScanFinding } from './schema.ts';
+
+interface Member {
+  readonly finding: ScanFinding;
+  readonly prefix: string;
+  readonly rank: number;
+  readonly keys: readonly string[];
+}
+
+export function mergeShards(shards: readonly ScanDetails[]): ScanDetails {
+  const union = (listOf: (shard: ScanDetails) => readonly string[]): string[] => [...new Set(shards.flatMap(listOf))];
+  const coverage = shards.find((shard) => shard.coverage !== undefined)?.coverage;
+  const broad = groupBy(
+    shards.flatMap(({ broad_ids: ids }) => ids),
+    ({ id }) => id,
+  );
+  return {
+    findings: mergeFindings(shards),
+    accepted: union(({ accepted }) => accepted),
+    broad_ids: [...broad].map(([id, group]) => {
+      const covered = new Map(
+        group.flatMap(({ narrower, covers }) => narrower.map((each, index) => [each, itemAt(covers, index)])),
+      );
+      return { id, covers: [...covered.values()], narrower: [...covered.keys()] };
+    }),
+    notes: union(({ notes }) => notes),
+    ...(coverage && { coverage }),
+    not_compared: union((shard) => shard.not_compared),
+    not_reached: union((shard) => shard.not_reached),
+    not_replayed: union((shard) => shard.not_replayed),
+    undecided: union(({ undecided }) => undecided),
+    ignored: union(({ ignored }) => ignored),
+  };
+}
+
+/** A merged finding has the evidence of its most severe member, and the hashes and cases of all. */
+function mergeFindings(shards: readonly ScanDetails[]): ScanFinding[] {
+  const members = shards.flatMap(({ findings, shard }) =>
+    findings.map((finding, index): Member => ({ finding, ...itemAt(shard?.causes ?? [], index) })),
+  );
+  let groups: Member[][] = [];
+  for (const member of members) {
+    const isRelated = (group: readonly Member[]): boolean =>
+      group.some(({ keys }) => keys.some((key) => member.keys.includes(key)));
+    groups = [...groups.filter((group) => !isRelated(group)), [...groups.filter(isRelated).flat(), member]];
+  }
+  const merged = groups.map((group) => {
+    const { finding, prefix, rank } = itemAt(
+      group.toSorted((a, b) => a.rank - b.rank),
+      0,
+    );
+    const hashes = group.flatMap((each) => each.finding.id.slice(each.prefix.length + 1).split('-'));
+    const requests = [...new Set([finding, ...group.map((each) => each.finding)].flatMap((each) => each.requests))];
+    return { rank, finding: { ...finding, id: [prefix, ...new Set(hashes.sort())].join('-'), requests } };
+  });
+  return merged
+    .sort((a, b) => a.rank - b.rank || b.finding.requests.length - a.finding.requests.length)
+    .map(({ finding }) => finding);
+}
