@@ -77,7 +77,7 @@ async function forward(
   handle: (request: HttpRequest) => ReturnType<RequestHandler>,
 ): Promise<void> {
   const { host = '' } = incoming.headers;
-  const origin = `http://${/^localhost:\d+$/.test(host) ? host : `${LOOPBACK}:${incoming.socket.localPort}`}`;
+  const origin = `http://${/^(?:localhost|127\.0\.0\.1):\d+$/.test(host) ? host : `${LOOPBACK}:${incoming.socket.localPort}`}`;
   const headers = Object.entries(incoming.headers).map(([name, value]) => [
     name,
     String(value).replace(origin, '$$SERVICE_URL'),

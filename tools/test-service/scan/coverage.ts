@@ -81,7 +81,9 @@ export function describeGaps({ unwritten_tables: tables, missing_operations: ope
 
 function parseDocument(text: string, name: string): unknown {
   try {
-    return text.trimStart().startsWith('{"') ? JSON.parse(text) : parse(text, { uniqueKeys: false, logLevel: 'error' });
+    return /^\s*\{\s*"/.test(text)
+      ? JSON.parse(text)
+      : parse(text, { merge: true, uniqueKeys: false, logLevel: 'error' });
   } catch (error) {
     return failOnDocument(`${name}: ${(error as Error).message.split('\n')[0]?.slice(0, 200)}`);
   }

@@ -25,6 +25,7 @@ import type { ServiceRequest } from '../schema.ts';
 import { faultDeviations, parseShard } from '../service-test.ts';
 import { loadOpenApi } from './coverage.ts';
 import { loadRecording, USAGE } from './load-recording.ts';
+import type { RecordingInput } from './replay-recording.ts';
 import type { ScanReport } from './report.ts';
 import type { SavedFinding } from './save-finding.ts';
 import { ScanSession } from './scan-session.ts';
@@ -77,7 +78,7 @@ export async function runScan(given: TestFile, request: ServiceRequest, context:
     slot &&
     (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, (earlierOutputs) => ({
       ...services.projectState(source.environment, [...earlierOutputs, ...outputPaths]),
-      file: fingerprint(JSON.stringify([source.document, recording])),
+      file: fingerprint([source.document, ...partsOf(recording)].map((each) => fingerprint(JSON.stringify(each)))),
       faults: faults.join(),
     })));
   const keys = Object.entries(source.document as object);
@@ -131,6 +132,11 @@ export async function loadEnvironment(
     hasFaults && Object.keys(file.stubs).length > 0 ? { placeholder: 'select 1' } : {};
   const plan = await loadPlan({ ...file, actions, never, finally: {} }, directory, services);
   return { ...plan, checks: [] };
+}
+
+/** One text of a whole recording could exceed the memory. */
+function partsOf(recording: RecordingInput['recording']): unknown[] {
+  return recording instanceof Recording ? [recording.unused, ...recording.entries] : [recording];
 }
 
 function failWithoutRequests(recording: Recording): never {

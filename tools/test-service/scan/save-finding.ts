@@ -137,10 +137,12 @@ function environmentOf({ environment, document, own }: Destination['source']): o
 
 function writeFiles(
   id: string,
-  { source: { name, directory, own }, writeFile }: Destination,
+  { source: { name, directory, environment, own }, writeFile }: Destination,
   { test, scenario, uploads }: { readonly test: object; readonly scenario: object; readonly uploads: Uploads },
 ): Pick<SavedTest, 'test_file' | 'scenario_file'> {
-  const named = /\.(?:ya?ml|json)$/i.test(name) ? name.replace(/[^/]*$/, '') : `${name}/`;
+  const named = environment.endsWith(name.replace(/^(?:.*\/)?/s, '/'))
+    ? name.replace(/[^/]*$/, '')
+    : name.replace(/\/?$/, '/');
   const folder = directory === own.directory ? named : `${directory}/`;
   const write = (suffix: string, document: object): string => {
     const file = `${FINDINGS_FOLDER}/${id}${suffix}`;

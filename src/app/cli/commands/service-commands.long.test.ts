@@ -89,7 +89,7 @@ test('a recorded signup and upload replay, and the saved findings share the envi
   write('quorate-findings/broken.yaml', 'actions: [');
   const broken = await run('test', 'quorate-findings', '--junit', 'junit.xml');
   expect([broken.code, broken.out]).toEqual([2, expect.stringContaining('2 tests: 1 holds, 1 unknown')]);
-  expect(readFileSync(join(cwd, 'junit.xml'), 'utf8')).toMatch(/broken\.yaml[^]*<error/);
+  expect(readFileSync(join(cwd, 'junit.xml'), 'utf8')).toMatch(/broken\.yaml.*<error/s);
 });
 
 test('the shards of a sweep give the findings of one scan, and hold together after the fix', async () => {
@@ -114,14 +114,15 @@ test('the shards of a sweep give the findings of one scan, and hold together aft
   expect(await sweep(2)).toMatchObject({ verdict: 'holds', basis: 'sampled' });
 });
 
-test('a recorded command gets the port of the recorder', async () => {
-  const { json, write } = await openAlbum();
+test('a recorded command reaches the recorder at its PORT and at the fixed port', async () => {
+  const { cwd, json, write } = await openAlbum();
+  write('quorate.yaml', `${readFileSync(join(cwd, 'quorate.yaml'), 'utf8')}port: 28417\n`);
   write(
     'client.mjs',
-    "await fetch('http://localhost:' + process.env.APP_PORT + '/signup', { method: 'POST', body: 'name=ann&password=x' })",
+    "for (const port of [process.env.APP_PORT, 28417]) await fetch('http://localhost:' + port + '/signup', { method: 'POST', body: 'name=ann&password=x' })",
   );
   const { scan } = await json('scan', '--schedules', '1', 'node client.mjs');
-  expect(scan.coverage.writes).toEqual([
-    { number: 1, operation: 'POST /signup', status: 200, changed: ['users', 'mail'] },
-  ]);
+  expect(scan.coverage.writes).toEqual(
+    [1, 2].map((number) => ({ number, operation: 'POST /signup', status: 200, changed: ['users', 'mail'] })),
+  );
 });

@@ -86,7 +86,7 @@ async function runSweepCommand(
   cli: CommandContext,
   { sweep, notes, isScan }: SweepPlan,
   flags: SweepFlags,
-): Promise<SweepReport> {
+): Promise<ToolResult> {
   const { terminal, version, stateDirectory, createJobRunner } = cli;
   const directory = resolve();
   const fileRoots = [...rootsOfDirectory(directory), ...flags.files.map((folder) => existingFolder(folder))];
@@ -132,7 +132,7 @@ async function runSweepCommand(
 function renderReport(report: SweepReport, cli: CommandContext): string {
   const page = pageFor(cli.terminal.out, cli.terminal.environment);
   const shell = shellOf(cli);
-  if ('scan' in report && shell.command.opts().detailed !== true) return renderScan(report, page);
+  if ('scan' in report && shell.command.opts().detailed !== true) return renderScan({ ...report }, page);
   const sections = resultSections(withShellAdvice(withoutScenario(report), shell), page, ['verdict', 'next_steps']);
   const full = joinSections(sections);
   const isFull = shell.command.opts().detailed === true || fitScreen(sections, [], page) === full;

@@ -1,5 +1,5 @@
 /** Finds the test files that the arguments of `quorate test` name, if they are folders or several files. */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
 import { FINDINGS_FOLDER } from '../../../engines/services/plans/service-plan.ts';
@@ -34,8 +34,9 @@ function yamlFilesOf(folder: string): string[] {
   return names.flatMap((name) => (YAML_NAME.test(name) && isFile(join(folder, name)) ? join(folder, name) : []));
 }
 
-/** The parser recovers from errors, so a test with a syntax error is still run, and reported. */
+/** The parser recovers from errors, so a test that is unreadable or has a syntax error is still run, and reported. */
 function kindOf(file: string): 'test' | 'scenario' | 'other' {
+  if (!isReadable(file)) return 'test';
   if (statSync(file).size > FILE_BYTES_MAX) return 'other';
   const bytes = readFileSync(file);
   const text = new TextDecoder({ fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)]).decode(bytes);
@@ -44,4 +45,13 @@ function kindOf(file: string): 'test' | 'scenario' | 'other' {
   const isTest = (key: string): boolean =>
     document.errors.length > 0 ? new RegExp(`^${key}:`, 'm').test(text) : document.has(key);
   return TEST_KEYS.some(isTest) || file.includes(`${FINDINGS_FOLDER}/`) ? 'test' : 'other';
+}
+
+function isReadable(file: string): boolean {
+  try {
+    accessSync(file, constants.R_OK);
+    return true;
+  } catch {
+    return false;
+  }
 }
