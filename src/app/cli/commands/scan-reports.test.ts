@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { ScanDetails, ScanFinding } from '../../../../tools/test-service/scan/schema.ts';
 import { fail } from '../../../kernel/failure.ts';
-import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { withScanReports } from './scan-reports.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-reports-'));
@@ -29,7 +28,7 @@ const cli = {
 async function report(verdict: string, details: Partial<ScanDetails> = {}, summary = 'Summary.'): Promise<void> {
   const scan = { findings: [], not_replayed: [], undecided: [], not_reached: [], ...details };
   await withScanReports(flags, cli, async ({ postProcess }) => {
-    await postProcess?.({ verdict, summary, scan }, {} as ToolExecutor);
+    await postProcess({ verdict, summary, scan });
   });
 }
 
