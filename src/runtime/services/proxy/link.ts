@@ -52,6 +52,8 @@ interface LinkOptions {
   readonly connection: number;
   readonly port: number;
   readonly protocol: Protocol;
+  /** Returns the stream that replaces the connection to the store. */
+  readonly wrapServer?: ((server: Duplex) => Duplex) | undefined;
   readonly activity: Activity;
   readonly onError: (error: UnheldError) => void;
   readonly onClose: (wantedTls: boolean) => void;
@@ -81,7 +83,8 @@ export class Link {
     const { activity, port, target, protocol } = options;
     this.options = options;
     this.client = client;
-    this.server = protocol.server ?? activity.watch(connect(port, LOOPBACK), parseStoreName(target).kind);
+    const server = protocol.server ?? activity.watch(connect(port, LOOPBACK), parseStoreName(target).kind);
+    this.server = options.wrapServer?.(server) ?? server;
     client.on('data', (bytes: Buffer) => this.onClientData(bytes));
     client.on('close', () => {
       activity.incomplete.delete(this);

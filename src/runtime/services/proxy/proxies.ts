@@ -31,7 +31,13 @@ export class Proxies {
   }
 
   /** Returns the port. */
-  openProxy(actor: string, target: string, port: number, createProtocol: CreateProtocol): Promise<number> {
+  openProxy(
+    actor: string,
+    target: string,
+    port: number,
+    createProtocol: CreateProtocol,
+    wrapServer?: Link['options']['wrapServer'],
+  ): Promise<number> {
     const accept = (client: Socket): void => {
       const onClose = (wantedTls: boolean): void => {
         this.links.delete(link);
@@ -43,6 +49,7 @@ export class Proxies {
         connection: this.connectionOf(client),
         port,
         protocol: createProtocol({ actor, port: client.localPort ?? 0 }),
+        wrapServer,
         activity: this.activity,
         onError: (error) => this.errors.push(error),
         onClose,
