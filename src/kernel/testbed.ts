@@ -30,6 +30,8 @@ export interface TestbedSpec {
   readonly isolation?: IsolationSpec;
   /** Extends the names that `SecretDetector` knows. */
   readonly secretNames?: readonly string[];
+  /** Every host name resolves to loopback, so that a refusal shows its port. No migration is cached. */
+  readonly isTrial?: true;
 }
 
 /** One of several services. The `stores` of the testbed list its stores too, as `SERVICE.KIND` and without a schema. */
@@ -77,6 +79,8 @@ export interface ViewSpec {
 export interface StoreSpec extends StoreTraits {
   /** False if only the checks need the database. */
   readonly isExposed: boolean;
+  /** The addresses, as `HOST:PORT` or the path of a socket, whose connections reach this store instead. */
+  readonly addresses?: readonly string[] | undefined;
   /** The file of an embedded store. */
   readonly path?: string | undefined;
   readonly schema?: { readonly file: string } | { readonly command: ServiceCommand } | undefined;
@@ -271,6 +275,8 @@ export interface Escape {
   readonly peer?: string | undefined;
   /** The variable or `.env` line that holds the address. */
   readonly source?: string | undefined;
+  /** The kind of store that the address seems to belong to. */
+  readonly store?: string | undefined;
   /** The line of the test file that replaces the address by a private store or a stub. */
   readonly replacement?: string | undefined;
   /** The line of the test file that allows the target. */
@@ -429,6 +435,12 @@ export interface CommandRecording {
   readonly refused: readonly string[];
 }
 
+/** A connection to `address` has reached a private store. */
+export interface Redirect {
+  readonly store: string;
+  readonly address: string;
+}
+
 export interface IsolatedTestbeds extends Testbeds {
   /** Runs a command whose `SERVICE_URL` leads to `handle`. */
   record(command: ServiceCommand, handle: RequestHandler): Promise<CommandRecording>;
@@ -440,6 +452,7 @@ export interface IsolatedTestbeds extends Testbeds {
   preservedFiles(): readonly string[];
   /** The shared files that are verified cache entries. */
   cacheFiles(): readonly string[];
+  redirects(): readonly Redirect[];
   /** The secret values of the environment and of `.env` files. */
   secrets(): readonly string[];
 }
