@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { findEscapeObstacle } from '../../src/engines/services/oracles/escapes.ts';
 import { FailureError } from '../../src/kernel/failure.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import { createSecretMask, maskDeep } from '../../src/kernel/secret-mask.ts';
 import type { IsolatedTestbeds, IsolationSpec } from '../../src/kernel/testbed.ts';
 
@@ -47,7 +48,9 @@ export function isolationNotes(testbeds: IsolatedTestbeds): string[] {
   if (!testbeds.isIsolated)
     return ['Isolation was off, so outside connections and files were neither protected nor checked.'];
   const [preserved, caches] = maskSecrets([testbeds.preservedFiles(), testbeds.cacheFiles()], testbeds).map(listFiles);
+  const redirects = testbeds.redirects().map(({ store, address }) => `${address} to the private ${store}`);
   return [
+    redirects.length > 0 && `The test redirected ${formatList(redirects.sort())}.`,
     preserved && `The test changed or deleted only private copies of ${preserved}; the originals are still in place.`,
     caches &&
       `The actors shared ${caches} as a cache: they regenerated each deleted file, and sent the same messages. Reads of a partly written file were not tested.`,

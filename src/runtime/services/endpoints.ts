@@ -8,6 +8,7 @@ import { freePort } from '../processes/relay.ts';
 import type { Launcher, Variables } from './host/launcher.ts';
 import { LOOPBACK } from './proxy/link.ts';
 import type { Proxies } from './proxy/proxies.ts';
+import { redirectStore } from './store-redirects.ts';
 import type { Store } from './stores/store.ts';
 import { scopeVariables } from './stores/store-sets.ts';
 import type { StubSet } from './stubs/stub-set.ts';
@@ -64,12 +65,26 @@ export class Endpoints {
 
   /** Opens a proxy for each process that may use the store. */
   async expose(store: Store, owner: string | undefined): Promise<void> {
-    const createProtocol = await store.loadCodec();
+    const { spec, isolation, activity } = this.launcher;
+    const name = storeName(owner, store.name);
+    const create = await store.loadCodec();
+    const createProtocol: typeof create = (client) => {
+      isolation.observed.stores.add(name);
+      return create(client);
+    };
+    const actors: string[] = [];
     for (const [actor, { service, variables }] of this.byActor) {
       if (owner !== undefined && (service ?? owner) !== owner) continue;
-      const port = await this.proxies.openProxy(actor, storeName(owner, store.name), store.port, createProtocol);
+      const port = await this.proxies.openProxy(actor, name, store.port, createProtocol);
       Object.assign(variables, scopeVariables(store.variables(port), owner, service));
+      if (owner === undefined || owner === service) actors.push(actor);
     }
+    const { addresses = [] } = spec.stores[name] ?? {};
+    if (addresses.length > 0)
+      await redirectStore(
+        { store, name, addresses, createProtocol, actors },
+        { proxies: this.proxies, isolation, activity },
+      );
   }
 
   /** No process listens yet, so a free port may already belong to another. */

@@ -39,6 +39,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   copyFileSync(await compileC(PRELOAD, env, folder).catch(failWithoutCompiler), preload);
   chmodSync(preload, 0o755);
   const isolation = await setUpIsolation(spec, STORES, folder);
+  if (isolation.supervisor === undefined) rejectRedirects(spec);
   const testbeds: ProcessTestbed[] = [];
   let recorder: Recorder | undefined;
   const migrations: SharedMigrations = new Map();
@@ -60,6 +61,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     escapes: () => testbeds.flatMap((testbed) => testbed.isolation.recorded()),
     preservedFiles: () => [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
     cacheFiles: () => [...isolation.caches.keys()].sort(),
+    redirects: () => [...isolation.observed.redirects.values()],
     secrets: () =>
       readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
         detector.secretsOf(name, value),
@@ -101,6 +103,17 @@ function requireSchemaFile(name: string, { stores, directory }: TestbedSpec, { s
     expected:
       'a path relative to the test file or to the folder of its service, a migration command, or true for an empty database',
     nextStep: `For example: ${name}: schema.sql`,
+  });
+}
+
+function rejectRedirects({ stores }: TestbedSpec): void {
+  const [address] = Object.values(stores).flatMap(({ addresses = [] }) => addresses);
+  if (address === undefined) return;
+  fail('input/conflict', {
+    message: 'without isolation, a connection to this address would reach the real server',
+    path: 'field redirect',
+    received: `${address} with QUORATE_ISOLATION=off`,
+    nextStep: "Unset QUORATE_ISOLATION. Or remove redirect, and give the service the store's address with env.",
   });
 }
 

@@ -133,6 +133,16 @@ const stores = Object.fromEntries(
     return [key, (isEmbedded ? embeddedDatabase : server).describe(description)];
   }),
 ) as Record<StoreName, typeof embeddedDatabase>;
+const address = z
+  .string()
+  .regex(
+    /^(?:\/.+|(?:[\w.-]+|\[[\da-f:]+\])(?::[1-9]\d{0,4})?)$/,
+    'e.g. localhost:5432, db, or the absolute path of a socket',
+  );
+const redirect = z
+  .partialRecord(z.enum(STORE_NAMES.filter((key) => !STORES[key].isEmbedded)), z.union([address, z.array(address)]))
+  .optional()
+  .describe('Addresses that lead to a private store, with any credentials, e.g. { postgres: [localhost, db:5433] }.');
 const env = z
   .record(z.string(), scalar.nullable())
   .default({})
@@ -153,6 +163,7 @@ const namedService = z.strictObject({
     .describe('Host names by which others call it, besides its name.'),
   replicas: z.literal(1).optional().describe('1 if only one process is deployed.'),
   ...stores,
+  redirect,
   env,
 });
 
@@ -184,6 +195,7 @@ export const serviceFileSchema = z.strictObject({
     .default({})
     .describe('Background processes by name.'),
   ...stores,
+  redirect,
   stubs: z
     .union([
       z.array(name),

@@ -1,22 +1,28 @@
 /** Reads the keys of a test file that name stores. */
 import type { ServiceCommand, StoreSpec, StoreTraits, TestbedSpec } from '../../../src/kernel/testbed.ts';
+import { formatAddress, isUnixSocket, parseAddress } from '../../../src/runtime/services/host/isolation/addresses.ts';
 import {
   DEFAULT_SQL_STORE,
   STORE_NAMES,
   STORES,
   type StoreName,
 } from '../../../src/runtime/services/stores/catalog.ts';
+import { reject } from './reject-field.ts';
 import type { ServiceFile } from './service-file-schema.ts';
 
-type StoreKeys = Pick<ServiceFile, StoreName> & Partial<Pick<ServiceFile, 'services'>>;
+type StoreKeys = Pick<ServiceFile, StoreName | 'redirect'> & Partial<Pick<ServiceFile, 'services'>>;
 
 export function storeSpecsOf(file: StoreKeys, hasSqlChecks: boolean): TestbedSpec['stores'] {
   const needsDefault = hasSqlChecks && !STORE_NAMES.some((name) => file[name] && STORES[name].isSql);
   const names = STORE_NAMES.filter((name) => file[name] || (needsDefault && name === checkStoreOf(file)));
+  const absent = STORE_NAMES.find((name) => file.redirect?.[name] !== undefined && !file[name]);
+  if (absent !== undefined)
+    reject(`redirect.${absent}`, 'the test has no such store', absent, `${absent}: true beside redirect`);
   return Object.fromEntries(
     names.map((name) => {
       const { description: _description, start: _start, ...traits } = STORES[name];
-      return [name, { ...traits, isExposed: file[name] !== false, ...contentOf(file[name], traits) }];
+      const addresses = [file.redirect?.[name] ?? []].flat().map((text) => withPort(text, traits.address.port));
+      return [name, { ...traits, isExposed: file[name] !== false, addresses, ...contentOf(file[name], traits) }];
     }),
   );
 }
@@ -26,6 +32,11 @@ export function hasOneReplica(file: Pick<ServiceFile, StoreName | 'replicas'>): 
   return file.replicas === undefined
     ? STORE_NAMES.some((name) => file[name] && STORES[name].isEmbedded)
     : file.replicas === 1;
+}
+
+function withPort(text: string, defaultPort: number | undefined): string {
+  const address = parseAddress(text);
+  return isUnixSocket(address) ? text : formatAddress({ ...address, port: address.port ?? defaultPort });
 }
 
 /** Only the default store can join the SQL databases of several services. */

@@ -16,8 +16,9 @@ static int duplicate_descriptor(int descriptor) {
 static long redirect_socket(int descriptor, const char *protocol, int port) {
   int is_udp = strncmp(protocol, "UDP", 3) == 0, is_ipv6 = strstr(protocol, "v6") != NULL;
   unsigned flags = read_proc_field(descriptor_path("fdinfo", descriptor), "flags: %lo");
-  int original = is_udp ? -1 : duplicate_descriptor(descriptor);
-  int file = original >= 0 ? original : socket(is_ipv6 ? AF_INET6 : AF_INET, (is_udp ? SOCK_DGRAM : SOCK_STREAM) | (flags & O_NONBLOCK), 0);
+  int is_unix = strstr(protocol, "UNIX") != NULL, original = is_udp || is_unix ? -1 : duplicate_descriptor(descriptor);
+  /* The client of a Unix socket does not expect EINPROGRESS, so that connection is completed here. */
+  int file = original >= 0 ? original : socket(is_ipv6 ? AF_INET6 : AF_INET, (is_udp ? SOCK_DGRAM : SOCK_STREAM) | (is_unix ? 0 : flags & O_NONBLOCK), 0);
   struct sockaddr_in ipv4 = {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
   struct sockaddr_in6 mapped = {.sin6_family = AF_INET6, .sin6_port = htons(port), .sin6_addr.s6_addr = {[10] = 255, 255, 127, 0, 0, 1}};
   setsockopt(file, IPPROTO_IPV6, IPV6_V6ONLY, &(int){0}, sizeof(int));
@@ -25,6 +26,7 @@ static long redirect_socket(int descriptor, const char *protocol, int port) {
   setsockopt(file, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
   int status = is_ipv6 ? connect(file, (struct sockaddr *)&mapped, sizeof mapped) : connect(file, (struct sockaddr *)&ipv4, sizeof ipv4);
   long result = status < 0 ? -errno : 0;
+  if (is_unix) fcntl(file, F_SETFL, flags & O_NONBLOCK);
   if (original < 0) return inject(file, descriptor, flags) < 0 ? -EBADF : result;
   close(file);
   return result;

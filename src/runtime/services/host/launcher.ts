@@ -67,7 +67,7 @@ export class Launcher {
   readonly host: Host;
   readonly spec: TestbedSpec;
   readonly isolation: Isolation;
-  private readonly activity: Activity;
+  readonly activity: Activity;
   private readonly running = new Set<RunningProgram>();
   private readonly services = new Map<string, Launcher>();
   private readonly inherited: NodeJS.ProcessEnv;

@@ -20,7 +20,7 @@ const DEFINITIONS = {
   postgres: {
     description: 'A .sql file, a migration command, or true for an empty database.',
     urlVariable: 'DATABASE_URL',
-    address: { pattern: /postgres|pgsql|:5432$/i, prefix: 'PG' },
+    address: { pattern: /postgres|pgsql|:5432$/i, port: 5432, prefix: 'PG' },
     isSql: true,
     canEvict: false,
     views: {},
@@ -29,7 +29,7 @@ const DEFINITIONS = {
   mysql: {
     description: 'The same for MariaDB, instead of postgres.',
     urlVariable: 'DATABASE_URL',
-    address: { pattern: /mysql|maria|:3306$/i, prefix: 'MYSQL_' },
+    address: { pattern: /mysql|maria|:3306$/i, port: 3306, prefix: 'MYSQL_' },
     isSql: true,
     canEvict: false,
     views: {},
@@ -48,7 +48,7 @@ const DEFINITIONS = {
   mongodb: {
     description: 'A seed command, or true for an empty MongoDB replica set.',
     urlVariable: 'MONGODB_URL',
-    address: { pattern: /mongo|:27017$/i, prefix: 'MONGODB_' },
+    address: { pattern: /mongo|:27017$/i, port: 27017, prefix: 'MONGODB_' },
     isSql: false,
     hasSeed: true,
     checkStore: 'sqlite',
@@ -65,7 +65,7 @@ const DEFINITIONS = {
   redis: {
     description: 'Starts Redis or Valkey.',
     urlVariable: 'REDIS_URL',
-    address: { pattern: /redis|valkey|:6379$/i, prefix: 'REDIS_' },
+    address: { pattern: /redis|valkey|:6379$/i, port: 6379, prefix: 'REDIS_' },
     isSql: false,
     canEvict: true,
     views: {
@@ -81,7 +81,7 @@ const DEFINITIONS = {
     description: 'true, or a command that declares queues and exchanges.',
     hasSeed: true,
     urlVariable: 'AMQP_URL',
-    address: { pattern: /rabbit|amqp|pika|:5672$/i, prefix: 'AMQP_' },
+    address: { pattern: /rabbit|amqp|pika|:5672$/i, port: 5672, prefix: 'AMQP_' },
     isSql: false,
     canEvict: false,
     messageFields: ['routing_key', 'exchange', 'message_id', 'correlation_id', 'reply_to', 'type', 'content_type'],
@@ -112,7 +112,7 @@ const DEFINITIONS = {
     description: 'true, or a command that creates topics.',
     hasSeed: true,
     urlVariable: 'KAFKA_BROKERS',
-    address: { pattern: /kafka|redpanda|:9092$/i, prefix: 'KAFKA_' },
+    address: { pattern: /kafka|redpanda|:9092$/i, port: 9092, prefix: 'KAFKA_' },
     isSql: false,
     canEvict: false,
     messageFields: ['topic', 'key', 'partition'],

@@ -27,7 +27,8 @@ export function schemasOf({ spec }: Launcher): Schema[] {
 
 /** Hashes what a migration depends on, apart from the files that a command uses. Undefined if that is unknown. */
 export function migrationKey(launcher: Launcher, stores: readonly Store[]): string | undefined {
-  if (process.env.QUORATE_MIGRATION_CACHE === 'off') return undefined;
+  // A trial must observe the migration.
+  if (process.env.QUORATE_MIGRATION_CACHE === 'off' || launcher.spec.isTrial) return undefined;
   const { directory, env, actors, stubs, isolation } = launcher.spec;
   const hash = createHash('sha256').update(canonicalJson([IMAGE_FORMAT, stores.map(({ version }) => version)]));
   for (const schema of schemasOf(launcher)) {
@@ -51,6 +52,7 @@ export function migrationKey(launcher: Launcher, stores: readonly Store[]): stri
         actors[0] ?? '',
         Object.keys(stubs),
         isolation ?? null,
+        Object.values(launcher.spec.stores).map(({ addresses = [] }) => addresses),
       ]),
     );
   }

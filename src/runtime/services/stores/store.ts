@@ -11,6 +11,7 @@ import type { Activity } from '../host/activity.ts';
 import type { VirtualClock } from '../host/clock/virtual-clock.ts';
 import { failOnExit, type Launcher, type Variables } from '../host/launcher.ts';
 import type { CreateProtocol, Protocol } from '../proxy/protocol.ts';
+import type { Login } from './login.ts';
 
 export interface Store {
   readonly name: string;
@@ -21,6 +22,8 @@ export interface Store {
   variables(port: number): Variables;
   /** Called once, while the server runs. Returns a factory of one codec per connection. */
   loadCodec(): Promise<CreateProtocol>;
+  /** Translates the handshake of a redirected client. Absent if the server needs no credentials and accepts none. */
+  login?(): Login;
   /** The server's time of day, in seconds since 1970. Absent if no server has the virtual clock. */
   time?(): Promise<number>;
   /** Starts an empty server for the migration, unless one is already running. */
@@ -134,6 +137,12 @@ export function readSchema(path: string): Buffer {
   } catch {
     return bytes;
   }
+}
+
+/** Keeps the testbed busy during a query of quorate's own, whose failure concerns only the caller. */
+export function tracked<Result>({ activity }: StoreContext, query: Promise<Result>): Promise<Result> {
+  activity.track(Promise.allSettled([query]).then(() => {}));
+  return query;
 }
 
 export function programVersion({ command: [path = ''] }: ProcessSpec): string {

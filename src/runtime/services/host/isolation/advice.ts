@@ -10,11 +10,13 @@ export type StoreAddresses = Readonly<Record<string, StoreTraits & { readonly ad
 export interface StoreAddress {
   /** Matches its URL scheme, its default port or the name of its socket. */
   readonly pattern: RegExp;
+  /** The default port of a server. */
+  readonly port?: number;
   /** The prefix of its variables `HOST` and `PORT`. */
   readonly prefix: string;
 }
 
-type Targets = Pick<TestbedSpec, 'stores' | 'stubs'>;
+type Targets = Pick<TestbedSpec, 'stores' | 'stubs' | 'env'>;
 
 const AUTHORITY = /(?:^|\/\/|[@,=(])(\[[\da-f:]+\](?::\d+)?|[\w.-]+(?::\d+)?)(?=$|[/?,;)\s])/gi;
 const HOST_VARIABLE = /(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?)$/;
@@ -26,7 +28,7 @@ export function adviseOn(
   variables: readonly Variable[],
   spec: Targets,
   stores: StoreAddresses,
-): Pick<Escape, 'source' | 'replacement' | 'allowance'> {
+): Pick<Escape, 'source' | 'store' | 'replacement' | 'allowance'> {
   // Most loaders let the environment win over a file.
   const isShadowed = ({ name, value }: Variable): number =>
     Number(variables.some((each) => each.name === name && !each.place && each.value !== value));
@@ -35,9 +37,13 @@ export function adviseOn(
     .map((variable) => ({ ...variable, score: scoreOf(variable, address, variables, stores) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || isShadowed(a) - isShadowed(b));
+  const store = storeOf(holder, address, spec, stores);
+  const lines =
+    store === undefined ? holder && stubLines(holder, spec) : storeLines(store, holder, address, spec, stores);
   return {
+    store,
     source: holder && (holder.place ? `${holder.name} (${holder.place})` : `the variable ${holder.name}`),
-    replacement: holder && replacementOf(holder, address, spec, stores),
+    replacement: lines?.join('` and `') || undefined,
     allowance: allowanceOf(address),
   };
 }
@@ -82,40 +88,60 @@ function scoreOf(
   return Math.max(0, ...scores);
 }
 
-function replacementOf(
-  { name, value }: Variable,
+/** The store whose address this seems to be, by its port, its socket, or the variable that holds it. */
+function storeOf(
+  holder: Variable | undefined,
   address: Address,
   spec: Targets,
   stores: StoreAddresses,
 ): string | undefined {
-  if (/^https?:/.test(value)) {
-    const stub = name.replace(/_.*/, '').toLowerCase();
-    return joinLines(!(stub in spec.stubs) && `stubs: [${stub}]`, { [name]: `${stub.toUpperCase()}_URL` });
-  }
+  const { name = '', value = '' } = holder ?? {};
+  if (/^https?:/.test(value)) return undefined;
+  const servers = Object.entries(stores).filter(([, { isEmbedded }]) => !isEmbedded);
   const clues = `${name} ${value.replace(/\/\/.*/, '')} ${formatAddress(address)}`;
-  const entries = Object.entries(stores);
   const found =
-    entries.find(([, store]) => store.address.pattern.test(clues)) ??
-    entries.find(([key]) => spec.stores[key]?.isSql && SQL_VARIABLE.test(name));
-  if (found === undefined) return undefined;
-  const [
-    key,
-    {
-      urlVariable,
-      address: { prefix },
-    },
-  ] = found;
-  const line = !spec.stores[key]?.isExposed && `${key}: true`;
-  if (value.includes('://'))
-    return joinLines(line, { [name]: value.startsWith('jdbc:') ? `JDBC_${urlVariable}` : urlVariable });
-  const stem = /^(.*)(?:HOST|PORT)$/.exec(name)?.[1];
-  return stem === undefined
-    ? undefined
-    : joinLines(line, { [`${stem}HOST`]: `${prefix}HOST`, [`${stem}PORT`]: `${prefix}PORT` });
+    servers.find(([, store]) => address.port !== undefined && store.address.port === address.port) ??
+    servers.find(([, store]) => store.address.pattern.test(clues)) ??
+    servers.find(([key]) => spec.stores[key]?.isSql && SQL_VARIABLE.test(name));
+  return found?.[0];
 }
 
-/** Returns undefined if the test already sets the variable, so a file must have overridden it. */
-function joinLines(line: string | false, mapping: Readonly<Record<string, string>>): string | undefined {
-  const pairs = Object.entries(mapping).flatMap(([name, source]) => (name === source ? [] : `${name}: $${source}`));
-  return [line, pairs.length > 0 && `env: { ${pairs.join(', ')} }`].filter(Boolean).join('` and `') || undefined;
+function stubLines({ name, value }: Variable, spec: Targets): string[] {
+  if (!/^https?:/.test(value)) return [];
+  const stub = name.replace(/_.*/, '').toLowerCase();
+  return [
+    ...(stub in spec.stubs ? [] : [`stubs: [${stub}]`]),
+    ...envLines({ [name]: `${stub.toUpperCase()}_URL` }, spec),
+  ];
+}
+
+/** A variable that the test already sets was overridden by a file, so only a redirect helps. */
+function storeLines(
+  key: string,
+  holder: Variable | undefined,
+  address: Address,
+  spec: Targets,
+  stores: StoreAddresses,
+): string[] {
+  const { urlVariable = '', address: { prefix } = { prefix: '' } } = stores[key] ?? {};
+  const { name = '', value = '' } = holder ?? {};
+  const stem = /^(.*)(?:HOST|PORT)$/.exec(name)?.[1];
+  const parts = stem === undefined ? {} : { [`${stem}HOST`]: `${prefix}HOST`, [`${stem}PORT`]: `${prefix}PORT` };
+  const mapping = value.includes('://')
+    ? { [name]: value.startsWith('jdbc:') ? `JDBC_${urlVariable}` : urlVariable }
+    : parts;
+  const isExposed = spec.stores[key]?.isExposed === true;
+  const env = envLines(mapping, spec);
+  const isMapped = env.length > 0 || (!isExposed && Object.keys(mapping).length > 0 && !(name in spec.env));
+  return [
+    ...(isExposed ? [] : [`${key}: true`]),
+    ...(isMapped ? env : [`redirect: { ${key}: [${JSON.stringify(formatAddress(address))}] }`]),
+  ];
+}
+
+function envLines(mapping: Readonly<Record<string, string>>, { env }: Targets): string[] {
+  const pairs = Object.entries(mapping).flatMap(([name, source]) =>
+    name === source || env[name] === `$${source}` ? [] : `${name}: $${source}`,
+  );
+  return pairs.length === 0 ? [] : [`env: { ${pairs.join(', ')} }`];
 }

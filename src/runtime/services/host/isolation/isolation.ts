@@ -33,6 +33,7 @@ export class Isolation {
   readonly isOn: boolean;
   readonly files: FilePolicy;
   readonly redirects = new Redirects();
+  readonly observed: IsolationSetup['observed'];
   private readonly network: NetworkPolicy;
   private readonly setup: IsolationSetup;
   private readonly spec: TestbedSpec;
@@ -43,6 +44,7 @@ export class Isolation {
     this.isOn = setup.supervisor !== undefined;
     this.files = new FilePolicy(setup, activity.monitor);
     this.network = new NetworkPolicy(setup, activity, isTestbedPort, this.redirects);
+    this.observed = setup.observed;
     this.setup = setup;
     this.spec = setup.spec;
     this.activity = activity;

@@ -56,8 +56,7 @@ export class NetworkPolicy {
     const address = this.redirects.withName(decodeAddress(first, thread));
     const { host, port } = address;
     const isUdp = number === 1;
-    const sinkPort =
-      isUdp || operation !== 'connect' ? undefined : this.redirects.portFor(caller.launch.owner, address);
+    const sinkPort = isUdp || operation !== 'connect' ? undefined : this.redirects.portFor(caller.launch, address);
     if (sinkPort !== undefined) return { sinkPort };
     if (this.isExternal(address) || USER_DIRECTORY.test(host)) return 'proceed';
     if (SYSTEM_SOCKET.test(host)) return { error: 'ENOENT' };
@@ -136,7 +135,7 @@ export class NetworkPolicy {
 
   private resolve(name: string, caller: Caller): readonly string[] {
     const redirected = [name, withoutSearchDomain(name)].flatMap(
-      (each) => this.redirects.resolve(caller.launch.owner, each) ?? [],
+      (each) => this.redirects.resolve(caller.launch, each) ?? [],
     );
     return redirected.length > 0 ? redirected.slice(0, 1) : this.lookUp(name, caller);
   }

@@ -1,11 +1,13 @@
 /** Maps the addresses that are fixed in a service's source to the ports of its testbed. */
 import { type Address, isLocalhost, matchesAddress } from './addresses.ts';
+import type { Launch } from './supervisor-channel.ts';
 
 /** A redirected name resolves to loopback, so that nothing sent to it can leave the machine. */
 const NETWORK = '127.77';
 
 interface Rule {
-  readonly owner: string;
+  /** Undefined for the commands that are no actors, such as migrations. */
+  readonly owner: string | undefined;
   readonly pattern: Address;
   readonly localPort: (requestedPort: number) => number;
 }
@@ -19,6 +21,11 @@ export class Redirects {
     this.rules.push({ owner, pattern, localPort });
   }
 
+  /** The latest rule wins, because the services migrate in turn, and their stores may have the same address. */
+  addStore(owner: Rule['owner'], pattern: Address, localPort: Rule['localPort']): void {
+    this.rules.unshift({ owner, pattern, localPort });
+  }
+
   /** The owner binds `localPort` instead of `port`. Zero is any free port. */
   addListener(owner: string, port: number, localPort: number): void {
     this.listeners.set(`${owner} ${port}`, localPort);
@@ -29,8 +36,11 @@ export class Redirects {
   }
 
   /** Returns the IP address of a redirected name. */
-  resolve(owner: string, host: string): string | undefined {
-    if (isLocalhost(host) || this.ruleFor(owner, { host }) === undefined) return undefined;
+  resolve(launch: Launch, host: string): string | undefined {
+    return isLocalhost(host) || this.ruleFor(launch, { host }) === undefined ? undefined : this.ipOf(host);
+  }
+
+  ipOf(host: string): string {
     if (!this.names.includes(host)) this.names.push(host);
     return ipAt(this.names.indexOf(host));
   }
@@ -40,12 +50,14 @@ export class Redirects {
     return { host: this.names.find((_, index) => ipAt(index) === host) ?? host, port };
   }
 
-  portFor(owner: string, address: Address): number | undefined {
-    return address.port === undefined ? undefined : this.ruleFor(owner, address)?.localPort(address.port);
+  portFor(launch: Launch, address: Address): number | undefined {
+    return this.ruleFor(launch, address)?.localPort(address.port ?? 0);
   }
 
-  private ruleFor(owner: string, address: Address): Rule | undefined {
-    return this.rules.find((rule) => rule.owner === owner && matchesAddress(rule.pattern, address));
+  private ruleFor({ owner, isActor }: Launch, address: Address): Rule | undefined {
+    return this.rules.find(
+      (rule) => rule.owner === (isActor ? owner : undefined) && matchesAddress(rule.pattern, address),
+    );
   }
 }
 

@@ -3,7 +3,7 @@ import { lookup } from 'node:dns/promises';
 import { chmodSync, copyFileSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../../kernel/failure.ts';
-import type { TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { Redirect, TestbedSpec } from '../../../../kernel/testbed.ts';
 import { type CommandError, compileC, describeCommandError, runCommand } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';
 import { type Address, parseAddress } from './addresses.ts';
@@ -28,6 +28,14 @@ export interface IsolationSetup {
   readonly caches: Map<string, string>;
   /** The `.env` files beside the test file, and those that a process has opened. */
   readonly envFiles: Set<string>;
+  readonly observed: Observed;
+}
+
+/** What the processes of all testbeds have done. */
+export interface Observed {
+  readonly redirects: Map<string, Redirect>;
+  /** The stores to which an actor has connected. */
+  readonly stores: Set<string>;
 }
 
 export async function setUpIsolation(
@@ -44,6 +52,7 @@ export async function setUpIsolation(
     external: await resolveExternal(spec),
     created: new Set(),
     caches: new Map(),
+    observed: { redirects: new Map(), stores: new Set() },
     envFiles: new Set([spec, ...Object.values(spec.services ?? {})].flatMap(({ directory }) => envFilesIn(directory))),
   };
 }

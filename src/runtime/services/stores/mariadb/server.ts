@@ -9,6 +9,7 @@ import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import { DiskServer } from '../disk-server.ts';
+import type { Login } from '../login.ts';
 import {
   type Database,
   type ExportedTable,
@@ -18,10 +19,12 @@ import {
   readSchema,
   SCHEMA_REMEDY,
   type StoreContext,
+  tracked,
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { exportTables } from './export-tables.ts';
+import { mysqlLogin, resolveDatabase } from './login.ts';
 import { loadMysqlCodec } from './protocol.ts';
 import { type Baseline, copyMigratedTables, Rewinder, readMigrated } from './rewind.ts';
 import { NAME, quote, type Run } from './schema.ts';
@@ -100,6 +103,10 @@ class MariaDb implements Database {
 
   loadCodec(): Promise<() => Protocol> {
     return loadMysqlCodec(async (sql) => (await this.run<{ name: string }>(sql)).map(({ name }) => name));
+  }
+
+  login(): Login {
+    return mysqlLogin(this.server.password, (name) => tracked(this.context, resolveDatabase(name, this.run)));
   }
 
   async initialize(): Promise<void> {

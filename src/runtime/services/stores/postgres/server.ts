@@ -8,6 +8,7 @@ import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
+import type { Login } from '../login.ts';
 import {
   type Database,
   type ExportedTable,
@@ -16,12 +17,14 @@ import {
   readSchema,
   SCHEMA_REMEDY,
   type StoreContext,
+  tracked,
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { adaptDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
+import { postgresLogin } from './login.ts';
 import { loadPostgresCodec } from './protocol.ts';
 import { Rewinder } from './rewind.ts';
 import {
@@ -80,6 +83,10 @@ class Postgres implements Database {
 
   loadCodec(): Promise<() => Protocol> {
     return loadPostgresCodec((sql) => this.cluster.admin(sql));
+  }
+
+  login(): Login {
+    return postgresLogin(this.cluster, (query) => tracked(this.context, query));
   }
 
   async initialize(): Promise<void> {

@@ -9,6 +9,7 @@ import { type BrokerMessage, Inconclusive, type Row } from '../../../../kernel/t
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { CreateProtocol } from '../../proxy/protocol.ts';
+import type { Login } from '../login.ts';
 import type { Store, StoreContext, StoreTimer } from '../store.ts';
 import { Agent } from './agent.ts';
 import { FULL_QUEUE } from './channel.ts';
@@ -16,6 +17,7 @@ import { CHANNEL, encodeMessage, execute, GUEST } from './client.ts';
 import { encodeMethod } from './commands.ts';
 import { Connection, DEFAULT_HEARTBEAT_MS } from './connection.ts';
 import { NAME, type RunningNode, startNode } from './launch.ts';
+import { amqpLogin } from './login.ts';
 import { MessageLog } from './message-log.ts';
 import { AmqpProtocol } from './protocol.ts';
 import { type ManagedBroker, restoreState, type State, saveState } from './rewind.ts';
@@ -71,6 +73,10 @@ export class RabbitMq implements Store, ManagedBroker {
 
   async loadCodec(): Promise<CreateProtocol> {
     return ({ actor }) => new AmqpProtocol(new Connection(actor, this), this.topology);
+  }
+
+  login(): Login {
+    return amqpLogin;
   }
 
   time(): Promise<number> {

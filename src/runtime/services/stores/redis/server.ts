@@ -6,6 +6,7 @@ import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
+import type { Login } from '../login.ts';
 import {
   installedProgram,
   programVersion,
@@ -16,6 +17,7 @@ import {
 } from '../store.ts';
 import { RedisClient, stringsOf } from './client.ts';
 import { readKeys } from './keys.ts';
+import { redisLogin } from './login.ts';
 import { createRedisCodec } from './protocol.ts';
 import { Rewinder, type State } from './rewind.ts';
 
@@ -77,6 +79,10 @@ export class Redis implements Store {
 
   async loadCodec(): Promise<() => Protocol> {
     return createRedisCodec(await this.client.call(['COMMAND']));
+  }
+
+  login(): Login {
+    return redisLogin;
   }
 
   async time(): Promise<number> {
