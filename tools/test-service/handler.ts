@@ -3,6 +3,7 @@ import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { TestContext } from '../testing/context.ts';
 import { requireServers } from '../testing/context.ts';
 import { type TestReport, testRequestSchema } from '../testing/schema.ts';
+import { withMailLogin } from './mail-login.ts';
 import type { ScanReport } from './scan/report.ts';
 import type { ServiceRequest } from './schema.ts';
 import { runServiceTest } from './service-test.ts';
@@ -14,7 +15,7 @@ export async function handleTestService(input: ServiceRequest, context: TestCont
   const { file } = test;
   if (INLINE_DOCUMENT.test(file)) failOnInlineTest(file);
   const source = await requireServers(context.programs).readTestFile({ file });
-  if (scan) return (await import('./scan/run-scan.ts')).runScan(source, input, context);
+  if (scan) return withMailLogin(source, async (each) => (await import('./scan/run-scan.ts')).runScan(each, input, context));
   const hasDepth = 'depth' in Object(source.document);
   const request = testRequestSchema.parse({ ...test, depth: input.depth ?? (hasDepth ? undefined : 'quick') });
   return runServiceTest(source, request, context);

@@ -1,6 +1,6 @@
 /** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
 import { chmodSync, copyFileSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
+import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { SecretDetector } from '../../kernel/secret-detector.ts';
@@ -28,13 +28,13 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     requireFiles({ ...spec, ...service }, host, env);
   }
   if (readProc(`${process.pid}/stat`) === '') failWithoutProc();
-  requireFreeSpace(tmpdir());
   const readableFolder = (): string => {
     const folder = host.folder('clock');
     for (const each of [dirname(folder), folder]) chmodSync(each, 0o711);
     return folder;
   };
   const folder = readableFolder();
+  requireFreeSpace(dirname(dirname(folder)));
   const preload = join(folder, 'preload.so');
   copyFileSync(await compileC(PRELOAD, env, folder).catch(failWithoutCompiler), preload);
   chmodSync(preload, 0o755);

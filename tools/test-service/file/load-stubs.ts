@@ -19,7 +19,7 @@ const WEBHOOK_TARGET = /^([\w-]+)?(\/.*)$/;
 /** The settings that have an effect on each kind of stub, besides `type` and `host`. */
 const SETTINGS = {
   'the Stripe stub': ['routes', 'module', 'webhook', 'outcomes', 'objects'],
-  'an SMTP stub': [],
+  'an SMTP stub': ['auth'],
   'a stub with a module': ['routes', 'module', 'webhook', 'outcomes'],
   'a stub without a module': ['routes', 'run'],
 };
@@ -83,7 +83,7 @@ function isRoutes(stub: object): stub is StubSpec {
 
 function optionsOf(name: string, settings: StubSettings, file: ServiceFile): StubOptions {
   const field = `stubs.${name}`;
-  const { module, run, webhook, objects, outcomes } = settings;
+  const { module, run, webhook, objects, outcomes, auth } = settings;
   const { type = run === undefined && (name === 'stripe' || name === 'smtp') ? name : 'http' } = settings;
   const { host = type === 'stripe' ? 'api.stripe.com' : [] } = settings;
   const kind = (
@@ -100,6 +100,7 @@ function optionsOf(name: string, settings: StubSettings, file: ServiceFile): Stu
     run,
     objects,
     outcomes,
+    auth,
   };
 }
 

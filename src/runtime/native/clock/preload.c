@@ -250,11 +250,14 @@ int select(int count, fd_set *reads, fd_set *writes, fd_set *errors, struct time
   return ready;
 }
 
+#include "yields.h"
+
 int clock_nanosleep(clockid_t id, int flags, const struct timespec *timeout, struct timespec *rest) {
   int is_absolute = flags & TIMER_ABSTIME;
   int64_t deadline = is_absolute ? at(timeout) : after(timeout);
   if (deadline == NEVER) return REAL(clock_nanosleep)(id, flags, timeout, rest);
-  if (WAIT(deadline, 0, -1, 0, REAL(poll)(NULL, 0, limit)) == 0) return 0;
+  int is_brief = deadline - now() <= BRIEF_MS * MILLISECOND;
+  if ((is_brief ? sleep_briefly(deadline) : WAIT(deadline, 0, -1, 0, REAL(poll)(NULL, 0, limit))) == 0) return 0;
   int64_t remaining = deadline - now();
   if (rest && !is_absolute) *rest = to_timespec(remaining > 0 ? remaining : 0);
   return EINTR;

@@ -59,3 +59,14 @@ long redirected_syscall(long, long, long, long, long, long, long) __asm__("sysca
 long redirected_syscall(long number, long a, long b, long c, long d, long e, long f) {
   return number == SYS_statx ? (int)redirected_statx(a, b, c, d, e) : REAL(syscall)(number, a, b, c, d, e, f);
 }
+
+/*
+ * With RTLD_DEEPBIND, as PHP loads its extensions, SQLite would bind to the C library instead of these functions. The
+ * call must be a tail call, because the loader resolves a name with the search path of the calling object.
+ */
+void *dlopen(const char *path, int flags) {
+#ifdef RTLD_DEEPBIND
+  flags &= ~RTLD_DEEPBIND;
+#endif
+  return REAL(dlopen)(path, flags);
+}

@@ -5,6 +5,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import PostalMime from 'postal-mime';
+import { fail } from '../../../kernel/failure.ts';
 import { holdCall, type StubEndpoint } from './held-call.ts';
 import { awaitChunks } from './stub-server.ts';
 
@@ -14,7 +15,9 @@ const AUTHENTICATED = '235 Authenticated';
 export class SmtpSession {
   private readonly endpoint: StubEndpoint;
   private readonly startTls: (socket: Socket) => Socket;
+  private readonly auth: boolean | undefined;
   private socket: Socket;
+  private lastLine = '';
   private unread = '';
   private envelope = { from: '', to: [] as string[] };
   /** The replies to the next lines of an AUTH exchange. */
@@ -22,7 +25,8 @@ export class SmtpSession {
   /** Present between DATA and the end of the message. */
   private data: { readonly lines: string[]; readonly stopWaiting: () => void } | undefined;
 
-  constructor(endpoint: StubEndpoint, socket: Socket, startTls: (socket: Socket) => Socket) {
+  constructor(endpoint: StubEndpoint, socket: Socket, startTls: (socket: Socket) => Socket, auth?: boolean) {
+    this.auth = auth;
     this.endpoint = endpoint;
     this.socket = socket;
     this.startTls = startTls;
@@ -39,10 +43,22 @@ export class SmtpSession {
       this.unread = lines.pop() ?? '';
       for (const line of lines) this.onLine(line);
     });
+    this.socket.on('end', () => {
+      if (this.auth === undefined && /^EHLO /i.test(this.lastLine)) this.endpoint.activity.track(this.failOnOffer());
+    });
+  }
+
+  private async failOnOffer(): Promise<never> {
+    return fail('program/not_started', {
+      message: 'the mail client closed its connection at the offer of AUTH, as one without credentials does',
+      path: `field stubs.${this.endpoint.stub}.auth`,
+      nextStep: 'Add auth: false to that stub, or give the client any credentials.',
+    });
   }
 
   private onLine(line: string): void {
     const { data } = this;
+    this.lastLine = data === undefined ? line : '';
     if (data !== undefined && line !== '.') data.lines.push(line.replace(/^\./, ''));
     else if (data !== undefined) {
       this.data = undefined;
@@ -61,7 +77,7 @@ export class SmtpSession {
     const address = /:\s*<?([^>\s]*)/.exec(line)?.[1] ?? '';
     switch (command ?? '') {
       case 'EHLO':
-        return `250-quorate\r\n${this.socket instanceof TLSSocket ? '' : '250-STARTTLS\r\n'}250-8BITMIME\r\n250-SMTPUTF8\r\n250 AUTH PLAIN LOGIN`;
+        return `250-quorate\r\n${this.socket instanceof TLSSocket ? '' : '250-STARTTLS\r\n'}250-8BITMIME\r\n${this.auth === false ? '250 SMTPUTF8' : '250-SMTPUTF8\r\n250 AUTH PLAIN LOGIN'}`;
       case 'AUTH': {
         const prompts = mechanism === 'LOGIN' ? ['Username:', 'Password:'] : [''];
         this.challenges = [...prompts.slice(initialResponse ? 1 : 0).map((each) => `334 ${btoa(each)}`), AUTHENTICATED];

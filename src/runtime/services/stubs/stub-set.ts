@@ -178,7 +178,7 @@ async function connectionHandler(
 ): Promise<(socket: Socket) => void> {
   if (options.type === 'smtp') {
     const { SmtpSession } = await import('./smtp-session.ts');
-    return (socket) => new SmtpSession(endpoint, socket, startTls).start();
+    return (socket) => new SmtpSession(endpoint, socket, startTls, options.auth).start();
   }
   const server = createStubServer(endpoint);
   return (socket) => server.emit('connection', socket);

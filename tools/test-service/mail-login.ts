@@ -1,0 +1,27 @@
+/** Repeats a test or scan without the offer of AUTH, if its mail client has turned out to have no credentials. */
+import { FailureError } from '../../src/kernel/failure.ts';
+import type { TestFile } from '../../src/kernel/server-services.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
+
+const FIELD = /^field stubs\.([\w-]+)\.auth$/;
+
+/** Some clients fail if a server offers AUTH and they have no credentials, and others if they have some and it does not. */
+export async function withMailLogin<Report extends { readonly summary: string }>(
+  source: TestFile,
+  run: (source: TestFile) => Promise<Report>,
+): Promise<Report> {
+  try {
+    return await run(source);
+  } catch (error) {
+    const isOffer = error instanceof FailureError && error.failure.code === 'program/not_started';
+    const name = isOffer ? FIELD.exec(error.failure.path ?? '')?.[1] : undefined;
+    if (name === undefined) throw error;
+    const document = source.document as { readonly stubs: string[] | Record<string, object | null> };
+    const { stubs: listed } = document;
+    const stubs = Array.isArray(listed) ? Object.fromEntries(listed.map((each) => [each, null])) : listed;
+    const corrected = { ...document, stubs: { ...stubs, [name]: { ...stubs[name], auth: false } } };
+    return withNotes(await withMailLogin({ ...source, document: corrected }, run), [
+      `The mail client closed its connection at the offer of AUTH, so the test started again with auth: false in stubs.${name}.`,
+    ]);
+  }
+}
