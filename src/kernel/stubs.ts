@@ -3,6 +3,8 @@ import type { Json } from './canonical-json.ts';
 import { urlVariableOf } from './expand-variables.ts';
 
 export interface StubOptions {
+  /** Whether an SMTP stub offers AUTH. By default it does, and reports a client that closes its connection in response. */
+  readonly auth?: boolean | undefined;
   readonly type: 'http' | 'stripe' | 'smtp';
   readonly hosts: readonly FixedHost[];
   /** The path of the user's module. */

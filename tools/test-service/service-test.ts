@@ -25,13 +25,18 @@ import { rethrowWithField } from './file/refused-command.ts';
 import { EXAMPLE } from './file/reject-field.ts';
 import { serviceFileSchema } from './file/service-file-schema.ts';
 import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
+import { withMailLogin } from './mail-login.ts';
 import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
 import { reportService } from './report/report.ts';
 import { runSearch, type SearchSettings } from './run-search.ts';
 import { SavedSearch } from './saved-search.ts';
 import { toSchedule } from './scenario.ts';
 
-export async function runServiceTest(
+export function runServiceTest(source: TestFile, request: TestRequest, context: TestContext): Promise<TestReport> {
+  return withMailLogin(source, (each) => runTestFile(each, request, context));
+}
+
+async function runTestFile(
   source: TestFile,
   request: TestRequest,
   context: TestContext,

@@ -206,16 +206,21 @@ function memoryOrTemporaryFolder(): string {
   try {
     accessSync(MEMORY_FOLDER, constants.W_OK);
     const { bavail, bsize } = statfsSync(MEMORY_FOLDER);
-    return bavail * bsize >= MEMORY_FREE_BYTES_MIN ? MEMORY_FOLDER : tmpdir();
+    return bavail * bsize >= MEMORY_FREE_BYTES_MIN ? MEMORY_FOLDER : temporaryFolder();
   } catch {
-    return tmpdir();
+    return temporaryFolder();
   }
+}
+
+/** The loader splits LD_PRELOAD at spaces and colons, and has no way to escape them. */
+function temporaryFolder(): string {
+  return /[\s:]/.test(tmpdir()) ? '/tmp' : tmpdir();
 }
 
 /** Closing the folders closes their watchdog too. */
 function createFolders(
   watchdog: Watchdog,
-  parent = tmpdir,
+  parent = temporaryFolder,
 ): { readonly create: Programs['folder']; readonly close: () => void } {
   let root: string | undefined;
   return {
