@@ -58,7 +58,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       return recorder.record(command, handle);
     },
     isIsolated: isolation.supervisor !== undefined,
-    escapes: () => testbeds.flatMap((testbed) => testbed.isolation.recorded()),
+    escapes: () => testbeds.flatMap(({ isolation: each }) => [...each.recorded(), ...each.obstacles.dismissed.values()]),
     preservedFiles: () => [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
     cacheFiles: () => [...isolation.caches.keys()].sort(),
     redirects: () => [...isolation.observed.redirects.values()],

@@ -54,6 +54,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
       stubOptions,
       timeoutMs: 1_000 * file.timeout_seconds,
       isolation: isolationOf(file),
+      scopesObstacles: file.finding !== undefined,
       secretNames: [...Object.keys(secrets), ...file.secret_names],
     },
     processes: new Map(processes.map(({ name, run }) => [name, run])),

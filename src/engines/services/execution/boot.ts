@@ -56,6 +56,7 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
       continue;
     }
     if (starting === undefined && (plan.workers.length === 0 || haveWorkersStarted(scheduler, isLazy))) {
+      testbed.onStarted?.();
       supervisor.startupMs ||= Math.ceil(scheduler.nowMs);
       return supervisor;
     }
@@ -157,6 +158,8 @@ async function runRequests(
   const problem = client.problem ?? scheduler.webhooks.rejection();
   if (client.state === 'done' && problem === undefined && responses.every(({ ok }) => ok)) {
     await runBackgroundWork(scheduler, itemAt(requests, count - 1).waitMs ?? 0);
+    // The requests gave the expected responses, so their refusals do not concern the schedules that follow.
+    testbed.dismissObstacles?.();
     return runRequests(supervisor, actor, requests.slice(count), client.session);
   }
   const last = exchangesOf(events).findLast((each) => each.actor === actor && each.role !== 'round-trip');

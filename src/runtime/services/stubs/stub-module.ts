@@ -3,7 +3,7 @@
  * inputs of the setup. A second instance gets every input too, which exposes a handler that is not deterministic.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { type CallRow, type CannedResponse, Inconclusive } from '../../../kernel/testbed.ts';
+import { type CallRow, type CannedResponse, Inconclusive, Unsupported } from '../../../kernel/testbed.ts';
 
 type Fields = Readonly<Record<string, string>>;
 
@@ -45,6 +45,7 @@ interface Input {
 
 interface Output {
   response?: CannedResponse | undefined;
+  unsupported?: Pick<Unsupported, 'missing' | 'remedy'>;
   readonly events: StubEvent[];
   /** The outcomes other than the default. */
   readonly outcomes: string[];
@@ -114,10 +115,15 @@ class Instance {
   run({ nowMs, call }: Input): Output {
     this.nowMs = Math.floor(nowMs);
     this.output = { events: [], outcomes: [] };
+    try {
     if (call === undefined) this.timers.shift()?.callback();
     else
       for (const handler of this.handlers)
         this.output.response ??= handler(structuredClone(call.request), this.contextOf(call));
+    } catch (error) {
+      if (!(error instanceof Unsupported)) throw error;
+      this.output.unsupported = { missing: error.missing, remedy: error.remedy };
+    }
     return this.output;
   }
 

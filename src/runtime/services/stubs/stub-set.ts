@@ -45,6 +45,7 @@ export class StubSet {
     if (hosts.length > 0 || this.all.some(({ options }) => options.type === 'smtp'))
       this.tls = await TlsTerminator.create([...hosts, 'localhost', LOOPBACK], launcher);
     for (const stub of this.all) {
+      stub.onUnsupported = (error) => launcher.isolation.obstacles.onUnsupported(error);
       stub.module = await this.loadModule(stub);
       if (stub.options.run !== undefined) stub.mock = new MockServer(stub.name, stub.options.run, this.host);
     }

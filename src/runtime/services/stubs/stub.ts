@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { StubOptions, Webhook } from '../../../kernel/stubs.ts';
-import { type HttpRequest, Inconclusive, type StubSpec } from '../../../kernel/testbed.ts';
+import { type HttpRequest, type StubSpec, Unsupported } from '../../../kernel/testbed.ts';
 import { errorResponse, parametersOf, parseRequest, render, type StubAnswer, type StubResponse } from './messages.ts';
 import type { MockServer } from './mock-server.ts';
 import { signatureHeaders } from './signatures.ts';
@@ -33,6 +33,10 @@ export class Stub {
   readonly outbox: Webhook[] = [];
   module: StubModule | undefined;
   mock: MockServer | undefined;
+  /** If it returns, the caller gets an error response. */
+  onUnsupported: (error: Unsupported) => void = (error) => {
+    throw error;
+  };
   private readonly routes: StubSpec;
   private readonly log: StubLog;
 
@@ -99,7 +103,11 @@ export class Stub {
 
   fireTimers(): void {
     const nowMs = this.log.wallMs();
-    while (this.module && this.module.nextTimerMs <= nowMs) this.publish(this.module.run({ nowMs }).events);
+    while (this.module && this.module.nextTimerMs <= nowMs) {
+      const { events, unsupported } = this.module.run({ nowMs });
+      if (unsupported) this.onUnsupported(new Unsupported(unsupported.missing, unsupported.remedy));
+      this.publish(events);
+    }
   }
 
   private execute(call: HttpRequest, route: string | undefined, outcome: string | undefined): Result {
@@ -114,11 +122,15 @@ export class Stub {
     }
     const request = parseRequest(call);
     const calls = log.entries.flatMap(({ row }) => (row.stub === name ? row : []));
-    const { response, ...effects } = module.run({ nowMs: log.wallMs(), call: { request, calls, outcome } });
+    const { response, unsupported, ...effects } = module.run({ nowMs: log.wallMs(), call: { request, calls, outcome } });
     if (response !== undefined) return { response: render(response), idempotent: response.idempotent, ...effects };
-    throw new Inconclusive(
-      `The stub ${name} has no response to ${request.method} ${request.path}: return one from its module, or add it to its \`routes\`.`,
-    );
+    const {
+      missing = `The stub ${name} has no response to ${request.method} ${request.path}`,
+      remedy = 'return one from its module, or add it to its `routes`',
+    } = unsupported ?? {};
+    this.onUnsupported(new Unsupported(missing, remedy));
+    // A client does not retry this status.
+    return { response: errorResponse(400, { message: missing }), idempotent: false };
   }
 
   /** Returns whether the service subscribes to any of the events. */

@@ -8,6 +8,7 @@ import { FilePolicy } from '../files/file-policy.ts';
 import { readProcLink } from '../proc-files.ts';
 import { decodeAddress, parseAddress } from './addresses.ts';
 import { NetworkPolicy } from './network-policy.ts';
+import { Obstacles } from './obstacles.ts';
 import { Redirects } from './redirects.ts';
 import type { IsolationSetup } from './setup.ts';
 import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
@@ -34,6 +35,7 @@ export class Isolation {
   readonly files: FilePolicy;
   readonly redirects = new Redirects();
   readonly observed: IsolationSetup['observed'];
+  readonly obstacles: Obstacles;
   private readonly network: NetworkPolicy;
   private readonly setup: IsolationSetup;
   private readonly spec: TestbedSpec;
@@ -44,6 +46,7 @@ export class Isolation {
     this.isOn = setup.supervisor !== undefined;
     this.files = new FilePolicy(setup, activity.monitor);
     this.network = new NetworkPolicy(setup, activity, isTestbedPort, this.redirects);
+    this.obstacles = new Obstacles(setup.spec.scopesObstacles === true, activity, this.network.escapes);
     this.observed = setup.observed;
     this.setup = setup;
     this.spec = setup.spec;
@@ -88,7 +91,7 @@ export class Isolation {
   }
 
   recorded(): Escape[] {
-    return [...this.uninspectable, ...this.network.escapes.values(), ...this.files.escapes()];
+    return [...this.uninspectable, ...this.network.escapes.values(), ...this.obstacles.unsupported.values(), ...this.files.escapes()];
   }
 
   close(): void {

@@ -45,9 +45,13 @@ export function unsupportedFeature(command: Document): string | undefined {
     return `${name}, which is not reset`;
   if (!READ.test(name) && !WRITE.test(name)) return undefined;
   if (command.pipeline?.[0]?.$changeStream) return 'a change stream, which is not scheduled';
-  if (command.tailable) return 'a tailable cursor, which is not scheduled';
-  const timed = SERVER_TIME.exec(toJson({ ...command, documents: [] }))?.[1];
-  return timed && `${timed}, which does not follow the virtual clock`;
+  return command.tailable ? 'a tailable cursor, which is not scheduled' : undefined;
+}
+
+/** Returns the operator with which the command reads the server's own time. */
+export function serverTimeOf(command: Document): string | undefined {
+  const name = nameOf(command);
+  return READ.test(name) || WRITE.test(name) ? SERVER_TIME.exec(toJson({ ...command, documents: [] }))?.[1] : undefined;
 }
 
 export function resultOf(command: Document, { isRead }: Statement, reply: Document): Result {

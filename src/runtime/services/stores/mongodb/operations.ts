@@ -4,6 +4,7 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import type { Document } from 'bson';
+import { Unsupported } from '../../../../kernel/testbed.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import type { StoreContext, StoreTimer } from '../store.ts';
 import type { MongoClient } from './client.ts';
@@ -29,16 +30,20 @@ export class Operations implements CodecContext {
   /** The open transactions when the commands were last examined. */
   private blockers: readonly Transaction[] = [];
   private readonly activity: StoreContext['activity'];
+  private readonly launcher: StoreContext['launcher'];
   private readonly client: MongoClient;
 
-  constructor({ activity, wallMs }: StoreContext, client: MongoClient) {
+  constructor({ activity, launcher, wallMs }: StoreContext, client: MongoClient) {
+    this.launcher = launcher;
     this.activity = activity;
     this.wallMs = wallMs;
     this.client = client;
   }
 
-  onUnsupported(feature: string): void {
-    this.activity.abort(`The service uses MongoDB with ${feature}: turn that off for this test.`);
+  onUnsupported(feature: string, isTransient = false): void {
+    const error = new Unsupported(`The service uses MongoDB with ${feature}`, 'turn that off for this test');
+    if (isTransient) this.launcher.isolation.obstacles.onUnsupported(error);
+    else this.activity.abort(error.message);
   }
 
   onSent(connection: Protocol, command: Document): void {

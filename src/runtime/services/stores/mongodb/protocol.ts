@@ -4,7 +4,7 @@ import { type Document, Long, UUID } from 'bson';
 import type { Statement } from '../../../../kernel/testbed.ts';
 import type { DeferredCommit, Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { NO_ACCESS } from '../../proxy/statements.ts';
-import { nameOf, resultOf, statementOf, toJson, unsupportedFeature } from './commands.ts';
+import { nameOf, resultOf, serverTimeOf, statementOf, toJson, unsupportedFeature } from './commands.ts';
 import { decode, editReply, encodeCommand, LOSSLESS, type Message } from './wire.ts';
 
 const MAX_TIME_EXPIRED = 50;
@@ -41,7 +41,8 @@ export interface CodecContext {
   /** The open transactions by session. */
   readonly transactions: Map<string, Transaction>;
   wallMs(): number;
-  onUnsupported(feature: string): void;
+  /** A transient feature leaves nothing behind that a reset does not undo. */
+  onUnsupported(feature: string, isTransient?: boolean): void;
   onSent(connection: Protocol, command: Document): void;
   onAnswered(connection: Protocol): void;
 }
@@ -120,6 +121,8 @@ export class MongoProtocol implements Protocol<Command> {
     const feature =
       statement && !expectsReply ? 'an unacknowledged write (w: 0), which is not scheduled' : unsupportedFeature(body);
     if (feature !== undefined) context.onUnsupported(feature);
+    const timed = serverTimeOf(body);
+    if (timed !== undefined) context.onUnsupported(`${timed}, which does not follow the virtual clock`, true);
     const command = { ...message, statement, ...(expectsReply && { onForward: () => context.onSent(this, body) }) };
     return statement ? { ...command, failing: { ...command, ...failureOf(message) } } : command;
   }

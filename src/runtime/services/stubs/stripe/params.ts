@@ -1,6 +1,6 @@
 /** Reads the parameters of Stripe's API, and reports invalid or unsupported ones. */
 import type { Json } from '../../../../kernel/canonical-json.ts';
-import { type CannedResponse, Inconclusive } from '../../../../kernel/testbed.ts';
+import { type CannedResponse, Unsupported } from '../../../../kernel/testbed.ts';
 
 export type Fields = Record<string, Json>;
 
@@ -32,8 +32,8 @@ export class ApiError extends Error {
 }
 
 export function unsupported(feature: string): never {
-  throw new Inconclusive(
-    `The Stripe stub does not implement ${feature}: answer that call in the stub's \`routes\` or \`module\`.`,
+  throw new Unsupported(
+    `The Stripe stub does not implement ${feature}`, "answer that call in the stub's `routes` or `module`",
   );
 }
 
