@@ -32,6 +32,8 @@ export interface TestbedSpec {
   readonly secretNames?: readonly string[];
   /** Every host name resolves to loopback, so that a refusal shows its port. No migration is cached. */
   readonly isTrial?: true;
+  /** A refusal or an unsupported call after the startup affects only the run that causes it, as in a scan. */
+  readonly scopesObstacles?: boolean;
 }
 
 /** One of several services. The `stores` of the testbed list its stores too, as `SERVICE.KIND` and without a schema. */
@@ -266,10 +268,10 @@ export type Observations = Views & Readonly<Record<'calls' | 'responses', readon
 
 /** An attempt to reach outside the test, or an interaction that the test does not schedule. */
 export interface Escape {
-  readonly kind: 'connection' | 'protected-file' | 'shared-file' | 'actor-call' | 'uninspectable';
+  readonly kind: 'connection' | 'protected-file' | 'shared-file' | 'actor-call' | 'uninspectable' | 'unsupported';
   /** For example `The migration (node)`. */
   readonly process: string;
-  /** An address, a host name or a path. */
+  /** An address, a host name or a path. For `unsupported`, a clause. */
   readonly target: string;
   /** The actor that was called, or that used the file too. */
   readonly peer?: string | undefined;
@@ -281,10 +283,27 @@ export interface Escape {
   readonly replacement?: string | undefined;
   /** The line of the test file that allows the target. */
   readonly allowance?: string | undefined;
+  /** For `unsupported`, a clause. */
+  readonly remedy?: string | undefined;
 }
 
 /** The test cannot continue, through no violation of a check. The message is a sentence with the remedy. */
 export class Inconclusive extends Error {}
+
+/** The service has used a feature that a stub or a store lacks. The testbed itself can continue. */
+export class Unsupported extends Inconclusive {
+  readonly missing: string;
+  readonly remedy: string;
+
+  constructor(missing: string, remedy: string) {
+    super(`${missing}: ${remedy}.`);
+    this.missing = missing;
+    this.remedy = remedy;
+  }
+}
+
+/** One run has no result, because of a refusal or an unsupported call. Other runs may have one. */
+export class Obstructed extends Inconclusive {}
 
 /** A reset concerns all four parts. */
 export interface Testbed extends TestbedProcesses, TestbedTraffic, TestbedClock, TestbedData {
@@ -315,6 +334,13 @@ export interface TestbedProcesses {
   log(): readonly { readonly actor: string; readonly text: string }[];
   /** The refused or uncontrolled accesses since the testbed opened. Call it after a schedule, before the files are reset. */
   escapes(): readonly Escape[];
+  /**
+   * With `scopesObstacles`, removes from `escapes` the refusals and unsupported calls since the first startup, and returns
+   * whether there were any. The escapes of all testbeds still have them.
+   */
+  dismissObstacles?(): boolean;
+  /** The processes have started. */
+  onStarted?(): void;
   readonly fileCaches?: FileCaches;
 }
 

@@ -309,6 +309,14 @@ export class ProcessTestbed implements Testbed {
     return this.isolation.recorded();
   }
 
+  dismissObstacles(): boolean {
+    return this.isolation.obstacles.dismiss();
+  }
+
+  onStarted(): void {
+    this.isolation.obstacles.onStarted();
+  }
+
   realTimePrograms(): readonly string[] {
     return this.time.processes.realTimePrograms();
   }

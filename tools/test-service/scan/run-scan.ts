@@ -123,7 +123,7 @@ async function loadEnvironment(
   const never: ServiceFile['never'] =
     hasFaults && Object.keys(file.stubs).length > 0 ? { placeholder: 'select 1' } : {};
   const plan = await loadPlan({ ...file, actions, never, finally: {} }, directory, services);
-  return { ...plan, checks: [] };
+  return { ...plan, checks: [], testbed: { ...plan.testbed, scopesObstacles: true } };
 }
 
 function failWithoutRequests(recording: Recording): never {

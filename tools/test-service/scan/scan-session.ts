@@ -106,6 +106,8 @@ export class ScanSession {
       progress: this.maskedProgress(),
     };
     return withNotes(reportScan(masked, accepted, testbeds.escapes()), [
+      // The summary of a violation would not say why a request failed.
+      obstacle === undefined && result.progress?.findings.length ? this.mask(findEscapeObstacle(testbeds.escapes()) ?? '') : '',
       start ?? '',
       obstacle === undefined ? '' : await this.save(),
     ]);
@@ -181,6 +183,7 @@ export class ScanSession {
       notice: (line) => context.notice?.(this.mask(line)),
     });
     Object.assign(this.result, replay);
+    if (cases.length > 0) explorer.testbed.dismissObstacles?.();
     const obstacle = findEscapeObstacle(explorer.testbed.escapes());
     if (obstacle !== undefined) throw new Inconclusive(obstacle);
     return { plan, cases: selectCases(cases, settings) };

@@ -12,7 +12,7 @@ export function findEscapeObstacle(escapes: readonly Escape[]): string | undefin
   const [first, ...others] = escapes.filter(({ kind }) => kind !== 'actor-call' && kind !== 'shared-file');
   if (first === undefined) return undefined;
   const { missing, remedy } = explain(first);
-  const targets = [...new Set(others.map(({ target }) => target))].filter((target) => target !== first.target);
+  const targets = [...new Set(others.flatMap(({ kind, target }) => (kind === 'unsupported' ? [] : target)))].filter((target) => target !== first.target);
   const rest = targets.length > TARGETS_MAX ? ` and ${targets.length - TARGETS_MAX} more` : '';
   const list = `${targets.slice(0, TARGETS_MAX).join(', ')}${rest}`;
   return `${missing}: ${remedy}.${list && ` Also refused: ${list}.`}`;
@@ -23,7 +23,7 @@ export function escapeRequirements(escapes: readonly Escape[]): Requirement[] {
   return escapes.slice(0, 1).map((each) => ({ isMet: false, ...explain(each) }));
 }
 
-function explain({ kind, process, target, peer, source, replacement, allowance }: Escape): Omit<Requirement, 'isMet'> {
+function explain({ kind, process, target, peer, source, replacement, allowance, remedy = '' }: Escape): Omit<Requirement, 'isMet'> {
   switch (kind) {
     case 'connection':
       return {
@@ -45,6 +45,8 @@ function explain({ kind, process, target, peer, source, replacement, allowance }
         missing: `${process} called ${peer} at ${target}, and calls between actors are neither scheduled nor given faults`,
         remedy: `list ${peer} under services with its port, replace it with a stub, or add \`${allowance}\` to leave these calls untested`,
       };
+    case 'unsupported':
+      return { missing: target, remedy };
     case 'uninspectable':
       return {
         missing: `${process} could not be inspected, so its connections and writes were refused`,

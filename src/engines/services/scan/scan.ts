@@ -6,6 +6,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import { Obstructed } from '../../../kernel/testbed.ts';
 import { type Explorer, PreludeError } from '../execution/explorer.ts';
 import { WorkersAffected } from '../execution/idle-work.ts';
 import type { Cause } from '../findings/cause.ts';
@@ -111,6 +112,7 @@ export class Scan<Details> {
         if (reason !== '' && !search.needsRestarts) this.emit({ type: 'ignored', index, reason });
         isApplicable = false;
       } else if (error instanceof Undecided) problems = [error.message];
+      else if (error instanceof Obstructed) problems = [error.message.replace(/\.$/, '')];
       else if (error instanceof FailureError) problems = [error.failure.message];
       else throw error;
     }

@@ -1,7 +1,7 @@
 /** Runs one schedule, and applies the oracles to it. */
 
 import { formatList } from '../../../kernel/format.ts';
-import { Inconclusive } from '../../../kernel/testbed.ts';
+import { Inconclusive, Obstructed } from '../../../kernel/testbed.ts';
 import { movesWebhook } from '../deviations.ts';
 import type { RunOptions } from '../execution/execution.ts';
 import type { ExploredRun, Explorer } from '../execution/explorer.ts';
@@ -66,7 +66,7 @@ export class Runner {
     const obstacle = findEscapeObstacle(run.escapes);
     if (obstacle !== undefined) {
       emit({ type: 'obstacle', reason: obstacle, run });
-      throw new Inconclusive(obstacle);
+      throw explorer.testbed.dismissObstacles?.() ? new Obstructed(obstacle) : new Inconclusive(obstacle);
     }
     if (!schedule.isExact) this.requireUnaffectedWorkers(explorer, run);
     if (run.restartReason !== undefined) emit({ type: 'restart', reason: run.restartReason, isPermanent: false });
