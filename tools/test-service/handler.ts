@@ -1,5 +1,7 @@
 /** Handles `test_service`: runs the service mode of `test_implementation`, with a quick search by default. */
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { formatList } from '../../src/kernel/format.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
 import type { TestContext } from '../testing/context.ts';
 import { requireServers } from '../testing/context.ts';
 import { type TestReport, testRequestSchema } from '../testing/schema.ts';
@@ -7,15 +9,27 @@ import { withMailLogin } from './mail-login.ts';
 import type { ScanReport } from './scan/report.ts';
 import type { ServiceRequest } from './schema.ts';
 import { runServiceTest } from './service-test.ts';
+import type { TrialReport } from './trial/run-trials.ts';
 
 const INLINE_DOCUMENT = /\n|^\s*(?:\{.*:|\w+: )/;
 
-export async function handleTestService(input: ServiceRequest, context: TestContext): Promise<TestReport | ScanReport> {
-  const { scan, only: _, ...test } = input;
+export async function handleTestService(
+  input: ServiceRequest,
+  context: TestContext,
+): Promise<TestReport | ScanReport | TrialReport> {
+  const { scan, only: _, try: isTrial, ...test } = input;
   const { file } = test;
   if (INLINE_DOCUMENT.test(file)) failOnInlineTest(file);
+  if (isTrial) {
+    const unused = (context.providedArguments ?? []).filter(
+      (name) => !['file', 'try', 'response_format'].includes(name),
+    );
+    const report = await (await import('./trial/run-trials.ts')).runTrials(file, context);
+    return withNotes(report, unused.length === 0 ? [] : [`${formatList(unused)} had no effect on the trial.`]);
+  }
   const source = await requireServers(context.programs).readTestFile({ file });
-  if (scan) return withMailLogin(source, async (each) => (await import('./scan/run-scan.ts')).runScan(each, input, context));
+  if (scan)
+    return withMailLogin(source, async (each) => (await import('./scan/run-scan.ts')).runScan(each, input, context));
   const hasDepth = 'depth' in Object(source.document);
   const request = testRequestSchema.parse({ ...test, depth: input.depth ?? (hasDepth ? undefined : 'quick') });
   return runServiceTest(source, request, context);

@@ -3,10 +3,11 @@ import * as z from 'zod';
 import { copied, terse } from '../../src/runtime/schemas/unlisted.ts';
 import { testRequestSchema, testResultSchema } from '../testing/schema.ts';
 import { scanSchema } from './scan/schema.ts';
+import { trialSchema } from './trial/schema.ts';
 
 /** An agent that has only the tool list must be able to write a test file. */
 const FILE_LANGUAGE =
-  'Path of a test file that you write (quorate init drafts it), with: {service: node app.js, workers: {relay: node relay.js}, postgres or mysql: schema.sql or a migration command, ' +
+  'Path of a test file that you write (try drafts it), with: {service: node app.js, workers: {relay: node relay.js}, postgres or mysql: schema.sql or a migration command, ' +
   'sqlite: {path, schema}, redis, mongodb, rabbitmq or kafka: true, stubs: [provider], actions: [{post: /pay, headers, json, times: 2}], never: {NAME: SQL that must return no rows}, finally: the same at the end}. ' +
   'Commands get PORT, DATABASE_URL, REDIS_URL, PROVIDER_URL; env: {DB: $DATABASE_URL} renames. SQL sees the tables, quorate.calls(stub, path, body, replayed), ' +
   'quorate.responses(status, body), quorate.redis(key, value).';
@@ -24,6 +25,12 @@ export const serviceRequestSchema = z.strictObject({
     .optional()
     .describe(
       "Finds races without actions or checks, from a HAR file or a YAML list of requests. true: the file's scan: {recording: a command that calls $SERVICE_URL}.",
+    ),
+  try: z
+    .boolean()
+    .optional()
+    .describe(
+      'Start here: drafts the file if it is missing, starts the service, and corrects the file from what it does.',
     ),
   only: z.string().min(1).optional().describe('Scans only the routes with this text.'),
   strict: shape.strict,
@@ -45,6 +52,9 @@ export const serviceRequestSchema = z.strictObject({
 /** A scan has no single run, so the fields that describe one are optional. */
 export const serviceResultSchema = testResultSchema
   .partial({ mode: true, history: true, findings: true, faults: true, statistics: true, repeats: true, replay: true })
-  .extend({ scan: scanSchema.optional().describe('The result of a scan.') });
+  .extend({
+    scan: scanSchema.optional().describe('The result of a scan.'),
+    trial: trialSchema.optional().describe('The result of try.'),
+  });
 
 export type ServiceRequest = z.output<typeof serviceRequestSchema>;

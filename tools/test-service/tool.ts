@@ -28,5 +28,6 @@ export const testService = defineTool({
     },
   ],
   run: handleTestService,
-  brief: ({ scan, ...result }) => (scan ? { scan } : briefTestResult(result as Parameters<typeof briefTestResult>[0])),
+  brief: ({ scan, trial, ...result }) =>
+    scan || trial ? { scan, trial } : briefTestResult(result as Parameters<typeof briefTestResult>[0]),
 });

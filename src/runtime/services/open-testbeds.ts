@@ -58,10 +58,16 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       return recorder.record(command, handle);
     },
     isIsolated: isolation.supervisor !== undefined,
-    escapes: () => testbeds.flatMap(({ isolation: each }) => [...each.recorded(), ...each.obstacles.dismissed.values()]),
+    escapes: () =>
+      testbeds.flatMap(({ isolation: each }) => [...each.recorded(), ...each.obstacles.dismissed.values()]),
     preservedFiles: () => [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
     cacheFiles: () => [...isolation.caches.keys()].sort(),
     redirects: () => [...isolation.observed.redirects.values()],
+    usage: () => ({
+      stores: [...isolation.observed.stores].sort(),
+      ports: testbeds.flatMap((testbed) => testbed.otherPorts(spec.actors[0] ?? '')),
+      databaseFiles: testbeds.flatMap((testbed) => testbed.isolation.files.databaseFiles()),
+    }),
     secrets: () =>
       readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
         detector.secretsOf(name, value),

@@ -6,9 +6,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { serviceFileSchema } from '../../../../tools/test-service/file/service-file-schema.ts';
 import { draftTestFile } from '../../../engines/services/draft/draft.ts';
+import { ProjectFolder } from '../../../runtime/services/project-folder.ts';
 import { addInitCommand } from '../commands/init.ts';
-import type { CliContext } from '../context.ts';
-import { ProjectFolder } from './project-folder.ts';
+import type { CommandContext } from '../context.ts';
 
 type Files = Readonly<Record<string, string | Buffer>>;
 
@@ -100,7 +100,7 @@ test('a malformed file is named', () => {
 test('the command writes the file once, and never overwrites it', async () => {
   const root = projectWith(NODE);
   const program = new Command();
-  addInitCommand(program, { terminal: { out: { write: () => {} } } } as unknown as CliContext);
+  addInitCommand(program, { terminal: { out: { write: () => {} } } } as unknown as CommandContext);
   await program.parseAsync(['init', root], { from: 'user' });
   writeFileSync(join(root, 'package.json'), '{"scripts":{"start":"node other.js"}}');
   await expect(program.parseAsync(['init', root], { from: 'user' })).rejects.toThrow('already exists');

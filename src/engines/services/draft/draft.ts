@@ -1,12 +1,18 @@
 /** Renders the draft of a service's test file, with the source of each guess as a comment. */
 import { stringify } from 'yaml';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import { guessMigration, guessService, guessWorker } from './commands.ts';
-import { guessDatabaseFile, guessStores, guessStubs, guessVariables } from './environment.ts';
-import type { Project, StoreKind } from './project.ts';
+import type { Project, StoreKind } from '../../../kernel/project.ts';
+import { guessMigrations, guessServices, guessWorkers } from './commands.ts';
+import {
+  guessAddresses,
+  guessDatabaseFile,
+  guessStores,
+  guessStubs,
+  guessVariables,
+  unsetVariables,
+} from './environment.ts';
 
-const TEST_TEMPLATE = `depth: quick
-
+export const PLACEHOLDER_ACTIONS = `
 # Replace this placeholder with two requests for the same data, or let quorate scan find them.
 actions:
   - { get: / }
@@ -15,36 +21,44 @@ actions:
 #   oversold: select * from items where stock < 0
 `;
 
+export const MISSING_STORE = '# TODO: add a store, as in postgres: schema.sql, or let quorate init --try find it.';
+
 export function draftTestFile(project: Project): string {
-  const [service, stubs, worker] = [guessService(project), guessStubs(project), guessWorker(project)];
+  const [[service], stubs, workers] = [guessServices(project), guessStubs(project), guessWorkers(project)];
   const stores = guessStores(project);
   if (service === undefined && stores.size === 0) failOnUnknownProject(project);
   const variables = guessVariables(project, [...stores.keys()]);
+  const unset = unsetVariables(project, [...stores.keys()]);
+  const servers = [...stores].filter(([{ isEmbedded }]) => !isEmbedded);
   return [
     ...[...project.unreadableFiles].map(
       (path) => `# TODO: ${JSON.stringify(path)} could not be parsed, and was not used.`,
     ),
     service ? line('service', service.value, service.source) : '# TODO: add service, a command that listens on $PORT.',
-    // A worker multiplies the schedules, so the user opts in.
-    ...(worker ? ['# workers:', `#   ${line('worker', worker.value, worker.source)}`] : []),
+    // PHP handles each request in a process of its own.
+    ...(service?.value.startsWith('php ') ? [line('replicas', 'separate', service.source)] : []),
+    ...(workers.size > 0 ? ['workers:'] : []),
+    ...[...workers].map(([name, { value, source }]) => `  ${line(name, value, source)}`),
     ...[...stores].map(([name, source]) => storeLine(project, name, source)),
+    ...(servers.length > 0 ? ['redirect:'] : []),
+    ...servers.map(([store, source]) => `  ${line(store.name, guessAddresses(project, store), source)}`),
     ...(stubs.size > 0 ? ['stubs:'] : []),
     ...[...stubs].map(([name, { value, source }]) => `  ${line(name, { type: value }, source)}`),
     ...(stubs.has('stripe') ? ['  # TODO: if the service receives events, add webhook: /ITS/PATH to stripe.'] : []),
-    ...(stores.size === 0
-      ? [`# TODO: add a store (${project.storeKinds.map(({ name }) => name).join(', ')}) or stubs.`]
-      : []),
+    ...(stores.size === 0 ? [MISSING_STORE] : []),
     ...(variables.size > 0 ? ['env:'] : []),
     ...[...variables]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([name, { value, source }]) => `  ${line(name, value, source)}`),
-    TEST_TEMPLATE,
+    ...(unset.length > 0 ? [`# TODO: if the service needs them, set ${unset.join(', ')} under env.`] : []),
+    'depth: quick',
+    PLACEHOLDER_ACTIONS,
   ].join('\n');
 }
 
 function storeLine(project: Project, { name, isSql, isEmbedded }: StoreKind, source: string): string {
   if (!isSql) return line(name, true, source);
-  const migration = guessMigration(project);
+  const migration = guessMigrations(project)[0];
   const file = isEmbedded ? guessDatabaseFile(project) : undefined;
   const sources = new Set([source, migration?.source, file?.source].filter(Boolean));
   const value = file ? { path: file.value, schema: migration?.value } : (migration?.value ?? true);
@@ -62,7 +76,7 @@ function failOnUnknownProject({ directory, unreadableFiles }: Project): never {
     message: `no service or store was recognized${[...unreadableFiles].map((path) => `, and ${path} could not be parsed`).join('')}`,
     received: renderReceived(directory),
     expected:
-      'the folder of a backend, with a manifest such as package.json, pyproject.toml, go.mod, pom.xml or Gemfile',
+      'the folder of a backend, with a manifest such as package.json, pyproject.toml, go.mod, pom.xml, composer.json or Gemfile',
     nextStep: 'Name that folder, as in quorate init backend, or adapt the test file of quorate example payments.',
   });
 }

@@ -65,7 +65,8 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
         supervisor,
         starting,
         'never listened on its port',
-        'Listen on 127.0.0.1 at the port in PORT. Pass it as --port $PORT, or map it with env: { HTTP_PORT: $PORT }. If the port is fixed in the source, declare it, as in port: 3000.',
+        remedyForPort(testbed, starting) ??
+          'It opened no TCP port, so it may wait for something that its output names. The command must start an HTTP server on the port in PORT.',
       );
     if (starting !== undefined && scheduler.nowMs > REAL_WAIT.afterMs) await sleep(REAL_WAIT.ms);
     await scheduler.advance(
@@ -84,12 +85,7 @@ async function restartCrashed(supervisor: Supervisor, restarted: Set<string>, no
   const replicas = [...plan.processes.keys()].filter((actor) => !plan.workers.includes(actor) && !exits.has(actor));
   for (const [actor, { reason, isSuccess }] of exits)
     if (isSuccess || restarted.has(actor) || replicas.length === 0)
-      failToStart(
-        supervisor,
-        actor,
-        `ended at startup with ${reason}`,
-        remedyForExit(isSuccess, logOf(testbed, actor)),
-      );
+      failToStart(supervisor, actor, `ended at startup with ${reason}`, remedyForExit(isSuccess, testbed, actor));
   const [crashed] = exits.keys();
   if (crashed === undefined || (nowMs < MINUTE_MS && replicas.some((actor) => starting.has(actor)))) return false;
   restarted.add(crashed);
@@ -97,9 +93,19 @@ async function restartCrashed(supervisor: Supervisor, restarted: Set<string>, no
   return true;
 }
 
-function remedyForExit(isSuccess: boolean, log: string): string {
-  if (/EADDRINUSE|already in use/i.test(log))
-    return 'If its port is fixed in the source, declare it, as in port: 3000.';
+function remedyForPort(testbed: Testbed, actor: string): string | undefined {
+  const ports = testbed.otherPorts?.(actor) ?? [];
+  if (ports.length === 0) return undefined;
+  const value = ports.length === 1 ? ports.join() : `[${ports.join(', ')}]`;
+  return `It bound port ${ports.join(' and ')} instead of the one in PORT. Declare that in the test file, as port: ${value}.`;
+}
+
+function remedyForExit(isSuccess: boolean, testbed: Testbed, actor: string): string {
+  if (/EADDRINUSE|already in use/i.test(logOf(testbed, actor)))
+    return (
+      remedyForPort(testbed, actor) ??
+      'List every port that is fixed in the source under port, the one that serves HTTP first.'
+    );
   return isSuccess
     ? 'It must keep running. A command that ends belongs under actions, as { run: COMMAND }.'
     : 'Fix the error in its output. A missing setting belongs under env, as in env: { NAME: value }.';
@@ -237,7 +243,7 @@ function failToStart({ plan, testbed }: Supervisor, actor: string, problem: stri
   });
 }
 
-function logOf(testbed: Testbed, actor: string): string {
+export function logOf(testbed: Testbed, actor: string): string {
   return testbed
     .log()
     .flatMap((line) => (line.actor === actor ? line.text : []))

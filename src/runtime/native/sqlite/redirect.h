@@ -51,6 +51,7 @@ REDIRECT(statx, a, b, 0)
 REDIRECT(access, AT_FDCWD, a, 0)
 REDIRECT(faccessat, a, b, 0)
 REDIRECT(chmod, AT_FDCWD, a, 0)
+REDIRECT(utime, AT_FDCWD, a, 0)
 REDIRECT(unlink, AT_FDCWD, a, 0)
 REDIRECT(unlinkat, a, b, 0)
 

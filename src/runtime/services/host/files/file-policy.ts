@@ -6,7 +6,7 @@ import { wildcardPattern } from '../isolation/paths.ts';
 import type { IsolationSetup } from '../isolation/setup.ts';
 import type { Caller, Decision, Launch, SystemCall } from '../isolation/supervisor-channel.ts';
 import type { ThreadMonitor } from '../thread-monitor.ts';
-import { canonicalPath, failCall, isWithin, statOf } from './entries.ts';
+import { canonicalPath, failCall, isSqliteDatabase, isWithin, statOf } from './entries.ts';
 import { type CallRules, FileCall } from './file-call.ts';
 import { FileStore } from './file-store.ts';
 import { type Entry, FileView, type ResolvedEntry } from './file-view.ts';
@@ -16,6 +16,7 @@ import { canWrite } from './open-files.ts';
 import { ToolchainFiles } from './toolchain-files.ts';
 
 const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW } = constants;
+const DATABASE_NAME = /\.(?:db3?|sqlite3?)$/i;
 const PSEUDO_FILE = /^\/(?:dev\/(?!shm(?:\/|$))|sys\/|proc\/)/;
 /** Each of these variables names a file in a folder that quorate shares with its libraries in the process. */
 const HOOK_VARIABLES = ['VIRTUAL_CLOCK', 'VIRTUAL_WALL_CLOCK', 'SOURCE_TRACE_LOG'];
@@ -55,12 +56,18 @@ export class FilePolicy implements FileCaches {
   >();
   /** The paths that migrations have changed. */
   private readonly migrated = new Set<string>();
+  /** In a trial, the files that were opened for reading and writing. */
+  private readonly opened: Set<string> | undefined;
 
-  constructor({ spec: { directory, isolation }, created, caches, folder }: IsolationSetup, monitor: ThreadMonitor) {
+  constructor(
+    { spec: { directory, isolation, isTrial }, created, caches, folder }: IsolationSetup,
+    monitor: ThreadMonitor,
+  ) {
     this.project = realpathSync(directory);
     this.writable = (isolation?.writablePaths ?? []).map((path) =>
       wildcardPattern(path.startsWith('$TMPDIR') ? path : canonicalPath(resolve(this.project, path))),
     );
+    this.opened = isTrial && new Set();
     this.created = created;
     this.caches = caches;
     this.view = new FileView(mkdtempSync(`${folder}-view-`));
@@ -174,6 +181,18 @@ export class FilePolicy implements FileCaches {
     return [...this.recorded.values(), ...(unverified ? [unverified] : [])];
   }
 
+  /** SQLite leaves a database empty until its first write, so only the name identifies such a file. */
+  databaseFiles(): string[] {
+    return [...(this.opened ?? [])]
+      .filter((path) => !this.isTemporary(path))
+      .map((path) => this.view.lookUp(path))
+      .filter(({ path, location, stats }) =>
+        stats?.size === 0 ? DATABASE_NAME.test(path) : isSqliteDatabase(location),
+      )
+      .sort((a, b) => (b.stats?.size ?? 0) - (a.stats?.size ?? 0))
+      .map(({ path }) => this.displayName(path));
+  }
+
   hasCandidates(): boolean {
     return this.recorded.size === 0 && this.candidates.size > 0;
   }
@@ -226,6 +245,7 @@ export class FilePolicy implements FileCaches {
       },
       onOpen: (entry, flags, file) => {
         if (flags & constants.O_TRUNC) notePreserved(entry);
+        if (flags & constants.O_RDWR && isState(entry.path)) this.opened?.add(entry.path);
         if (isState(entry.path)) store.onOpen(entry, launch, flags, file);
       },
       refuse: (path) => this.refuse(path, caller),

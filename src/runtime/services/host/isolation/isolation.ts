@@ -36,6 +36,8 @@ export class Isolation {
   readonly redirects = new Redirects();
   readonly observed: IsolationSetup['observed'];
   readonly obstacles: Obstacles;
+  /** The TCP ports that each owner has tried to bind, after any move. */
+  readonly boundPorts = new Map<string, Set<number>>();
   private readonly network: NetworkPolicy;
   private readonly setup: IsolationSetup;
   private readonly spec: TestbedSpec;
@@ -91,7 +93,12 @@ export class Isolation {
   }
 
   recorded(): Escape[] {
-    return [...this.uninspectable, ...this.network.escapes.values(), ...this.obstacles.unsupported.values(), ...this.files.escapes()];
+    return [
+      ...this.uninspectable,
+      ...this.network.escapes.values(),
+      ...this.obstacles.unsupported.values(),
+      ...this.files.escapes(),
+    ];
   }
 
   close(): void {
@@ -105,7 +112,10 @@ export class Isolation {
     if (NETWORK_CALLS.includes(operation) && decodeAddress(first, thread).port !== undefined)
       this.files.store.onNetwork(launch);
     if (operation === 'bind') {
-      const sinkPort = this.redirects.listenerPortFor(launch.owner, decodeAddress(first, thread));
+      const address = decodeAddress(first, thread);
+      const sinkPort = this.redirects.listenerPortFor(launch.owner, address);
+      const port = sinkPort ?? address.port;
+      if (port) this.boundPorts.set(launch.owner, (this.boundPorts.get(launch.owner) ?? new Set<number>()).add(port));
       return sinkPort === undefined ? 'proceed' : { sinkPort };
     }
     const caller = {

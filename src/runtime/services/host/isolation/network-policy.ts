@@ -145,8 +145,9 @@ export class NetworkPolicy {
     const host = withoutSearchDomain(name);
     if ([name, host].includes(hostname().toLowerCase()) || /(?:^|\.)localhost$/.test(host)) return [LOOPBACK];
     const listed = this.setup.external.find((each) => each.host === host || each.host === name);
-    if (listed === undefined && !/\.(?:in-addr|ip6)\.arpa$/.test(host)) this.recordRefusal({ host }, caller);
-    return listed?.ips.filter(isIPv4) ?? [];
+    if (listed !== undefined || /\.(?:in-addr|ip6)\.arpa$/.test(host)) return listed?.ips.filter(isIPv4) ?? [];
+    this.recordRefusal({ host }, caller);
+    return this.spec.isTrial && this.escapes.has(host) ? [this.redirects.ipOf(host)] : [];
   }
 
   private recordRefusal(address: Address, { launch, process }: Caller): void {

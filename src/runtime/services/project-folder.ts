@@ -1,17 +1,18 @@
 /** Reads the files from which `quorate init` drafts a test. It runs none of the project's code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { basename, dirname, join, posix, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { parse as parseYaml } from 'yaml';
 import * as z from 'zod';
-import type { Guess, Project } from '../../../engines/services/draft/project.ts';
-import { isFile } from '../../../runtime/files/find-program.ts';
-import { STORE_NAMES, STORES } from '../../../runtime/services/stores/catalog.ts';
+import { fail, renderReceived } from '../../kernel/failure.ts';
+import type { Container, Guess, Project } from '../../kernel/project.ts';
+import { isAllowed, isDirectory, isFile, type ProgramScope } from '../files/find-program.ts';
+import { STORE_NAMES, STORES } from './stores/catalog.ts';
 
 const MANIFEST =
-  /(?:^|\/)(?:requirements[\w./-]*\.txt|pyproject\.toml|Pipfile|Gemfile|go\.mod|pom\.xml|build\.gradle(?:\.kts)?|schema\.prisma)$/;
+  /(?:^|\/)(?:requirements[\w./-]*\.txt|pyproject\.toml|Pipfile|Gemfile|Cargo\.toml|composer\.json|go\.mod|pom\.xml|build\.gradle(?:\.kts)?|schema\.prisma)$/;
 const COMPOSE_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
-const ENV_EXAMPLE = /^\.?(?:env[.-](?:example|sample|template|dist)|(?:example|sample)\.env)$/;
+const ENV_EXAMPLE = /^(?:[\w-]*\.)?(?:env[.-](?:example|sample|template|dist)|(?:example|sample)\.env)$/;
 const SKIPPED_FOLDER = /^(?:\..*|node_modules|venv|vendor|dist|build|target|tests?|docs|examples?|__pycache__)$/;
 const DEPTH_MAX = 4;
 
@@ -19,10 +20,27 @@ const strings = z.record(z.string(), z.string()).default({});
 const packageSchema = z.object({ scripts: strings, dependencies: strings, devDependencies: strings });
 const containerSchema = z.object({
   image: z.string().default(''),
+  ports: z.array(z.unknown()).default([]),
   build: z.unknown().optional(),
   environment: z.union([z.array(z.string()), z.record(z.string(), z.coerce.string().nullable())]).nullish(),
 });
 const composeSchema = z.object({ services: z.record(z.string(), containerSchema).default({}) });
+
+type Scope = Pick<ProgramScope, 'directory' | 'isConfined'>;
+
+export function readProject(testFile: string, scope: Scope): { project: Project; name: string } {
+  const path = resolve(scope.directory, testFile);
+  const [folder, name] = isDirectory(path) ? [path, 'quorate.yaml'] : [dirname(path), basename(path)];
+  if (isDirectory(folder) && isAllowed(folder, scope) && /\.ya?ml$/.test(name))
+    return { project: new ProjectFolder(folder, scope), name };
+  return fail(scope.isConfined ? 'program/not_allowed' : 'file/unreadable', {
+    message: `this is not a YAML file in an existing folder${scope.isConfined ? ' that the operator allowed' : ''}`,
+    path: 'file',
+    received: renderReceived(testFile),
+    expected: "a test file in the service's folder; the file need not exist",
+    nextStep: 'For example: {"file":"backend/quorate.yaml","try":true}',
+  });
+}
 
 export class ProjectFolder implements Project {
   readonly storeKinds = STORE_NAMES.map((name) => ({ ...STORES[name], name }));
@@ -30,11 +48,13 @@ export class ProjectFolder implements Project {
   readonly unreadableFiles = new Set<string>();
   readonly scripts: Readonly<Record<string, string>>;
   readonly manifests: readonly Guess[];
-  readonly images: readonly Guess[];
+  readonly images: readonly Container[];
   readonly variables = new Map<string, Guess>();
   readonly directory: string;
+  private readonly scope: Scope;
 
-  constructor(directory: string) {
+  constructor(directory: string, scope: Scope = { directory, isConfined: false }) {
+    this.scope = scope;
     this.directory = directory;
     this.files = this.list('.', DEPTH_MAX).sort((a, b) => a.split('/').length - b.split('/').length);
     const { scripts, dependencies, devDependencies } = this.parse('package.json', packageSchema, JSON.parse);
@@ -49,7 +69,11 @@ export class ProjectFolder implements Project {
     const { services } = this.parse(source, composeSchema, (text) =>
       parseYaml(text, { merge: true, logLevel: 'error' }),
     );
-    this.images = Object.values(services).map(({ image }) => ({ value: image, source: source ?? '' }));
+    this.images = Object.entries(services).map(([name, { image, ports }]) => ({
+      value: image,
+      source: source ?? '',
+      addresses: [name, ...ports.flatMap(publishedAddress)],
+    }));
     for (const { build, environment } of Object.values(services))
       if (build !== undefined)
         this.addVariables(Array.isArray(environment) ? parseEnv(environment.join('\n')) : environment, source);
@@ -69,7 +93,7 @@ export class ProjectFolder implements Project {
   read(path: string): string {
     const file = join(this.directory, path);
     try {
-      const bytes = isFile(file) ? readFileSync(file) : Buffer.alloc(0);
+      const bytes = isFile(file) && isAllowed(file, this.scope) ? readFileSync(file) : Buffer.alloc(0);
       return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes).replaceAll(/\r\n?/g, '\n');
     } catch {
       this.unreadableFiles.add(path);
@@ -115,7 +139,16 @@ export class ProjectFolder implements Project {
         /\$\{(\w+)(?::?-([^}]*)|[^}]*)\}/g,
         (_, other: string, fallback = '') => variables?.[other]?.replace(/.*\$\{.*/s, '') || fallback,
       );
+      // A path in a container does not exist on this machine.
+      if (value.startsWith('/') && COMPOSE_FILES.includes(source) && /DIR|FOLDER|PATH|FILE|LOG/.test(name)) continue;
       if (/^[A-Za-z_]\w*$/.test(name)) this.variables.set(name, { value, source });
     }
   }
+}
+
+/** A port is `[HOST:]PUBLISHED:TARGET`, in which a variable may have a default, or a mapping. */
+function publishedAddress(port: unknown): string[] {
+  const text = typeof port === 'string' ? port : `${(port as { published?: string } | null)?.published}:0`;
+  const published = /(\d+)\}?:\d+(?:\/tcp)?$/.exec(text)?.[1];
+  return published === undefined ? [] : [`localhost:${published}`];
 }

@@ -1,5 +1,4 @@
 /** The facts about a project from which a test file is drafted. */
-import type { StoreTraits } from '../../../kernel/testbed.ts';
 
 export interface Guess {
   readonly value: string;
@@ -7,9 +6,18 @@ export interface Guess {
   readonly source: string;
 }
 
-export interface StoreKind extends StoreTraits {
+/** A container of the compose file, whose value is its image. */
+export interface Container extends Guess {
+  /** Its name, and each port that it publishes, as in `localhost:5433`. */
+  readonly addresses: readonly string[];
+}
+
+export interface StoreKind {
   readonly name: string;
-  readonly address: { readonly pattern: RegExp; readonly prefix: string };
+  readonly urlVariable: string;
+  readonly isSql: boolean;
+  readonly isEmbedded?: true;
+  readonly address: { readonly pattern: RegExp; readonly prefix: string; readonly port?: number };
 }
 
 export interface Project {
@@ -22,7 +30,7 @@ export interface Project {
   readonly scripts: Readonly<Record<string, string>>;
   /** The text of each manifest, without comments. */
   readonly manifests: readonly Guess[];
-  readonly images: readonly Guess[];
+  readonly images: readonly Container[];
   /** The variables of the example file, and those of the application's containers. */
   readonly variables: ReadonlyMap<string, Guess>;
   /** The variables of `.env`. */

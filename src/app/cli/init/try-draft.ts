@@ -1,0 +1,43 @@
+/** `quorate init --try`: calls `test_service`, and prints the corrected file and the result of its last trial. */
+import { join } from 'node:path';
+import type { TrialReport } from '../../../../tools/test-service/trial/run-trials.ts';
+import { FailureError } from '../../../kernel/failure.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
+import type { CommandContext } from '../context.ts';
+import { EXIT, type ExitCode } from '../exit-code.ts';
+import { createProgressBar, noticeWriter } from '../progress-bar.ts';
+
+export async function tryDraft(folder: string, cli: CommandContext): Promise<ExitCode> {
+  const { terminal, createExecutor, interruption } = cli;
+  const file = join(folder, 'quorate.yaml');
+  const executor = createExecutor([], undefined, false);
+  const bar = createProgressBar(terminal);
+  try {
+    const notice = noticeWriter(terminal, bar);
+    const options = { progress: bar.report, ...(notice && { notice }), listenForInterrupt: interruption };
+    const outcome = await executor.call('test_service', { file, try: true }, options);
+    bar.clear();
+    if (!outcome.ok) throw new FailureError(outcome.failure);
+    const report = outcome.value as unknown as TrialReport;
+    terminal.out.write(renderTrial(report, folder, file));
+    return report.trial.ready ? EXIT.done : EXIT.unknown;
+  } finally {
+    await executor.close();
+  }
+}
+
+function renderTrial({ summary, trial, next_steps: steps }: TrialReport, folder: string, file: string): string {
+  const indent = (text: string): string => text.trimEnd().replaceAll(/^(?=.)/gm, '  ');
+  const isDefault = folder === '.';
+  const next = trial.ready
+    ? `Record a session, and scan it:\n  quorate scan session.har${isDefault ? '' : ` --file ${shellQuote(file)}`}`
+    : `${steps.join(' ')}\nThen run it again:\n  quorate init${isDefault ? '' : ` ${shellQuote(folder)}`} --try`;
+  const sections = [
+    `${file}:\n${indent(trial.file)}`,
+    trial.corrections.length > 0 && `Corrected:\n${indent(trial.corrections.join('\n'))}`,
+    summary,
+    trial.output && indent(trial.output),
+    next,
+  ];
+  return `${sections.filter(Boolean).join('\n\n')}\n`;
+}

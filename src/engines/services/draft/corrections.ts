@@ -1,0 +1,191 @@
+/** Derives changes of a test file from a trial: from what the processes did, and then from the draft's other guesses. */
+import type { Json } from '../../../kernel/canonical-json.ts';
+import type { Guess, Project, StoreKind } from '../../../kernel/project.ts';
+import type { Escape } from '../../../kernel/testbed.ts';
+import { guessMigrations, guessServices } from './commands.ts';
+import { guessVariables, PLACEHOLDER_SECRET, RESERVED_STUBS, settingNames } from './environment.ts';
+import { STAGES, type Trial } from './trial.ts';
+
+const SMTP_PORTS = [25, 465, 587, 1025, 2465, 2525];
+const HTTP_PORTS = [80, 443];
+const SECRET_VARIABLE = /\b[A-Z][A-Z\d_]*_(?:SECRET|KEY|TOKEN|SALT)\b/g;
+const ALTERNATIVES_MAX = 3;
+
+type Fields = Readonly<Record<string, Json | undefined>>;
+
+export interface Correction {
+  /** A clause that says what was observed. */
+  readonly reason: string;
+  /** An undefined value removes its key. */
+  readonly edits: readonly (readonly [path: readonly string[], value: Json | undefined])[];
+  /** Present if the correction is a guess, which the next trial must confirm. */
+  readonly isConfirmedBy?: (next: Trial) => boolean;
+}
+
+/** `file` is the document as it was written. The corrections are in the order in which they should be tried. */
+export function correctionsOf(file: Fields, trial: Trial, project: Project): Correction[] {
+  if (trial.stage === 'ready' && trial.databaseFiles.length === 0) return [];
+  // The processes of several services cannot be told apart by what they did.
+  if (file.services !== undefined) return [];
+  return [
+    ...trial.refusals.flatMap((refusal) =>
+      refusal.kind === 'connection' ? forRefusal(refusal, file, trial, project) : [],
+    ),
+    ...forDatabaseFile(file, trial, project),
+    ...forPorts(file, trial),
+    ...forSecrets(file, trial, project),
+    ...forAllowedHosts(file, trial, project),
+    ...otherMigrations(file, trial, project),
+    ...otherServices(file, trial, project),
+  ];
+}
+
+function forRefusal({ target, store }: Escape, file: Fields, trial: Trial, project: Project): Correction[] {
+  const reason = `it connected to ${target}`;
+  const [, host = '', port] = /^(.*):(\d+)$/.exec(target) ?? [];
+  const kind = project.storeKinds.find(({ name }) => name === store);
+  if (kind !== undefined && !SMTP_PORTS.includes(Number(port))) {
+    const rival = kind.isSql && !file[kind.name] ? databaseOf(file, project) : undefined;
+    if (rival !== undefined && isInUse(rival, trial)) return [];
+    const addresses = [...[fieldsOf(file.redirect)[kind.name] ?? []].flat(), target];
+    const added = file[kind.name] ? [] : storeEdits(kind, rival, file, project);
+    return [{ reason, edits: [...added, [['redirect', kind.name], addresses]] }];
+  }
+  const isMail = SMTP_PORTS.includes(Number(port));
+  if (!isMail && !HTTP_PORTS.includes(Number(port))) return [];
+  const stubs = stubsOf(file);
+  const label = (host.split('.').at(-2) ?? host).replace(/^[^a-z]+/, '').slice(0, 30);
+  const isTaken = label === '' || RESERVED_STUBS.test(label) || project.storeKinds.some(({ name }) => name === label);
+  const name = isMail ? 'mail' : isTaken ? 'outside' : label;
+  const hosts = [...[fieldsOf(stubs[name]).host ?? []].flat(), target];
+  const stub = { ...fieldsOf(stubs[name]), ...(isMail && { type: 'smtp' }), host: hosts };
+  const edits: Correction['edits'] = Array.isArray(file.stubs)
+    ? [[['stubs'], { ...stubs, [name]: stub } as Json]]
+    : [[['stubs', name], stub as Json]];
+  // A stub must not hide a failed download, whose refusal is the better message.
+  const hasFailed = !isMail && trial.stage !== 'stores';
+  const isConfirmedBy = (next: Trial): boolean => isFurther(next, trial) || next.refusals.length > 0;
+  return [{ reason, edits, ...(hasFailed && { isConfirmedBy }) }];
+}
+
+function forDatabaseFile(file: Fields, trial: Trial, project: Project): Correction[] {
+  const [path] = trial.databaseFiles;
+  const [kind, current] = [project.storeKinds.find(({ isEmbedded }) => isEmbedded), databaseOf(file, project)];
+  if (path === undefined || kind === undefined) return [];
+  if (current !== undefined && (current === kind ? trial.stores.includes(kind.name) : isInUse(current, trial)))
+    return [];
+  const instead = current && current !== kind ? `, and did not use ${current.name}` : '';
+  return [{ reason: `it opened ${path}${instead}`, edits: storeEdits(kind, current, file, project, path) }];
+}
+
+/** Adds a store. A SQL store takes the place and the migration of `replaced`. */
+function storeEdits(
+  kind: StoreKind,
+  replaced: StoreKind | undefined,
+  file: Fields,
+  project: Project,
+  path?: string,
+): Correction['edits'] {
+  const schema = kind.isSql ? (replaced ? migrationOf(file, replaced) : guessMigrations(project)[0]?.value) : undefined;
+  const added = [[kind.name], path === undefined ? (schema ?? true) : { path, ...(schema && { schema }) }] as const;
+  if (replaced === undefined || replaced === kind) return [added];
+  const reference = new RegExp(`\\$\\{?(?:(?:JDBC_)?${replaced.urlVariable}|${replaced.address.prefix}[A-Z]+)\\b`);
+  const guesses = kind.isEmbedded ? undefined : guessVariables(project, [kind]);
+  const stale = Object.entries(fieldsOf(file.env)).filter(
+    ([, value]) => typeof value === 'string' && reference.test(value),
+  );
+  return [
+    added,
+    [[replaced.name], undefined],
+    [['redirect', replaced.name], undefined],
+    ...stale.map(([name]) => [['env', name], guesses?.get(name)?.value] as const),
+  ];
+}
+
+function forPorts(file: Fields, { stage, ports }: Trial): Correction[] {
+  const [first] = ports;
+  if (stage !== 'startup' || first === undefined) return [];
+  const port = ports.length === 1 ? first : [...ports];
+  return JSON.stringify(port) === JSON.stringify(file.port)
+    ? []
+    : [{ reason: `it listened on port ${first}`, edits: [[['port'], port]] }];
+}
+
+function forSecrets(file: Fields, { problem }: Trial, project: Project): Correction[] {
+  const known = { ...project.localVariables(), ...fieldsOf(file.env) };
+  const names = [...new Set(problem?.output.match(SECRET_VARIABLE))].filter((name) => !(name in known));
+  if (names.length === 0) return [];
+  return [
+    {
+      reason: `its error named ${names.join(', ')}`,
+      edits: names.map((name) => [['env', name], PLACEHOLDER_SECRET]),
+      isConfirmedBy: (next) => !names.some((name) => next.problem?.output.includes(name)),
+    },
+  ];
+}
+
+function forAllowedHosts(file: Fields, trial: Trial, project: Project): Correction[] {
+  const names = settingNames(project).flatMap(([name]) => (name.endsWith('ALLOWED_HOSTS') ? name : []));
+  const edits = [...new Set(names)].map((name) => [['env', name], '127.0.0.1'] as const);
+  if (trial.stage !== 'request' || edits.length === 0 || names.some((name) => fieldsOf(file.env)[name] === '127.0.0.1'))
+    return [];
+  return [{ reason: 'it rejected the request', edits, isConfirmedBy: (next) => isFurther(next, trial) }];
+}
+
+/** Some services create their tables themselves, so the last alternative is no migration. */
+function otherMigrations(file: Fields, trial: Trial, project: Project): Correction[] {
+  const kind = databaseOf(file, project);
+  if (kind === undefined || trial.tables > 0) return [];
+  const current = migrationOf(file, kind);
+  const guesses = guessMigrations(project);
+  if (!guesses.some(({ value }) => value === current)) return [];
+  const hasPath = fieldsOf(file[kind.name]).path !== undefined;
+  return [...alternativesTo(current, guesses), undefined].map((value) => ({
+    reason: `${JSON.stringify(current)} ${trial.stage === 'migration' ? 'failed' : 'created no table'}`,
+    edits: [hasPath ? [[kind.name, 'schema'], value] : [[kind.name], value ?? true]],
+    isConfirmedBy: (next) => next.tables > 0,
+  }));
+}
+
+/** Another script may only serve the assets, so it must be ready or use a store. */
+function otherServices(file: Fields, trial: Trial, project: Project): Correction[] {
+  if (trial.stage !== 'startup') return [];
+  return alternativesTo(file.service, guessServices(project)).map((value) => ({
+    reason: `${JSON.stringify(file.service)} did not start`,
+    edits: [[['service'], value]],
+    isConfirmedBy: (next) => isFurther(next, trial) && (next.stage === 'ready' || next.stores.length > 0),
+  }));
+}
+
+/** A command that the user has written has no alternatives. */
+function alternativesTo(current: Json | undefined, guesses: readonly Guess[]): string[] {
+  const values = guesses.map(({ value }) => value);
+  const index = values.findIndex((value) => value === current);
+  return index < 0 ? [] : values.slice(index + 1, index + 1 + ALTERNATIVES_MAX);
+}
+
+function isFurther(next: Trial, previous: Trial): boolean {
+  return STAGES.indexOf(next.stage) > STAGES.indexOf(previous.stage);
+}
+
+function isInUse({ name }: StoreKind, { stores, tables }: Trial): boolean {
+  return stores.includes(name) || tables > 0;
+}
+
+function databaseOf(file: Fields, { storeKinds }: Project): StoreKind | undefined {
+  return storeKinds.find(({ name, isSql }) => isSql && file[name]);
+}
+
+function migrationOf(file: Fields, { name, isEmbedded }: StoreKind): Json | undefined {
+  const value = file[name];
+  if (typeof value === 'string') return isEmbedded && /^\S+\.(?:db3?|sqlite3?)$/i.test(value) ? undefined : value;
+  return Array.isArray(value) ? value : fieldsOf(value).schema;
+}
+
+function stubsOf({ stubs }: Fields): Fields {
+  return Array.isArray(stubs) ? Object.fromEntries(stubs.map((name) => [name, null])) : fieldsOf(stubs);
+}
+
+function fieldsOf(value: Json | undefined): Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+}

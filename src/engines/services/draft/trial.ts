@@ -1,0 +1,167 @@
+/** Starts the processes of a test file once, sends one request, and records what they did. */
+import { FailureError } from '../../../kernel/failure.ts';
+import { formatList } from '../../../kernel/format.ts';
+import { invariant, itemAt } from '../../../kernel/invariant.ts';
+import { type Escape, Inconclusive, type IsolatedTestbeds, type Testbed, type Usage } from '../../../kernel/testbed.ts';
+import {
+  awaitStartup,
+  type BootOptions,
+  logOf,
+  runClient,
+  runIdlePeriod,
+  runSetup,
+  TLS_REMEDY,
+} from '../execution/boot.ts';
+import { IDLE_JUMPS_MS } from '../execution/housekeeping.ts';
+import { readableBody } from '../execution/html.ts';
+import { Scheduler } from '../execution/scheduler.ts';
+import { Supervisor } from '../execution/supervisor.ts';
+import { findEscapeObstacle } from '../oracles/escapes.ts';
+import { addressVariables } from '../oracles/store-views.ts';
+import type { ServicePlan } from '../plans/service-plan.ts';
+
+const REDIRECTS_MAX = 3;
+const BODY_LENGTH_MAX = 500;
+
+/** In the order in which a trial passes them. */
+export const STAGES = ['migration', 'startup', 'request', 'stores', 'ready'] as const;
+
+export interface Problem {
+  /** A clause. */
+  readonly cause: string;
+  /** The service's own output or response. */
+  readonly output: string;
+  readonly remedy: string;
+}
+
+export interface Trial extends Usage {
+  /** The stage that failed. */
+  readonly stage: (typeof STAGES)[number];
+  readonly problem?: Problem | undefined;
+  readonly refusals: readonly Escape[];
+  /** The number of tables in the SQL stores. */
+  readonly tables: number;
+  /** The response to the request, such as `GET / returned 200`. */
+  readonly response?: string | undefined;
+}
+
+/** The first action of the plan is a GET request, which is sent unless the plan has a setup. */
+export async function runTrial(
+  plan: ServicePlan,
+  testbeds: IsolatedTestbeds,
+  sleep: BootOptions['sleep'],
+): Promise<Trial> {
+  let stage: Trial['stage'] = 'migration';
+  let testbed: Testbed | undefined;
+  let outcome: Pick<Trial, 'problem' | 'response'>;
+  try {
+    testbed = await testbeds.open();
+    await testbed.recreate();
+    stage = 'startup';
+    const supervisor = await awaitStartup(new Supervisor(plan, testbed), { isLazy: false, sleep });
+    stage = 'request';
+    outcome = await probe(supervisor);
+    if (outcome.problem === undefined) {
+      await runIdlePeriod(supervisor, IDLE_JUMPS_MS);
+      stage = 'stores';
+    }
+  } catch (error) {
+    outcome = { problem: problemOf(error) };
+  }
+  const tables = await countTables(testbed);
+  const trial = { ...testbeds.usage(), ...outcome, stage, tables, refusals: refusalsOf(testbeds.escapes()) };
+  const refusal = findEscapeObstacle(trial.refusals);
+  const unused = refusal ? undefined : storeProblem(plan, trial);
+  // A missing table is the likeliest cause of a failed request.
+  const isCause = unused !== undefined && stage === 'request' && trial.stores.length > 0;
+  const problem =
+    trial.problem && isCause
+      ? { ...trial.problem, cause: `${trial.problem.cause}, and ${unused.cause}`, remedy: unused.remedy }
+      : (trial.problem ?? unused);
+  if (refusal === undefined) return problem === undefined ? { ...trial, stage: 'ready' } : { ...trial, problem };
+  const cause = `the test blocked an outside access${problem ? `, and then ${problem.cause}` : ''}`;
+  return { ...trial, problem: { cause, output: problem?.output ?? '', remedy: refusal } };
+}
+
+export function problemOf(error: unknown): Problem {
+  if (error instanceof Inconclusive)
+    return { cause: 'the service cannot be tested as it is', output: '', remedy: error.message };
+  if (!(error instanceof FailureError)) throw error;
+  const { message, received = '', nextStep } = error.failure;
+  return { cause: message.replace(/^The /, 'the '), output: received, remedy: nextStep };
+}
+
+/** The start page often only redirects to one that uses the database. */
+async function probe(supervisor: Supervisor): Promise<Pick<Trial, 'problem' | 'response'>> {
+  const { plan, testbed } = supervisor;
+  let session = await runSetup(supervisor);
+  if (plan.setup.length > 0) return { response: 'the setup succeeded' };
+  const { actor, requests } = itemAt(plan.actions, 0);
+  const [request] = requests;
+  invariant(request !== undefined && 'method' in request, 'the action of a trial is an HTTP request');
+  for (let path = '/', redirects = 0; ; redirects++) {
+    const scheduler = new Scheduler(supervisor);
+    const client = await runClient(scheduler, actor, [{ ...request, path }], session);
+    const { response } = client;
+    const next = response?.headers?.location;
+    if (response && next && redirects < REDIRECTS_MAX && URL.canParse(next, response.origin)) {
+      const url = new URL(next, new URL(path, response.origin));
+      [path, session] = [url.pathname + url.search, client.session];
+      if (url.origin === response.origin) continue;
+    }
+    const result = `GET ${response && next ? '/' : path} ${response ? `returned ${response.status}` : 'got no response'}`;
+    if (response !== undefined && isServed(response.status)) return { response: result };
+    const body = response && readableBody(response).replaceAll(/\s+/g, ' ').slice(0, BODY_LENGTH_MAX);
+    const remedy = testbed.demandsTls()
+      ? `It demands TLS: ${TLS_REMEDY}.`
+      : 'Fix the error in its output. If only this path fails, name another, as in setup: [{ get: /health }].';
+    const output = [body, logOf(testbed, scheduler.processOf(actor, undefined))].filter(Boolean).join('\n');
+    return { problem: { cause: result, output, remedy } };
+  }
+}
+
+/** A service need not implement GET. One that calls a plain GET malformed usually rejects the host name of every request. */
+function isServed(status: number): boolean {
+  return status === 501 || (status < 500 && status !== 400);
+}
+
+async function countTables(testbed: Testbed | undefined): Promise<number> {
+  try {
+    return testbed === undefined || (await testbed.isLocked()) ? 0 : Object.keys(await testbed.changes()).length;
+  } catch (error) {
+    if (error instanceof Inconclusive) return 0;
+    throw error;
+  }
+}
+
+/** A lookup is refused too, but the connection that follows it has the port. */
+function refusalsOf(escapes: readonly Escape[]): Escape[] {
+  return escapes.filter(
+    ({ kind, target }) =>
+      kind !== 'shared-file' && kind !== 'actor-call' && !escapes.some((each) => each.target.startsWith(`${target}:`)),
+  );
+}
+
+function storeProblem({ testbed }: ServicePlan, { stores, tables, databaseFiles }: Trial): Problem | undefined {
+  const exposed = Object.entries(testbed.stores).filter(([, { isExposed }]) => isExposed);
+  const [name, database] = exposed.find(([, { isSql }]) => isSql) ?? [];
+  const problem = (cause: string, remedy: string): Problem => ({ cause, output: '', remedy });
+  const otherRequest = 'name a request that uses it, as in setup: [{ get: /items }]';
+  if (exposed.length === 0)
+    return problem(
+      'the service used no store',
+      `If it connects only when it needs one, ${otherRequest}. A database inside the process, such as H2, cannot be tested: select a server with env.`,
+    );
+  if (name === undefined || tables > 0) return undefined;
+  const files = databaseFiles.length > 0 ? ` It opened the SQLite file ${formatList(databaseFiles)}.` : '';
+  const select = `Under env, set the variable with which it selects ${name}; the address is in ${addressVariables({ ...testbed, stubs: {} })}.${files}`;
+  if (database?.schema !== undefined)
+    return problem(`the migration succeeded, but created no table in ${name}`, select);
+  const migrate = `name its migration command or schema file, as in ${name}: ${database?.path ? `{ path: ${database.path}, schema: schema.sql }` : 'schema.sql'}`;
+  return stores.includes(name)
+    ? problem(`the service connected to ${name}, which has no table`, `In the test file, ${migrate}.`)
+    : problem(
+        `the service did not connect to ${name}, which has no table`,
+        `${select} If it connects only when it needs to, ${migrate}.`,
+      );
+}
