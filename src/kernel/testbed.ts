@@ -4,6 +4,7 @@
  * round trip or advances the clock.
  */
 import type { Json } from './canonical-json.ts';
+import type { Project } from './project.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
 import type { UserModule } from './user-module.ts';
 
@@ -326,6 +327,8 @@ export interface TestbedProcesses {
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, variables?: Row): void;
   kill(actor: string): void;
   isListening(actor: string): Promise<boolean>;
+  /** The ports that the actor has tried to bind, unless its own is among them. */
+  otherPorts?(actor: string): readonly number[];
   /** The process now works for this actor, to which its file accesses belong. */
   onStep?(actor: string, process: string): void;
   /** Waits until every process is idle. */
@@ -427,6 +430,8 @@ export interface TestbedServices {
   variable(name: string): string | undefined;
   /** Parses a HAR file or a list of requests. */
   readRecording(directory: string, path: string): Promise<unknown>;
+  /** Reads the folder of a test file that need not exist. `name` is that of the file. */
+  readProject(testFile: string): Promise<{ readonly project: Project; readonly name: string }>;
   openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
@@ -467,6 +472,16 @@ export interface Redirect {
   readonly address: string;
 }
 
+/** What the processes of a trial have used. */
+export interface Usage {
+  /** The stores to which an actor has connected. */
+  readonly stores: readonly string[];
+  /** The ports that the first actor has bound instead of its own. */
+  readonly ports: readonly number[];
+  /** The SQLite files that belong to no store, the largest first. */
+  readonly databaseFiles: readonly string[];
+}
+
 export interface IsolatedTestbeds extends Testbeds {
   /** Runs a command whose `SERVICE_URL` leads to `handle`. */
   record(command: ServiceCommand, handle: RequestHandler): Promise<CommandRecording>;
@@ -479,6 +494,7 @@ export interface IsolatedTestbeds extends Testbeds {
   /** The shared files that are verified cache entries. */
   cacheFiles(): readonly string[];
   redirects(): readonly Redirect[];
+  usage(): Usage;
   /** The secret values of the environment and of `.env` files. */
   secrets(): readonly string[];
 }

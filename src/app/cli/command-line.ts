@@ -89,7 +89,7 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addSetupCommand(program, cli);
   addDoctorCommand(program, session);
   program.commandsGroup('Test your code:');
-  addInitCommand(program, cli);
+  addInitCommand(program, session);
   addTestCommand(program, session);
   addScanCommand(program, session);
   addCheckCommand(program, session);

@@ -247,6 +247,7 @@ function createTestbedServices(host: Host): TestbedServices {
         resolve(host.scope.directory, directory, path),
         host.scope,
       ),
+    readProject: async (testFile) => (await import('../services/project-folder.ts')).readProject(testFile, host.scope),
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
     projectState: (testFile, outputs) => projectState(resolve(host.scope.directory, testFile), outputs),
     loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),

@@ -183,6 +183,11 @@ export class ProcessTestbed implements Testbed {
     return host !== undefined;
   }
 
+  otherPorts(actor: string): readonly number[] {
+    const ports = [...(this.isolation.boundPorts.get(actor) ?? [])];
+    return ports.length === 0 || ports.includes(this.endpoints.of(actor).port) ? [] : ports;
+  }
+
   send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void {
     if (request.stub !== undefined) {
       this.stubs.send(request.stub, actor, request, onResponse);

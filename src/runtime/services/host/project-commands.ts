@@ -38,6 +38,10 @@ export function isProjectCommand(
   if (program === 'npx') return /^\w[\w.-]*$/.test(first) && has(`node_modules/.bin/${first}`);
   if (program === 'go') return first === 'run' && /^\.|^[^@]+\.go$/.test(second) && has(second, existsSync);
   if (PACKAGE_MANAGER.test(program) && has('package.json') && runsScript(args, directory)) return true;
+  if (program === 'php' && first === '-S') {
+    const [, , option = '-t', root = '.', ...rest] = args;
+    return second.startsWith('127.0.0.1:') && option === '-t' && rest.length === 0 && has(root, isDirectory);
+  }
   if (!INTERPRETER.test(program)) return false;
   return (
     has(program === 'java' && first === '-jar' ? second : first) || (program.startsWith('python') && hasModule('.'))
