@@ -16,9 +16,8 @@ export async function withMailLogin<Report extends { readonly summary: string }>
     const isOffer = error instanceof FailureError && error.failure.code === 'program/not_started';
     const name = isOffer ? FIELD.exec(error.failure.path ?? '')?.[1] : undefined;
     if (name === undefined) throw error;
-    const document = source.document as { readonly stubs: string[] | Record<string, object | null> };
-    const { stubs: listed } = document;
-    const stubs = Array.isArray(listed) ? Object.fromEntries(listed.map((each) => [each, null])) : listed;
+    const document = source.document as { readonly stubs: Record<string, object> };
+    const { stubs } = document;
     const corrected = { ...document, stubs: { ...stubs, [name]: { ...stubs[name], auth: false } } };
     return withNotes(await withMailLogin({ ...source, document: corrected }, run), [
       `The mail client closed its connection at the offer of AUTH, so the test started again with auth: false in stubs.${name}.`,

@@ -40,7 +40,10 @@ export const stubSettings = z.strictObject({
     .array(z.object({ id: text }).catchall(z.json() as unknown as z.ZodType<Json, Json>))
     .optional()
     .describe('Existing Stripe objects, e.g. [{ id: price_1, unit_amount: 500, currency: usd }].'),
-  auth: z.boolean().optional().describe('Whether an SMTP stub offers AUTH; by default, unless the client lacks credentials.'),
+  auth: z
+    .boolean()
+    .optional()
+    .describe('Whether an SMTP stub offers AUTH; by default, unless the client lacks credentials.'),
   outcomes: z.boolean().optional().describe('false tries only the first outcome of each call.'),
 });
 

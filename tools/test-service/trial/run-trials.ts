@@ -14,6 +14,7 @@ import { STORE_NAMES } from '../../../src/runtime/services/stores/catalog.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { loadPlan } from '../file/load-plan.ts';
+import { rethrowWithField } from '../file/refused-command.ts';
 import { EXAMPLE } from '../file/reject-field.ts';
 import { type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
 import { maskSecrets } from '../isolation.ts';
@@ -54,7 +55,7 @@ export async function runTrials(path: string, context: TestContext): Promise<Tri
   try {
     const state = await trials.improve({ text, trial: await trials.run(text), corrections: [] });
     if (state.text !== source.text) save(state.text);
-    return reportTrials(state, trials);
+    return reportTrials(state, trials, state.trial.stage === 'ready' ? [] : describeTemplates(project));
   } finally {
     stopListening();
   }
@@ -78,17 +79,17 @@ class Trials {
   }
 
   /** A depth-first search. A guess is kept only if it is confirmed after the corrections that follow from it. */
-  async improve(state: State, mayGuess = true): Promise<State> {
+  async improve(state: State, triesAlternatives = true): Promise<State> {
     for (const correction of correctionsOf(parse(state.text), state.trial, this.project)) {
-      const { isConfirmedBy } = correction;
+      const { isConfirmedBy, isAlternative } = correction;
       const text = applyCorrection(state.text, correction);
       if (this.isStopped || this.count >= TRIALS_MAX) break;
-      if (this.tried.has(keyOf(text)) || (isConfirmedBy && !mayGuess)) continue;
+      if (this.tried.has(keyOf(text)) || (isAlternative && !triesAlternatives)) continue;
       this.context.notice?.(`Trying ${describeCorrection(correction)}.`);
       const next = { text, trial: await this.run(text), corrections: [...state.corrections, correction] };
-      if (isConfirmedBy === undefined) return this.improve(next, mayGuess);
+      if (isConfirmedBy === undefined) return this.improve(next, triesAlternatives);
       const corrected = isConfirmedBy(next.trial) ? next : await this.improve(next, false);
-      if (!this.isStopped && isConfirmedBy(corrected.trial)) return this.improve(corrected);
+      if (!this.isStopped && isConfirmedBy(corrected.trial)) return this.improve(corrected, triesAlternatives);
     }
     return state;
   }
@@ -102,7 +103,9 @@ class Trials {
       if (file.service === undefined && Object.keys(file.services).length === 0)
         return { ...NOTHING, problem: NO_SERVICE };
       const plan = await loadPlan(environmentOf(file), source.directory, services);
-      const testbeds = await services.openTestbeds({ ...plan.testbed, isTrial: true });
+      const testbeds = await services
+        .openTestbeds({ ...plan.testbed, isTrial: true })
+        .catch((error: unknown) => rethrowWithField(error, file));
       this.testbeds = testbeds;
       if (this.isStopped) testbeds.close();
       const sleep = (ms: number): Promise<void> => new Promise((resolve) => context.programs.after(ms, resolve));
@@ -135,11 +138,26 @@ function environmentOf(file: ServiceFile): ServiceFile {
   };
 }
 
+/** The draft has the variables of an example file, but it cannot provide other configuration files. */
+function describeTemplates(project: Project): string[] {
+  const missing = project.files.filter((path) => {
+    const [, original] = /^(.*\.\w+)\.(?:example|sample|dist|template)$/.exec(path) ?? [];
+    return original !== undefined && !original.endsWith('.env') && !project.has(original);
+  });
+  return missing.length === 0
+    ? []
+    : [`The service may need a copy of ${formatList(missing.slice(0, 5))} without the last suffix.`];
+}
+
 function keyOf(text: string): string {
   return JSON.stringify(parse(text));
 }
 
-function reportTrials({ text, trial, corrections }: State, { count, isStopped }: Trials): TrialReport {
+function reportTrials(
+  { text, trial, corrections }: State,
+  { count, isStopped }: Trials,
+  hints: readonly string[],
+): TrialReport {
   const { problem, response, stores, tables } = trial;
   const document = parse(text) as Record<string, unknown>;
   const idle = STORE_NAMES.filter((name) => document[name] && !stores.includes(name));
@@ -169,6 +187,6 @@ function reportTrials({ text, trial, corrections }: State, { count, isStopped }:
     evidence: [],
     assumptions: [],
     references: [],
-    next_steps: [(problem && failure?.remedy) ?? 'Scan a recorded session, or add actions to the test file.'],
+    next_steps: [(problem && failure?.remedy) ?? 'Scan a recorded session, or add actions to the test file.', ...hints],
   };
 }

@@ -50,6 +50,50 @@ test.each<[string, Files, object]>([
     { 'manage.py': 'import django', 'site/settings.py': "'django.db.backends.sqlite3', BASE_DIR / 'db.sqlite3'" },
     { sqlite: { path: 'db.sqlite3', schema: 'python3 manage.py migrate' } },
   ],
+  [
+    'Laravel',
+    {
+      artisan: '',
+      'public/index.php': '',
+      'package.json': '{"scripts":{"dev":"vite"}}',
+      '.env.example': 'APP_KEY=\nDB_CONNECTION=sqlite\nQUEUE_CONNECTION=database',
+    },
+    {
+      service: 'php -S 127.0.0.1:$PORT -t public',
+      replicas: 'separate',
+      workers: { jobs: 'php artisan queue:work' },
+      sqlite: { path: 'database/database.sqlite', schema: 'php artisan migrate --force' },
+      env: { APP_KEY: expect.stringMatching(/^.{32}$/) },
+    },
+  ],
+  [
+    'Celery on Redis, with an empty URL',
+    {
+      'requirements.txt': 'amqp==5\ncelery==5\nkombu==5\nredis==5',
+      'app.py': 'app = Celery()\napp.conf.beat_schedule = {}',
+      '.env.example': 'REDIS_URL=\nPAGER_URL=',
+    },
+    {
+      workers: { jobs: expect.stringContaining('celery -A app worker'), beat: 'python3 -m celery -A app beat' },
+      rabbitmq: false,
+      stubs: { pager: { type: 'http' } },
+    },
+  ],
+  [
+    'the addresses of a container',
+    { ...NODE, 'compose.yaml': 'services: { db: { image: postgres, ports: ["127.0.0.1:5433:5432"] } }' },
+    { redirect: { postgres: ['localhost', 'db', 'localhost:5433'] } },
+  ],
+  [
+    'the Spring profile of its database',
+    {
+      'pom.xml': 'spring-boot mysql',
+      'application.properties': 'spring.profiles.active=h2,jpa',
+      'application-h2.properties': 'url=jdbc:h2:mem:',
+      'application-mysql.properties': 'url=jdbc:mysql://localhost/shop',
+    },
+    { env: { SPRING_PROFILES_ACTIVE: 'mysql,jpa' } },
+  ],
   ['requirements in UTF-16', { 'requirements.txt': Buffer.from('\uFEFFredis==5', 'utf16le') }, { redis: true }],
   [
     'Spring',
@@ -110,5 +154,5 @@ test('the command writes the file once, and never overwrites it', async () => {
 test('the recipes in the manual are valid test files', () => {
   const page = readFileSync(new URL('../../../../docs/test/service-recipes.md', import.meta.url), 'utf8');
   const recipes = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => parse(text));
-  expect(recipes.map((recipe) => serviceFileSchema.safeParse(recipe).error)).toEqual(new Array(7).fill(undefined));
+  expect(recipes.map((recipe) => serviceFileSchema.safeParse(recipe).error)).toEqual(new Array(8).fill(undefined));
 });

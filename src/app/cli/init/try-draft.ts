@@ -1,6 +1,7 @@
 /** `quorate init --try`: calls `test_service`, and prints the corrected file and the result of its last trial. */
 import { join } from 'node:path';
 import type { TrialReport } from '../../../../tools/test-service/trial/run-trials.ts';
+import { defined } from '../../../kernel/defined.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import type { CommandContext } from '../context.ts';
@@ -13,8 +14,11 @@ export async function tryDraft(folder: string, cli: CommandContext): Promise<Exi
   const executor = createExecutor([], undefined, false);
   const bar = createProgressBar(terminal);
   try {
-    const notice = noticeWriter(terminal, bar);
-    const options = { progress: bar.report, ...(notice && { notice }), listenForInterrupt: interruption };
+    const options = defined({
+      progress: bar.report,
+      notice: noticeWriter(terminal, bar),
+      listenForInterrupt: interruption,
+    });
     const outcome = await executor.call('test_service', { file, try: true }, options);
     bar.clear();
     if (!outcome.ok) throw new FailureError(outcome.failure);

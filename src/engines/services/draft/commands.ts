@@ -146,5 +146,7 @@ function scriptCommand({ scripts }: Project, name = ''): string {
 
 function procfileRule(project: Project, type: string): Rule {
   const [, command = ''] = new RegExp(`^${type}: *(.+)`, 'm').exec(project.read('Procfile')) ?? [];
-  return [command && 'Procfile', command];
+  // A platform activates the virtual environment before it runs the command.
+  const folder = VIRTUAL_ENVIRONMENTS.find((name) => project.has(`${name}/bin/${command.split(' ')[0]}`));
+  return [command && 'Procfile', folder === undefined ? command : `${folder}/bin/${command}`];
 }

@@ -9,9 +9,16 @@ import { STAGES, type Trial } from './trial.ts';
 const SMTP_PORTS = [25, 465, 587, 1025, 2465, 2525];
 const HTTP_PORTS = [80, 443];
 const SECRET_VARIABLE = /\b[A-Z][A-Z\d_]*_(?:SECRET|KEY|TOKEN|SALT)\b/g;
+const MIGRATION_SWITCH = /(?:RUN|AUTO)_?MIGRAT(?:E|IONS?)$/;
 const ALTERNATIVES_MAX = 3;
 
 type Fields = Readonly<Record<string, Json | undefined>>;
+
+interface Subject {
+  readonly file: Fields;
+  readonly trial: Trial;
+  readonly project: Project;
+}
 
 export interface Correction {
   /** A clause that says what was observed. */
@@ -20,6 +27,8 @@ export interface Correction {
   readonly edits: readonly (readonly [path: readonly string[], value: Json | undefined])[];
   /** Present if the correction is a guess, which the next trial must confirm. */
   readonly isConfirmedBy?: (next: Trial) => boolean;
+  /** It replaces a command by another guess of the draft. */
+  readonly isAlternative?: true;
 }
 
 /** `file` is the document as it was written. The corrections are in the order in which they should be tried. */
@@ -27,6 +36,7 @@ export function correctionsOf(file: Fields, trial: Trial, project: Project): Cor
   if (trial.stage === 'ready' && trial.databaseFiles.length === 0) return [];
   // The processes of several services cannot be told apart by what they did.
   if (file.services !== undefined) return [];
+  const subject = { file, trial, project };
   return [
     ...trial.refusals.flatMap((refusal) =>
       refusal.kind === 'connection' ? forRefusal(refusal, file, trial, project) : [],
@@ -34,7 +44,10 @@ export function correctionsOf(file: Fields, trial: Trial, project: Project): Cor
     ...forDatabaseFile(file, trial, project),
     ...forPorts(file, trial),
     ...forSecrets(file, trial, project),
-    ...forAllowedHosts(file, trial, project),
+    ...(trial.stage === 'request' ? forSetting(/ALLOWED_HOSTS$/, '127.0.0.1', 'it rejected the request', subject) : []),
+    ...(trial.tables === 0 && trial.stores.length > 0
+      ? forSetting(MIGRATION_SWITCH, 'true', 'it found no table', subject)
+      : []),
     ...otherMigrations(file, trial, project),
     ...otherServices(file, trial, project),
   ];
@@ -61,7 +74,7 @@ function forRefusal({ target, store }: Escape, file: Fields, trial: Trial, proje
   const stub = { ...fieldsOf(stubs[name]), ...(isMail && { type: 'smtp' }), host: hosts };
   const edits: Correction['edits'] = Array.isArray(file.stubs)
     ? [[['stubs'], { ...stubs, [name]: stub } as Json]]
-    : [[['stubs', name], stub as Json]];
+    : [[['stubs', name], stub]];
   // A stub must not hide a failed download, whose refusal is the better message.
   const hasFailed = !isMail && trial.stage !== 'stores';
   const isConfirmedBy = (next: Trial): boolean => isFurther(next, trial) || next.refusals.length > 0;
@@ -72,7 +85,10 @@ function forDatabaseFile(file: Fields, trial: Trial, project: Project): Correcti
   const [path] = trial.databaseFiles;
   const [kind, current] = [project.storeKinds.find(({ isEmbedded }) => isEmbedded), databaseOf(file, project)];
   if (path === undefined || kind === undefined) return [];
-  if (current !== undefined && (current === kind ? trial.stores.includes(kind.name) : isInUse(current, trial)))
+  if (
+    current !== undefined &&
+    (current === kind ? trial.stores.includes(kind.name) && trial.tables > 0 : isInUse(current, trial))
+  )
     return [];
   const instead = current && current !== kind ? `, and did not use ${current.name}` : '';
   return [{ reason: `it opened ${path}${instead}`, edits: storeEdits(kind, current, file, project, path) }];
@@ -124,18 +140,21 @@ function forSecrets(file: Fields, { problem }: Trial, project: Project): Correct
   ];
 }
 
-function forAllowedHosts(file: Fields, trial: Trial, project: Project): Correction[] {
-  const names = settingNames(project).flatMap(([name]) => (name.endsWith('ALLOWED_HOSTS') ? name : []));
-  const edits = [...new Set(names)].map((name) => [['env', name], '127.0.0.1'] as const);
-  if (trial.stage !== 'request' || edits.length === 0 || names.some((name) => fieldsOf(file.env)[name] === '127.0.0.1'))
-    return [];
-  return [{ reason: 'it rejected the request', edits, isConfirmedBy: (next) => isFurther(next, trial) }];
+/** Sets the variables of the project's settings that match `pattern`. */
+function forSetting(pattern: RegExp, value: string, reason: string, { file, trial, project }: Subject): Correction[] {
+  const names = [...new Set(settingNames(project).map(([name]) => name))].filter((name) => pattern.test(name));
+  const edits = names
+    .filter((name) => fieldsOf(file.env)[name] !== value)
+    .map((name) => [['env', name], value] as const);
+  const isConfirmedBy = (next: Trial): boolean => isFurther(next, trial) || next.tables > trial.tables;
+  return edits.length === 0 ? [] : [{ reason, edits, isConfirmedBy }];
 }
 
 /** Some services create their tables themselves, so the last alternative is no migration. */
 function otherMigrations(file: Fields, trial: Trial, project: Project): Correction[] {
   const kind = databaseOf(file, project);
   if (kind === undefined || trial.tables > 0) return [];
+  if (trial.stage === 'startup' && !trial.stores.includes(kind.name)) return [];
   const current = migrationOf(file, kind);
   const guesses = guessMigrations(project);
   if (!guesses.some(({ value }) => value === current)) return [];
@@ -143,16 +162,18 @@ function otherMigrations(file: Fields, trial: Trial, project: Project): Correcti
   return [...alternativesTo(current, guesses), undefined].map((value) => ({
     reason: `${JSON.stringify(current)} ${trial.stage === 'migration' ? 'failed' : 'created no table'}`,
     edits: [hasPath ? [[kind.name, 'schema'], value] : [[kind.name], value ?? true]],
+    isAlternative: true,
     isConfirmedBy: (next) => next.tables > 0,
   }));
 }
 
 /** Another script may only serve the assets, so it must be ready or use a store. */
 function otherServices(file: Fields, trial: Trial, project: Project): Correction[] {
-  if (trial.stage !== 'startup') return [];
+  if (trial.stage !== 'startup' || trial.problem?.field !== 'field service') return [];
   return alternativesTo(file.service, guessServices(project)).map((value) => ({
     reason: `${JSON.stringify(file.service)} did not start`,
     edits: [[['service'], value]],
+    isAlternative: true,
     isConfirmedBy: (next) => isFurther(next, trial) && (next.stage === 'ready' || next.stores.length > 0),
   }));
 }
@@ -160,7 +181,7 @@ function otherServices(file: Fields, trial: Trial, project: Project): Correction
 /** A command that the user has written has no alternatives. */
 function alternativesTo(current: Json | undefined, guesses: readonly Guess[]): string[] {
   const values = guesses.map(({ value }) => value);
-  const index = values.findIndex((value) => value === current);
+  const index = typeof current === 'string' ? values.indexOf(current) : -1;
   return index < 0 ? [] : values.slice(index + 1, index + 1 + ALTERNATIVES_MAX);
 }
 

@@ -17,7 +17,6 @@ import { readableBody } from '../execution/html.ts';
 import { Scheduler } from '../execution/scheduler.ts';
 import { Supervisor } from '../execution/supervisor.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
-import { addressVariables } from '../oracles/store-views.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 
 const REDIRECTS_MAX = 3;
@@ -32,6 +31,8 @@ export interface Problem {
   /** The service's own output or response. */
   readonly output: string;
   readonly remedy: string;
+  /** The `path` of a failure, such as `field service`. */
+  readonly field?: string | undefined;
 }
 
 export interface Trial extends Usage {
@@ -71,24 +72,18 @@ export async function runTrial(
   const tables = await countTables(testbed);
   const trial = { ...testbeds.usage(), ...outcome, stage, tables, refusals: refusalsOf(testbeds.escapes()) };
   const refusal = findEscapeObstacle(trial.refusals);
-  const unused = refusal ? undefined : storeProblem(plan, trial);
-  // A missing table is the likeliest cause of a failed request.
-  const isCause = unused !== undefined && stage === 'request' && trial.stores.length > 0;
-  const problem =
-    trial.problem && isCause
-      ? { ...trial.problem, cause: `${trial.problem.cause}, and ${unused.cause}`, remedy: unused.remedy }
-      : (trial.problem ?? unused);
+  const problem = refusal ? trial.problem : explain(plan, trial);
   if (refusal === undefined) return problem === undefined ? { ...trial, stage: 'ready' } : { ...trial, problem };
   const cause = `the test blocked an outside access${problem ? `, and then ${problem.cause}` : ''}`;
-  return { ...trial, problem: { cause, output: problem?.output ?? '', remedy: refusal } };
+  return { ...trial, problem: { output: '', ...problem, cause, remedy: refusal } };
 }
 
 export function problemOf(error: unknown): Problem {
   if (error instanceof Inconclusive)
     return { cause: 'the service cannot be tested as it is', output: '', remedy: error.message };
   if (!(error instanceof FailureError)) throw error;
-  const { message, received = '', nextStep } = error.failure;
-  return { cause: message.replace(/^The /, 'the '), output: received, remedy: nextStep };
+  const { message, received = '', nextStep, path } = error.failure;
+  return { cause: message.replace(/^The /, 'the '), output: received, remedy: nextStep, field: path };
 }
 
 /** The start page often only redirects to one that uses the database. */
@@ -142,26 +137,40 @@ function refusalsOf(escapes: readonly Escape[]): Escape[] {
   );
 }
 
+/** An empty database is the likeliest cause of a failure that follows a connection to it. */
+function explain(plan: ServicePlan, trial: Trial): Problem | undefined {
+  const { problem, stores, stage } = trial;
+  // An embedded store sees no connection if a statement fails while it is prepared.
+  const mayBeUsed = Object.entries(plan.testbed.stores).some(
+    ([name, { isSql, isEmbedded }]) => isSql && (stores.includes(name) || (isEmbedded && stage === 'request')),
+  );
+  const unused = storeProblem(plan, trial);
+  if (problem === undefined) return unused;
+  if (unused === undefined || !mayBeUsed) return problem;
+  const remedy = `If its output is about a missing table: ${unused.remedy} Otherwise: ${problem.remedy}`;
+  return { ...problem, cause: `${problem.cause}, and its database has no table`, remedy };
+}
+
 function storeProblem({ testbed }: ServicePlan, { stores, tables, databaseFiles }: Trial): Problem | undefined {
   const exposed = Object.entries(testbed.stores).filter(([, { isExposed }]) => isExposed);
   const [name, database] = exposed.find(([, { isSql }]) => isSql) ?? [];
   const problem = (cause: string, remedy: string): Problem => ({ cause, output: '', remedy });
-  const otherRequest = 'name a request that uses it, as in setup: [{ get: /items }]';
+  const onRequest =
+    'If only a request or an installer makes it connect, put that under setup, as in setup: [{ get: /items }] or [{ run: COMMAND }].';
   if (exposed.length === 0)
     return problem(
       'the service used no store',
-      `If it connects only when it needs one, ${otherRequest}. A database inside the process, such as H2, cannot be tested: select a server with env.`,
+      `${onRequest} A database inside the process, such as H2, cannot be tested: select a server with env.`,
     );
-  if (name === undefined || tables > 0) return undefined;
+  if (name === undefined || database === undefined || tables > 0) return undefined;
   const files = databaseFiles.length > 0 ? ` It opened the SQLite file ${formatList(databaseFiles)}.` : '';
-  const select = `Under env, set the variable with which it selects ${name}; the address is in ${addressVariables({ ...testbed, stubs: {} })}.${files}`;
-  if (database?.schema !== undefined)
-    return problem(`the migration succeeded, but created no table in ${name}`, select);
-  const migrate = `name its migration command or schema file, as in ${name}: ${database?.path ? `{ path: ${database.path}, schema: schema.sql }` : 'schema.sql'}`;
-  return stores.includes(name)
-    ? problem(`the service connected to ${name}, which has no table`, `In the test file, ${migrate}.`)
+  const select = `Under env, set the variable with which it selects ${name}; the address is in ${database.urlVariable}.${files}`;
+  if (database.schema !== undefined) return problem(`the migration succeeded, but created no table in ${name}`, select);
+  const migrate = `Name the command or .sql file that creates its tables, as in ${name}: ${database.path ? `{ path: ${database.path}, schema: COMMAND }` : 'COMMAND'}.`;
+  return stores.includes(name) || database.path !== undefined
+    ? problem(`the ${name} database has no table`, migrate)
     : problem(
         `the service did not connect to ${name}, which has no table`,
-        `${select} If it connects only when it needs to, ${migrate}.`,
+        `${migrate} ${onRequest} If it uses another database: ${select}`,
       );
 }

@@ -1,6 +1,6 @@
 /** Starts the processes of a testbed: the user's commands within the operator's scope, and the installed stores. */
 import { expandVariables } from '../../../kernel/expand-variables.ts';
-import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { attempt, type Failure, FailureError, fail, renderReceived } from '../../../kernel/failure.ts';
 import type { ProgramListener, RunningProgram } from '../../../kernel/programs.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
 import type { Exit, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
@@ -10,7 +10,7 @@ import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from './activity.ts';
 import type { IsolatedSpec, Isolation } from './isolation/isolation.ts';
-import { failOnForeignCommand, isProjectCommand } from './project-commands.ts';
+import { COMMAND_PATH, failOnForeignCommand, isProjectCommand } from './project-commands.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -41,13 +41,22 @@ export function resolveCommand(
         expandVariables(word, (name) => env[name]),
       );
   if (scope.isConfined && !isProjectCommand(words, directory, scope)) failOnForeignCommand(command);
-  const launch = prepareLaunch(
-    words,
-    { directory },
-    scope.isConfined ? scope : { ...scope, path: env.PATH ?? scope.path },
-    true,
+  const launch = attempt(() =>
+    prepareLaunch(words, { directory }, scope.isConfined ? scope : { ...scope, path: env.PATH ?? scope.path }, true),
   );
-  return { command: launch.command, directory, env: { ...launch.env, ...env }, signals: 'tree' };
+  if (!launch.ok) return failOnProgram(command, launch.failure);
+  return { command: launch.value.command, directory, env: { ...launch.value.env, ...env }, signals: 'tree' };
+}
+
+function failOnProgram(command: ServiceCommand, failure: Failure): never {
+  if (failure.code !== 'program/not_started') throw new FailureError(failure);
+  return fail(failure.code, {
+    message: failure.message,
+    path: COMMAND_PATH,
+    received: renderReceived(command),
+    expected: 'an executable file in the folder of the test, or a command in PATH',
+    nextStep: "Install or build the project's dependencies, or correct the command in the test file.",
+  });
 }
 
 /** Applies the `env` of the test file. */

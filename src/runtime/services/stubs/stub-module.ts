@@ -116,10 +116,10 @@ class Instance {
     this.nowMs = Math.floor(nowMs);
     this.output = { events: [], outcomes: [] };
     try {
-    if (call === undefined) this.timers.shift()?.callback();
-    else
-      for (const handler of this.handlers)
-        this.output.response ??= handler(structuredClone(call.request), this.contextOf(call));
+      if (call === undefined) this.timers.shift()?.callback();
+      else
+        for (const handler of this.handlers)
+          this.output.response ??= handler(structuredClone(call.request), this.contextOf(call));
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
       this.output.unsupported = { missing: error.missing, remedy: error.remedy };

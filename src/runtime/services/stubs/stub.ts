@@ -122,7 +122,10 @@ export class Stub {
     }
     const request = parseRequest(call);
     const calls = log.entries.flatMap(({ row }) => (row.stub === name ? row : []));
-    const { response, unsupported, ...effects } = module.run({ nowMs: log.wallMs(), call: { request, calls, outcome } });
+    const { response, unsupported, ...effects } = module.run({
+      nowMs: log.wallMs(),
+      call: { request, calls, outcome },
+    });
     if (response !== undefined) return { response: render(response), idempotent: response.idempotent, ...effects };
     const {
       missing = `The stub ${name} has no response to ${request.method} ${request.path}`,

@@ -21,7 +21,8 @@ test.each([
     CACHE: 'redis://localhost',
     ALLOWED_HOSTS: 'localhost',
   };
-  const spec: Pick<TestbedSpec, 'stores' | 'stubs'> = {
+  const spec: Pick<TestbedSpec, 'stores' | 'stubs' | 'env'> = {
+    env: {},
     stores: { postgres: { ...STORES.postgres, isExposed: true } },
     stubs: {},
   };

@@ -33,7 +33,8 @@ export class ApiError extends Error {
 
 export function unsupported(feature: string): never {
   throw new Unsupported(
-    `The Stripe stub does not implement ${feature}`, "answer that call in the stub's `routes` or `module`",
+    `The Stripe stub does not implement ${feature}`,
+    "answer that call in the stub's `routes` or `module`",
   );
 }
 

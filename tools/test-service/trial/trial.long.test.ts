@@ -1,0 +1,77 @@
+import { existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { startStandIns } from '../../../src/runtime/services/host/isolation/testdata/isolated-project.ts';
+import { callerIn, projectWith } from '../testdata/project.ts';
+import type { TrialReport } from './run-trials.ts';
+
+const listen = (port = 'process.env.PORT', status = 200): string =>
+  `require('http').createServer((_, out) => out.writeHead(${status}).end('body of ${status}')).listen(${port}, '127.0.0.1');`;
+
+function projectOf(files: Readonly<Record<string, string>>): string {
+  const directory = projectWith({}, files);
+  for (const name of ['quorate.yaml', 'schema.sql']) rmSync(join(directory, name));
+  return directory;
+}
+
+async function tryIn(directory: string): Promise<TrialReport & { file: object }> {
+  const report = await callerIn<TrialReport>(directory, true, 'test_service').resultOf({ try: true });
+  return { ...report, file: parse(readFileSync(join(directory, 'quorate.yaml'), 'utf8')) };
+}
+
+test('the draft gets the command, the secret, the store, the stub and the port that the service needs', async () => {
+  const { tcp, contacts } = await startStandIns();
+  const server = `if (!process.env.SHOP_SECRET) throw new Error('SHOP_SECRET is not set');
+    new (require('ioredis'))('redis://:secret@cache').on('error', () => process.exit(1)).get('n')
+      .then(() => fetch('http://api.rates.example/today')).then(() => { ${listen(`${tcp}`)} });`;
+  const scripts = { start: 'node missing.cjs', serve: 'node server.cjs' };
+  const report = await tryIn(projectOf({ 'package.json': JSON.stringify({ scripts }), 'server.cjs': server }));
+  expect(report).toMatchObject({ verdict: 'unknown', trial: { ready: true } });
+  expect(report.file).toEqual({
+    service: 'node server.cjs',
+    env: { SHOP_SECRET: expect.any(String) },
+    redis: true,
+    redirect: { redis: ['cache:6379'] },
+    stubs: { rates: { host: ['api.rates.example:80'] } },
+    port: tcp,
+    depth: 'quick',
+  });
+  expect(contacts()).toBe(0);
+});
+
+test('a SQLite file replaces the store that the service ignores, and stays private', async () => {
+  const server = `import os, sqlite3, http.server as web
+sqlite3.connect("shop" + ".store").execute("create table if not exists items (n)")
+web.HTTPServer(("127.0.0.1", int(os.environ["PORT"])), web.BaseHTTPRequestHandler).serve_forever()`;
+  const directory = projectOf({ 'server.py': server, 'requirements.txt': 'psycopg', '.env.example': 'DB_HOST=db' });
+  expect((await tryIn(directory)).file).toEqual({
+    service: 'python3 server.py',
+    sqlite: { path: 'shop.store' },
+    depth: 'quick',
+  });
+  expect(existsSync(join(directory, 'shop.store'))).toBe(false);
+});
+
+test.each([
+  [{ redis: true }, "throw new Error('no licence')", /ended at startup/, /no licence/, /Fix the error/],
+  [{ redis: true }, 'setInterval(() => {}, 1e6)', /never listened/, /no output/, /opened no TCP port/],
+  [{ redis: true }, listen(undefined, 500), /GET \/ returned 500/, /body of 500/, /setup: /],
+  [{ sqlite: { schema: 'node empty.cjs' } }, listen(), /created no table in sqlite/, /^$/, /SQLITE_PATH/],
+  [{}, listen(), /used no store/, /^$/, /setup: /],
+])('%j with %s is not ready, and its file is unchanged', async (document, script, cause, output, remedy) => {
+  const report = await tryIn(projectWith(document, { 'service.cjs': script, 'empty.cjs': '' }));
+  expect([report.trial.ready, report.file]).toEqual([false, { service: 'node service.cjs', ...document }]);
+  expect(report.summary).toMatch(cause);
+  expect(report.trial.output ?? '').toMatch(output);
+  expect(report.next_steps.join()).toMatch(remedy);
+});
+
+test('a confined call drafts nothing outside its folder, and copies nothing from there', async () => {
+  const outside = projectOf({ 'server.cjs': '', '.env.example': 'A=private' });
+  const directory = projectOf({ 'server.cjs': '' });
+  symlinkSync(join(outside, '.env.example'), join(directory, '.env.example'));
+  const failure = await callerIn(directory, true, 'test_service').failureOf({ file: outside, try: true });
+  expect([failure.code, existsSync(join(outside, 'quorate.yaml'))]).toEqual(['program/not_allowed', false]);
+  expect((await tryIn(directory)).trial.file).not.toContain('private');
+});
