@@ -135,7 +135,9 @@ function commandOf(request: LoadedRequest): TestPlan['command'] {
       message: 'exactly one of program, server with client, file or store is required',
       path: 'program',
       received: given.map(([name]) => name).join(' and ') || 'none of them',
-      ...suggestCall('For a web service, quorate init drafts the file. For a node', 'test_implementation', { program: ['./node'] }),
+      ...suggestCall('For a web service, quorate init drafts the file. For a node', 'test_implementation', {
+        program: ['./node'],
+      }),
     });
   }
   return program ?? serverPlanOf(request);

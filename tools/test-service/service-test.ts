@@ -36,11 +36,7 @@ export function runServiceTest(source: TestFile, request: TestRequest, context: 
   return withMailLogin(source, (each) => runTestFile(each, request, context));
 }
 
-async function runTestFile(
-  source: TestFile,
-  request: TestRequest,
-  context: TestContext,
-): Promise<TestReport> {
+async function runTestFile(source: TestFile, request: TestRequest, context: TestContext): Promise<TestReport> {
   const { programs, providedArguments = [] } = context;
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   invariant(programs.testbeds !== undefined, 'a call that can read a test file can open testbeds');

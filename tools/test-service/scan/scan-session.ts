@@ -107,7 +107,9 @@ export class ScanSession {
     };
     return withNotes(reportScan(masked, accepted, testbeds.escapes()), [
       // The summary of a violation would not say why a request failed.
-      obstacle === undefined && result.progress?.findings.length ? this.mask(findEscapeObstacle(testbeds.escapes()) ?? '') : '',
+      obstacle === undefined && result.progress?.findings.length
+        ? this.mask(findEscapeObstacle(testbeds.escapes()) ?? '')
+        : '',
       start ?? '',
       obstacle === undefined ? '' : await this.save(),
     ]);

@@ -12,7 +12,9 @@ export function findEscapeObstacle(escapes: readonly Escape[]): string | undefin
   const [first, ...others] = escapes.filter(({ kind }) => kind !== 'actor-call' && kind !== 'shared-file');
   if (first === undefined) return undefined;
   const { missing, remedy } = explain(first);
-  const targets = [...new Set(others.flatMap(({ kind, target }) => (kind === 'unsupported' ? [] : target)))].filter((target) => target !== first.target);
+  const targets = [...new Set(others.flatMap(({ kind, target }) => (kind === 'unsupported' ? [] : target)))].filter(
+    (target) => target !== first.target,
+  );
   const rest = targets.length > TARGETS_MAX ? ` and ${targets.length - TARGETS_MAX} more` : '';
   const list = `${targets.slice(0, TARGETS_MAX).join(', ')}${rest}`;
   return `${missing}: ${remedy}.${list && ` Also refused: ${list}.`}`;
@@ -23,7 +25,16 @@ export function escapeRequirements(escapes: readonly Escape[]): Requirement[] {
   return escapes.slice(0, 1).map((each) => ({ isMet: false, ...explain(each) }));
 }
 
-function explain({ kind, process, target, peer, source, replacement, allowance, remedy = '' }: Escape): Omit<Requirement, 'isMet'> {
+function explain({
+  kind,
+  process,
+  target,
+  peer,
+  source,
+  replacement,
+  allowance,
+  remedy = '',
+}: Escape): Omit<Requirement, 'isMet'> {
   switch (kind) {
     case 'connection':
       return {

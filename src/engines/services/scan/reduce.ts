@@ -7,6 +7,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import { Obstructed } from '../../../kernel/testbed.ts';
 import { cookieHeader, parseCookies } from '../execution/cookies.ts';
 import { type Explorer, PreludeError } from '../execution/explorer.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
@@ -258,6 +259,6 @@ function behaviorOf(run: ServiceRun, { usage }: ServicePlan, violation: Violatio
 }
 
 function ignoreFailedSetup(error: unknown): undefined {
-  if (error instanceof PreludeError || error instanceof FailureError) return undefined;
+  if (error instanceof PreludeError || error instanceof FailureError || error instanceof Obstructed) return undefined;
   throw error;
 }

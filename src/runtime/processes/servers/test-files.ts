@@ -87,7 +87,8 @@ function readAllowed(path: string, name: string, scope: ProgramScope): string {
       ...details,
       message: `the file ${reason}`,
       expected: `a text file of at most ${FILE_BYTES_MAX} bytes`,
-      nextStep: 'Check the path. quorate init drafts the test file of a web service, and quorate example server has one for a cluster.',
+      nextStep:
+        'Check the path. quorate init drafts the test file of a web service, and quorate example server has one for a cluster.',
     });
   if (!isFile(path)) return failUnreadable('does not exist');
   if (statSync(path).size > FILE_BYTES_MAX) return failUnreadable('is too large');

@@ -39,6 +39,7 @@ test.each([
   '.venv/bin/python app/main.py',
   '.venv/bin/python -m uvicorn app.main:app',
   'go run .',
+  'php -S 127.0.0.1:80 -t app',
 ])('%s runs code of the project', (command) => {
   expect(isAccepted(command)).toBe(true);
 });
@@ -56,6 +57,8 @@ test.each([
   '../outside/bin/python app/main.py',
   'perl app/main.py',
   'go run ../outside',
+  'php -S 127.0.0.1:80 -t ../outside',
+  'php -S 127.0.0.1:80 -t app ../outside/router.php',
   'go run example.com/tool@latest',
 ])('%s is refused', (command) => {
   expect(isAccepted(command)).toBe(false);

@@ -16,6 +16,17 @@ test('the library compiles without warnings, and each kind of wait ends at its d
   expect(outputOf(testbed)).toEqual(['done']);
 });
 
+test('a brief sleep ends while another thread yields until it has', async () => {
+  const script = `import os, threading, time
+sleeper = threading.Thread(target=time.sleep, args=[0.001])
+sleeper.start()
+while sleeper.is_alive(): os.sched_yield()
+print("done")`;
+  const testbed = await openTestbed({ 'a.py': script });
+  await runToExit(testbed, 'python3 a.py');
+  expect(outputOf(testbed)).toEqual(['done']);
+});
+
 test('steps do not delay a timer by the time of day', async () => {
   const script = `const end = Date.now() + 100_000;
     setInterval(() => {}, 1000);
