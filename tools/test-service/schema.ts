@@ -26,12 +26,7 @@ export const serviceRequestSchema = z.strictObject({
     .describe(
       "Finds races without actions or checks, from a HAR file or a YAML list of requests. true: the file's scan: {recording: a command that calls $SERVICE_URL}.",
     ),
-  try: z
-    .boolean()
-    .optional()
-    .describe(
-      'Start here: drafts the file if it is missing, starts the service, and corrects the file from what it does.',
-    ),
+  try: z.boolean().optional().describe('Drafts and corrects the file from a trial run.'),
   only: z.string().min(1).optional().describe('Scans only the routes with this text.'),
   strict: shape.strict,
   update_serial: shape.update_serial,
