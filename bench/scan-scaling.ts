@@ -2,6 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'yaml';
+import { mergeShards } from '../tools/test-service/scan/merge-shards.ts';
 import { select } from './applications.ts';
 import { withTestCommand } from './run-test-command.ts';
 import { TICKETS } from './scan/catalog.ts';
@@ -61,7 +62,10 @@ function checkSlowdown(cause: string, scan: Measurement, plain: Measurement, lim
 
 async function checkIds(setup: ScanSetup, reference: Measurement): Promise<Check[]> {
   const idsOf = (scans: Measurement[]): string[] =>
-    scans.flatMap(({ report }) => report.scan.findings.map(({ id }) => id));
+    (scans.length > 1
+      ? mergeShards(scans.map(({ report }) => report.scan)).findings
+      : scans.flatMap(({ report }) => report.scan.findings)
+    ).map(({ id }) => id);
   const expected = idsOf([reference]);
   if (!reference.isComplete || expected.length === 0)
     return [

@@ -4,6 +4,7 @@
  * round trip or advances the clock.
  */
 import type { Json } from './canonical-json.ts';
+import type { Project } from './project.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
 import type { UserModule } from './user-module.ts';
 
@@ -30,6 +31,10 @@ export interface TestbedSpec {
   readonly isolation?: IsolationSpec;
   /** Extends the names that `SecretDetector` knows. */
   readonly secretNames?: readonly string[];
+  /** Every host name resolves to loopback, so that a refusal shows its port. No migration is cached. */
+  readonly isTrial?: true;
+  /** A refusal or an unsupported call after the startup affects only the run that causes it, as in a scan. */
+  readonly scopesObstacles?: boolean;
 }
 
 /** One of several services. The `stores` of the testbed list its stores too, as `SERVICE.KIND` and without a schema. */
@@ -77,6 +82,8 @@ export interface ViewSpec {
 export interface StoreSpec extends StoreTraits {
   /** False if only the checks need the database. */
   readonly isExposed: boolean;
+  /** The addresses, as `HOST:PORT` or the path of a socket, whose connections reach this store instead. */
+  readonly addresses?: readonly string[] | undefined;
   /** The file of an embedded store. */
   readonly path?: string | undefined;
   readonly schema?: { readonly file: string } | { readonly command: ServiceCommand } | undefined;
@@ -270,23 +277,42 @@ export type Observations = Views & Readonly<Record<'calls' | 'responses', readon
 
 /** An attempt to reach outside the test, or an interaction that the test does not schedule. */
 export interface Escape {
-  readonly kind: 'connection' | 'protected-file' | 'shared-file' | 'actor-call' | 'uninspectable';
+  readonly kind: 'connection' | 'protected-file' | 'shared-file' | 'actor-call' | 'uninspectable' | 'unsupported';
   /** For example `The migration (node)`. */
   readonly process: string;
-  /** An address, a host name or a path. */
+  /** An address, a host name or a path. For `unsupported`, a clause. */
   readonly target: string;
   /** The actor that was called, or that used the file too. */
   readonly peer?: string | undefined;
   /** The variable or `.env` line that holds the address. */
   readonly source?: string | undefined;
+  /** The kind of store that the address seems to belong to. */
+  readonly store?: string | undefined;
   /** The line of the test file that replaces the address by a private store or a stub. */
   readonly replacement?: string | undefined;
   /** The line of the test file that allows the target. */
   readonly allowance?: string | undefined;
+  /** For `unsupported`, a clause. */
+  readonly remedy?: string | undefined;
 }
 
 /** The test cannot continue, through no violation of a check. The message is a sentence with the remedy. */
 export class Inconclusive extends Error {}
+
+/** The service has used a feature that a stub or a store lacks. The testbed itself can continue. */
+export class Unsupported extends Inconclusive {
+  readonly missing: string;
+  readonly remedy: string;
+
+  constructor(missing: string, remedy: string) {
+    super(`${missing}: ${remedy}.`);
+    this.missing = missing;
+    this.remedy = remedy;
+  }
+}
+
+/** One run has no result, because of a refusal or an unsupported call. Other runs may have one. */
+export class Obstructed extends Inconclusive {}
 
 /** A reset concerns all four parts. */
 export interface Testbed extends TestbedProcesses, TestbedTraffic, TestbedClock, TestbedData {
@@ -314,6 +340,8 @@ export interface TestbedProcesses {
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, variables?: Row): void;
   kill(actor: string): void;
   isListening(actor: string): Promise<boolean>;
+  /** The ports that the actor has tried to bind, unless its own is among them. */
+  otherPorts?(actor: string): readonly number[];
   /** The process now works for this actor, to which its file accesses belong. */
   onStep?(actor: string, process: string): void;
   /** Waits until every process is idle. */
@@ -322,6 +350,13 @@ export interface TestbedProcesses {
   log(): readonly { readonly actor: string; readonly text: string }[];
   /** The refused or uncontrolled accesses since the testbed opened. Call it after a schedule, before the files are reset. */
   escapes(): readonly Escape[];
+  /**
+   * With `scopesObstacles`, removes from `escapes` the refusals and unsupported calls since the first startup, and returns
+   * whether there were any. The escapes of all testbeds still have them.
+   */
+  dismissObstacles?(): boolean;
+  /** The processes have started. */
+  onStarted?(): void;
   readonly fileCaches?: FileCaches;
 }
 
@@ -410,6 +445,8 @@ export interface TestbedServices {
   readRecording(directory: string, path: string, onEntry: (entry: unknown) => void): Promise<unknown>;
   /** Reads the file that `field` of the test file names. */
   readFile(directory: string, path: string, field: string): Promise<Uint8Array>;
+  /** Reads the folder of a test file that need not exist. `name` is that of the file. */
+  readProject(testFile: string): Promise<{ readonly project: Project; readonly name: string }>;
   openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
@@ -444,6 +481,22 @@ export interface CommandRecording {
   readonly refused: readonly string[];
 }
 
+/** A connection to `address` has reached a private store. */
+export interface Redirect {
+  readonly store: string;
+  readonly address: string;
+}
+
+/** What the processes of a trial have used. */
+export interface Usage {
+  /** The stores to which an actor has connected. */
+  readonly stores: readonly string[];
+  /** The ports that the first actor has bound instead of its own. */
+  readonly ports: readonly number[];
+  /** The SQLite files that belong to no store, the largest first. */
+  readonly databaseFiles: readonly string[];
+}
+
 export interface IsolatedTestbeds extends Testbeds {
   /** Runs a command whose `SERVICE_URL` leads to `handle`. */
   record(command: ServiceCommand, handle: RequestHandler): Promise<CommandRecording>;
@@ -455,6 +508,8 @@ export interface IsolatedTestbeds extends Testbeds {
   preservedFiles(): readonly string[];
   /** The shared files that are verified cache entries. */
   cacheFiles(): readonly string[];
+  redirects(): readonly Redirect[];
+  usage(): Usage;
   /** The secret values of the environment and of `.env` files. */
   secrets(): readonly string[];
 }

@@ -26,6 +26,7 @@ import { rethrowWithField } from './file/refused-command.ts';
 import { EXAMPLE } from './file/reject-field.ts';
 import { serviceFileSchema } from './file/service-file-schema.ts';
 import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
+import { withMailLogin } from './mail-login.ts';
 import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
 import { reportService } from './report/report.ts';
 import { runSearch, type SearchSettings } from './run-search.ts';
@@ -33,8 +34,12 @@ import { SavedSearch } from './saved-search.ts';
 import { toSchedule } from './scenario.ts';
 
 export async function runServiceTest(given: TestFile, request: TestRequest, context: TestContext): Promise<TestReport> {
+  const source = await withEnvironment(given, requireServers(context.programs));
+  return withMailLogin(source, (each) => runTestFile(each, request, context));
+}
+
+async function runTestFile(source: ResolvedFile, request: TestRequest, context: TestContext): Promise<TestReport> {
   const { programs, providedArguments = [] } = context;
-  const source = await withEnvironment(given, requireServers(programs));
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   invariant(programs.testbeds !== undefined, 'a call that can read a test file can open testbeds');
   const plan = await loadPlan({ ...file, strict: request.strict ?? file.strict }, source.directory, programs.testbeds);
@@ -59,7 +64,7 @@ export async function runServiceTest(given: TestFile, request: TestRequest, cont
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
   const deviations =
     plan.checks.length === 0 ? deviationsOf(plan.isAtomic ? ['kill'] : []) : faultDeviations({ ...request, faults });
-  const onSerialResults = request.update_serial ? serialUpdater(given, plan, context, notes) : undefined;
+  const onSerialResults = request.update_serial ? serialUpdater(source.own, plan, context, notes) : undefined;
   const settings = { faults: deviations, onSerialResults, depth, shard, scenario, runs, seconds, schedules, threads };
   const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
   const testbeds = await programs.testbeds
@@ -76,7 +81,7 @@ export async function runServiceTest(given: TestFile, request: TestRequest, cont
       hasDiverged(record.shown)
     ) {
       testbeds.close();
-      return await searchInstead(given, request, context);
+      return await searchInstead(source.own, request, context);
     }
     const result = {
       plan,

@@ -208,16 +208,21 @@ function memoryOrTemporaryFolder(): string {
   try {
     accessSync(MEMORY_FOLDER, constants.W_OK);
     const { bavail, bsize } = statfsSync(MEMORY_FOLDER);
-    return bavail * bsize >= MEMORY_FREE_BYTES_MIN ? MEMORY_FOLDER : tmpdir();
+    return bavail * bsize >= MEMORY_FREE_BYTES_MIN ? MEMORY_FOLDER : temporaryFolder();
   } catch {
-    return tmpdir();
+    return temporaryFolder();
   }
+}
+
+/** The loader splits LD_PRELOAD at spaces and colons, and has no way to escape them. */
+function temporaryFolder(): string {
+  return /[\s:]/.test(tmpdir()) ? '/tmp' : tmpdir();
 }
 
 /** Closing the folders closes their watchdog too. */
 function createFolders(
   watchdog: Watchdog,
-  parent = tmpdir,
+  parent = temporaryFolder,
 ): { readonly create: Programs['folder']; readonly close: () => void } {
   let root: string | undefined;
   return {
@@ -247,6 +252,7 @@ function createTestbedServices(host: Host): TestbedServices {
       ),
     readFile: async (directory, path, field) =>
       (await import('../services/input-file.ts')).readInputFile(directory, path, field, host.scope),
+    readProject: async (testFile) => (await import('../services/project-folder.ts')).readProject(testFile, host.scope),
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
     projectState: (testFile, outputs) => projectState(resolve(host.scope.directory, testFile), outputs),
     loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),

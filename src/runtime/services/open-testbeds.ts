@@ -1,6 +1,6 @@
 /** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
 import { chmodSync, copyFileSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
+import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { SecretDetector } from '../../kernel/secret-detector.ts';
@@ -28,17 +28,18 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     requireFiles({ ...spec, ...service }, host, env);
   }
   if (readProc(`${process.pid}/stat`) === '') failWithoutProc();
-  requireFreeSpace(tmpdir());
   const readableFolder = (): string => {
     const folder = host.folder('clock');
     for (const each of [dirname(folder), folder]) chmodSync(each, 0o711);
     return folder;
   };
   const folder = readableFolder();
+  requireFreeSpace(dirname(dirname(folder)));
   const preload = join(folder, 'preload.so');
   copyFileSync(await compileC(PRELOAD, env, folder).catch(failWithoutCompiler), preload);
   chmodSync(preload, 0o755);
   const isolation = await setUpIsolation(spec, STORES, folder);
+  if (isolation.supervisor === undefined) rejectRedirects(spec);
   const testbeds: ProcessTestbed[] = [];
   let recorder: Recorder | undefined;
   const migrations: SharedMigrations = new Map();
@@ -57,9 +58,16 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       return recorder.record(command, handle);
     },
     isIsolated: isolation.supervisor !== undefined,
-    escapes: () => testbeds.flatMap((testbed) => testbed.isolation.recorded()),
+    escapes: () =>
+      testbeds.flatMap(({ isolation: each }) => [...each.recorded(), ...each.obstacles.dismissed.values()]),
     preservedFiles: () => [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
     cacheFiles: () => [...isolation.caches.keys()].sort(),
+    redirects: () => [...isolation.observed.redirects.values()],
+    usage: () => ({
+      stores: [...isolation.observed.stores].sort(),
+      ports: testbeds.flatMap((testbed) => testbed.otherPorts(spec.actors[0] ?? '')),
+      databaseFiles: testbeds.flatMap((testbed) => testbed.isolation.files.databaseFiles()),
+    }),
     secrets: () =>
       readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
         detector.secretsOf(name, value),
@@ -101,6 +109,17 @@ function requireSchemaFile(name: string, { stores, directory }: TestbedSpec, { s
     expected:
       'a path relative to the test file or to the folder of its service, a migration command, or true for an empty database',
     nextStep: `For example: ${name}: schema.sql`,
+  });
+}
+
+function rejectRedirects({ stores }: TestbedSpec): void {
+  const [address] = Object.values(stores).flatMap(({ addresses = [] }) => addresses);
+  if (address === undefined) return;
+  fail('input/conflict', {
+    message: 'without isolation, a connection to this address would reach the real server',
+    path: 'field redirect',
+    received: `${address} with QUORATE_ISOLATION=off`,
+    nextStep: "Unset QUORATE_ISOLATION. Or remove redirect, and give the service the store's address with env.",
   });
 }
 

@@ -193,6 +193,11 @@ export class ProcessTestbed implements Testbed {
     return host !== undefined;
   }
 
+  otherPorts(actor: string): readonly number[] {
+    const ports = [...(this.isolation.boundPorts.get(actor) ?? [])];
+    return ports.length === 0 || ports.includes(this.endpoints.of(actor).port) ? [] : ports;
+  }
+
   send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void {
     if (request.stub !== undefined) {
       this.stubs.send(request.stub, actor, request, onResponse);
@@ -317,6 +322,14 @@ export class ProcessTestbed implements Testbed {
   escapes(): ReturnType<Testbed['escapes']> {
     this.isolation.files.recordSharedFiles();
     return this.isolation.recorded();
+  }
+
+  dismissObstacles(): boolean {
+    return this.isolation.obstacles.dismiss();
+  }
+
+  onStarted(): void {
+    this.isolation.obstacles.onStarted();
   }
 
   realTimePrograms(): readonly string[] {

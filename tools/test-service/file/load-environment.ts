@@ -22,6 +22,8 @@ const TEST_KEYS = [
 export interface ResolvedFile extends TestFile {
   /** The path of the file that has the environment, and whose folder is `directory`. */
   readonly environment: string;
+  /** The file as written. */
+  readonly own: TestFile;
 }
 
 /** A key of the test replaces that of its environment. */
@@ -30,13 +32,19 @@ export async function withEnvironment(
   { readTestFile }: Pick<ServerServices, 'readTestFile'>,
 ): Promise<ResolvedFile> {
   const { environment: path, ...own } = Object(source.document) as Record<string, unknown>;
-  if (typeof path !== 'string') return { ...source, environment: fileOf(source) };
+  if (typeof path !== 'string') return { ...source, environment: fileOf(source), own: source };
   const base = await readTestFile({ file: path.startsWith('/') ? path : `${source.directory}/${path}` });
   const keys = Object.entries(Object(base.document));
   if (keys.some(([key]) => key === 'environment'))
     reject('environment', 'that file has no environment of its own', path, 'the file that it names as its environment');
   const inherited = Object.fromEntries(keys.filter(([key]) => !TEST_KEYS.includes(key)));
-  return { ...source, directory: base.directory, document: { ...inherited, ...own }, environment: fileOf(base) };
+  return {
+    ...source,
+    directory: base.directory,
+    document: { ...inherited, ...own },
+    environment: fileOf(base),
+    own: source,
+  };
 }
 
 /** The keys of a document that a test with this environment must repeat. */

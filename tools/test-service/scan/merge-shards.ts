@@ -49,7 +49,7 @@ function mergeFindings(shards: readonly ScanDetails[]): ScanFinding[] {
   }
   const merged = groups.map((group) => {
     const { finding, prefix, rank } = itemAt(
-      group.toSorted((a, b) => a.rank - b.rank),
+      group.toSorted((a, b) => a.rank - b.rank || Number(a.prefix > b.prefix) - Number(a.prefix < b.prefix)),
       0,
     );
     const hashes = group.flatMap((each) => each.finding.id.slice(each.prefix.length + 1).split('-'));

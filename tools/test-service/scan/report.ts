@@ -131,7 +131,7 @@ function shardOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape
     causes: rankedFindings(result).map(({ kind, subject, rank, keys, read }) => ({
       prefix: findingId(kind, subject, []),
       rank,
-      keys: [...keys, ...(read === undefined ? [] : [{ read }])].map(fingerprint),
+      keys: [...keys, ...(read === undefined ? [] : [read])].map(fingerprint),
     })),
     unused: result.only === undefined ? idleTargets(result) : [],
   };

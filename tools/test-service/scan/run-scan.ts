@@ -7,13 +7,12 @@ import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import type { TestFile } from '../../../src/kernel/server-services.ts';
 import type { TestbedServices } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import type { TestContext } from '../../testing/context.ts';
 import { testRequestSchema } from '../../testing/schema.ts';
-import { withEnvironment } from '../file/load-environment.ts';
+import type { ResolvedFile } from '../file/load-environment.ts';
 import { loadPlan } from '../file/load-plan.ts';
 import { rethrowWithField } from '../file/refused-command.ts';
 import { EXAMPLE } from '../file/reject-field.ts';
@@ -46,11 +45,14 @@ const ARGUMENTS = [
 ];
 const TEST_KEYS = ['actions', 'never', 'finally', 'finding'];
 
-export async function runScan(given: TestFile, request: ServiceRequest, context: TestContext): Promise<ScanReport> {
+export async function runScan(
+  source: ResolvedFile,
+  request: ServiceRequest,
+  context: TestContext,
+): Promise<ScanReport> {
   const { programs, checkpoints, outputPaths = [], providedArguments = [] } = context;
   const { testbeds: services, servers } = programs;
   invariant(services !== undefined && servers !== undefined, 'a call that can read a test file can open testbeds');
-  const source = await withEnvironment(given, servers);
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
   const faults = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
@@ -104,7 +106,7 @@ export async function runScan(given: TestFile, request: ServiceRequest, context:
   const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
   try {
     const session = new ScanSession(
-      { ...settings, source: { ...source, document, own: given }, writeFile: servers.writeFile.bind(servers) },
+      { ...settings, source: { ...source, document }, writeFile: servers.writeFile.bind(servers) },
       testbeds,
       context,
     );
@@ -131,7 +133,7 @@ export async function loadEnvironment(
   const never: ServiceFile['never'] =
     hasFaults && Object.keys(file.stubs).length > 0 ? { placeholder: 'select 1' } : {};
   const plan = await loadPlan({ ...file, actions, never, finally: {} }, directory, services);
-  return { ...plan, checks: [] };
+  return { ...plan, checks: [], testbed: { ...plan.testbed, scopesObstacles: true } };
 }
 
 /** One text of a whole recording could exceed the memory. */

@@ -21,7 +21,7 @@ import { portable } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence } from '../../../src/engines/services/scan/scan.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
-import type { ServerServices, TestFile } from '../../../src/kernel/server-services.ts';
+import type { ServerServices } from '../../../src/kernel/server-services.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { type ResolvedFile, uninheritedKeys } from '../file/load-environment.ts';
 import { multipartOf } from '../file/load-uploads.ts';
@@ -37,8 +37,8 @@ const ROW_LENGTH_MAX = 300;
 const TWO_REPLICAS = ' This schedule needs two processes: if only one is deployed, set replicas: 1.';
 
 export interface Destination {
-  /** Its document has only the environment and the setup. `own` is the file as written. */
-  readonly source: ResolvedFile & { readonly own: TestFile };
+  /** Its document has only the environment and the setup. */
+  readonly source: ResolvedFile;
   readonly mask: Mask;
   readonly values: OpaqueValues;
   readonly placeholders: ReadonlySet<string>;

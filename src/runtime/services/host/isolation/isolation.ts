@@ -8,6 +8,7 @@ import { FilePolicy } from '../files/file-policy.ts';
 import { readProcLink } from '../proc-files.ts';
 import { decodeAddress, parseAddress } from './addresses.ts';
 import { NetworkPolicy } from './network-policy.ts';
+import { Obstacles } from './obstacles.ts';
 import { Redirects } from './redirects.ts';
 import type { IsolationSetup } from './setup.ts';
 import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
@@ -33,6 +34,10 @@ export class Isolation {
   readonly isOn: boolean;
   readonly files: FilePolicy;
   readonly redirects = new Redirects();
+  readonly observed: IsolationSetup['observed'];
+  readonly obstacles: Obstacles;
+  /** The TCP ports that each owner has tried to bind, after any move. */
+  readonly boundPorts = new Map<string, Set<number>>();
   private readonly network: NetworkPolicy;
   private readonly setup: IsolationSetup;
   private readonly spec: TestbedSpec;
@@ -43,6 +48,8 @@ export class Isolation {
     this.isOn = setup.supervisor !== undefined;
     this.files = new FilePolicy(setup, activity.monitor);
     this.network = new NetworkPolicy(setup, activity, isTestbedPort, this.redirects);
+    this.obstacles = new Obstacles(setup.spec.scopesObstacles === true, activity, this.network.escapes);
+    this.observed = setup.observed;
     this.setup = setup;
     this.spec = setup.spec;
     this.activity = activity;
@@ -86,7 +93,12 @@ export class Isolation {
   }
 
   recorded(): Escape[] {
-    return [...this.uninspectable, ...this.network.escapes.values(), ...this.files.escapes()];
+    return [
+      ...this.uninspectable,
+      ...this.network.escapes.values(),
+      ...this.obstacles.unsupported.values(),
+      ...this.files.escapes(),
+    ];
   }
 
   close(): void {
@@ -100,7 +112,10 @@ export class Isolation {
     if (NETWORK_CALLS.includes(operation) && decodeAddress(first, thread).port !== undefined)
       this.files.store.onNetwork(launch);
     if (operation === 'bind') {
-      const sinkPort = this.redirects.listenerPortFor(launch.owner, decodeAddress(first, thread));
+      const address = decodeAddress(first, thread);
+      const sinkPort = this.redirects.listenerPortFor(launch.owner, address);
+      const port = sinkPort ?? address.port;
+      if (port) this.boundPorts.set(launch.owner, (this.boundPorts.get(launch.owner) ?? new Set<number>()).add(port));
       return sinkPort === undefined ? 'proceed' : { sinkPort };
     }
     const caller = {
