@@ -24,9 +24,9 @@ const coverage = z.object({
   writes: z
     .array(
       z.object({
-        number: z.int().describe('The position in the recording.'),
+        number: z.int().min(1).max(1_000_000_000).describe('The position in the recording.'),
         operation: z.string().describe('The route.'),
-        status: z.int().nullable().describe('The HTTP status in the replay.'),
+        status: z.int().min(0).max(999).nullable().describe('The HTTP status in the replay.'),
         changed: lines.describe('The tables, keys and stubs that it changed.'),
       }),
     )

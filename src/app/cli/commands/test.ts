@@ -207,7 +207,8 @@ function failWithoutTarget(): never {
     message: 'there is nothing to test',
     received: `no argument, and no ${TEST_FILE_DEFAULT} in this folder`,
     expected: 'a test file, a folder of test files, or the command of a node',
-    nextStep: 'For a web service, draft its test file with quorate init. For a node: quorate test ./node.mjs',
+    nextStep:
+      'For a web service, draft its test file with quorate init. A node is an argument. For example: quorate test ./node.mjs',
   });
 }
 
