@@ -33,8 +33,9 @@ export async function tryDraft(folder: string, cli: CommandContext): Promise<Exi
 function renderTrial({ summary, trial, next_steps: steps }: TrialReport, folder: string, file: string): string {
   const indent = (text: string): string => text.trimEnd().replaceAll(/^(?=.)/gm, '  ');
   const isDefault = folder === '.';
+  const flag = isDefault ? '' : ` --file ${shellQuote(file)}`;
   const next = trial.ready
-    ? `Record a session, and scan it:\n  quorate scan session.har${isDefault ? '' : ` --file ${shellQuote(file)}`}`
+    ? `Record a session, and scan it:\n  quorate record${flag}\n  quorate scan quorate-recording.har${flag}`
     : `${steps.join(' ')}\nThen run it again:\n  quorate init${isDefault ? '' : ` ${shellQuote(folder)}`} --try`;
   const sections = [
     `${file}:\n${indent(trial.file)}`,
