@@ -29,6 +29,13 @@ async function readFile(name: string, content: string | Buffer): Promise<unknown
   return entries;
 }
 
+test('a header without a name does not cost the others', () => {
+  const headers = [null, { name: null, value: 'x' }, { name: 'authorization', value: 'ann' }];
+  expect(readHar([entry('POST', `${APP}/cart`, { headers })]).entries).toMatchObject([
+    { action: { headers: { authorization: 'ann' } } },
+  ]);
+});
+
 test('every entry of a browser session is used or accounted for', () => {
   const headers = Object.entries({
     ':authority': 'app.shop.test',

@@ -14,7 +14,10 @@ const SHORT_BODY_LENGTH = 2_000;
 const PATH_LENGTH_MAX = 2_000;
 
 const text = z.string().catch('');
-const pairs = z.array(z.object({ name: z.string(), value: text })).catch([]);
+const pairs = z
+  .array(z.object({ name: z.string(), value: text }).optional().catch(undefined))
+  .transform((list) => list.filter((pair) => pair !== undefined))
+  .catch([]);
 /** The reader of the file replaces base64 by `text`, or by `bytes` if it is binary. */
 const content = z
   .object({ mimeType: text, text, params: pairs, bytes: z.instanceof(Uint8Array).optional().catch(undefined) })
