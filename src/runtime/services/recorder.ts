@@ -59,7 +59,7 @@ export class Recorder {
     const url = await proxy.listen(service);
     const [port, fixedPort] = [Number(new URL(url).port), fixedPortOf(spec, service)];
     this.ports.add(port);
-    if (fixedPort !== undefined) isolation.redirects.add(OWNER, { host: LOOPBACK, port: fixedPort }, () => port);
+    if (fixedPort !== undefined) isolation.redirects.add(undefined, { host: LOOPBACK, port: fixedPort }, () => port);
     return url;
   }
 }

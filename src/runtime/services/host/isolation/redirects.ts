@@ -17,7 +17,7 @@ export class Redirects {
   private readonly names: string[] = [];
   private readonly listeners = new Map<string, number>();
 
-  add(owner: string, pattern: Address, localPort: Rule['localPort']): void {
+  add(owner: Rule['owner'], pattern: Address, localPort: Rule['localPort']): void {
     this.rules.push({ owner, pattern, localPort });
   }
 
