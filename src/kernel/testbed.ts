@@ -487,7 +487,7 @@ export interface Redirect {
   readonly address: string;
 }
 
-/** What the processes of a trial have used. */
+/** The resources that the processes of a trial have used. */
 export interface Usage {
   /** The stores to which an actor has connected. */
   readonly stores: readonly string[];

@@ -1,4 +1,4 @@
-/** Derives the pattern that extracts a token from its surroundings in a page or a stub call. */
+/** Derives the pattern that extracts a token from the adjacent text in a page or a stub call. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { CallRow, Row } from '../../../kernel/testbed.ts';
 import { readFromCalls, textOf } from '../execution/save.ts';

@@ -31,7 +31,7 @@ export interface IsolationSetup {
   readonly observed: Observed;
 }
 
-/** What the processes of all testbeds have done. */
+/** The activity of the processes of all testbeds. */
 export interface Observed {
   readonly redirects: Map<string, Redirect>;
   /** The stores to which an actor has connected. */
