@@ -10,7 +10,12 @@ import { dependenciesOf } from '../src/app/bin/serve.ts';
 import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../tools/index.ts';
-import { generateFaultsTable, generateLimitsTable, generateSystemsTable } from './codegen/doc-tables.ts';
+import {
+  generateFaultsTable,
+  generateLimitsTable,
+  generateReasonsTable,
+  generateSystemsTable,
+} from './codegen/doc-tables.ts';
 import { generateExplorations } from './codegen/explorations.ts';
 import { generateFirstAnswers } from './codegen/first-answers.ts';
 import type { GeneratedFile } from './codegen/generated-file.ts';
@@ -42,6 +47,7 @@ for (const manifest of generateManifestVersions(packageJson.version, read)) emit
 emit(generateLimitsTable(read));
 emit(generateSystemsTable(read));
 emit(generateFaultsTable(read));
+emit(generateReasonsTable(read));
 emit(generateExplorations());
 emit(generateModelReference());
 emit(generateTestFileSchema());

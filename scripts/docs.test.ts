@@ -4,7 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { matches } from '../e2e/transcript.ts';
 import { SERVER_LIMITS } from '../src/app/bin/server-limits.ts';
+import { TROUBLESHOOTING_PAGE } from '../src/kernel/coded-verdict.ts';
 import { FAILURE_CODES } from '../src/kernel/failure.ts';
+import { REASON_CODES } from '../src/kernel/reason-codes.ts';
 import { inputSchemaOf, outputSchemaOf } from '../src/runtime/registry/json-schema.ts';
 import { schemaRows } from '../src/runtime/registry/schema-rows.ts';
 import { registry } from '../tools/index.ts';
@@ -69,4 +71,36 @@ test('the index of the manual lists every page', () => {
     /^(?!adr|README).*\.md$/.test(path),
   );
   expect(pages.filter((path) => !index.includes(`](${path})`))).toEqual([]);
+});
+
+function filesIn(folder: string, pattern: RegExp): string[] {
+  return readdirSync(ROOT + folder, { recursive: true, encoding: 'utf8' })
+    .map((path) => `${folder}/${path}`)
+    .filter((path) => pattern.test(path));
+}
+
+test('the troubleshooting page lists exactly the reason codes, and the source uses each', () => {
+  const codes = Object.keys(REASON_CODES);
+  expect(read(TROUBLESHOOTING_PAGE).match(/(?<=^\| `)[^`]+/gm)).toEqual(codes);
+  const source = ['src/engines/services', 'src/runtime', 'tools/test-service']
+    .flatMap((folder) => filesIn(folder, /(?<!\.test)\.ts$/).map(read))
+    .join('');
+  expect(codes.filter((code) => !source.includes(`'${code}'`))).toEqual([]);
+});
+
+test('links to a section name an existing heading', () => {
+  const anchorsOf = (url: URL): string[] =>
+    (readFileSync(url, 'utf8').match(/(?<=^#+ ).*/gm) ?? []).map((heading) =>
+      heading
+        .toLowerCase()
+        .replaceAll(/[^\w -]/g, '')
+        .replaceAll(' ', '-'),
+    );
+  const links = ['README.md', 'CHANGELOG.md', 'SECURITY.md', ...filesIn('docs', /\.md$/)].flatMap((page) =>
+    (read(page).match(/(?<=\]\()(?:[\w./-]+\.md)?#[^)]+/g) ?? []).map(
+      (link) => new URL(link, new URL(`../${page}`, import.meta.url)),
+    ),
+  );
+  expect(links).not.toEqual([]);
+  expect(links.filter((url) => !anchorsOf(url).includes(url.hash.slice(1))).map(String)).toEqual([]);
 });

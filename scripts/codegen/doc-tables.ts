@@ -1,4 +1,4 @@
-/** Generates the tables of server limits, products and faults in `docs`. */
+/** Generates the tables of server limits, products, faults and reason codes in `docs`. */
 
 import { SERVER_LIMITS } from '../../src/app/bin/server-limits.ts';
 import { productsWith, releaseOf, settingsOf } from '../../src/catalog/products/catalog.ts';
@@ -10,7 +10,9 @@ import { type FaultTable, whyUnsupported } from '../../src/engines/harness/fault
 import { chooseTarget, describeFault, FAULT_KINDS, FAULTS } from '../../src/engines/harness/faults/kinds.ts';
 import { expectedOf } from '../../src/engines/protocols/settings.ts';
 import { SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
+import { TROUBLESHOOTING_PAGE } from '../../src/kernel/coded-verdict.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
+import { REASON_CODES } from '../../src/kernel/reason-codes.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 import { table } from './markdown.ts';
 import { replaceBetweenMarkers } from './markers.ts';
@@ -27,6 +29,12 @@ export function generateLimitsTable(read: ReadSource): GeneratedFile {
     path,
     content: replaceBetweenMarkers(read(path), 'limits', table(['limit', 'description', 'default'], rows)),
   };
+}
+
+export function generateReasonsTable(read: ReadSource): GeneratedFile {
+  const rows = Object.entries(REASON_CODES).map(([code, { cause, fix }]) => [`\`${code}\``, cause, fix]);
+  const path = TROUBLESHOOTING_PAGE;
+  return { path, content: replaceBetweenMarkers(read(path), 'reasons', table(['code', 'cause', 'fix'], rows)) };
 }
 
 const NODES = 3;

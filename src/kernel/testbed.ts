@@ -5,6 +5,7 @@
  */
 import type { Json } from './canonical-json.ts';
 import type { Project } from './project.ts';
+import type { ReasonCode } from './reason-codes.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
 import type { UserModule } from './user-module.ts';
 
@@ -297,7 +298,14 @@ export interface Escape {
 }
 
 /** The test cannot continue, through no violation of a check. The message is a sentence with the remedy. */
-export class Inconclusive extends Error {}
+export class Inconclusive extends Error {
+  readonly code: ReasonCode;
+
+  constructor(code: ReasonCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
 
 /** The service has used a feature that a stub or a store lacks. The testbed itself can continue. */
 export class Unsupported extends Inconclusive {
@@ -305,7 +313,7 @@ export class Unsupported extends Inconclusive {
   readonly remedy: string;
 
   constructor(missing: string, remedy: string) {
-    super(`${missing}: ${remedy}.`);
+    super('service/unsupported', `${missing}: ${remedy}.`);
     this.missing = missing;
     this.remedy = remedy;
   }

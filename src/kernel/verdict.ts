@@ -53,7 +53,7 @@ export type UnusedInput = {
     }
 );
 
-interface Evidence {
+export interface Evidence {
   /** One to three sentences. For `holds`, they state the property that holds. */
   readonly summary: string;
   /** For `unknown`, the method that was attempted. */
@@ -106,7 +106,7 @@ export function describeUnused(input: UnusedInput): string {
   return `${input.what}: ${'remedy' in input ? input.remedy : input.harmlessBecause}.`;
 }
 
-export function violated(evidence: Evidence): Verdict {
+export function violated(evidence: Evidence): Constructed<'violated'> {
   return construct('violated', evidence);
 }
 
@@ -132,6 +132,9 @@ export function isAnythingExercised(exercised: Exercised): boolean {
   return Object.values(exercised).some((count) => count > 0);
 }
 
-function construct(verdict: VerdictStatus, { summary, basis, exercised }: Evidence): Verdict {
-  return { summary, verdict, basis, exercised } as Verdict;
+function construct<Status extends VerdictStatus>(
+  verdict: Status,
+  { summary, basis, exercised }: Evidence,
+): Constructed<Status> {
+  return { summary, verdict, basis, exercised } as Constructed<Status>;
 }

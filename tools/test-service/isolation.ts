@@ -71,7 +71,7 @@ export function maskSecrets<Value>(value: Value, testbeds: IsolatedTestbeds): Va
 export function explainError(error: unknown, testbeds: IsolatedTestbeds): unknown {
   if (error instanceof FailureError) {
     const { failure } = error;
-    const cause = findEscapeObstacle(testbeds.escapes());
+    const cause = findEscapeObstacle(testbeds.escapes())?.message;
     const explained = cause && {
       message: `the test blocked an outside access, and then ${failure.message.replace(/^(?:The|A) /, (word) => word.toLowerCase())}`,
       nextStep: cause,

@@ -29,5 +29,7 @@ export const testService = defineTool({
   ],
   run: handleTestService,
   brief: ({ scan, trial, ...result }) =>
-    scan || trial ? { scan, trial } : briefTestResult(result as Parameters<typeof briefTestResult>[0]),
+    scan || trial
+      ? { reason_codes: result.reason_codes, scan, trial }
+      : briefTestResult(result as Parameters<typeof briefTestResult>[0]),
 });

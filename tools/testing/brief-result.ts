@@ -6,6 +6,7 @@ import type { testResultSchema } from './schema.ts';
 type TestResult = z.output<typeof testResultSchema>;
 
 export function briefTestResult({
+  reason_codes,
   mode,
   network,
   verdict,
@@ -31,6 +32,7 @@ export function briefTestResult({
   page_html,
 }: TestResult): BriefResult<TestResult> {
   return {
+    reason_codes,
     mode,
     network,
     disk_model,

@@ -7,6 +7,7 @@ import type { Latency } from '../../src/engines/harness/network.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
 import { workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
 import { ANOMALIES } from '../../src/engines/services/findings/conflict.ts';
+import { TROUBLESHOOTING_PAGE } from '../../src/kernel/coded-verdict.ts';
 import { DISK_MODELS } from '../../src/kernel/disk-model/file-history.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
@@ -373,6 +374,10 @@ export const testResultSchema = z.object({
     'holds: these runs exercised the program and showed no violation; that proves nothing about other schedules.',
   ),
   ...basisFields,
+  reason_codes: z
+    .array(z.string())
+    .optional()
+    .describe(`Why a service test or scan is unknown, e.g. search/stopped; see ${TROUBLESHOOTING_PAGE}.`),
   mode: z.enum(['simulated', 'real']).describe('How the program ran.'),
   network: z.enum(['namespaces', 'relays']).optional().describe('The network between real servers.'),
   disk_model: z.enum(DISK_MODELS).optional().describe('The disk model of the power losses.'),

@@ -3,6 +3,7 @@
  * the default, in which an actor continues until it ends or blocks. Deviations name their point by actor and statement,
  * so a schedule survives unrelated changes to the service.
  */
+import type { ReasonCode } from '../../kernel/reason-codes.ts';
 import { SECRET_MASK } from '../../kernel/secret-mask.ts';
 import { replicaName } from '../../kernel/service-names.ts';
 import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError } from '../../kernel/testbed.ts';
@@ -151,6 +152,8 @@ export interface ServiceRun {
   readonly violation: Violation | undefined;
   /** A clause that names the work that had not finished. */
   readonly pending: string | undefined;
+  /** The code of `pending`. The default is `search/unfinished`. */
+  readonly pendingCode?: ReasonCode | undefined;
   /** Present if these actions had no response after a day. */
   readonly unanswered?: readonly string[] | undefined;
   /** The longest quiet period after which an actor changed data. */

@@ -47,7 +47,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   return {
     cores: Math.min(availableParallelism(), host.scope.simulator?.threadsMax ?? Infinity),
     open: async () => {
-      if (isClosed) throw new Inconclusive('The test was stopped.');
+      if (isClosed) throw new Inconclusive('search/stopped', 'The test was stopped.');
       const testbed = new ProcessTestbed(host, spec, preload, readableFolder(), isolation);
       testbeds.push(testbed);
       await testbed.open(migrations).catch(explainFullDisk);

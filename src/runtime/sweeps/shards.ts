@@ -1,13 +1,19 @@
 /** Combines the shards of a service search. Together they cover its bound only if they divided the same plan. */
-import type { Requirement } from '../../kernel/verdict.ts';
+import type { CodedRequirement } from '../../kernel/coded-verdict.ts';
 import type { JobOutcome } from './job-outcome.ts';
 
-export function shardRequirements(outcomes: readonly JobOutcome[]): Requirement[] {
+export function shardRequirements(outcomes: readonly JobOutcome[]): CodedRequirement[] {
   const plans = new Set(outcomes.filter(({ verdict }) => verdict === 'holds').map(({ search }) => search?.plan));
   return [
-    { isMet: !plans.has(undefined), missing: 'The jobs were not the search of a service', remedy: 'omit --shards' },
+    {
+      isMet: !plans.has(undefined),
+      code: 'shards/incomplete',
+      missing: 'The jobs were not the search of a service',
+      remedy: 'omit --shards',
+    },
     {
       isMet: plans.size <= 1,
+      code: 'shards/different_plans',
       missing: `The shards had ${plans.size} different plans, so a schedule may have run in none of them`,
       remedy:
         'give all workers the same code, packages and environment, and make the service send the same statements in every run',

@@ -3,12 +3,12 @@
  * on which worker ran a job, or when.
  */
 import { fingerprint } from '../../kernel/canonical-json.ts';
+import { type CodedRequirement, type CodedUnusedInput, holdsOrUnknown } from '../../kernel/coded-verdict.ts';
 import { defined } from '../../kernel/defined.ts';
 import { plural } from '../../kernel/format.ts';
 import {
   describeUnused,
   holdsIfExercised,
-  type Requirement,
   type UnusedInput,
   type Verdict,
   type VerdictStatus,
@@ -88,11 +88,15 @@ export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOut
   };
 }
 
+export function asIncompleteShard(input: UnusedInput): CodedUnusedInput {
+  return { ...input, code: 'shards/incomplete' };
+}
+
 /** That every job has run, and none has failed. */
 export function requirementsOfJobs(
   sweep: Sweep,
   outcomes: ReadonlyMap<number, JobOutcome>,
-): [Requirement, Requirement] {
+): [CodedRequirement, CodedRequirement] {
   const [haveRun, haveStarted] = requirementsOf(sweep.jobs.length, finishedJobs(sweep, outcomes));
   return [haveRun, haveStarted];
 }
@@ -134,13 +138,14 @@ function verdictOf({ tool, jobs, unused, shards }: Sweep, done: readonly Finishe
     ? `The first job: ${firstWith('holds', done)?.outcome.summary}`
     : `No property was checked: ${tool} returns no verdicts, so the verdict of the sweep only means that every job completed.`;
   const outcomes = done.map(({ outcome }) => outcome);
-  const verdict = holdsIfExercised({
+  const check = {
     ...evidence,
     summary: `${progress} ${claim}`,
-    ...(shards && { basis: 'exhaustive', summary: `${progress} ${describeShardedBound(outcomes)}` }),
+    ...(shards && { basis: 'exhaustive' as const, summary: `${progress} ${describeShardedBound(outcomes)}` }),
     requires: [...requirementsOf(jobs.length, done), ...(shards ? shardRequirements(outcomes) : [])],
-    unused: [...unused, ...(hasVerdicts ? jobsWithoutVerdict(done) : [])],
-  });
+    unused: [...unused, ...(hasVerdicts ? jobsWithoutVerdict(done) : [])].map(asIncompleteShard),
+  } as const;
+  const verdict = shards ? holdsOrUnknown(check) : holdsIfExercised(check);
   if (verdict.verdict === 'holds') return verdict;
   const undecided = firstWith('unknown', done);
   return withNotes(verdict, [
@@ -161,23 +166,29 @@ function jobsWithoutVerdict(done: readonly FinishedJob[]): readonly UnusedInput[
   ];
 }
 
-function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requirement, Requirement, Requirement] {
+function requirementsOf(
+  jobs: number,
+  done: readonly FinishedJob[],
+): [CodedRequirement, CodedRequirement, CodedRequirement] {
   const { failed = 0, unknown = 0 } = tally(done);
   const firstFailed = firstWith('failed', done);
   const { message = '', path, next_step: nextStep = 'correct the arguments' } = firstFailed?.outcome.failure ?? {};
   return [
     {
       isMet: done.length === jobs,
+      code: 'shards/incomplete',
       missing: `${jobs - done.length} of ${jobs} jobs have not run`,
       remedy: 'run the same command again to resume',
     },
     {
       isMet: failed === 0,
+      code: 'shards/incomplete',
       missing: `${failed} of ${jobs} jobs failed, the first${labelOf(firstFailed)} with "${message}"${path === undefined ? '' : ` at ${path}`}`,
       remedy: nextStep.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase()).replace(/\.$/, ''),
     },
     {
       isMet: unknown === 0,
+      code: 'shards/incomplete',
       missing: `${unknown} of ${jobs} jobs ended with the verdict unknown`,
       remedy: 'supply the input that those jobs were missing',
     },

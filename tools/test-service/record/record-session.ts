@@ -113,7 +113,7 @@ export class RecordSession {
   close(): string[] {
     const { player, testbeds, operations } = this.deployment;
     const coverage = coverageOf(this.steps, () => '', player.tables(), operations);
-    const obstacle = findEscapeObstacle(testbeds.escapes());
+    const obstacle = findEscapeObstacle(testbeds.escapes())?.message;
     const notes = maskSecrets(
       [...describeGaps(coverage), obstacle ?? [], ...isolationNotes(testbeds)].flat(),
       testbeds,

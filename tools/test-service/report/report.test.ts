@@ -9,7 +9,8 @@ import {
   sqlCheck,
   statement,
 } from '../../../src/engines/services/testdata/runs.ts';
-import { type TestReport, testRequestSchema } from '../../testing/schema.ts';
+import { briefTestResult } from '../../testing/brief-result.ts';
+import { type TestReport, testRequestSchema, testResultSchema } from '../../testing/schema.ts';
 import { loggedException } from './logged-exception.ts';
 import { reportService } from './report.ts';
 import type { ServiceResult } from './verdict.ts';
@@ -80,6 +81,18 @@ test('the page has every step, the changed rows, the check, the log and the repl
   ])
     expect(page).toContain(part);
   expect(page).not.toMatch(/<b>(?!\d|Violated)/);
+});
+
+test('an unknown result has its codes in the summary and in the brief format', () => {
+  const result = report({
+    ...runWith([]),
+    pending: 'A kept exiting',
+    pendingCode: 'service/crash_loop',
+  });
+  const brief = briefTestResult(testResultSchema.parse({ ...result, reproduce: '' }));
+  expect(brief.reason_codes).toEqual(['search/stopped', 'service/crash_loop']);
+  expect(result.summary).toContain('See search/stopped, service/crash_loop in');
+  expect(report(RACE).reason_codes).toBeUndefined();
 });
 
 test('a search that only ran out of budget has no steps, but mentions a check that failed', () => {

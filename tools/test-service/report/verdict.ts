@@ -1,21 +1,24 @@
 /** The verdict of a service test. */
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
-import { serviceRequirements, unusedServiceInput } from '../../../src/engines/services/oracles/requirements.ts';
+import {
+  incompleteCode,
+  serviceRequirements,
+  unusedServiceInput,
+} from '../../../src/engines/services/oracles/requirements.ts';
 import { coverageNotes, replicaRequirements } from '../../../src/engines/services/oracles/vacuity.ts';
 import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import { type DeviationKind, isFault, type ServiceRun } from '../../../src/engines/services/schedule.ts';
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
 import type { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
+import {
+  type CodedRequirement,
+  type CodedVerdict,
+  holdsOrUnknown,
+  unknownBecause,
+} from '../../../src/kernel/coded-verdict.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
-import {
-  holdsIfExercised,
-  type Requirement,
-  unknown,
-  type Verdict,
-  violated,
-  withNotes,
-} from '../../../src/kernel/verdict.ts';
+import { violated, withNotes } from '../../../src/kernel/verdict.ts';
 import { describeCause, describeIncomplete } from './describe-run.ts';
 import { describeNote, rowsOf, titleOf } from './describe-violation.ts';
 import { describeRace } from './explain-run.ts';
@@ -61,13 +64,13 @@ const STOP_REMEDIES = {
   deadline: 'the call reached its time limit, so repeat it, or use the command line',
 };
 
-export function serviceVerdict(result: ServiceResult): Verdict {
+export function serviceVerdict(result: ServiceResult): CodedVerdict {
   const { plan, record, isSearch, required, stoppedBy } = result;
   const { failure, obstacle, schedules, planned, levels } = record;
   const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replaceAll(/[ -]/g, '_')}s`, count]);
   const exercised = { schedules, round_trips: record.coverage.roundTrips, ...Object.fromEntries(counts) };
   const escaped = findEscapeObstacle(failure?.run.escapes ?? result.escapes);
-  if (escaped !== undefined) return unknown({ basis: 'observed', exercised, summary: escaped });
+  if (escaped !== undefined) return unknownBecause(escaped, { basis: 'observed', exercised });
   if (failure !== undefined)
     return violated({
       summary: describeViolation(failure.run, plan.checks) + describeReplicas(failure.run, result),
@@ -75,23 +78,20 @@ export function serviceVerdict(result: ServiceResult): Verdict {
       exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
     });
   const evidence = { basis: isSearch ? (result.shard ? 'sampled' : 'exhaustive') : 'observed', exercised } as const;
-  if (obstacle !== undefined && stoppedBy === undefined) return unknown({ ...evidence, summary: obstacle });
+  if (obstacle !== undefined && stoppedBy === undefined) return unknownBecause(obstacle, evidence);
   const [suspect] = record.unconfirmed;
-  if (suspect !== undefined)
-    return unknown({
-      ...evidence,
-      summary: `A check failed once, but no second run confirmed it. ${describeViolation(suspect, plan.checks)} Repeat its scenario with runs, to see how often it fails.`,
-    });
+  if (suspect !== undefined) {
+    const message = `A check failed once, but no second run confirmed it. ${describeViolation(suspect, plan.checks)} Repeat its scenario with runs, to see how often it fails.`;
+    return unknownBecause({ code: 'search/unconfirmed', message }, evidence);
+  }
   if (!levels[isSearch ? 1 : 0]?.isExhausted) {
     const undecided = levels.find((level) => level?.firstIncomplete)?.firstIncomplete;
     const note = undecided ? ` One schedule gave no result: ${describeIncomplete(undecided)}.` : '';
     const share = `${schedules}${planned === undefined ? '' : ` of ${planned}`}`;
-    return unknown({
-      ...evidence,
-      summary: `The test stopped after ${share} schedules, without a ${undecided ? 'confirmed ' : ''}violation: ${STOP_REMEDIES[stoppedBy ?? 'budget']}.${note}`,
-    });
+    const message = `The test stopped after ${share} schedules, without a ${undecided ? 'confirmed ' : ''}violation: ${STOP_REMEDIES[stoppedBy ?? 'budget']}.${note}`;
+    return unknownBecause({ code: 'search/stopped', message }, evidence, undecided && [incompleteCode(undecided)]);
   }
-  const verdict = holdsIfExercised({
+  const verdict = holdsOrUnknown({
     ...evidence,
     summary: isSearch
       ? describeBound(result)
@@ -102,6 +102,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
       ...completeness(result),
       ...required.map((kinds) => ({
         isMet: kinds.some((kind) => record.deviations.has(kind) || record.delegated.has(kind)),
+        code: 'search/fault_unused' as const,
         missing: `No round trip allowed any ${formatList(
           kinds.map((kind) => NOUNS[kind]),
           'or',
@@ -126,7 +127,7 @@ function describeReplicas({ schedule }: ServiceRun, { plan, record }: ServiceRes
   return record.needsTwoReplicas ? ' This schedule needs two processes: if only one is deployed, set replicas: 1.' : '';
 }
 
-function completeness({ record, isSearch }: ServiceResult): Requirement[] {
+function completeness({ record, isSearch }: ServiceResult): CodedRequirement[] {
   return record.levels.slice(0, 2).flatMap(({ incomplete, firstIncomplete: run }) => {
     if (run === undefined) return [];
     const problem = run.pending === undefined ? 'diverged' : 'ended with work pending';
@@ -135,6 +136,7 @@ function completeness({ record, isSearch }: ServiceResult): Requirement[] {
       : 'compare it with the steps, or search again if the code has changed';
     return {
       isMet: false,
+      code: incompleteCode(run),
       missing: `${isSearch ? `${plural(incomplete, 'schedule')} gave no result, and the first` : 'The scenario'} ${problem} (${describeIncomplete(run)})`,
       remedy:
         run.pending === undefined ? ifDiverged : 'look for a wait without a timeout or an endless retry in the steps',

@@ -9,18 +9,18 @@ import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
 import type { Finding, Occurrence, ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { emptyProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
+import {
+  type CodedRequirement,
+  type CodedUnusedInput,
+  type CodedVerdict,
+  holdsOrUnknown,
+  unknownBecause,
+} from '../../../src/kernel/coded-verdict.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
+import type { Reason } from '../../../src/kernel/reason-codes.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
-import type { UnusedInput } from '../../../src/kernel/verdict.ts';
-import {
-  describeUnused,
-  holdsIfExercised,
-  unknown,
-  type Verdict,
-  violated,
-  withNotes,
-} from '../../../src/kernel/verdict.ts';
+import { describeUnused, violated, withNotes } from '../../../src/kernel/verdict.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeNote } from '../report/describe-violation.ts';
 import type { SavedFinding } from './save-finding.ts';
@@ -44,11 +44,11 @@ export interface ScanResult extends Selection {
   /** Covers the cases of all shards. */
   planDigest?: string;
   progress?: ScanProgress<SavedFinding> | undefined;
-  /** A sentence that says why the scan ended early. */
-  obstacle?: string | undefined;
+  /** The reason why the scan ended early. */
+  obstacle?: Reason | undefined;
 }
 
-export type ScanReport = Verdict &
+export type ScanReport = CodedVerdict &
   Pick<TestReport, 'evidence' | 'assumptions' | 'references' | 'next_steps'> & { scan: ScanDetails };
 
 export function reportScan(result: ScanResult, accepted: readonly string[], escapes: readonly Escape[]): ScanReport {
@@ -144,7 +144,7 @@ function idleTargets({ plan: { testbed }, steps, progress }: ScanResult): string
   return [...Object.keys(testbed.stubs), ...stores].filter((name) => !used.includes(name));
 }
 
-export function unusedTargets(idle: readonly string[]): UnusedInput[] {
+export function unusedTargets(idle: readonly string[]): CodedUnusedInput[] {
   if (idle.length === 0) return [];
   return [
     {
@@ -154,7 +154,7 @@ export function unusedTargets(idle: readonly string[]): UnusedInput[] {
   ];
 }
 
-function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[], needsCase = true): Verdict {
+function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[], needsCase = true): CodedVerdict {
   const { plan, steps, progress, obstacle, only, shard } = result;
   const { inapplicable = 0, schedules = 0, faults = 0 } = progress ?? {};
   const [cases = 0, finished = 0] = [progress?.cases.length, progress?.finished.length];
@@ -175,39 +175,57 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
       : `The scan replayed ${plural(steps.length, 'request')}, of which ${writes} wrote, and finished ${finished} of ${plural(cases, 'case')} in ${plural(schedules, 'schedule')} with ${plural(faults, 'fault')}${skipped}.`;
   const unused = [
     {
+      code: 'scan/not_replayed' as const,
       count: scan.not_replayed.length,
       noun: 'part',
       what: 'of the recording could not be replayed',
       remedy: 'correct the first that is listed, since later ones may depend on it',
     },
-    { count: scan.undecided.length, noun: 'case', what: 'had no result', remedy: 'see the undecided cases' },
-  ].flatMap(({ count, noun, what, remedy }) => (count === 0 ? [] : { what: `${plural(count, noun)} ${what}`, remedy }));
+    {
+      code: 'scan/undecided' as const,
+      count: scan.undecided.length,
+      noun: 'case',
+      what: 'had no result',
+      remedy: 'see the undecided cases',
+    },
+  ].flatMap(({ code, count, noun, what, remedy }) =>
+    count === 0 ? [] : { code, what: `${plural(count, noun)} ${what}`, remedy },
+  );
   const notes = [extent, ...unused.map(describeUnused)];
   const [first] = scan.findings;
   if (first !== undefined) {
     const summary = `${plural(scan.findings.length, 'new finding')}; the most severe is in ${first.requests[0]}.`;
-    return withNotes(violated({ ...evidence, summary }), [...notes, obstacle ?? idle.map(describeUnused).join('')]);
+    return withNotes(violated({ ...evidence, summary }), [
+      ...notes,
+      obstacle?.message ?? idle.map(describeUnused).join(''),
+    ]);
   }
-  if (obstacle !== undefined) return withNotes(unknown({ ...evidence, summary: obstacle }), notes);
-  const hasWrite = {
+  const related = [...unused.map(({ code }) => code), ...(progress?.undecidedCodes ?? [])];
+  if (obstacle !== undefined) return withNotes(unknownBecause(obstacle, evidence, related), notes);
+  const hasWrite: CodedRequirement = {
     isMet: writes > 0,
+    code: 'scan/no_case',
     missing: 'No replayed request wrote to a store or stub',
     remedy: 'record a session that changes data',
   };
-  const hasCase = {
+  const hasCase: CodedRequirement = {
     isMet: !needsCase || writes === 0 || exercised.cases > 0,
+    code: 'scan/no_case',
     missing: 'No case applied',
     remedy: shard === undefined ? 'record an HTTP request that changes data' : 'use fewer shards',
   };
   const scope = `${only === undefined ? '' : ` of ${only}`}${shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`}`;
   const summary = `No new finding in a quick search${scope}: two requests at a time on ${plan.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption${faults > 0 ? ' or fault' : ''}.`;
   return withNotes(
-    holdsIfExercised({
-      ...evidence,
-      summary,
-      requires: [hasWrite, hasCase, ...escapeRequirements(escapes)],
-      unused: [...unused, ...idle],
-    }),
+    holdsOrUnknown(
+      {
+        ...evidence,
+        summary,
+        requires: [hasWrite, hasCase, ...escapeRequirements(escapes)],
+        unused: [...unused, ...idle],
+      },
+      related,
+    ),
     [extent],
   );
 }

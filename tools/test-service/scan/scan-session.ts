@@ -11,7 +11,7 @@ import { OpaqueValues, plainText } from '../../../src/engines/services/recording
 import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence, ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import { Scan } from '../../../src/engines/services/scan/scan.ts';
-import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
+import { addUndecided, type ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { openAdditional } from '../../../src/engines/services/search/search-service.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
@@ -79,8 +79,11 @@ export class ScanSession {
     const { saved, accepted } = this.settings;
     const earlier = saved?.resume?.finished.length;
     const stopListening = onStop(this.context, (reason) => {
-      result.obstacle =
-        reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.';
+      result.obstacle = {
+        code: 'search/stopped',
+        message:
+          reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.',
+      };
       // A case must run again if the testbed closed during it.
       result.progress = structuredClone(result.progress);
       testbeds.close();
@@ -88,7 +91,7 @@ export class ScanSession {
     try {
       await this.scan(input);
     } catch (error) {
-      if (error instanceof Inconclusive) result.obstacle ??= error.message;
+      if (error instanceof Inconclusive) result.obstacle ??= { code: error.code, message: error.message };
       else if (result.obstacle === undefined) throw error;
     } finally {
       stopListening();
@@ -108,7 +111,7 @@ export class ScanSession {
     return withNotes(reportScan(masked, accepted, testbeds.escapes()), [
       // The summary of a violation would not say why a request failed.
       obstacle === undefined && result.progress?.findings.length
-        ? this.mask(findEscapeObstacle(testbeds.escapes()) ?? '')
+        ? this.mask(findEscapeObstacle(testbeds.escapes())?.message ?? '')
         : '',
       start ?? '',
       obstacle === undefined ? '' : await this.save(),
@@ -155,7 +158,10 @@ export class ScanSession {
     await onEach(explorers, (each) => scan.work(each));
     await this.reduceTests(explorers, housekeeping);
     if (scan.progress.finished.length < cases.length)
-      throw new Inconclusive('The budget ended before the last case: scan again, or raise the budget.');
+      throw new Inconclusive(
+        'search/stopped',
+        'The budget ended before the last case: scan again, or raise the budget.',
+      );
   }
 
   private async openExplorer(): Promise<Explorer> {
@@ -187,7 +193,7 @@ export class ScanSession {
     Object.assign(this.result, replay);
     if (cases.length > 0) explorer.testbed.dismissObstacles?.();
     const obstacle = findEscapeObstacle(explorer.testbed.escapes());
-    if (obstacle !== undefined) throw new Inconclusive(obstacle);
+    if (obstacle !== undefined) throw new Inconclusive(obstacle.code, obstacle.message);
     return { plan, cases: selectCases(cases, settings) };
   }
 
@@ -249,14 +255,10 @@ export class ScanSession {
   /** The next call may not repeat an escape, which must still withhold `holds`. */
   private async save(): Promise<string> {
     const progress = this.maskedProgress();
-    const escapes = escapeRequirements(this.testbeds.escapes()).map(({ missing, remedy }) =>
-      this.mask(`${missing}: ${remedy}`),
-    );
-    return (
-      (await this.settings.saved?.save(
-        progress && { ...progress, undecided: [...new Set([...progress.undecided, ...escapes])] },
-      )) ?? ''
-    );
+    if (progress !== undefined)
+      for (const { code, missing, remedy } of escapeRequirements(this.testbeds.escapes()))
+        addUndecided(progress, { code, message: this.mask(`${missing}: ${remedy}`) });
+    return (await this.settings.saved?.save(progress)) ?? '';
   }
 }
 

@@ -152,7 +152,7 @@ test('the command writes the file once, and never overwrites it', async () => {
 });
 
 test('the recipes in the manual are valid test files', () => {
-  const page = readFileSync(new URL('../../../../docs/test/service-recipes.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../../docs/services/setup.md', import.meta.url), 'utf8');
   const recipes = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => parse(text));
   expect(recipes.map((recipe) => serviceFileSchema.safeParse(recipe).error)).toEqual(new Array(8).fill(undefined));
 });

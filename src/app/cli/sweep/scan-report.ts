@@ -2,12 +2,18 @@
 import { mergeShards } from '../../../../tools/test-service/scan/merge-shards.ts';
 import { describeGaps, unusedTargets } from '../../../../tools/test-service/scan/report.ts';
 import { type ScanDetails, scanSchema } from '../../../../tools/test-service/scan/schema.ts';
+import { type CodedVerdict, holdsOrUnknown } from '../../../kernel/coded-verdict.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { plural } from '../../../kernel/format.ts';
-import { describeUnused, holdsIfExercised, type Verdict, violated, withNotes } from '../../../kernel/verdict.ts';
+import { describeUnused, violated, withNotes } from '../../../kernel/verdict.ts';
 import type { JobOutcome } from '../../../runtime/sweeps/job-outcome.ts';
 import type { Sweep } from '../../../runtime/sweeps/plan-sweep.ts';
-import { reportOnSweep, requirementsOfJobs, type SweepReport } from '../../../runtime/sweeps/sweep-report.ts';
+import {
+  asIncompleteShard,
+  reportOnSweep,
+  requirementsOfJobs,
+  type SweepReport,
+} from '../../../runtime/sweeps/sweep-report.ts';
 
 export type ScanSweepReport = SweepReport & { readonly scan: ScanDetails };
 
@@ -61,27 +67,32 @@ function verdictOf(
   sweep: Sweep,
   byIndex: ReadonlyMap<number, JobOutcome>,
   { shards, scan, open, exercised }: Merged,
-): Verdict {
+): CodedVerdict {
   const plans = new Set(shards.flatMap(({ shard }) => shard?.plan || []));
   const requires = [
     ...requirementsOfJobs(sweep, byIndex),
     {
       isMet: open.length === 0,
+      code: 'shards/incomplete',
       missing: `${plural(open.length, 'shard')} had no verdict`,
       remedy: 'correct the cause, and run the same command again',
     },
     {
       isMet: plans.size <= 1,
+      code: 'shards/different_plans',
       missing: `The shards had ${plans.size} different plans, so a case may have run in none of them`,
       remedy: 'give all workers the same code and recording, and make the recording repeatable',
     },
   ] as const;
   const idle = shards[0]?.shard?.unused.filter((name) => shards.every(({ shard }) => shard?.unused.includes(name)));
-  const unused = [...sweep.unused, ...unusedTargets(shards.length === sweep.jobs.length ? (idle ?? []) : [])];
+  const unused = [
+    ...sweep.unused.map(asIncompleteShard),
+    ...unusedTargets(shards.length === sweep.jobs.length ? (idle ?? []) : []),
+  ];
   const evidence = { basis: 'sampled', exercised } as const;
   const [first] = scan.findings;
   return first === undefined
-    ? holdsIfExercised({
+    ? holdsOrUnknown({
         ...evidence,
         summary:
           'No new finding in a quick search: two requests at a time, in the likely schedules with one preemption or fault.',
@@ -89,6 +100,7 @@ function verdictOf(
           ...requires,
           {
             isMet: exercised.cases > 0 || requires.some(({ isMet }) => !isMet),
+            code: 'scan/no_case',
             missing: 'No case applied',
             remedy: 'record an HTTP request that changes data',
           },

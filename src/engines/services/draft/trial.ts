@@ -71,7 +71,7 @@ export async function runTrial(
   }
   const tables = await countTables(testbed);
   const trial = { ...testbeds.usage(), ...outcome, stage, tables, refusals: refusalsOf(testbeds.escapes()) };
-  const refusal = findEscapeObstacle(trial.refusals);
+  const refusal = findEscapeObstacle(trial.refusals)?.message;
   const problem = refusal ? trial.problem : explain(plan, trial);
   if (refusal === undefined) return problem === undefined ? { ...trial, stage: 'ready' } : { ...trial, problem };
   const cause = `the test blocked an outside access${problem ? `, and then ${problem.cause}` : ''}`;

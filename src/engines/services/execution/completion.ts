@@ -22,7 +22,7 @@ export const QUIET_MS = {
 /** A periodic timer of a stub has no last period, so timers postpone the end of a run only this often. */
 const POSTPONEMENTS_MAX = 10;
 
-export type End = Partial<Pick<ServiceRun, 'violation' | 'pending' | 'unanswered'>>;
+export type End = Partial<Pick<ServiceRun, 'violation' | 'pending' | 'pendingCode' | 'unanswered'>>;
 
 interface Evaluation {
   readonly version: number;
@@ -93,8 +93,7 @@ export class Completion {
     const endsEarly = violation === undefined && !awaitsPoint && this.horizonMs < QUIET_MS_MAX;
     const isQuiet = endsEarly ? progress.quietMs >= this.horizonMs : isOver;
     if (!isQuiet && (awaitsPoint || !this.hasRepeatedForADay())) return undefined;
-    const pending = this.whyUnfinished(violation);
-    return pending === undefined ? { violation } : { pending };
+    return this.whyUnfinished(violation) ?? { violation };
   }
 
   /** A daily job with a new id is progress each time, even if it changes nothing. */
@@ -136,16 +135,24 @@ export class Completion {
   }
 
   /** A failed `finally` check is a violation only if no more work can follow. */
-  private whyUnfinished(violation: Violation | undefined): string | undefined {
+  private whyUnfinished(violation: Violation | undefined): End | undefined {
     const { clients, testbed, events, webhooks } = this.scheduler;
     const programs = testbed.realTimePrograms();
+    const because = (pendingCode: End['pendingCode'], pending: string | undefined): End | undefined =>
+      pending === undefined ? undefined : { pending, pendingCode };
     return (
-      [...clients.values()].find(({ problem }) => problem !== undefined)?.problem ??
+      because('action/failed', [...clients.values()].find(({ problem }) => problem !== undefined)?.problem) ??
       // After a deviation, a provider that gives up is part of the result.
-      (events.some(({ kind }) => kind === 'deviation') ? undefined : webhooks.rejection()) ??
-      this.restarts.crashLoop() ??
+      because(
+        'stub/webhook_rejected',
+        events.some(({ kind }) => kind === 'deviation') ? undefined : webhooks.rejection(),
+      ) ??
+      because('service/crash_loop', this.restarts.crashLoop()) ??
       (violation !== undefined && programs.length > 0
-        ? `"${violation.check}" failed, but quorate cannot fire the timers of ${formatList(programs)}`
+        ? because(
+            'clock/real_timers',
+            `"${violation.check}" failed, but quorate cannot fire the timers of ${formatList(programs)}`,
+          )
         : undefined)
     );
   }

@@ -308,6 +308,7 @@ export class Execution {
     const { violation } = end;
     if (skip === undefined || violation === undefined || violation.check === skip.failingCheck) return end;
     return {
+      pendingCode: 'clock/skipped_timers',
       pending: `"${violation.check}" failed only after the clock had skipped heartbeats of ${formatList(skip.actors)}`,
     };
   }
@@ -329,7 +330,7 @@ export class Execution {
   }
 
   /** A blocked statement is copied, because it can get its reply after the end of the run. */
-  private resultOf({ violation, pending, unanswered }: End): Omit<ServiceRun, 'outcome'> {
+  private resultOf({ violation, pending, pendingCode, unanswered }: End): Omit<ServiceRun, 'outcome'> {
     const { events, responses, attempts, testbed, progress } = this.scheduler;
     const deviations = [...this.reached, ...this.unreached];
     return {
@@ -340,6 +341,7 @@ export class Execution {
       calls: testbed.calls(),
       violation,
       pending,
+      pendingCode,
       unanswered,
       missed: deviations.filter((deviation) => !this.injector.done.has(deviation)),
 

@@ -1,6 +1,8 @@
 /** Explains what a service test refused or could not control, and decides which verdicts remain trustworthy. */
+
+import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
+import type { Reason } from '../../../kernel/reason-codes.ts';
 import type { Escape } from '../../../kernel/testbed.ts';
-import type { Requirement } from '../../../kernel/verdict.ts';
 
 const TARGETS_MAX = 5;
 
@@ -8,20 +10,20 @@ const TARGETS_MAX = 5;
  * Returns an explanation if not even a violation could be trusted: production has no refusals. A call between actors only
  * lacks faults, and a shared file only lacks schedules, so a violation stands.
  */
-export function findEscapeObstacle(escapes: readonly Escape[]): string | undefined {
+export function findEscapeObstacle(escapes: readonly Escape[]): Reason | undefined {
   const [first, ...others] = escapes.filter(({ kind }) => kind !== 'actor-call' && kind !== 'shared-file');
   if (first === undefined) return undefined;
-  const { missing, remedy } = explain(first);
+  const { code, missing, remedy } = explain(first);
   const targets = [...new Set(others.flatMap(({ kind, target }) => (kind === 'unsupported' ? [] : target)))].filter(
     (target) => target !== first.target,
   );
   const rest = targets.length > TARGETS_MAX ? ` and ${targets.length - TARGETS_MAX} more` : '';
   const list = `${targets.slice(0, TARGETS_MAX).join(', ')}${rest}`;
-  return `${missing}: ${remedy}.${list && ` Also refused: ${list}.`}`;
+  return { code, message: `${missing}: ${remedy}.${list && ` Also refused: ${list}.`}` };
 }
 
 /** Every escape withholds `holds`. */
-export function escapeRequirements(escapes: readonly Escape[]): Requirement[] {
+export function escapeRequirements(escapes: readonly Escape[]): CodedRequirement[] {
   return escapes.slice(0, 1).map((each) => ({ isMet: false, ...explain(each) }));
 }
 
@@ -34,32 +36,37 @@ function explain({
   replacement,
   allowance,
   remedy = '',
-}: Escape): Omit<Requirement, 'isMet'> {
+}: Escape): Omit<CodedRequirement, 'isMet'> {
   switch (kind) {
     case 'connection':
       return {
+        code: 'isolation/connection',
         missing: `${process} tried to reach ${target}${source ? `, the address in ${source},` : ''} and was refused`,
         remedy: `${replacement ? `add \`${replacement}\` to the test file` : 'make it use the address of a store or stub from the environment, which no file may override'}. If it works without that server, as with telemetry, add \`expected_refusals: [${JSON.stringify(target)}]\`. Only if the test may change that server, add \`${allowance}\``,
       };
     case 'protected-file':
       return {
+        code: 'isolation/protected_file',
         missing: `${process} tried to change ${target}, and was refused because the file is too large for a private copy or its name is not UTF-8`,
         remedy: `${keepInStore(target)}. Only if it is disposable, like a log or build output, add \`${allowance}\``,
       };
     case 'shared-file':
       return {
+        code: 'isolation/shared_file',
         missing: `${process} wrote the file ${target}, which ${peer} used too, and the test does not schedule file accesses`,
         remedy: `${keepInStore(target)}. Only if it is disposable and affects no check, add \`${allowance}\``,
       };
     case 'actor-call':
       return {
+        code: 'isolation/actor_call',
         missing: `${process} called ${peer} at ${target}, and calls between actors are neither scheduled nor given faults`,
         remedy: `list ${peer} under services with its port, replace it with a stub, or add \`${allowance}\` to leave these calls untested`,
       };
     case 'unsupported':
-      return { missing: target, remedy };
+      return { code: 'service/unsupported', missing: target, remedy };
     case 'uninspectable':
       return {
+        code: 'isolation/uninspectable',
         missing: `${process} could not be inspected, so its connections and writes were refused`,
         remedy: 'run it as the user who runs the test, without file capabilities',
       };

@@ -217,7 +217,7 @@ test('the summary names what the comparison left out', () => {
 
 test('the first run can show that no result could be trusted', () => {
   const obstacle = (events: Exchange[], fields: Partial<ServiceRun>, demandsTls = false) =>
-    findObstacle(planWith(), runWith(events, fields), demandsTls);
+    findObstacle(planWith(), runWith(events, fields), demandsTls)?.message;
   const response = statement('A', '401 \n no ', '', { role: 'response', name: 'to POST /pay' });
   const responses = PASSED.attempts;
   expect(obstacle([response, ...READS], { responses })).toBeUndefined();

@@ -1,7 +1,9 @@
 /** The conditions under which a service test without a violation may say `holds`. */
+
+import type { CodedRequirement, CodedUnusedInput } from '../../../kernel/coded-verdict.ts';
 import { formatList, plural } from '../../../kernel/format.ts';
+import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
 import { parseStoreName, sqlName } from '../../../kernel/service-names.ts';
-import type { Requirement, UnusedInput } from '../../../kernel/verdict.ts';
 import { TLS_REMEDY } from '../execution/boot.ts';
 import { actorsOf, type ServicePlan, WEBHOOK_REPLICA } from '../plans/service-plan.ts';
 import { exchangesOf, type ServiceRun } from '../schedule.ts';
@@ -14,26 +16,31 @@ import { STANDBY_REMEDY, standbyWorkers, vacuityRequirements } from './vacuity.t
 const RESPONSE_LENGTH_MAX = 200;
 const FIELDS_MAX = 12;
 
-/** Returns a sentence if the first serial run shows that no result could be trusted, not even a violation. */
-export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boolean): string | undefined {
+/** Returns a reason if the first serial run shows that no result could be trusted, not even a violation. */
+export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boolean): Reason | undefined {
   const exchanges = exchangesOf(run.events);
 
-  if (demandsTls) return `The service demands TLS, which the proxies do not offer: ${TLS_REMEDY}.`;
+  if (demandsTls)
+    return { code: 'service/tls', message: `The service demands TLS, which the proxies do not offer: ${TLS_REMEDY}.` };
 
   if (run.violation?.when === 'never' && exchanges.some(({ role }) => role === 'round-trip')) return undefined;
-  if (run.pending !== undefined) return `Without any fault, ${run.pending}: see the steps and the log.`;
+  if (run.pending !== undefined)
+    return { code: incompleteCode(run), message: `Without any fault, ${run.pending}: see the steps and the log.` };
   if (plan.actions.length > 0 && !run.responses.some(({ ok }) => ok))
-    return `No request succeeded without faults${lastResponse(run)}: correct the actions, or see the log.`;
+    return {
+      code: 'action/failed',
+      message: `No request succeeded without faults${lastResponse(run)}: correct the actions, or see the log.`,
+    };
   return exchanges.some(({ role }) => role === 'round-trip')
     ? undefined
-    : `No round trip passed through a proxy: ${useProxies(plan.testbed)}.`;
+    : { code: 'service/no_traffic', message: `No round trip passed through a proxy: ${useProxies(plan.testbed)}.` };
 }
 
 export function serviceRequirements(
   plan: ServicePlan,
   record: SearchRecord,
   isSearch: boolean,
-): [Requirement, ...Requirement[]] {
+): [CodedRequirement, ...CodedRequirement[]] {
   const { coverage, comparisons, shown } = record;
   const publishers = plan.actions.filter(({ requests }) => requests.every((request) => 'message' in request));
   const idle = actorsOf(plan).filter(
@@ -52,6 +59,7 @@ export function serviceRequirements(
   return [
     {
       isMet: idle.length === 0,
+      code: 'service/no_traffic',
       missing: `${formatList(idle)} made no round trip through a proxy`,
       remedy: idle.every((actor) => standbyWorkers(plan, coverage).includes(actor))
         ? STANDBY_REMEDY
@@ -59,6 +67,7 @@ export function serviceRequirements(
     },
     ...failing.slice(0, 1).map(({ actor }) => ({
       isMet: false,
+      code: 'action/failed' as const,
       missing: `The action ${actor} succeeded in no schedule${shown === undefined ? '' : lastResponse(shown, actor)}`,
       remedy: 'correct the request, or give it the status that you expect',
     })),
@@ -66,16 +75,19 @@ export function serviceRequirements(
     ...(isSearch ? interleavingRequirements(plan, record) : []),
     {
       isMet: record.deviations.size + record.delegated.size > 0 || !isSearch || plan.usage !== undefined,
+      code: 'search/no_deviation',
       missing: 'No schedule had an interleaving or a fault',
       remedy: `add a second action or times: 2, or ${plan.checks.length === 0 ? 'add a check, which turns faults on' : 'allow more faults'}`,
     },
     {
       isMet: plan.checks.length > 0 || comparisons.compared > 0 || (isSearch && record.deviations.size === 0),
+      code: 'check/not_compared',
       missing: 'No interleaving could be compared with a serial order',
       remedy: 'add a check under never or finally',
     },
     {
       isMet: comparisons.doubtfulKeys.length === 0,
+      code: 'check/expiring_key',
       missing: `An interleaving left a value in the expiring key ${comparisons.doubtfulKeys[0]} that no serial order gives it, as a stale cache does`,
       remedy: `add a check on ${storeViews(plan.testbed)
         .map(([view]) => `quorate.${view}`)
@@ -84,22 +96,29 @@ export function serviceRequirements(
   ];
 }
 
+/** The code of a run that neither passed nor failed. */
+export function incompleteCode({ pending, pendingCode = 'search/unfinished' }: ServiceRun): ReasonCode {
+  return pending === undefined ? 'search/diverged' : pendingCode;
+}
+
 /** Detects races that the search could not schedule. */
 export function interleavingRequirements(
   { isReplicaCountAssumed }: ServicePlan,
   { coverage }: SearchRecord,
-): Requirement[] {
+): CodedRequirement[] {
   return [
     ...coverage
       .find('indivisible')
       .slice(0, 1)
       .map(([name]) => ({
         isMet: false,
+        code: 'search/indivisible' as const,
         missing: `No other actor could run before "${name}" had committed, so its races were not tested`,
         remedy: 'send it inside a transaction',
       })),
     {
       isMet: !isReplicaCountAssumed || coverage.has('overlap', 'ran') || !coverage.has('overlap', 'waited'),
+      code: 'search/no_overlap',
       missing: 'The requests never overlapped, because the one process handled them in turn',
       remedy: 'set replicas: separate, or replicas: 1 if only one process is deployed',
     },
@@ -109,7 +128,7 @@ export function interleavingRequirements(
 export function unusedServiceInput(
   { testbed, checks }: ServicePlan,
   { coverage, comparisons }: SearchRecord,
-): UnusedInput[] {
+): CodedUnusedInput[] {
   const stubs = Object.keys(testbed.stubs);
   const usedTargets = new Set(coverage.find('roundTrip').map(([, target]) => target));
   const mayRead = (view: string, name = ''): boolean =>
@@ -135,7 +154,10 @@ export function unusedServiceInput(
       .map((route) => ({
         what: `No call to ${stub} matched ${route}`,
         ...(coverage.has('route', stub, null)
-          ? { remedy: 'correct or remove it, since other calls got the default response' }
+          ? {
+              code: 'stub/unmatched_route' as const,
+              remedy: 'correct or remove it, since other calls got the default response',
+            }
           : { harmlessBecause: 'every call matched another path' }),
       })),
   );
@@ -145,7 +167,10 @@ export function unusedServiceInput(
       .map(({ name, isChecked }) => ({
         what: `No schedule used ${name}`,
         ...(isChecked
-          ? { remedy: `remove it from the test file, or ${useProxies(testbed)}` }
+          ? {
+              code: 'service/unused_target' as const,
+              remedy: `remove it from the test file, or ${useProxies(testbed)}`,
+            }
           : { harmlessBecause: 'no check reads it' }),
       })),
     ...Object.entries(testbed.services ?? {})
@@ -171,17 +196,18 @@ function mayReadTables(checks: ServicePlan['checks'], service: string | undefine
 function undeliveredWebhooks(
   { stubOptions }: ServicePlan['testbed'],
   coverage: SearchRecord['coverage'],
-): UnusedInput[] {
+): CodedUnusedInput[] {
   return [...(stubOptions ?? [])]
     .filter(([stub, { webhook }]) => webhook !== undefined && !coverage.has('webhook', stub))
     .map(([stub]) => ({
       what: `No schedule delivered a webhook of ${stub}`,
+      code: 'stub/no_webhook',
       remedy: 'add an action that causes one, such as pay, or correct or remove the webhook of the stub',
     }));
 }
 
-function uncompared({ random, time, skipped }: Comparisons): UnusedInput[] {
-  const ignored = (fields: readonly string[], verb: string, harmlessBecause: string): UnusedInput[] => {
+function uncompared({ random, time, skipped }: Comparisons): CodedUnusedInput[] {
+  const ignored = (fields: readonly string[], verb: string, harmlessBecause: string): CodedUnusedInput[] => {
     const rest = fields.length > FIELDS_MAX ? [`${fields.length - FIELDS_MAX} more`] : [];
     return fields.length === 0
       ? []

@@ -1,7 +1,8 @@
 /** Detects a test that passed without exercising its actions or checks, and describes what a passing test exercised. */
+
+import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Requirement } from '../../../kernel/verdict.ts';
 import { type Check, programOf, type ServicePlan } from '../plans/service-plan.ts';
 import { literalsOf, readsView, tablesOf } from './check-inputs.ts';
 import { ANY_TABLE, type Coverage } from './coverage.ts';
@@ -10,12 +11,13 @@ const CALLS_MAX = 6;
 export const STANDBY_REMEDY = 'to test races between the copies of a worker, give each a message or a partition';
 
 /** One scenario need not reach the code that a check is about, so only a search must change its data. */
-export function vacuityRequirements(plan: ServicePlan, coverage: Coverage, isSearch: boolean): Requirement[] {
+export function vacuityRequirements(plan: ServicePlan, coverage: Coverage, isSearch: boolean): CodedRequirement[] {
   const { checks } = plan;
   const redirected = redirectedActors(plan, coverage);
   return [
     {
       isMet: redirected.length === 0,
+      code: 'action/redirected',
       missing: `The service only redirected ${formatList(redirected)}, and changed nothing`,
       remedy: 'log in under setup, or give the request the status that you expect',
     },
@@ -25,6 +27,7 @@ export function vacuityRequirements(plan: ServicePlan, coverage: Coverage, isSea
       isMet:
         !isSearch ||
         (checks.length === 0 ? coverage.has('effect') : checks.some((check) => isExercised(check, plan, coverage))),
+      code: 'check/vacuous',
       missing: `No action changed ${checks.length === 0 ? 'any data' : 'anything that a check reads'}`,
       remedy: 'correct the actions, or add a check on the data that they change',
     },
@@ -32,13 +35,14 @@ export function vacuityRequirements(plan: ServicePlan, coverage: Coverage, isSea
 }
 
 /** `setup` runs on the first replica, so the others lack a session that it keeps in memory. */
-export function replicaRequirements({ setup }: ServicePlan, coverage: Coverage): Requirement[] {
+export function replicaRequirements({ setup }: ServicePlan, coverage: Coverage): CodedRequirement[] {
   return (setup.length === 0 ? [] : coverage.find('serialEnd', undefined, 'own'))
     .filter(([actor]) => !coverage.has('success', actor, 'own') && coverage.has('serialEnd', actor, 'shared'))
     .filter(([actor, , label]) => !coverage.has('serialEnd', actor, 'shared', label))
     .slice(0, 1)
     .map(([actor, , label]) => ({
       isMet: false,
+      code: 'action/replica_failed',
       missing: `${actor} got ${label} only from a replica that had not run setup`,
       remedy: 'if the service keeps sessions in memory, set replicas: 1',
     }));
@@ -86,7 +90,7 @@ export function singleStepNotes(names: readonly string[]): string[] {
 }
 
 /** A broker accepts a message that nobody consumes, and Kafka even creates a misspelled topic. */
-function consumerRequirement({ actions }: ServicePlan, coverage: Coverage): Requirement {
+function consumerRequirement({ actions }: ServicePlan, coverage: Coverage): CodedRequirement {
   const unconsumed = actions.flatMap(({ actor, requests }) => {
     const steps = coverage.find('consumed', actor).map(([, step]) => step);
     return requests.flatMap((request, index) =>
@@ -95,6 +99,7 @@ function consumerRequirement({ actions }: ServicePlan, coverage: Coverage): Requ
   });
   return {
     isMet: unconsumed.length === 0,
+    code: 'action/unconsumed',
     missing: `No consumer received the messages to ${formatList([...new Set(unconsumed)])}`,
     remedy: 'correct publish, or add the consumer under workers',
   };

@@ -1,6 +1,7 @@
 /** Prepares the search of one case, runs it in visits, and decides whether it covered the case. */
 
 import { itemAt } from '../../../kernel/invariant.ts';
+import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
 import type { Explorer } from '../execution/explorer.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
@@ -8,7 +9,7 @@ import { maskValues } from '../masks.ts';
 import { baseName } from '../oracles/check-inputs.ts';
 import { effectChecks, noteOfEffect, promisesIdempotency } from '../oracles/effects.ts';
 import { subjectsOf } from '../oracles/outcome.ts';
-import { interleavingRequirements } from '../oracles/requirements.ts';
+import { incompleteCode, interleavingRequirements } from '../oracles/requirements.ts';
 import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import type { Step } from '../recording/step.ts';
@@ -25,7 +26,14 @@ export const REPEATS_MAX = 12;
 const ALONE = { order: ['A'], deviations: [] };
 
 /** The case has no result. The message is a clause. */
-export class Undecided extends Error {}
+export class Undecided extends Error {
+  readonly code: ReasonCode;
+
+  constructor(code: ReasonCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
 
 /** The requests of the case cannot race from its state. The message is a clause, or empty if that is to be expected. */
 export class Inapplicable extends Error {}
@@ -72,17 +80,26 @@ export class CaseSearch {
   }
 
   /** Clauses that say why the finished search did not cover the case. */
-  problems(): string[] {
+  problems(): Reason[] {
     if (this.search === undefined) return [];
     const { plan, record } = this.search;
-    const incomplete = record.levels.flatMap(({ firstIncomplete: run }) =>
-      run === undefined ? [] : (run.pending ?? 'the service sent other statements when a schedule was repeated'),
+    const incomplete = record.levels.flatMap(({ firstIncomplete: run }): Reason[] =>
+      run === undefined
+        ? []
+        : [
+            {
+              code: incompleteCode(run),
+              message: run.pending ?? 'the service sent other statements when a schedule was repeated',
+            },
+          ],
     );
     const unmet = plan.actions.length > 1 ? interleavingRequirements(plan, record).filter(({ isMet }) => !isMet) : [];
     return [
       ...incomplete,
-      ...(record.unconfirmed.size > 0 ? ['a violation did not repeat on fresh processes'] : []),
-      ...unmet.map(({ missing, remedy }) => `${missing}: ${remedy}`),
+      ...(record.unconfirmed.size > 0
+        ? [{ code: 'search/unconfirmed', message: 'a violation did not repeat on fresh processes' } as const]
+        : []),
+      ...unmet.map(({ code, missing, remedy }) => ({ code, message: `${missing}: ${remedy}` })),
     ];
   }
 
@@ -91,7 +108,7 @@ export class CaseSearch {
     const first = await search.runFirst(explorer);
     if (first.violation !== undefined)
       throw this.mayBeMemory('the outside calls of the request vary without any fault');
-    if (first.pending !== undefined) throw new Undecided(`without any race, ${first.pending}`);
+    if (first.pending !== undefined) throw new Undecided(incompleteCode(first), `without any race, ${first.pending}`);
     const runs = await search.runSerialOrders(explorer, first);
     if (!runs?.length) throw this.mayBeMemory('its serial order did not repeat');
     this.requireRecordedBehavior(search.plan, runs);
@@ -103,7 +120,10 @@ export class CaseSearch {
     ) {
       const mirrored = await search.runner.attempt(explorer, { order: ['B', 'A'], deviations: [] });
       if (!hasSucceeded(mirrored, 'B'))
-        throw new Undecided('the request failed on a second process; if only one is deployed, set replicas: 1');
+        throw new Undecided(
+          'action/replica_failed',
+          'the request failed on a second process; if only one is deployed, set replicas: 1',
+        );
     }
     return search;
   }
@@ -229,7 +249,7 @@ export class CaseSearch {
 
   private mayBeMemory(problem: string): Undecided {
     this.needsRestarts = !this.restarts;
-    return new Undecided(problem);
+    return new Undecided('search/diverged', problem);
   }
 }
 

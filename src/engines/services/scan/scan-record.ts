@@ -2,6 +2,7 @@
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
 import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';
 import type { NoteReason } from '../oracles/notes.ts';
@@ -36,6 +37,8 @@ export interface ScanProgress<Details> {
   readonly accepted: (Occurrence & { readonly id: string })[];
   readonly notes: (Occurrence & { readonly reason: NoteReason; readonly violation: Violation })[];
   undecided: string[];
+  /** The codes of `undecided`. Checkpoints of earlier versions lack them. */
+  undecidedCodes?: ReasonCode[];
   ignored: string[];
   inexact: InexactFields;
   /** The stores and stubs that got a round trip. */
@@ -50,7 +53,8 @@ export type ScanEvent<Details> = { readonly index: number } & (
   | { readonly type: 'violation'; readonly cause: Cause; readonly details?: Details }
   | { readonly type: 'accepted'; readonly cause: Cause; readonly id: string }
   | { readonly type: 'note'; readonly cause: Cause; readonly reason: NoteReason; readonly violation: Violation }
-  | { readonly type: 'undecided' | 'ignored'; readonly reason: string }
+  | { readonly type: 'undecided'; readonly reason: Reason }
+  | { readonly type: 'ignored'; readonly reason: string }
   | { readonly type: 'finished'; readonly record: SearchRecord | undefined; readonly isApplicable: boolean }
 );
 
@@ -96,8 +100,10 @@ export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: 
         progress.notes.push({ ...occurrenceOf(event.cause), reason: event.reason, violation: event.violation });
       break;
     case 'undecided':
+      addUndecided(progress, { code: event.reason.code, message: `${name}: ${event.reason.message}` });
+      break;
     case 'ignored':
-      progress[event.type] = union(progress[event.type], [`${name}: ${event.reason}`]);
+      progress.ignored = union(progress.ignored, [`${name}: ${event.reason}`]);
       break;
     case 'finished': {
       const { random = [], time = [] } = event.record?.comparisons ?? {};
@@ -112,6 +118,11 @@ export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: 
       );
     }
   }
+}
+
+export function addUndecided(progress: ScanProgress<unknown>, { code, message }: Reason): void {
+  progress.undecided = union(progress.undecided, [`${message} [${code}]`]);
+  progress.undecidedCodes = union(progress.undecidedCodes ?? [], [code]);
 }
 
 /** Merges all findings that share a key with the violation, so that the result does not depend on the order of the cases. */

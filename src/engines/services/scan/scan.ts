@@ -6,6 +6,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import type { Reason } from '../../../kernel/reason-codes.ts';
 import { Obstructed } from '../../../kernel/testbed.ts';
 import { type Explorer, PreludeError } from '../execution/explorer.ts';
 import { WorkersAffected } from '../execution/idle-work.ts';
@@ -101,7 +102,7 @@ export class Scan<Details> {
 
   private async visit(explorer: Explorer, task: Task, quota: number): Promise<void> {
     const { index, search } = task;
-    let [problems, isApplicable]: [string[], boolean] = [[], true];
+    let [problems, isApplicable]: [Reason[], boolean] = [[], true];
     try {
       if (!(await search.visit(explorer, quota))) return void this.queues.rest.push(task);
       problems = search.problems();
@@ -114,9 +115,10 @@ export class Scan<Details> {
             : error.message;
         if (reason !== '' && !search.needsRestarts) this.emit({ type: 'ignored', index, reason });
         isApplicable = false;
-      } else if (error instanceof Undecided) problems = [error.message];
-      else if (error instanceof Obstructed) problems = [error.message.replace(/\.$/, '')];
-      else if (error instanceof FailureError) problems = [error.failure.message];
+      } else if (error instanceof Undecided) problems = [error];
+      else if (error instanceof Obstructed)
+        problems = [{ code: error.code, message: error.message.replace(/\.$/, '') }];
+      else if (error instanceof FailureError) problems = [{ code: 'scan/case_failed', message: error.failure.message }];
       else throw error;
     }
     if (search.needsRestarts) return void this.queues.restarts.push(this.taskOf(index, 'restarts'));

@@ -1,5 +1,6 @@
 /** The events of a search. Its record, and with it the verdict, the checkpoint and every report, derive from them. */
 
+import type { Reason } from '../../../kernel/reason-codes.ts';
 import type { DataSample } from '../oracles/data-changes.ts';
 import type { NoteReason } from '../oracles/notes.ts';
 import type { Comparison } from '../oracles/serial-outcomes.ts';
@@ -42,7 +43,7 @@ export type SearchEvent =
   | { readonly type: 'recurrence'; readonly run: ServiceRun }
   /** `reason` is a clause. A permanent one applies to every further schedule. */
   | { readonly type: 'restart'; readonly reason: string; readonly isPermanent: boolean }
-  /** The search cannot continue. `reason` is a sentence. */
-  | { readonly type: 'obstacle'; readonly reason: string; readonly run?: ServiceRun };
+  /** The search cannot continue. The message is a sentence. */
+  | { readonly type: 'obstacle'; readonly reason: Reason; readonly run?: ServiceRun };
 
 export type Emit = (event: SearchEvent) => void;

@@ -74,7 +74,9 @@ export class Runner {
     const obstacle = findEscapeObstacle(run.escapes);
     if (obstacle !== undefined) {
       emit({ type: 'obstacle', reason: obstacle, run });
-      throw explorer.testbed.dismissObstacles?.() ? new Obstructed(obstacle) : new Inconclusive(obstacle);
+      throw explorer.testbed.dismissObstacles?.()
+        ? new Obstructed(obstacle.code, obstacle.message)
+        : new Inconclusive(obstacle.code, obstacle.message);
     }
     if (!schedule.isExact) this.requireUnaffectedWorkers(explorer, run);
     if (run.restartReason !== undefined) emit({ type: 'restart', reason: run.restartReason, isPermanent: false });
@@ -152,12 +154,14 @@ export class Runner {
     if (isUnrepeatable)
       return {
         ...run,
+        pendingCode: 'check/not_compared',
         pending: `no two runs of a serial order made the same writes, so ${subjects} could not be compared`,
       };
     // The serial orders deliver each webhook at once, so they lack the states that another timing rightly gives.
     if (schedule.deviations.some(movesWebhook) && mismatch.kind !== 'response')
       return {
         ...run,
+        pendingCode: 'check/not_compared',
         pending: `the final state depended on the timing of a webhook (${subjects}); add a check that says which states are right`,
       };
     return failing({ ...mismatch, when: 'serial' });

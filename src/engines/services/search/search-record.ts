@@ -1,5 +1,6 @@
 /** Folds the events of a search into its findings so far, and what its runs exercised. */
 
+import type { Reason } from '../../../kernel/reason-codes.ts';
 import { Counter } from '../counter.ts';
 import { Coverage, type CoverageState } from '../oracles/coverage.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';
@@ -66,8 +67,8 @@ export class SearchRecord {
   failures = 0;
   /** The run to report if none failed. */
   shown: ServiceRun | undefined;
-  /** A sentence that says why the search could not continue. */
-  obstacle: string | undefined;
+  /** The reason why the search could not continue. */
+  obstacle: Reason | undefined;
   /** Violations that a second run has neither confirmed nor explained. */
   readonly unconfirmed = new Set<ServiceRun>();
   /** The number of violations that happened only on processes that had run other schedules. */

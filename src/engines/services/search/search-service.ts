@@ -66,7 +66,7 @@ export async function searchService(
     );
     const first = await search.runFirst(explorer);
     const obstacle = findObstacle(plan, first, explorer.testbed.demandsTls());
-    if (obstacle !== undefined) throw new Inconclusive(obstacle);
+    if (obstacle !== undefined) throw new Inconclusive(obstacle.code, obstacle.message);
     onSerialResults?.(await search.measure(explorer, (order) => plan.serialResults?.[order]));
     if (scenario !== undefined) await search.replay(explorer, first, scenario, options.runs);
     else {
@@ -85,7 +85,7 @@ export async function searchService(
     if (record.failure === undefined) await identifyFileCaches(explorer, first.schedule, search.runner.context);
   } catch (error) {
     if (!(error instanceof Inconclusive)) throw error;
-    record.apply({ type: 'obstacle', reason: error.message });
+    record.apply({ type: 'obstacle', reason: { code: error.code, message: error.message } });
   }
   return record;
 }

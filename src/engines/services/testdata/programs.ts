@@ -63,7 +63,7 @@ export function resultOf({ failure, obstacle, levels, unconfirmed }: SearchRecor
   const incomplete = levels.find((level) => level.incomplete > 0)?.firstIncomplete;
   if (incomplete) return incomplete.pending ?? 'diverged';
   return (
-    obstacle ??
+    obstacle?.message ??
     (unconfirmed.size > 0
       ? 'unconfirmed'
       : levels.at(Math.min(1, levels.length - 1))?.isExhausted

@@ -1,6 +1,7 @@
 /** Decides when a testbed is idle, from its threads and from the events on quorate's own sockets. */
 import type { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
+import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import { sendSignal } from '../../processes/servers/process-tree.ts';
 import { sleepSync } from './proc-files.ts';
@@ -24,7 +25,7 @@ export class Activity {
   private wake: (() => void) | undefined;
   private isClosed = false;
   private failure: Error | undefined;
-  private abortReason: string | undefined;
+  private abortReason: Reason | undefined;
 
   constructor(timeoutMs: number) {
     this.timeoutMs = timeoutMs;
@@ -88,6 +89,7 @@ export class Activity {
       }
       if (waitedMs > this.timeoutMs && this.failure === undefined) {
         throw new Inconclusive(
+          'service/timeout',
           `${this.monitor.busyOwner ?? 'A process'} was still busy after ${this.timeoutMs / 1_000} s: end its busy loop, or raise timeout_seconds in the test file.`,
         );
       }
@@ -99,7 +101,7 @@ export class Activity {
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<never>((_, reject) => {
       const message = `${what} did not finish within ${this.timeoutMs / 1_000} s: raise timeout_seconds in the test file.`;
-      timer = setTimeout(() => reject(new Inconclusive(message)), this.timeoutMs);
+      timer = setTimeout(() => reject(new Inconclusive('service/timeout', message)), this.timeoutMs);
     });
     return Promise.race([operation, timeout]).finally(() => {
       clearTimeout(timer);
@@ -107,14 +109,14 @@ export class Activity {
     });
   }
 
-  /** Ends the test with the verdict `unknown`. `reason` is a sentence with the remedy. */
-  abort(reason: string): void {
-    this.abortReason ??= reason;
+  /** Ends the test with the verdict `unknown`. `message` is a sentence with the remedy. */
+  abort(code: ReasonCode, message: string): void {
+    this.abortReason ??= { code, message };
   }
 
   throwIfClosed(): void {
-    if (this.abortReason !== undefined) throw new Inconclusive(this.abortReason);
-    if (this.isClosed) throw new Inconclusive('The test was stopped.');
+    if (this.abortReason !== undefined) throw new Inconclusive(this.abortReason.code, this.abortReason.message);
+    if (this.isClosed) throw new Inconclusive('search/stopped', 'The test was stopped.');
   }
 
   close(): void {

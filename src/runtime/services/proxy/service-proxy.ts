@@ -34,6 +34,7 @@ export function createServiceProxy(options: ServiceProxyOptions): Server {
   const { actor, service, activity } = options;
   const refuse = (protocol: string): void =>
     activity.abort(
+      'service/unsupported',
       `${actor} called ${service} over ${protocol}, and only plain HTTP/1.1 calls can be scheduled: switch this call to HTTP/1.1, or leave it untested by running ${service} under workers with its fixed port in external_ports.`,
     );
   const server = createCallServer(activity, (request, outgoing, bytes) => {

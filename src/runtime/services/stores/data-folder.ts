@@ -13,6 +13,7 @@ export function syncFolder(from: string, to: string, owner?: number): void {
     const exists = stale.delete(entry.name);
     if (entry.isSymbolicLink())
       throw new Inconclusive(
+        'service/unsupported',
         'The database has a tablespace outside its folder, which cannot be reset: remove it for this test.',
       );
     if (entry.isDirectory()) syncFolder(source, target, owner);

@@ -78,6 +78,7 @@ export class MockServer {
   private failure(problem: string): Inconclusive {
     const output = this.process?.exit?.output.trim().slice(-1_000);
     return new Inconclusive(
+      'stub/failed',
       `The mock server ${this.stub} ${problem}: it must keep listening on PORT, and answer every call.${output ? ` Its output ended with ${JSON.stringify(output)}.` : ''}`,
     );
   }

@@ -78,6 +78,7 @@ export class StubModule {
     const [first = '', second] = this.instances.map((instance) => JSON.stringify(instance.run(input)));
     if (first === second) return JSON.parse(first);
     throw new Inconclusive(
+      'stub/failed',
       `The stub ${this.name} is not deterministic, because the same calls gave two results: keep its state in variables of its module, and use the id, now and choose that it receives.`,
     );
   }

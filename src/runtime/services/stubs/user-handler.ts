@@ -39,6 +39,7 @@ export function loadUserHandler(stub: string, path: string): () => StubHandler {
       return module.guarded(ITERATIONS_MAX, call);
     } catch (error) {
       throw new Inconclusive(
+        'stub/failed',
         `The stub ${stub} failed ${when} (${String(error).slice(0, 400)}): correct ${module.placeOf(error) ?? 'its module'}.`,
       );
     }

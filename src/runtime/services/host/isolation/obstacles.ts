@@ -18,7 +18,7 @@ export class Obstacles {
   }
 
   onUnsupported({ message, missing, remedy }: Unsupported): void {
-    if (!this.isScoped) this.activity.abort(message);
+    if (!this.isScoped) this.activity.abort('service/unsupported', message);
     else if (!this.unsupported.has(missing))
       this.unsupported.set(missing, { kind: 'unsupported', process: '', target: missing, remedy });
   }

@@ -80,7 +80,9 @@ export class KafkaClient {
 
   private rejectPending(): void {
     for (const call of this.pending.splice(0))
-      call.reject(new Inconclusive('Kafka closed a connection: check that the client supports its version.'));
+      call.reject(
+        new Inconclusive('store/failed', 'Kafka closed a connection: check that the client supports its version.'),
+      );
   }
 }
 

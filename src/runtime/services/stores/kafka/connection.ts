@@ -26,7 +26,7 @@ export interface Broker {
   setBusy(work: object, isBusy: boolean): void;
   /** Reports a request of a consumer that is joining its group or looking up its position. */
   onRecoveryStep(): void;
-  abort(reason: string): void;
+  abort(error: Error): void;
 }
 
 interface CachedResponse {
@@ -93,7 +93,7 @@ export class Connection extends Duplex {
   }
 
   private enqueue(bytes: Buffer): void {
-    if (this.requests.push(bytes) === 1) this.serve().catch((error: Error) => this.broker.abort(error.message));
+    if (this.requests.push(bytes) === 1) this.serve().catch((error: Error) => this.broker.abort(error));
     else this.wake();
   }
 

@@ -47,7 +47,8 @@ export class Kafka implements Store, Broker {
     const broker: Kafka = new Kafka(context, node, (relay.address() as AddressInfo).port);
     // Another broker may have taken the port, and its topics must never be deleted.
     const { ClusterId } = await context.activity.limit('The start of Kafka', broker.topics.admin.call('Metadata', {}));
-    if (ClusterId !== node.clusterId) throw new Inconclusive("Another server took Kafka's port: run the test again.");
+    if (ClusterId !== node.clusterId)
+      throw new Inconclusive('store/failed', "Another server took Kafka's port: run the test again.");
     return broker;
   }
 
@@ -165,8 +166,8 @@ export class Kafka implements Store, Broker {
     activity.notify(NAME);
   }
 
-  abort(reason: string): void {
-    this.context.activity.abort(reason);
+  abort(error: Error): void {
+    this.context.activity.abort(error instanceof Inconclusive ? error.code : 'service/unsupported', error.message);
   }
 
   private consumers(): string[] {

@@ -291,7 +291,9 @@ class MariaDb implements Database {
 
   private readonly run: Run = async <Result>(sql: string) => {
     const [rows] = await this.context.activity.limit('A query', this.client.query(sql)).catch((error: QueryError) => {
-      throw error.fatal ? new Inconclusive(`The private MariaDB server failed: ${error.message}.`) : error;
+      throw error.fatal
+        ? new Inconclusive('store/failed', `The private MariaDB server failed: ${error.message}.`)
+        : error;
     });
     return rows as Result[];
   };

@@ -30,7 +30,10 @@ export class MongoClient {
     });
     if (reply?.ok && reply.writeErrors === undefined) return reply;
     const reason = (reply?.writeErrors?.[0] ?? reply)?.errmsg ?? 'the server has stopped';
-    throw new Inconclusive(`MongoDB failed quorate's own ${Object.keys(command)[0]} command: ${reason}.`);
+    throw new Inconclusive(
+      'store/failed',
+      `MongoDB failed quorate's own ${Object.keys(command)[0]} command: ${reason}.`,
+    );
   }
 
   /** Reads the whole cursor of a command, and leaves its documents in BSON. */

@@ -43,7 +43,7 @@ export class Operations implements CodecContext {
   onUnsupported(feature: string, isTransient = false): void {
     const error = new Unsupported(`The service uses MongoDB with ${feature}`, 'turn that off for this test');
     if (isTransient) this.launcher.isolation.obstacles.onUnsupported(error);
-    else this.activity.abort(error.message);
+    else this.activity.abort('service/unsupported', error.message);
   }
 
   onSent(connection: Protocol, command: Document): void {
@@ -51,7 +51,9 @@ export class Operations implements CodecContext {
     const operation = { command };
     this.unanswered.set(connection, operation);
     this.activity.incomplete.add(connection);
-    this.pollUntilBlocked(connection, operation).catch((error: Error) => this.activity.abort(error.message));
+    this.pollUntilBlocked(connection, operation).catch((error: Error) =>
+      this.activity.abort('store/failed', error.message),
+    );
   }
 
   onAnswered(connection: Protocol): void {
@@ -64,7 +66,7 @@ export class Operations implements CodecContext {
   onClosed(connection: MongoProtocol): void {
     this.activity.incomplete.add(connection);
     void this.abort([toJson(connection.lsid)])
-      .catch((error: Error) => this.activity.abort(error.message))
+      .catch((error: Error) => this.activity.abort('store/failed', error.message))
       .then(() => this.onAnswered(connection));
   }
 

@@ -67,6 +67,7 @@ export class PostgresClient {
         if (this.socket.destroyed)
           reject(
             new Inconclusive(
+              'store/failed',
               'The private PostgreSQL server closed its connection: check the free memory and disk space.',
             ),
           );

@@ -83,6 +83,11 @@ export class Agent {
 
   private rejectPending(): void {
     for (const call of this.pending.splice(0))
-      call.reject(new Inconclusive('RabbitMQ exited during the test: check its memory, and use version 3.10 to 4.2.'));
+      call.reject(
+        new Inconclusive(
+          'store/failed',
+          'RabbitMQ exited during the test: check its memory, and use version 3.10 to 4.2.',
+        ),
+      );
   }
 }

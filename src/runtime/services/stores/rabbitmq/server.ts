@@ -98,6 +98,7 @@ export class RabbitMq implements Store, ManagedBroker {
     const obstacle = await restoreState(this, deserialize(readFileSync(image)) as State);
     if (obstacle !== undefined)
       throw new Inconclusive(
+        'store/failed',
         `The seed of RabbitMQ could not be repeated, because ${obstacle}: declare all queues and bindings first, and consume nothing.`,
       );
   }
@@ -141,6 +142,7 @@ export class RabbitMq implements Store, ManagedBroker {
       // Go fails a read after its deadline even if a heartbeat has arrived.
       if (heartbeatMs > 0 && ms > heartbeatMs && isGoClient(actor))
         activity.abort(
+          'service/unsupported',
           `The Go client of ${actor} expects heartbeats from RabbitMQ, and would disconnect when the clock jumps: connect to AMQP_URL with a current amqp091-go, or use DialConfig without Heartbeat.`,
         );
     }
@@ -167,6 +169,7 @@ export class RabbitMq implements Store, ManagedBroker {
 
   onUnsupported(feature: string): void {
     this.context.activity.abort(
+      'service/unsupported',
       `The service uses ${feature}, which quorate does not schedule in RabbitMQ: turn it off for this test.`,
     );
   }

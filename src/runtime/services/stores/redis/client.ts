@@ -33,7 +33,8 @@ export class RedisClient {
 
   async call(command: Command): Promise<RespValue> {
     const reply = await this.attempt(command);
-    if (reply instanceof Error) throw new Inconclusive(`The private Redis server failed: ${reply.message}.`);
+    if (reply instanceof Error)
+      throw new Inconclusive('store/failed', `The private Redis server failed: ${reply.message}.`);
     return reply;
   }
 

@@ -40,6 +40,7 @@ export async function startSqlite(context: StoreContext): Promise<Database> {
   writeFileSync(shim, readFileSync(await compileC(SHIM, programEnvironment(process.env), dirname(shim))));
   launcher.isolation.files.reserve(path, folder, (process) =>
     activity.abort(
+      'service/unsupported',
       `${process} opened ${basename(path)} without SQLite's C library and its default VFS, as drivers in pure Go or WebAssembly do, so its transactions cannot be scheduled: use a native driver for this test, such as mattn/go-sqlite3, in a dynamically linked program.`,
     ),
   );
@@ -182,13 +183,14 @@ class Sqlite implements Database, CodecContext {
       return this.latest;
     } catch (error) {
       throw new Inconclusive(
+        'service/unsupported',
         `The SQLite database could not be read (${(error as Error).message}): it must be unencrypted, in UTF-8, and readable without extensions.`,
       );
     }
   }
 
   abort(reason: string): void {
-    this.context.activity.abort(reason);
+    this.context.activity.abort('service/unsupported', reason);
   }
 }
 

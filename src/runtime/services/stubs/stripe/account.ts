@@ -1,4 +1,4 @@
-/** The objects and events of a Stripe account. docs/test/stripe.md lists the sources. */
+/** The objects and events of a Stripe account. docs/services/stripe.md lists the sources. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Json } from '../../../../kernel/canonical-json.ts';
 import { Inconclusive } from '../../../../kernel/testbed.ts';
@@ -75,6 +75,7 @@ export class Account {
     if (object !== undefined) return object;
     if (name.startsWith(`${ID_PREFIXES[kind]}_`) && !name.includes('_quorate'))
       throw new Inconclusive(
+        'stub/invalid_object',
         `The Stripe stub has no ${kind} ${name}: create it in setup, or give the stub \`objects: [{ id: ${name}${SEED_EXAMPLES[kind] ?? ''} }]\`.`,
       );
     throw new ApiError('resource_missing', `No such ${kind}: '${name}'`, 404);

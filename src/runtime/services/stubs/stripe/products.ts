@@ -98,7 +98,10 @@ export function amountOf({ price, quantity = 1 }: { readonly price: Price; reado
 export function planOf(price: Price): Plan {
   const { id, active, billing_scheme, created, currency, livemode, metadata, nickname, product, recurring } = price;
   if (recurring === null)
-    throw new Inconclusive(`A subscription needs a recurring price: give ${id} \`recurring: { interval: month }\`.`);
+    throw new Inconclusive(
+      'stub/invalid_object',
+      `A subscription needs a recurring price: give ${id} \`recurring: { interval: month }\`.`,
+    );
   if (recurring.usage_type === 'metered') unsupported('a subscription with a metered price');
   return {
     id,

@@ -18,7 +18,10 @@ export function addSeeds(account: Account, seeds: readonly Seed[]): void {
       account.objects.set(seed.id, fieldsOf(complete(account, seed)));
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
-      throw new Inconclusive(`The Stripe stub cannot create ${seed.id} (${error.message}): correct it in \`objects\`.`);
+      throw new Inconclusive(
+        'stub/invalid_object',
+        `The Stripe stub cannot create ${seed.id} (${error.message}): correct it in \`objects\`.`,
+      );
     }
   }
 }

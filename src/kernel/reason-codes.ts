@@ -1,0 +1,173 @@
+/**
+ * The reasons why a service test or scan can be `unknown`. Codes are public, so they are never renamed or reused.
+ * `npm run codegen` writes these records, which are Markdown, into the troubleshooting page.
+ */
+export const REASON_CODES = {
+  'search/stopped': {
+    cause: 'The budget, the time limit of the call or an interrupt stopped the test or scan.',
+    fix: 'Run it again to [resume](ci.md#resume-a-search), or raise `--seconds` and `--schedules`.',
+  },
+  'search/unconfirmed': {
+    cause: 'A violation did not repeat on fresh processes.',
+    fix: 'Repeat its scenario with `--runs 20`.',
+  },
+  'search/diverged': {
+    cause: 'A repeated schedule behaved differently, or a scenario step did not match.',
+    fix: 'Seed the randomness of the service. If its code has changed, search again.',
+  },
+  'search/unfinished': {
+    cause: 'A request hung, a lock stayed held, or work never ended.',
+    fix: 'Look in the steps for a missing timeout or an endless retry.',
+  },
+  'search/no_deviation': {
+    cause: 'No schedule had an interleaving or a fault.',
+    fix: 'Add `times: 2`, a second action or a check.',
+  },
+  'search/fault_unused': {
+    cause: 'A requested fault applied to no round trip.',
+    fix: 'Remove it from `faults`.',
+  },
+  'search/no_overlap': {
+    cause: 'The one process handled the requests in turn.',
+    fix: 'Set `replicas: separate`, or `replicas: 1` if you deploy one process.',
+  },
+  'search/indivisible': {
+    cause: 'A statement committed before another actor could run.',
+    fix: 'Send it inside a transaction.',
+  },
+  'action/failed': {
+    cause: 'An action never succeeded, or lacked a value to save.',
+    fix: 'Correct the request, its `status` or its `save`.',
+  },
+  'action/redirected': {
+    cause: 'An action was only redirected, and changed nothing.',
+    fix: '[Log in](write-a-test.md#log-in) under `setup`, or set its `status`.',
+  },
+  'action/replica_failed': {
+    cause: 'A request failed only on a second replica.',
+    fix: 'If sessions are in memory, set `replicas: 1`.',
+  },
+  'action/unconsumed': {
+    cause: 'No consumer received a published message.',
+    fix: 'Correct `publish`, or add the consumer to `workers`.',
+  },
+  'check/vacuous': {
+    cause: 'No action changed the data that the checks read.',
+    fix: 'Correct the actions, or check the data that they change.',
+  },
+  'check/not_compared': {
+    cause: 'The serial orders gave no reference, for example because webhook timing changes the result.',
+    fix: 'Add a check.',
+  },
+  'check/expiring_key': {
+    cause: 'An expiring key differed from every serial order.',
+    fix: 'Add a check that defines its valid values.',
+  },
+  'clock/real_timers': {
+    cause: 'A check failed, but a program does not follow the [virtual clock](reference/search.md#time).',
+    fix: 'Link it dynamically.',
+  },
+  'clock/skipped_timers': {
+    cause: 'A check failed only after the clock had skipped heartbeats.',
+    fix: 'Lengthen the heartbeat and polling intervals.',
+  },
+  'service/crash_loop': {
+    cause: 'A process kept exiting.',
+    fix: 'Find its error with `--log`.',
+  },
+  'service/no_traffic': {
+    cause: 'An actor made no round trip.',
+    fix: 'Use the [addresses of the test](reference/test-file.md#environment). Give each copy of a worker a message or partition.',
+  },
+  'service/unused_target': {
+    cause: 'No schedule used the database, or a store or stub that a check reads.',
+    fix: 'Pass its address with `env`, or remove it.',
+  },
+  'service/tls': {
+    cause: "The service requires TLS to a store, or rejected a stub's certificate.",
+    fix: 'Turn off TLS for stores. For stubs, trust `SSL_CERT_FILE` and allow HTTP/1.1.',
+  },
+  'service/timeout': {
+    cause: 'A process or command exceeded its real-time limit.',
+    fix: 'End its busy loop, or raise `timeout_seconds`.',
+  },
+  'service/unsupported': {
+    cause: 'The service used a feature that a store, stub or proxy does not support.',
+    fix: "Turn it off for the test, or add the endpoint to the stub's `routes`.",
+  },
+  'isolation/connection': {
+    cause: 'An outside connection was refused, which may also explain a failed check.',
+    fix: 'Add a stub, a `redirect` or an [exception](reference/isolation.md#exceptions).',
+  },
+  'isolation/protected_file': {
+    cause: 'A file could not be copied privately.',
+    fix: 'If it is disposable, list it under `writable_paths`.',
+  },
+  'isolation/shared_file': {
+    cause: 'Two actors [shared a file](reference/isolation.md#shared-files).',
+    fix: 'Move that state to a store. If no check depends on it, use `writable_paths`.',
+  },
+  'isolation/actor_call': {
+    cause: 'One actor called another without a proxy.',
+    fix: 'List the callee under [`services`](several-services.md), or stub it.',
+  },
+  'isolation/uninspectable': {
+    cause: 'quorate could not inspect a process.',
+    fix: 'Run it as your user, without file capabilities.',
+  },
+  'store/failed': {
+    cause: 'A private store failed, or could not repeat its seed.',
+    fix: 'Check its version, the seed, and the free memory and disk space.',
+  },
+  'stub/failed': {
+    cause: 'A stub module or mock server failed, or was not deterministic.',
+    fix: 'Correct the [module or server](reference/stubs.md#modules).',
+  },
+  'stub/invalid_object': {
+    cause: 'A Stripe object is missing or invalid.',
+    fix: 'Correct it in [`objects`](stripe.md#settings).',
+  },
+  'stub/unmatched_route': {
+    cause: 'A route matched no call, while other calls got the default response.',
+    fix: 'Correct or remove the route.',
+  },
+  'stub/no_webhook': {
+    cause: 'No schedule delivered a configured webhook.',
+    fix: 'Add an action that causes it, or remove `webhook`.',
+  },
+  'stub/webhook_rejected': {
+    cause: 'Every attempt of a webhook failed in a serial order.',
+    fix: 'Correct its [path, signature or secret](reference/stubs.md#webhooks).',
+  },
+  'scan/not_replayed': {
+    cause: 'Part of the recording [did not replay](reference/scan.md#the-replay).',
+    fix: 'Correct the first entry under "Not replayed".',
+  },
+  'scan/no_case': {
+    cause: 'No request wrote, or no case applied.',
+    fix: 'Record an HTTP request that changes data, or use fewer shards.',
+  },
+  'scan/undecided': {
+    cause: 'A case had no result.',
+    fix: 'Look up its code, listed under "Undecided".',
+  },
+  'scan/case_failed': {
+    cause: 'An error, such as a failed restart, ended a case.',
+    fix: 'Correct the error listed under "Undecided".',
+  },
+  'shards/incomplete': {
+    cause: 'A shard of a sweep had no verdict, or an input was not used.',
+    fix: 'Correct the cause in the summary, and run the sweep again.',
+  },
+  'shards/different_plans': {
+    cause: 'The shards did not divide the same plan.',
+    fix: 'Give all workers the same code, environment and recording.',
+  },
+} as const satisfies Record<`${string}/${string}`, { readonly cause: string; readonly fix: string }>;
+
+export type ReasonCode = keyof typeof REASON_CODES;
+
+export interface Reason {
+  readonly code: ReasonCode;
+  readonly message: string;
+}
