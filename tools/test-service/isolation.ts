@@ -1,8 +1,10 @@
 /** The isolation of a service test as its user sees it: the keys of the test file, explained errors and masked secrets. */
+
 import * as z from 'zod';
 import { findEscapeObstacle } from '../../src/engines/services/oracles/escapes.ts';
 import { FailureError } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
+import { MailAuthDeclined } from '../../src/kernel/mail-auth-declined.ts';
 import { createSecretMask, maskDeep } from '../../src/kernel/secret-mask.ts';
 import type { IsolatedTestbeds, IsolationSpec } from '../../src/kernel/testbed.ts';
 
@@ -69,6 +71,7 @@ export function maskSecrets<Value>(value: Value, testbeds: IsolatedTestbeds): Va
 
 /** After a refusal, a failed migration, startup or check is most likely its consequence. */
 export function explainError(error: unknown, testbeds: IsolatedTestbeds): unknown {
+  if (error instanceof MailAuthDeclined) return error;
   if (error instanceof FailureError) {
     const { failure } = error;
     const cause = findEscapeObstacle(testbeds.escapes())?.message;

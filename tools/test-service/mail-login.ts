@@ -1,9 +1,7 @@
 /** Repeats a test or scan without the offer of AUTH, if its mail client has turned out to have no credentials. */
-import { FailureError } from '../../src/kernel/failure.ts';
+import { MailAuthDeclined } from '../../src/kernel/mail-auth-declined.ts';
 import type { TestFile } from '../../src/kernel/server-services.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
-
-const FIELD = /^field stubs\.([\w-]+)\.auth$/;
 
 /** Some clients fail if a server offers AUTH and they have no credentials, and others if they have some and it does not. */
 export async function withMailLogin<Source extends TestFile, Report extends { readonly summary: string }>(
@@ -13,9 +11,8 @@ export async function withMailLogin<Source extends TestFile, Report extends { re
   try {
     return await run(source);
   } catch (error) {
-    const isOffer = error instanceof FailureError && error.failure.code === 'program/not_started';
-    const name = isOffer ? FIELD.exec(error.failure.path ?? '')?.[1] : undefined;
-    if (name === undefined) throw error;
+    if (!(error instanceof MailAuthDeclined)) throw error;
+    const name = error.stub;
     const document = source.document as { readonly stubs: Record<string, object> };
     const { stubs } = document;
     const corrected = { ...document, stubs: { ...stubs, [name]: { ...stubs[name], auth: false } } };

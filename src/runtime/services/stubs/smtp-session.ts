@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import PostalMime from 'postal-mime';
-import { fail } from '../../../kernel/failure.ts';
+import { MailAuthDeclined } from '../../../kernel/mail-auth-declined.ts';
 import { holdCall, type StubEndpoint } from './held-call.ts';
 import { awaitChunks } from './stub-server.ts';
 
@@ -44,15 +44,8 @@ export class SmtpSession {
       for (const line of lines) this.onLine(line);
     });
     this.socket.on('end', () => {
-      if (this.auth === undefined && /^EHLO /i.test(this.lastLine)) this.endpoint.activity.track(this.failOnOffer());
-    });
-  }
-
-  private async failOnOffer(): Promise<never> {
-    return fail('program/not_started', {
-      message: 'the mail client closed its connection at the offer of AUTH, as one without credentials does',
-      path: `field stubs.${this.endpoint.stub}.auth`,
-      nextStep: 'Add auth: false to that stub, or give the client any credentials.',
+      if (this.auth === undefined && /^EHLO /i.test(this.lastLine))
+        this.endpoint.activity.track(Promise.reject(new MailAuthDeclined(this.endpoint.stub)));
     });
   }
 
