@@ -38,6 +38,25 @@ test('an unsupported call and a refusal cost only the cases of their requests', 
   expect(await callerIn(directory).resultOf({ file, scenario: { steps } })).toMatchObject({ verdict: 'violated' });
 });
 
+test('a change stream and a rejected certificate cost only the cases of their requests', async () => {
+  const server = `const items = new (require('mongodb').MongoClient)(process.env.MONGODB_URL).db().collection('items');
+    const outside = {
+      '/watch': () => items.watch().tryNext().catch(() => {}),
+      '/pinned': () => new Promise((resolve) => require('https').get('https://bank.example', { ca: [] }).on('error', resolve)),
+    };
+    require('http').createServer(async ({ url }, out) => {
+      await outside[url]?.();
+      if ((await items.findOne({ url })) === null) await items.insertOne({ url });
+      out.end();
+    }).listen(process.env.PORT);`;
+  const recording = [{ post: '/watch' }, { post: '/pinned' }, { post: '/votes' }];
+  const document = { mongodb: true, stubs: { bank: { host: 'bank.example' } }, faults: [], scan: { recording } };
+  const { verdict, scan } = await scanIn(projectWith(document, { 'service.cjs': server }));
+  expect([verdict, scan.findings.map(({ requests }) => requests[0])]).toEqual(['violated', ['POST /votes twice']]);
+  expect(scan.undecided.join('\n')).toMatch(/POST \/watch twice.*a change stream/);
+  expect(scan.undecided.join('\n')).toMatch(/POST \/pinned twice.*pins its certificate/);
+});
+
 test('a refusal at startup affects every case', async () => {
   const files = { 'service.cjs': `fetch('http://flags.example').catch(() => {}); ${SERVER}` };
   const report = await scanIn(projectWith({ redis: true, scan: { recording: [{ post: '/votes' }] } }, files));

@@ -53,11 +53,6 @@ test.each([
     await db.set('n', Number(await db.get('n')) + 1);`,
   ],
   [
-    'mongodb',
-    `import { MongoClient } from 'mongodb'; const db = new MongoClient('mongodb://cache/shop').db().collection('n');
-    await db.insertOne({ _id: 'n' + (await db.countDocuments()) });`,
-  ],
-  [
     'rabbitmq',
     `import amqp from 'amqplib'; const channel = await (await amqp.connect('amqp://shop:secret@cache/shop')).createConfirmChannel();
     if ((await channel.assertQueue('n')).messageCount === 0) channel.sendToQueue('n', Buffer.from('1'));
@@ -65,6 +60,18 @@ test.each([
   ],
 ])('a client reaches %s at the name of its container', async (store, script) => {
   expect(await job({ [store]: true, redirect: { [store]: 'cache' } }, script)).toMatchObject({ verdict: 'violated' });
+});
+
+test('MongoDB accepts the credentials of a variable, and the result names unknown ones', async () => {
+  const url = 'mongodb://shop:s%40cret@cache/shop?authSource=admin';
+  const script = `import { MongoClient } from 'mongodb'; const db = new MongoClient('${url}').db().collection('n');
+    await db.insertOne({ _id: 'n' + (await db.countDocuments()) });`;
+  const document = { mongodb: true, redirect: { mongodb: 'cache' } };
+  expect(await job(document, script, { '.env': `SHOP_DB=${url}` })).toMatchObject({ verdict: 'violated' });
+  expect(await job(document, script)).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining('credentials that the private server does not have'),
+  });
 });
 
 test('a variable that a file overrides gets a redirect as advice, not the line that the test has', async () => {

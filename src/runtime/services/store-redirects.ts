@@ -28,6 +28,7 @@ interface Context {
 /** Each actor gets a second proxy. Migrations and checks get a relay that holds nothing. */
 export async function redirectStore(target: RedirectedStore, { proxies, isolation, activity }: Context): Promise<void> {
   const { store, name, addresses, createProtocol, actors } = target;
+  await store.acceptCredentials?.(isolation.configuredValues());
   for (const actor of [...actors, undefined]) {
     // Any local user can reach the port, so only the connections that isolation has announced are logged in.
     let announced = 0;

@@ -22,8 +22,10 @@ export interface Store {
   variables(port: number): Variables;
   /** Called once, while the server runs. Returns a factory of one codec per connection. */
   loadCodec(): Promise<CreateProtocol>;
-  /** Translates the handshake of a redirected client. Absent if the server needs no credentials and accepts none. */
+  /** Translates the handshake of a redirected client. */
   login?(): Login;
+  /** Replaces `login` if the server must know the password: accepts the credentials of the URLs among `values`. */
+  acceptCredentials?(values: readonly string[]): Promise<void>;
   /** The server's time of day, in seconds since 1970. Absent if no server has the virtual clock. */
   time?(): Promise<number>;
   /** Starts an empty server for the migration, unless one is already running. */

@@ -92,7 +92,11 @@ export class StubSet {
 
   /** Call it whenever the testbed has become idle. */
   onIdle(): void {
-    this.tls?.throwIfRejected();
+    const rejection = this.tls?.takeRejection();
+    if (rejection !== undefined) {
+      this.host.launcher.isolation.obstacles.onUnsupported(rejection);
+      this.host.activity.throwIfClosed();
+    }
     for (const stub of this.all) stub.fireTimers();
   }
 

@@ -1,7 +1,7 @@
 /** Terminates TLS for the stubs, and detects a client that rejects their certificate. */
 import type { Socket } from 'node:net';
 import { createSecureContext, rootCertificates, type SecureContext, TLSSocket } from 'node:tls';
-import { Inconclusive } from '../../../kernel/testbed.ts';
+import { Unsupported } from '../../../kernel/testbed.ts';
 import type { Launcher } from '../host/launcher.ts';
 import { BUNDLE_NAMES, TrustStore } from './trust-store.ts';
 
@@ -42,16 +42,16 @@ export class TlsTerminator {
   }
 
   /** Call it when the testbed is idle. A client that pins a certificate may close without an alert, but sends no data. */
-  throwIfRejected(): void {
+  takeRejection(): Unsupported | undefined {
     const handshakes = this.handshakes.splice(0);
     for (const { actor, stub, socket } of handshakes) if (socket.bytesRead > 0) this.trusting.add(`${actor} ${stub}`);
     const rejected = handshakes.find(
       ({ actor, stub, socket }) => socket.destroyed && !this.trusting.has(`${actor} ${stub}`),
     );
-    if (rejected === undefined) return;
-    throw new Inconclusive(
-      'service/tls',
-      `${rejected.actor} closed its TLS connection to the stub ${rejected.stub} without a request, as a client does that pins its certificate or requires HTTP/2: make it trust the file in SSL_CERT_FILE and accept HTTP/1.1, or give it the stub's URL with env.`,
+    if (rejected === undefined) return undefined;
+    return new Unsupported(
+      `${rejected.actor} closed its TLS connection to the stub ${rejected.stub} without a request, as a client does that pins its certificate or requires HTTP/2`,
+      "make it trust the file in SSL_CERT_FILE and accept HTTP/1.1, or give it the stub's URL with env",
     );
   }
 }

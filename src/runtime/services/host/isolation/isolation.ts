@@ -1,6 +1,7 @@
 /** Runs each process of a testbed under the supervisor, and routes its system calls to the policies. */
 import { constants } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { expandVariables } from '../../../../kernel/expand-variables.ts';
 import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Activity } from '../activity.ts';
@@ -12,7 +13,7 @@ import { Obstacles } from './obstacles.ts';
 import { Redirects } from './redirects.ts';
 import type { IsolationSetup } from './setup.ts';
 import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
-import { ENV_FILE } from './variables.ts';
+import { ENV_FILE, envFilesIn, readVariables } from './variables.ts';
 
 /** Without these, common tools would cause a refusal in every test. */
 const NO_TELEMETRY = {
@@ -90,6 +91,14 @@ export class Isolation {
   kill(owner: string): void {
     for (const pid of this.activity.monitor.processesOf(owner))
       this.activity.signal(pid, readProcLink(`${pid}/exe`) === this.setup.supervisor ? 'SIGPWR' : 'SIGKILL');
+  }
+
+  /** The values of the variables in the test file, the environment and the `.env` files, in that order. */
+  configuredValues(): string[] {
+    return [this.spec, ...Object.values(this.spec.services ?? {})].flatMap(({ env, directory }) => [
+      ...Object.values(env).map((value) => expandVariables(value ?? '', (name) => process.env[name] ?? '')),
+      ...readVariables(process.env, envFilesIn(directory), directory).map(({ value }) => value),
+    ]);
   }
 
   recorded(): Escape[] {

@@ -42,11 +42,15 @@ export function statementOf(command: Document): Statement | undefined {
 /** Names a feature of the command that the test cannot control. */
 export function unsupportedFeature(command: Document): string | undefined {
   const name = nameOf(command);
-  if (/^(?:setParameter|configureFailPoint|(?:create|update|drop)(?:User|Role))$/.test(name))
-    return `${name}, which is not reset`;
-  if (!READ.test(name) && !WRITE.test(name)) return undefined;
-  if (command.pipeline?.[0]?.$changeStream) return 'a change stream, which is not scheduled';
-  return command.tailable ? 'a tailable cursor, which is not scheduled' : undefined;
+  return /^(?:setParameter|configureFailPoint|(?:create|update|drop)(?:User|Role))$/.test(name)
+    ? `${name}, which is not reset`
+    : undefined;
+}
+
+/** Names the cursor that the command opens, if that cursor waits for data in real time. */
+export function waitingCursorOf(command: Document): string | undefined {
+  if (command.pipeline?.[0]?.$changeStream) return 'a change stream';
+  return command.tailable ? 'a tailable cursor' : undefined;
 }
 
 /** Returns the operator with which the command reads the server's own time. */

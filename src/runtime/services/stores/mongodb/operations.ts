@@ -40,8 +40,8 @@ export class Operations implements CodecContext {
     this.client = client;
   }
 
-  onUnsupported(feature: string, isTransient = false): void {
-    const error = new Unsupported(`The service uses MongoDB with ${feature}`, 'turn that off for this test');
+  onUnsupported(feature: string, isTransient = false, remedy = 'turn that off for this test'): void {
+    const error = new Unsupported(`The service uses MongoDB with ${feature}`, remedy);
     if (isTransient) this.launcher.isolation.obstacles.onUnsupported(error);
     else this.activity.abort('service/unsupported', error.message);
   }

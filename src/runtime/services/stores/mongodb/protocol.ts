@@ -4,11 +4,23 @@ import { type Document, Long, UUID } from 'bson';
 import type { Statement } from '../../../../kernel/testbed.ts';
 import type { DeferredCommit, Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { NO_ACCESS } from '../../proxy/statements.ts';
-import { nameOf, resultOf, serverTimeOf, statementOf, toJson, unsupportedFeature } from './commands.ts';
+import {
+  nameOf,
+  resultOf,
+  serverTimeOf,
+  statementOf,
+  toJson,
+  unsupportedFeature,
+  waitingCursorOf,
+} from './commands.ts';
 import { decode, editReply, encodeCommand, LOSSLESS, type Message } from './wire.ts';
 
+const AUTHENTICATION_FAILED = 18;
 const MAX_TIME_EXPIRED = 50;
+const CREDENTIALS_REMEDY =
+  'make it use MONGODB_URL, or list its host under redirect and set any variable under env to its connection string, as in LOGIN: mongodb://USER:PASSWORD@HOST/DATABASE?authSource=admin';
 const ERRORS = {
+  cursor: { ok: 0, code: 115, codeName: 'CommandNotSupported', errmsg: 'quorate does not support this cursor' },
   transaction: {
     ok: 0,
     code: 112,
@@ -42,7 +54,7 @@ export interface CodecContext {
   readonly transactions: Map<string, Transaction>;
   wallMs(): number;
   /** A transient feature leaves nothing behind that a reset does not undo. */
-  onUnsupported(feature: string, isTransient?: boolean): void;
+  onUnsupported(feature: string, isTransient?: boolean, remedy?: string): void;
   onSent(connection: Protocol, command: Document): void;
   onAnswered(connection: Protocol): void;
 }
@@ -84,6 +96,8 @@ export class MongoProtocol implements Protocol<Command> {
     const reply = { ...message.body, ...command.injected };
     const edit = command.injected ?? this.editHello(reply);
     if ((reply.writeErrors?.[0] ?? reply).code === MAX_TIME_EXPIRED) this.context.onUnsupported(REAL_TIME_LIMIT);
+    if (reply.code === AUTHENTICATION_FAILED)
+      this.context.onUnsupported('credentials that the private server does not have', true, CREDENTIALS_REMEDY);
     const result = command.statement
       ? this.trackTransaction(command, resultOf(command.body, command.statement, reply))
       : { text: '', isError: false, hasEffect: false };
@@ -124,6 +138,12 @@ export class MongoProtocol implements Protocol<Command> {
     const timed = serverTimeOf(body);
     if (timed !== undefined) context.onUnsupported(`${timed}, which does not follow the virtual clock`, true);
     const command = { ...message, statement, ...(expectsReply && { onForward: () => context.onSent(this, body) }) };
+    const cursor = waitingCursorOf(body);
+    if (cursor !== undefined) {
+      context.onUnsupported(`${cursor}, which is not scheduled`, true);
+      // The server opens no cursor, so none outlives this run.
+      return { ...command, ...failureOf(message), injected: ERRORS.cursor };
+    }
     return statement ? { ...command, failing: { ...command, ...failureOf(message) } } : command;
   }
 

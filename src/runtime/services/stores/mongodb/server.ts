@@ -23,6 +23,7 @@ import { toJson } from './commands.ts';
 import { Operations } from './operations.ts';
 import { MongoProtocol } from './protocol.ts';
 import { deleteExpired } from './ttl-monitor.ts';
+import { createUsers } from './users.ts';
 import { parseDocument } from './wire.ts';
 
 const INSTALLATION = {
@@ -86,6 +87,8 @@ class MongoDb implements Store {
   private readonly operations: Operations;
   private readonly rows = new WeakMap<Collection, Row[]>();
   private saved: State = new Map();
+  /** Each testbed creates these users itself, so an image does not need them. */
+  private redirectedUsers = 0;
 
   constructor(context: StoreContext, client: MongoClient, server: { port: number; folder: string; version: string }) {
     this.port = server.port;
@@ -113,6 +116,10 @@ class MongoDb implements Store {
     };
   }
 
+  async acceptCredentials(values: readonly string[]): Promise<void> {
+    this.redirectedUsers += await createUsers(this.client, values);
+  }
+
   timers(): StoreTimer[] {
     return this.operations.timers();
   }
@@ -124,7 +131,8 @@ class MongoDb implements Store {
   }
 
   async dumpText(): Promise<string> {
-    if ((await this.client.run('admin', { count: 'system.users' })).n > 0) throw new Error('an image has no users');
+    if ((await this.client.run('admin', { count: 'system.users' })).n > this.redirectedUsers)
+      throw new Error('an image has no users');
     const path = `${this.folder}/dump.json`;
     writeFileSync(path, (await this.readView()).map(toJson).join('\n'));
     return path;
