@@ -1,4 +1,5 @@
 /** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
+import { schemaFiles } from './schema-files.ts';
 import { chmodSync, copyFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -100,8 +101,8 @@ function requireFolder(service: string, directory: string, { scope }: Host): voi
 function requireSchemaFile(name: string, { stores, directory }: TestbedSpec, { scope }: Host): void {
   const schema = stores[name]?.schema;
   if (schema === undefined || !('file' in schema)) return;
-  const path = resolve(directory, schema.file);
-  if (isFile(path) && isAllowed(path, scope)) return;
+  const paths = schemaFiles(directory, schema.file).map((file) => resolve(directory, file));
+  if (paths.length > 0 && paths.every((path) => isFile(path) && isAllowed(path, scope))) return;
   fail(scope.isConfined ? 'program/not_allowed' : 'file/unreadable', {
     message: `there is no such schema file${scope.isConfined ? ' in the directory that the operator allowed' : ''}`,
     path: `field ${name}`,

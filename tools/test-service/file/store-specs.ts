@@ -59,7 +59,7 @@ function contentOf(
 }
 
 function schemaOf(value: ServiceCommand): StoreSpec['schema'] {
-  return typeof value === 'string' && /^\S+(?:\.(?:sql(?:\.gz)?|dump|pgdump|backup|tar)|\/toc\.dat)$/i.test(value)
+  return typeof value === 'string' && /^\S+(?:\.(?:sql(?:\.gz)?|dump|pgdump|backup|tar)|\/(?:toc\.dat)?)$/i.test(value)
     ? { file: value }
     : { command: value };
 }

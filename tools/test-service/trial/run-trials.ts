@@ -127,8 +127,11 @@ class Trials {
 /** Two replicas start, as in a scan. A plan needs a store or a stub, although the trial may only discover one. */
 function environmentOf(file: ServiceFile): ServiceFile {
   const isEmpty = Object.keys(file.stubs).length === 0 && !STORE_NAMES.some((name) => file[name]);
+  const recording = file.scan?.recording;
   return {
     ...file,
+    // A scan begins with this request, whereas GET / may fail on an empty store.
+    setup: file.setup.length === 0 && Array.isArray(recording) ? recording.slice(0, 1) : file.setup,
     stubs: isEmpty ? ['placeholder'] : file.stubs,
     actions: [{ get: '/', times: 2 }],
     retry: { attempts: 1, statuses: [] },

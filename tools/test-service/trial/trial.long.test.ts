@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -51,6 +51,33 @@ web.HTTPServer(("127.0.0.1", int(os.environ["PORT"])), web.BaseHTTPRequestHandle
     depth: 'quick',
   });
   expect(existsSync(join(directory, 'shop.store'))).toBe(false);
+});
+
+test('the draft gets the documented settings that an error names, and a folder of migrations', async () => {
+  const server = `const missing = ['algorithm', 'signing_key'].filter((name) => !process.env[name.toUpperCase()]);
+    if (missing.length > 0) { console.error('cannot open the port without', missing); process.exit(1); }
+    ${listen()}`;
+  const directory = projectOf({
+    'package.json': '{"dependencies":{"pg":"8"}}',
+    'server.cjs': server,
+    'README.md': 'ALGORITHM = HS256\nSIGNING_KEY=published\nPORT=80\nUNUSED=1',
+  });
+  const migrations = {
+    '9_items.up.sql': 'create table items (n int)',
+    '9_items.down.sql': 'drop table items',
+    '10_price.up.sql': 'alter table items add price int',
+  };
+  mkdirSync(join(directory, 'db'));
+  for (const [name, sql] of Object.entries(migrations)) writeFileSync(join(directory, 'db', name), sql);
+  const { trial, file } = await tryIn(directory);
+  expect([trial.ready, file]).toMatchObject([true, { postgres: 'db/' }]);
+  expect(file).toHaveProperty('env', { ALGORITHM: 'HS256', SIGNING_KEY: expect.stringContaining('placeholder') });
+});
+
+test('the first request of a recording replaces GET /', async () => {
+  const server = listen().replace('200', "_.method === 'GET' ? 500 : 200");
+  const document = { redis: true, scan: { recording: [{ post: '/items' }] } };
+  expect((await tryIn(projectWith(document, { 'service.cjs': server }))).trial.ready).toBe(true);
 });
 
 test.each([

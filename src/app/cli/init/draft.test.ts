@@ -29,6 +29,11 @@ const draftOf = (files: Files) => serviceFileSchema.parse(parse(draftTestFile(ne
 test.each<[string, Files, object]>([
   ['Express', { ...NODE, 'db/schema.sql': '' }, { service: 'node app.js', postgres: 'db/schema.sql', depth: 'quick' }],
   [
+    'a watched command',
+    { 'package.json': '{"scripts":{"watch":"nodemon -e ts --exec ts-node src/api.ts"}}' },
+    { service: 'npx --no -- ts-node src/api.ts' },
+  ],
+  [
     'FastAPI',
     {
       'pyproject.toml': 'dependencies = ["fastapi", "stripe"] # not redis',

@@ -30,6 +30,7 @@ export function guessServices(project: Project): Guess[] {
     php,
     [project.has('src/main.rs') && 'Cargo.toml', 'cargo run --offline'],
     ...scripts.map((name): Rule => ['package.json', scriptCommand(project, name)]),
+    ...Object.values(project.scripts).map(watchedRule),
     procfileRule(project, 'web'),
     [entry, `node ${entry}`],
     [script, `${pythonOf(project)} ${script}`],
@@ -57,6 +58,11 @@ export function guessMigrations(project: Project): Guess[] {
     // Spring Boot loads its schema file at startup.
     [!project.dependsOn(/spring-boot/) && schema, schema ?? ''],
   ]);
+}
+
+/** The folders with numbered SQL files. A draft names none, because many services apply them at startup. */
+export function guessMigrationFolders({ files }: Project): string[] {
+  return [...new Set(files.flatMap((path) => /^(\S+\/)V?\d[^/]*\.sql$/.exec(path)?.[1] ?? []))];
 }
 
 /** Returns the workers by name. A worker that the project declares replaces those of its libraries. */
@@ -142,6 +148,12 @@ function pythonOf(project: Project): string {
 function scriptCommand({ scripts }: Project, name = ''): string {
   const [, file] = /^node(?:mon)? ([\w./-]+\.[cm]?js)$/.exec(scripts[name] ?? '') ?? [];
   return file === undefined || `pre${name}` in scripts ? `npm run ${name}` : `node ${file}`;
+}
+
+/** The command that a file watcher restarts is usually the development server, whatever its script is called. */
+function watchedRule(script: string): Rule {
+  const [, , command] = /^nodemon .*(?:--exec|-x) (["']?)([\w ./-]+)\1$/.exec(script) ?? [];
+  return [command && 'package.json', `npx --no -- ${command}`];
 }
 
 function procfileRule(project: Project, type: string): Rule {

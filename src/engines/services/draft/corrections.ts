@@ -2,13 +2,13 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Guess, Project, StoreKind } from '../../../kernel/project.ts';
 import type { Escape } from '../../../kernel/testbed.ts';
-import { guessMigrations, guessServices } from './commands.ts';
-import { guessVariables, PLACEHOLDER_SECRET, RESERVED_STUBS, settingNames } from './environment.ts';
+import { guessMigrationFolders, guessMigrations, guessServices } from './commands.ts';
+import { guessVariables, RESERVED_STUBS, settingNames } from './environment.ts';
+import { missingSettings } from './missing-settings.ts';
 import { STAGES, type Trial } from './trial.ts';
 
 const SMTP_PORTS = [25, 465, 587, 1025, 2465, 2525];
 const HTTP_PORTS = [80, 443];
-const SECRET_VARIABLE = /\b[A-Z][A-Z\d_]*_(?:SECRET|KEY|TOKEN|SALT)\b/g;
 const MIGRATION_SWITCH = /(?:RUN|AUTO)_?MIGRAT(?:E|IONS?)$/;
 const ALTERNATIVES_MAX = 3;
 
@@ -43,7 +43,7 @@ export function correctionsOf(file: Fields, trial: Trial, project: Project): Cor
     ),
     ...forDatabaseFile(file, trial, project),
     ...forPorts(file, trial),
-    ...forSecrets(file, trial, project),
+    ...forMissingSettings(subject),
     ...(trial.stage === 'request' ? forSetting(/ALLOWED_HOSTS$/, '127.0.0.1', 'it rejected the request', subject) : []),
     ...(trial.tables === 0 && trial.stores.length > 0
       ? forSetting(MIGRATION_SWITCH, 'true', 'it found no table', subject)
@@ -127,15 +127,15 @@ function forPorts(file: Fields, { stage, ports }: Trial): Correction[] {
     : [{ reason: `it listened on port ${first}`, edits: [[['port'], port]] }];
 }
 
-function forSecrets(file: Fields, { problem }: Trial, project: Project): Correction[] {
-  const known = { ...project.localVariables(), ...fieldsOf(file.env) };
-  const names = [...new Set(problem?.output.match(SECRET_VARIABLE))].filter((name) => !(name in known));
-  if (names.length === 0) return [];
+function forMissingSettings({ file, trial, project }: Subject): Correction[] {
+  const namedBy = ({ problem }: Trial): Map<string, string> => missingSettings(problem?.output ?? '', project);
+  const settings = [...namedBy(trial)].filter(([name]) => !(name in fieldsOf(file.env)));
+  if (settings.length === 0) return [];
   return [
     {
-      reason: `its error named ${names.join(', ')}`,
-      edits: names.map((name) => [['env', name], PLACEHOLDER_SECRET]),
-      isConfirmedBy: (next) => !names.some((name) => next.problem?.output.includes(name)),
+      reason: `its error named ${settings.map(([name]) => name).join(', ')}`,
+      edits: settings.map(([name, value]) => [['env', name], value]),
+      isConfirmedBy: (next) => settings.some(([name]) => !namedBy(next).has(name)),
     },
   ];
 }
@@ -150,17 +150,19 @@ function forSetting(pattern: RegExp, value: string, reason: string, { file, tria
   return edits.length === 0 ? [] : [{ reason, edits, isConfirmedBy }];
 }
 
-/** Some services create their tables themselves, so the last alternative is no migration. */
+/** Some services create their tables themselves, so no migration is tried before a folder of SQL files. */
 function otherMigrations(file: Fields, trial: Trial, project: Project): Correction[] {
   const kind = databaseOf(file, project);
   if (kind === undefined || trial.tables > 0) return [];
   if (trial.stage === 'startup' && !trial.stores.includes(kind.name)) return [];
   const current = migrationOf(file, kind);
   const guesses = guessMigrations(project);
-  if (!guesses.some(({ value }) => value === current)) return [];
+  if (current !== undefined && !guesses.some(({ value }) => value === current)) return [];
+  const commands = current === undefined ? [] : [...alternativesTo(current, guesses), undefined];
+  const outcome = trial.stage === 'migration' ? 'failed' : 'created no table';
   const hasPath = fieldsOf(file[kind.name]).path !== undefined;
-  return [...alternativesTo(current, guesses), undefined].map((value) => ({
-    reason: `${JSON.stringify(current)} ${trial.stage === 'migration' ? 'failed' : 'created no table'}`,
+  return [...commands, ...guessMigrationFolders(project).slice(0, ALTERNATIVES_MAX)].map((value) => ({
+    reason: current === undefined ? 'it found no table' : `${JSON.stringify(current)} ${outcome}`,
     edits: [hasPath ? [[kind.name, 'schema'], value] : [[kind.name], value ?? true]],
     isAlternative: true,
     isConfirmedBy: (next) => next.tables > 0,

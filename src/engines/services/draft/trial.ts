@@ -90,7 +90,7 @@ export function problemOf(error: unknown): Problem {
 async function probe(supervisor: Supervisor): Promise<Pick<Trial, 'problem' | 'response'>> {
   const { plan, testbed } = supervisor;
   let session = await runSetup(supervisor);
-  if (plan.setup.length > 0) return { response: 'the setup succeeded' };
+  if (plan.setup.length > 0) return { response: 'the first requests succeeded' };
   const { actor, requests } = itemAt(plan.actions, 0);
   const [request] = requests;
   invariant(request !== undefined && 'method' in request, 'the action of a trial is an HTTP request');
@@ -109,7 +109,7 @@ async function probe(supervisor: Supervisor): Promise<Pick<Trial, 'problem' | 'r
     const body = response && readableBody(response).replaceAll(/\s+/g, ' ').slice(0, BODY_LENGTH_MAX);
     const remedy = testbed.demandsTls()
       ? `It demands TLS: ${TLS_REMEDY}.`
-      : 'Fix the error in its output. If only this path fails, name another, as in setup: [{ get: /health }].';
+      : 'Fix the error in its output. If only this request fails, name another, as in setup: [{ get: /health }] or [{ post: /items }].';
     const output = [body, logOf(testbed, scheduler.processOf(actor, undefined))].filter(Boolean).join('\n');
     return { problem: { cause: result, output, remedy } };
   }
@@ -166,7 +166,7 @@ function storeProblem({ testbed }: ServicePlan, { stores, tables, databaseFiles 
   const files = databaseFiles.length > 0 ? ` It opened the SQLite file ${formatList(databaseFiles)}.` : '';
   const select = `Under env, set the variable with which it selects ${name}; the address is in ${database.urlVariable}.${files}`;
   if (database.schema !== undefined) return problem(`the migration succeeded, but created no table in ${name}`, select);
-  const migrate = `Name the command or .sql file that creates its tables, as in ${name}: ${database.path ? `{ path: ${database.path}, schema: COMMAND }` : 'COMMAND'}.`;
+  const migrate = `Name the command, .sql file or folder/ of .sql files that creates its tables, as in ${name}: ${database.path ? `{ path: ${database.path}, schema: COMMAND }` : 'COMMAND'}.`;
   return stores.includes(name) || database.path !== undefined
     ? problem(`the ${name} database has no table`, migrate)
     : problem(

@@ -107,7 +107,7 @@ function remedyForExit(isSuccess: boolean, testbed: Testbed, actor: string): str
       'List every port that is fixed in the source under port, the one that serves HTTP first.'
     );
   return isSuccess
-    ? 'It must keep running. A command that ends belongs under actions, as { run: COMMAND }.'
+    ? 'It must keep running. If its output has an error, correct the command or env. A command that ends belongs under actions, as { run: COMMAND }.'
     : 'Fix the error in its output. A missing setting belongs under env, as in env: { NAME: value }.';
 }
 

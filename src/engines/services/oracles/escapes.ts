@@ -54,7 +54,7 @@ function explain({
       return {
         code: 'isolation/shared_file',
         missing: `${process} wrote the file ${target}, which ${peer} used too, and the test does not schedule file accesses`,
-        remedy: `${keepInStore(target)}. Only if it is disposable and affects no check, add \`${allowance}\``,
+        remedy: `${keepInStore(target)}. Only if it is disposable and affects no check, add \`${allowance}\`, with * for a generated name`,
       };
     case 'actor-call':
       return {

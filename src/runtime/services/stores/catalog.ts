@@ -18,7 +18,7 @@ interface StoreDefinition extends StoreTraits {
 
 const DEFINITIONS = {
   postgres: {
-    description: 'A .sql file, a migration command, or true for an empty database.',
+    description: 'A .sql file, a folder/ of them, a migration command, or true for an empty database.',
     urlVariable: 'DATABASE_URL',
     address: { pattern: /postgres|pgsql|:5432$/i, port: 5432, prefix: 'PG' },
     isSql: true,

@@ -1,4 +1,5 @@
 /** Runs the migration of a test, and decides whether other testbeds and later runs may reuse its result. */
+import { schemaFiles } from '../schema-files.ts';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
@@ -33,7 +34,7 @@ export function migrationKey(launcher: Launcher, stores: readonly Store[]): stri
   const hash = createHash('sha256').update(canonicalJson([IMAGE_FORMAT, stores.map(({ version }) => version)]));
   for (const schema of schemasOf(launcher)) {
     if ('file' in schema) {
-      const bytes = readSchema(resolve(directory, schema.file));
+      const bytes = Buffer.concat(schemaFiles(directory, schema.file).map((file) => readSchema(resolve(directory, file))));
       if (schema.file.endsWith('toc.dat') || OUTSIDE_INPUT.test(bytes.toString('latin1'))) return undefined;
       hash.update(directory).update(bytes);
       continue;
@@ -79,7 +80,7 @@ async function applySchema(
   isTraced: boolean,
 ): Promise<Inputs | undefined> {
   if ('file' in schema) {
-    await database?.loadSchema(schema.file);
+    for (const file of schemaFiles(launcher.spec.directory, schema.file)) await database?.loadSchema(file);
     return launcher.isolation.recorded().length > 0 ? undefined : [];
   }
   const spec = launcher.userProcess(schema.command, variables);
@@ -87,7 +88,7 @@ async function applySchema(
   const onFile: FileTrace['onFile'] = (path, ...access) => {
     if (!launcher.isolation.files.isStoreFile(path)) trace.onFile(path, ...access);
   };
-  const remedy = `It must set up the empty database at ${schema.urlVariable}, without TLS; env maps other variable names.`;
+  const remedy = `It must set up the empty database at ${schema.urlVariable}, without TLS; env maps other variable names, and sets missing ones.`;
   await launcher.prepare('The migration', isTraced ? { ...spec, onFile } : spec, remedy);
   if (!isTraced || launcher.isolation.recorded().length > 0) return undefined;
   const files = trace.finish(spec.env.TMPDIR ?? '');
