@@ -173,7 +173,7 @@ function reportTrials(
   const failure = isStopped
     ? {
         cause: 'the trial was stopped',
-        output: '',
+        output: problem?.output ?? '',
         remedy: 'Repeat the call, which continues with the corrected file.',
       }
     : problem;
