@@ -1,5 +1,5 @@
 /** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
-import { schemaFiles } from './schema-files.ts';
+
 import { chmodSync, copyFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -16,6 +16,7 @@ import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts
 import { readProc } from './host/proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
 import { Recorder } from './recorder.ts';
+import { schemaFiles } from './schema-files.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
 import type { SharedMigrations } from './stores/store-sets.ts';

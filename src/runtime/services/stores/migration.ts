@@ -1,5 +1,5 @@
 /** Runs the migration of a test, and decides whether other testbeds and later runs may reuse its result. */
-import { schemaFiles } from '../schema-files.ts';
+
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
@@ -8,6 +8,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { StoreSpec } from '../../../kernel/testbed.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
+import { schemaFiles } from '../schema-files.ts';
 import { FileTrace, type Inputs, LOG } from './migration-inputs.ts';
 import { type Database, readSchema, type Store } from './store.ts';
 
@@ -34,7 +35,9 @@ export function migrationKey(launcher: Launcher, stores: readonly Store[]): stri
   const hash = createHash('sha256').update(canonicalJson([IMAGE_FORMAT, stores.map(({ version }) => version)]));
   for (const schema of schemasOf(launcher)) {
     if ('file' in schema) {
-      const bytes = Buffer.concat(schemaFiles(directory, schema.file).map((file) => readSchema(resolve(directory, file))));
+      const bytes = Buffer.concat(
+        schemaFiles(directory, schema.file).map((file) => readSchema(resolve(directory, file))),
+      );
       if (schema.file.endsWith('toc.dat') || OUTSIDE_INPUT.test(bytes.toString('latin1'))) return undefined;
       hash.update(directory).update(bytes);
       continue;

@@ -141,8 +141,8 @@ export class MongoProtocol implements Protocol<Command> {
     const cursor = waitingCursorOf(body);
     if (cursor !== undefined) {
       context.onUnsupported(`${cursor}, which is not scheduled`, true);
-      // The server opens no cursor, so none outlives this run.
-      return { ...command, ...failureOf(message), injected: ERRORS.cursor };
+      // The client never learns the cursor, so it cannot wait on it in a later run.
+      return { ...command, injected: { ...ERRORS.cursor, cursor: undefined } };
     }
     return statement ? { ...command, failing: { ...command, ...failureOf(message) } } : command;
   }
