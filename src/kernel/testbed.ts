@@ -283,6 +283,8 @@ export interface Escape {
   readonly process: string;
   /** An address, a host name or a path. For `unsupported`, a clause. */
   readonly target: string;
+  /** For `unsupported`, the reason code. */
+  readonly code?: ReasonCode;
   /** The actor that was called, or that used the file too. */
   readonly peer?: string | undefined;
   /** The variable or `.env` line that holds the address. */
@@ -312,8 +314,8 @@ export class Unsupported extends Inconclusive {
   readonly missing: string;
   readonly remedy: string;
 
-  constructor(missing: string, remedy: string) {
-    super('service/unsupported', `${missing}: ${remedy}.`);
+  constructor(missing: string, remedy: string, code: ReasonCode = 'service/unsupported') {
+    super(code, `${missing}: ${remedy}.`);
     this.missing = missing;
     this.remedy = remedy;
   }

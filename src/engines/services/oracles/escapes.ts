@@ -36,6 +36,7 @@ function explain({
   replacement,
   allowance,
   remedy = '',
+  code = 'service/unsupported',
 }: Escape): Omit<CodedRequirement, 'isMet'> {
   switch (kind) {
     case 'connection':
@@ -63,7 +64,7 @@ function explain({
         remedy: `list ${peer} under services with its port, replace it with a stub, or add \`${allowance}\` to leave these calls untested`,
       };
     case 'unsupported':
-      return { code: 'service/unsupported', missing: target, remedy };
+      return { code, missing: target, remedy };
     case 'uninspectable':
       return {
         code: 'isolation/uninspectable',

@@ -52,6 +52,7 @@ export class TlsTerminator {
     return new Unsupported(
       `${rejected.actor} closed its TLS connection to the stub ${rejected.stub} without a request, as a client does that pins its certificate or requires HTTP/2`,
       "make it trust the file in SSL_CERT_FILE and accept HTTP/1.1, or give it the stub's URL with env",
+      'service/tls',
     );
   }
 }

@@ -17,10 +17,10 @@ export class Obstacles {
     this.network = network;
   }
 
-  onUnsupported({ message, missing, remedy }: Unsupported): void {
-    if (!this.isScoped) this.activity.abort('service/unsupported', message);
+  onUnsupported({ code, message, missing, remedy }: Unsupported): void {
+    if (!this.isScoped) this.activity.abort(code, message);
     else if (!this.unsupported.has(missing))
-      this.unsupported.set(missing, { kind: 'unsupported', process: '', target: missing, remedy });
+      this.unsupported.set(missing, { kind: 'unsupported', code, process: '', target: missing, remedy });
   }
 
   onStarted(): void {
