@@ -1,4 +1,5 @@
 /** Removes the parts of statements and data that differ between two runs of one schedule. */
+import { memoizeByText } from '../../kernel/text-cache.ts';
 
 const WORD = /[\w-]+/g;
 const TIME = /\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|\b\d{9,}(?:\.\d+)?/g;
@@ -6,19 +7,19 @@ const TIME = /\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|\b\d{9,}(?:\.\d+)?/g;
 const TOKEN = /[\w-]{16,}(?::\d+)?/g;
 
 /** Masks numbers and identifiers, but not short words such as `v1`. */
-export function maskValues(text: string): string {
-  return text.replace(WORD, (word) =>
+export const maskValues = memoizeByText((text): string =>
+  text.replace(WORD, (word) =>
     /^\d+$/.test(word) || (word.length > 3 && /\d/.test(word)) || isRandom(word) ? '?' : word,
-  );
-}
+  ),
+);
 
 export function maskTimes(text: string): string {
   return text.replace(TIME, '?');
 }
 
-export function maskTimesAndTokens(text: string): string {
-  return maskTimes(text.replace(TOKEN, (word) => (/\d/.test(word) || isRandom(word) ? '?' : word)));
-}
+export const maskTimesAndTokens = memoizeByText((text): string =>
+  maskTimes(text.replace(TOKEN, (word) => (/\d/.test(word) || isRandom(word) ? '?' : word))),
+);
 
 /** A random id can lack digits, but has more capitals than a camel-cased name. */
 function isRandom(word: string): boolean {

@@ -46,7 +46,7 @@ export class Completion {
   private lastStubTimerMs = -Infinity;
   private postponements = 0;
   /** The lasting data and outside calls of a test without checks, apart from times and random tokens. */
-  private state: { readonly text: string; readonly sinceMs: number } | undefined;
+  private state: { readonly data: unknown; readonly sinceMs: number } | undefined;
 
   /** A passing run ends after a quiet period of at least `horizonMs`. */
   constructor(scheduler: Scheduler, restarts: Restarts, hasFault: boolean, horizonMs: number) {
@@ -130,8 +130,10 @@ export class Completion {
     this.finalData = await readStoredData(testbed);
     const { tables, entries } = this.finalData;
     const calls = testbed.calls().filter(({ method }) => method !== 'GET');
-    const text = maskTimesAndTokens(JSON.stringify([tables, entries.filter(({ expires }) => !expires), calls.length]));
-    if (text !== this.state?.text) this.state = { text, sinceMs: this.scheduler.nowMs };
+    const data = [tables, entries.filter(({ expires }) => !expires), calls.length];
+    const textOf = (each: unknown): string => maskTimesAndTokens(JSON.stringify(each));
+    if (this.state === undefined || textOf(data) !== textOf(this.state.data))
+      this.state = { data, sinceMs: this.scheduler.nowMs };
   }
 
   /** A failed `finally` check is a violation only if no more work can follow. */

@@ -2,6 +2,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import { memoizeByText } from '../../../kernel/text-cache.ts';
 import { ChangeRecorder } from '../oracles/data-changes.ts';
 import type { StoredData } from '../oracles/outcome.ts';
 import { outcomeOf } from '../oracles/read-outcome.ts';
@@ -36,6 +37,8 @@ const SHARED_SLEEP_MS_MAX = 100;
 const STARTUP = { stepMs: 20, stepsMax: 100 };
 /** The events in which to look for the renewal of a lease. */
 const RECENT_EVENTS = 200;
+
+const fingerprintOf = memoizeByText(fingerprint);
 
 export interface RunOptions {
   /** A passing run ends after a quiet period of at least this length. */
@@ -314,7 +317,7 @@ export class Execution {
   }
 
   private positionOf(point: Arrival): string {
-    return fingerprint(this.scheduler.progress.positionOf(point, point.task));
+    return fingerprintOf(this.scheduler.progress.positionOf(point, point.task));
   }
 
   private matchesOf(deviation: Deviation): number {

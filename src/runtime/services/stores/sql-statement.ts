@@ -1,5 +1,6 @@
 /** Classifies the SQL of a round trip. SQL that no rule recognizes is held, which costs schedules but hides no bug. */
 import type { Statement } from '../../../kernel/testbed.ts';
+import { TextCache } from '../../../kernel/text-cache.ts';
 import type { Request } from '../proxy/protocol.ts';
 import { type Access, joinAccess, NO_ACCESS } from '../proxy/statements.ts';
 
@@ -37,8 +38,7 @@ export const UNKNOWN: Analysis = { effect: 'possible', mayModifyRows: true };
 export const ADVISORY_LOCKS = 'advisory locks';
 
 const NO_EFFECT: Analysis = { ...NO_ACCESS, effect: 'none', mayModifyRows: false };
-const CACHE_SIZE_MAX = 2_000;
-/** Longer SQL is bulk data, which is neither parsed nor cached. */
+/** Longer SQL is bulk data, which is not parsed. */
 export const SQL_LENGTH_MAX = 50_000;
 const LITERAL_OR_COMMENT = /'[^']*'(?:'[^']*')*|--.*|\/\*[\s\S]*?\*\//g;
 const SESSION_COMMAND =
@@ -56,8 +56,8 @@ export const DML = /^[( ]*(?:select|insert|update|delete|merge|replace|with)\b/i
 /** The connections of one store share a classifier, which memoizes by SQL text and parses once per template. */
 export class SqlClassifier {
   private readonly analyze: (sql: string) => Analysis;
-  private readonly byText = new Map<string, Classification>();
-  private readonly byTemplate = new Map<string, Analysis>();
+  private readonly byText = new TextCache<Classification>();
+  private readonly byTemplate = new TextCache<Analysis>();
 
   /** `analyze` may throw on SQL that it cannot parse. */
   constructor(analyze: (sql: string) => Analysis) {
@@ -66,7 +66,7 @@ export class SqlClassifier {
 
   /** SQL that only concerns its own session, such as what drivers send on a new connection, gets no statement. */
   request(bytes: Buffer, executions: readonly Execution[], expectsReply = true): SqlRequest {
-    const parts = executions.map(({ sql }) => memoize(this.byText, sql, () => this.classify(sql)));
+    const parts = executions.map(({ sql }) => this.byText.get(sql, () => this.classify(sql)));
     const text = executions
       .map(
         ({ values }, index) =>
@@ -104,7 +104,7 @@ export class SqlClassifier {
   }
 
   isHeld(sql: string): boolean {
-    return memoize(this.byText, sql, () => this.classify(sql)).held.length > 0;
+    return this.byText.get(sql, () => this.classify(sql)).held.length > 0;
   }
 
   private classify(sql: string): Classification {
@@ -117,7 +117,7 @@ export class SqlClassifier {
     const template = sql.includes("\\'") ? sql : masked.replaceAll(/\b\d+\b/g, '?');
     const analysis = held.every((each) => COMMIT.test(each) || ROLLBACK.test(each))
       ? NO_EFFECT
-      : memoize(this.byTemplate, template, () => this.tryAnalyze(sql));
+      : this.byTemplate.get(template, () => this.tryAnalyze(sql));
     return { ...analysis, commands, held, text: collapse(sql) };
   }
 
@@ -144,12 +144,5 @@ export function walkTree<Node>(tree: unknown, visit: (node: Node, field: string)
 }
 
 export function collapse(sql: string): string {
-  return sql.replaceAll(/\s+/g, ' ').trim();
-}
-
-function memoize<Value>(cache: Map<string, Value>, key: string, compute: () => Value): Value {
-  const value = cache.get(key) ?? compute();
-  if (cache.size >= CACHE_SIZE_MAX) cache.clear();
-  if (key.length <= SQL_LENGTH_MAX) cache.set(key, value);
-  return value;
+  return sql.replaceAll(/\s{2,}|[^\S ]/g, ' ').trim();
 }
