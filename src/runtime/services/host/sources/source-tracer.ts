@@ -32,7 +32,7 @@ export class SourceTracer {
     this.launcher = launcher;
   }
 
-  /** The Node.js hook stops when its log is gone. */
+  /** A hook stops when its log is gone. */
   setOn(isOn: boolean): void {
     this.isOn = isOn;
     if (isOn) return;

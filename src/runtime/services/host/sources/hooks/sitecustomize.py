@@ -16,6 +16,8 @@ STANDARD_LIBRARY = re.compile(r"<|%s/(?!(site|dist)-packages/)" % re.escape(os.p
 CO_COROUTINE = 0x80
 CO_RESUMABLE = 0x20 | CO_COROUTINE | 0x200
 
+is_tracing = LOG is not None
+
 
 def text(value):
     return value.decode(errors="replace") if isinstance(value, bytes) else str(value)
@@ -108,17 +110,25 @@ def replace_in_c_type(owner, name, wrapper):
 def observe(method, describe):
     @functools.wraps(method)
     def wrapper(*args, **kwargs):
-        try:
-            location = locate()
-            lines = [json.dumps({"call": call, **location}) + "\n" for call in describe(*args, **kwargs)]
-            # Forking servers close inherited descriptors, so the file does not stay open.
-            with open(LOG, "ab", buffering=0) as log:
-                log.write("".join(lines).encode())
-        except Exception:
-            pass  # An unknown version of a driver costs a location, and must not affect the application.
+        global is_tracing
+        # The processes of a confirmation go on to run other schedules, for which quorate removes the log.
+        is_tracing = is_tracing and os.path.exists(LOG)
+        if is_tracing:
+            log_call(describe, args, kwargs)
         return method(*args, **kwargs)
 
     return wrapper
+
+
+def log_call(describe, args, kwargs):
+    try:
+        location = locate()
+        lines = [json.dumps({"call": call, **location}) + "\n" for call in describe(*args, **kwargs)]
+        # Forking servers close inherited descriptors, so the file does not stay open.
+        with open(LOG, "ab", buffering=0) as log:
+            log.write("".join(lines).encode())
+    except Exception:
+        pass  # An unknown version of a driver costs a location, and must not affect the application.
 
 
 def locate():
