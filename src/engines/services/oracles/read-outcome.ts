@@ -52,7 +52,9 @@ export function outcomeOf(
 
 export function deltaOf(before: StoredData, after: StoredData): Delta {
   const rowsOf = ({ tables }: StoredData, side: 'rows' | 'removed'): Item[] =>
-    Object.entries(tables).flatMap(([source, table]) => table[side].map((row) => ({ source, resource: source, row })));
+    Object.entries(tables)
+      .filter(([source]) => before.tables[source] !== after.tables[source])
+      .flatMap(([source, table]) => table[side].map((row) => ({ source, resource: source, row })));
   const sideOf = (data: StoredData, other: StoredData): Item[] => [
     ...rowsOf(data, 'rows'),
     ...data.entries.flatMap(itemsOf),

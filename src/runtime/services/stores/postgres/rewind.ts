@@ -181,6 +181,16 @@ export class Rewinder {
     return beforeSnapshot && recent && [...new Set([...(beforeSnapshot.get(file) ?? []), ...(recent.get(file) ?? [])])];
   }
 
+  /** Identifies the content of each original file that is unchanged since the snapshot. */
+  unchangedFiles(): Map<string, string> {
+    const { recent } = this;
+    const files = new Map<string, string>();
+    if (recent === undefined || this.hasCatalogChanges) return files;
+    for (const { file, saved, isUnlogged } of this.relations.values())
+      if (!isUnlogged && !recent.has(file)) files.set(file, saved);
+    return files;
+  }
+
   private async prepareRelations(): Promise<Omit<Relation, 'saved'>[]> {
     const all: Omit<Relation, 'saved'>[] = [];
     for (const { name: database } of await this.cluster.databases()) {

@@ -29,6 +29,8 @@ export class TableReader {
   private readonly cluster: Cluster;
   private readonly rewinder: Rewinder;
   private readonly migrated: Schema;
+  /** Memoizes the changes that the setup made, because a schedule writes only a few of those tables. */
+  private readonly atSnapshot = new WeakMap<Located, { readonly content: string; readonly changes: TableChanges }>();
   private described: { readonly version: number; readonly schema: Schema } | undefined;
 
   constructor(cluster: Cluster, rewinder: Rewinder, migrated: Schema) {
@@ -53,16 +55,30 @@ export class TableReader {
   /** The changes of a partitioned table are listed under its partitions. */
   async changes(): Promise<Record<string, TableChanges>> {
     const current = await this.schema();
+    const unchanged = this.rewinder.unchangedFiles();
     const tables: [string, TableChanges][] = [];
-    for (const [label, { traits, file, isUnlogged }] of new Map([...this.migrated, ...current])) {
-      const [before, after] = [this.migrated.get(label), current.get(label)];
-      const isTracked = after !== undefined && !isUnlogged && (before?.file ?? file) === file;
-      const blocks = isTracked ? this.rewinder.changedBlocks(file) : undefined;
-      const [old, now] = [await this.readVersions(before, blocks), await this.readVersions(after, blocks)];
-      for (const version of old.keys()) if (now.delete(version)) old.delete(version);
-      tables.push([label, { ...traits, ...rowDifference([...old.values()], [...now.values()]) }]);
+    for (const [label, table] of new Map([...this.migrated, ...current])) {
+      const [content, known] = [unchanged.get(table.file), this.atSnapshot.get(table)];
+      const changes =
+        known !== undefined && known.content === content
+          ? known.changes
+          : await this.readChanges(table, this.migrated.get(label), current.get(label));
+      if (content !== undefined) this.atSnapshot.set(table, { content, changes });
+      tables.push([label, changes]);
     }
     return Object.fromEntries(tables);
+  }
+
+  private async readChanges(
+    { traits, file, isUnlogged }: Located,
+    before: Located | undefined,
+    after: Located | undefined,
+  ): Promise<TableChanges> {
+    const isTracked = after !== undefined && !isUnlogged && (before?.file ?? file) === file;
+    const blocks = isTracked ? this.rewinder.changedBlocks(file) : undefined;
+    const [old, now] = [await this.readVersions(before, blocks), await this.readVersions(after, blocks)];
+    for (const version of old.keys()) if (now.delete(version)) old.delete(version);
+    return { ...traits, ...rowDifference([...old.values()], [...now.values()]) };
   }
 
   private async schema(): Promise<Schema> {
