@@ -5,12 +5,14 @@ import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import { sendSignal } from '../../processes/servers/process-tree.ts';
 import { sleepSync } from './proc-files.ts';
-import { ThreadMonitor } from './thread-monitor.ts';
+import { type Owners, ThreadMonitor } from './thread-monitor.ts';
 
 const POLL_MS_MAX = 10;
 /** Most steps end sooner than a timer of the event loop can fire. These waits block it, so they are short and few. */
 const FIRST_POLLS_MS = [0.02, 0.04, 0.08, 0.1, 0.15, 0.2];
 const SCANS_PER_STALL = 20;
+/** Each consecutive write that got a reply extends the wait for the next reply by this much. */
+const WAIT_MS_PER_REPLY = 0.25;
 
 export class Activity {
   readonly monitor = new ThreadMonitor();
@@ -18,9 +20,12 @@ export class Activity {
   readonly incomplete = new Set<object>();
   readonly timeoutMs: number;
   /** Called repeatedly while one of these owners stays busy. */
-  onStall: ((owners: ReadonlySet<string>) => void) | undefined;
+  onStall: ((owners: Owners) => void) | undefined;
   private readonly sockets = new Map<Socket, { readonly peer: string; bytesWritten: number }>();
-  private readonly woken = new Set<string>();
+  /** The owners that may have been woken, each with its socket if that was the only cause. */
+  private readonly woken = new Map<string, Socket | undefined>();
+  /** The writes since the last one that left its receiver idle and silent. */
+  private answeredWrites = 0;
   private events = 0;
   private wake: (() => void) | undefined;
   private isClosed = false;
@@ -32,8 +37,8 @@ export class Activity {
   }
 
   /** Records that the processes of an actor or store may have been woken. */
-  notify(owner: string): void {
-    this.woken.add(owner);
+  notify(owner: string, cause?: Socket): void {
+    this.woken.set(owner, this.woken.has(owner) && this.woken.get(owner) !== cause ? undefined : cause);
     this.events += 1;
     this.wake?.();
   }
@@ -41,10 +46,15 @@ export class Activity {
   /** Counts the socket's traffic as activity of its peer, and closes it with the testbed. */
   watch(socket: Socket, peer: string): Socket {
     this.sockets.set(socket, { peer, bytesWritten: 0 });
-    for (const event of ['connect', 'data', 'drain', 'end', 'error', 'close'])
-      socket.on(event, () => this.notify(peer));
+    for (const event of ['connect', 'drain', 'end', 'error', 'close']) socket.on(event, () => this.notify(peer));
+    socket.on('data', () => this.notify(peer, socket));
     this.notify(peer);
     return socket.setNoDelay().on('close', () => this.sockets.delete(socket));
+  }
+
+  /** Records that the traffic on this socket has left its peer no work, so that `idle` need not scan the peer for it. */
+  dismiss(socket: object): void {
+    for (const [owner, cause] of this.woken) if (cause === socket) this.woken.delete(owner);
   }
 
   /** The testbed becomes idle only after this work of quorate itself, and `idle` throws its error. */
@@ -69,23 +79,32 @@ export class Activity {
   async idle(woken: readonly string[] = []): Promise<void> {
     for (const owner of woken) this.notify(owner);
     const startMs = performance.now();
-    for (let scans = 1; ; scans++) {
+    let eventsAtWrite: number | undefined;
+    for (let [scans, polls] = [1, 0]; ; scans++) {
       this.throwIfClosed();
       if (this.failure !== undefined) throw this.failure;
       if (scans % SCANS_PER_STALL === 0) this.onStall?.(this.woken);
-      this.noticeWrites();
-      const { events } = this;
-      const isStillIdle = this.incomplete.size === 0 ? this.monitor.scan(this.woken) : undefined;
       const waitedMs = performance.now() - startMs;
-      if (isStillIdle === undefined)
-        await this.nextEvent(FIRST_POLLS_MS[scans - 1] ?? Math.min(POLL_MS_MAX, 1 + waitedMs / 20));
-      else {
+      let replyWaitMs = 0;
+      if (this.noticeWrites()) {
+        eventsAtWrite = this.events;
+        // A scan would only take CPU time from a process that is about to reply.
+        replyWaitMs = Math.floor(Math.min(POLL_MS_MAX, WAIT_MS_PER_REPLY * this.answeredWrites++));
+      }
+      const { events } = this;
+      const isStillIdle = replyWaitMs === 0 && this.incomplete.size === 0 ? this.monitor.scan(this.woken) : undefined;
+      if (isStillIdle === undefined) {
+        const shortPollMs = replyWaitMs === 0 ? FIRST_POLLS_MS[polls++] : undefined;
+        await this.nextEvent(shortPollMs ?? Math.max(replyWaitMs, Math.min(POLL_MS_MAX, 1 + waitedMs / 5)));
+      } else {
         // Only the second callback is certain to follow a poll of the sockets.
         await setImmediate();
         await setImmediate();
         this.throwIfClosed();
-        this.noticeWrites();
-        if (events === this.events && isStillIdle()) return this.woken.clear();
+        if (events === this.events && !this.noticeWrites() && isStillIdle()) {
+          if (events === eventsAtWrite) this.answeredWrites = 0;
+          return this.woken.clear();
+        }
       }
       if (waitedMs > this.timeoutMs && this.failure === undefined) {
         throw new Inconclusive(
@@ -125,11 +144,15 @@ export class Activity {
     this.monitor.close();
   }
 
-  private noticeWrites(): void {
-    for (const [{ bytesWritten }, seen] of this.sockets) {
-      if (bytesWritten !== seen.bytesWritten) this.notify(seen.peer);
+  /** Returns whether quorate has written to a socket since the last call. */
+  private noticeWrites(): boolean {
+    const { events } = this;
+    this.sockets.forEach((seen, socket) => {
+      const { bytesWritten } = socket;
+      if (bytesWritten !== seen.bytesWritten) this.notify(seen.peer, socket);
       seen.bytesWritten = bytesWritten;
-    }
+    });
+    return this.events > events;
   }
 
   private nextEvent(timeoutMs: number): Promise<void> {

@@ -4,12 +4,15 @@
  */
 import { existsInProc, listProc, ProcFile, readProc } from './proc-files.ts';
 
-const RECENT_THREADS = 6;
-const RECENT_SCANS = 200;
+const RECENT_THREADS = 3;
+const RECENT_SCANS = 50;
 /** Beyond this many new ids, listing /proc is faster than probing each. */
 const PROBES_MAX = 50;
 
+export type Owners = Pick<ReadonlySet<string>, 'has'>;
+
 interface Thread {
+  readonly id: number;
   readonly pid: number;
   readonly owner: string;
   readonly stat: ProcFile;
@@ -53,19 +56,19 @@ export class ThreadMonitor {
   }
 
   /** Returns undefined if a thread of these owners is busy, and otherwise a test of whether none has run since. */
-  scan(owners: ReadonlySet<string>): (() => boolean) | undefined {
+  scan(owners: Owners): (() => boolean) | undefined {
     if (this.recentlyBusy.some((thread) => owners.has(thread.owner) && isBusy(stateOf(thread)))) return undefined;
     this.discover();
     const { discoveries } = this;
-    const threads = [...this.threads].filter(([, { owner }]) => owners.has(owner));
+    const threads = [...this.threads.values()].filter(({ owner }) => owners.has(owner));
     this.scans += 1;
     // The last reading of a thread that rarely runs is most likely still valid. If it is not, the scan is repeated.
-    for (const [, thread] of threads) if (this.scans - thread.ranAt < RECENT_SCANS) this.readRunTime(thread);
-    const before = threads.map(([, { runTime }]) => runTime);
-    for (const [id, thread] of threads) {
+    for (const thread of threads) if (this.scans - thread.ranAt < RECENT_SCANS) this.readRunTime(thread);
+    const before = threads.map(({ runTime }) => runTime);
+    for (const thread of threads) {
       const state = stateOf(thread);
-      if (state === '') this.forget(id, thread);
-      if (isBusy(state) || (state === 'Z' && this.roots.has(id))) {
+      if (state === '') this.forget(thread);
+      if (isBusy(state) || (state === 'Z' && this.roots.has(thread.id))) {
         this.recentlyBusy = [...new Set([thread, ...this.recentlyBusy])].slice(0, RECENT_THREADS);
         return undefined;
       }
@@ -74,9 +77,9 @@ export class ThreadMonitor {
     return () => {
       // A fork assigns its id before the child appears, so only a listing of idle processes is complete.
       this.discover(this.completeAt);
-      for (const [, thread] of threads) this.readRunTime(thread);
+      for (const thread of threads) this.readRunTime(thread);
       const isIdle =
-        discoveries === this.discoveries && threads.every(([, { runTime }], index) => runTime === before[index]);
+        discoveries === this.discoveries && threads.every(({ runTime }, index) => runTime === before[index]);
       if (isIdle) this.completeAt = this.discoveredAt;
       return isIdle;
     };
@@ -88,7 +91,7 @@ export class ThreadMonitor {
   }
 
   close(): void {
-    for (const [id, thread] of this.threads) this.forget(id, thread);
+    for (const thread of this.threads.values()) this.forget(thread);
     this.owners.clear();
     this.lastPid.close();
   }
@@ -116,6 +119,7 @@ export class ThreadMonitor {
         const open = (name: string): ProcFile => new ProcFile(`${pid}/task/${id}/${name}`);
         this.discoveries += 1;
         this.threads.set(id, {
+          id,
           pid,
           owner,
           name: '',
@@ -149,7 +153,7 @@ export class ThreadMonitor {
     return owner;
   }
 
-  private forget(id: number, { stat, schedstat }: Thread): void {
+  private forget({ id, stat, schedstat }: Thread): void {
     stat.close();
     schedstat.close();
     this.threads.delete(id);

@@ -56,6 +56,8 @@ interface LinkOptions {
   /** Returns the stream that replaces the connection to the store. */
   readonly wrapServer?: ((server: Duplex) => Duplex) | undefined;
   readonly activity: Activity;
+  /** Whether any connection to the store awaits a reply. */
+  readonly hasWaiters: () => boolean;
   readonly onError: (error: UnheldError) => void;
   readonly onClose: (wantedTls: boolean) => void;
 }
@@ -78,6 +80,7 @@ export class Link {
   private readonly incoming: Incoming[] = [];
   /** The checksum of the messages of the current reply. */
   private digest = 0;
+  private lastForwarded: Forwarded | undefined;
   private heldRequest: RoundTrip | undefined;
   private heldMessage: RoundTrip | undefined;
   private transaction: { readonly statements: Statement[]; hasEffect: boolean } = { statements: [], hasEffect: false };
@@ -274,6 +277,7 @@ export class Link {
   /** One write keeps a pipeline together. */
   private forward(entries: readonly Forwarded[]): void {
     this.server.write(Buffer.concat(entries.map(({ request }) => request.bytes)));
+    this.lastForwarded = entries.at(-1);
     for (const { request } of entries) request.onForward?.();
     for (const entry of entries) if (entry.request.expectsReply) this.forwarded.push(entry);
   }
@@ -366,8 +370,16 @@ export class Link {
     if (result === undefined) return;
     this.forwarded.shift();
     entry.onResult?.({ digest, ...result });
+    if (this.leavesServerIdle(entry)) this.options.activity.dismiss(this.server);
     if (this.options.protocol.isInTransaction) this.transaction.hasEffect ||= result.hasEffect;
     else this.transaction = { statements: [], hasEffect: false };
+  }
+
+  /** A SQL server has nothing left to do after its reply to a read, unless another statement awaited the read's locks. */
+  private leavesServerIdle(answered: Forwarded): boolean {
+    const { protocol, hasWaiters } = this.options;
+    const isRead = protocol.hasPassiveReads === true && answered.request.statement?.isRead === true;
+    return isRead && answered === this.lastForwarded && this.server.writable && !hasWaiters();
   }
 }
 

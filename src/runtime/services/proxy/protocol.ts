@@ -107,6 +107,8 @@ export interface Protocol<Own extends Request = Request> {
   readonly heartbeat?: Buffer | undefined;
   /** If present when the server closes the connection, the client learns of that only through this round trip. */
   readonly heldClose?: Statement | undefined;
+  /** A read causes no message on another connection, as the expiry of a key in Redis can. */
+  readonly hasPassiveReads?: true;
   /** The server process of the connection. */
   readonly backend?: number | undefined;
   readonly isInTransaction?: boolean;

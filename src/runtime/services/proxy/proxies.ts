@@ -51,6 +51,7 @@ export class Proxies {
         protocol: createProtocol({ actor, port: client.localPort ?? 0 }),
         wrapServer,
         activity: this.activity,
+        hasWaiters: () => [...this.links].some((each) => each.options.target === target && each.unanswered),
         onError: (error) => this.errors.push(error),
         onClose,
       });

@@ -24,8 +24,8 @@ export class StoreSets {
       this.services.set(service, new StoreSet({ ...context, launcher: launcher.forService(service) }));
   }
 
-  get all(): Store[] {
-    return this.sets.flatMap(([, set]) => set.all);
+  get all(): readonly Store[] {
+    return this.services.size === 0 ? this.shared.all : this.sets.flatMap(([, set]) => set.all);
   }
 
   /** The end of the last migration. */

@@ -58,8 +58,10 @@ export class VirtualClock {
   /** Also frees the timers of killed threads. */
   timers(isAlive: (thread: number) => boolean): PublishedTimer[] {
     const { buffer, file } = this;
-    readSync(file, buffer, 0, HEADER.bytes, 0);
-    const end = readSync(file, buffer, 0, HEADER.bytes + buffer.readInt32LE(HEADER.timers_used) * TIMER.bytes, 0);
+    const usedBytes = (): number => HEADER.bytes + buffer.readInt32LE(HEADER.timers_used) * TIMER.bytes;
+    // The buffer has the header of the previous call, and the number of timers rarely grows.
+    let end = 0;
+    while (end < usedBytes()) end = readSync(file, buffer, 0, usedBytes(), 0);
     const timers: PublishedTimer[] = [];
     for (let offset = HEADER.bytes; offset < end; offset += TIMER.bytes) {
       const thread = buffer.readInt32LE(offset + TIMER.thread);

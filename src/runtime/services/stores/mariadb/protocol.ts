@@ -39,6 +39,7 @@ export async function loadMysqlCodec(
 }
 
 class MysqlProtocol implements Protocol<SqlRequest> {
+  readonly hasPassiveReads = true;
   readonly failing = FAILING;
   hasTableLocks = false;
   private readonly shared: Shared;

@@ -65,6 +65,7 @@ export async function loadPostgresCodec(
 
 class PostgresProtocol implements Protocol<PostgresRequest> {
   readonly failing = FAILING;
+  readonly hasPassiveReads = true;
   backend: number | undefined;
   isInTransaction = false;
   wantsTls = false;
