@@ -41,9 +41,16 @@ interface Deployment {
   readonly isTraced?: boolean;
   isDiscarded?: true;
   isUsed?: true;
-  /** The workers that have not run since the last reset. */
-  suspended?: readonly string[];
   last?: { readonly run: ServiceRun; readonly execution: Execution };
+}
+
+interface RestoreOptions {
+  /** The processes whose connections a fault may have broken. */
+  readonly broken?: readonly string[];
+  /** A run with jumps needs no scheduler that the idle period left silent, such as a timer for idle connections. */
+  readonly hasJumps?: boolean;
+  /** The workers that the next run does not wake. */
+  readonly suspended?: readonly string[];
 }
 
 export class Explorer {
@@ -90,7 +97,7 @@ export class Explorer {
     const { supervisor } = this.deployment;
     const exchanges = await runIdlePeriod(supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
     const housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
-    let obstacle = await this.restore(housekeeping, [], exchanges.length > 0);
+    let obstacle = await this.restore(housekeeping, { hasJumps: exchanges.length > 0 });
     if (obstacle === undefined && exchanges.length > 0) {
       housekeeping.compare(exchanges, await runIdlePeriod(supervisor, IDLE_JUMPS_MS));
       obstacle = await this.restore(housekeeping);
@@ -128,11 +135,8 @@ export class Explorer {
       : ((await this.reset(housekeeping, hasJumps)) ?? (await this.extendSetup()));
     const isFresh = !isUsed || needsFresh || restartReason !== undefined;
     if (isFresh && (isUsed || (isConfirming && !isTraced))) await this.redeploy();
-    Object.assign(this.deployment, { isUsed: true, last: undefined, suspended: [] });
+    Object.assign(this.deployment, { isUsed: true, last: undefined });
     const session = await this.runPrelude();
-    const { suspendsWorkers, workers, prelude = [] } = this.plan;
-    const haveWorkersRun = session !== this.deployment.snapshot.session && prelude.some(({ waitMs }) => waitMs);
-    if (suspendsWorkers && hasJumps && !haveWorkersRun) this.deployment.suspended = workers;
     return { supervisor: this.deployment.supervisor, session, isFresh, restartReason };
   }
 
@@ -207,36 +211,30 @@ export class Explorer {
     if (!isUsed || isDiscarded) return undefined;
     while (deployment.snapshot.previous !== undefined && !this.isOnPath(deployment.snapshot)) {
       deployment.snapshot.previous.revert();
-      // A suspended scheduler remembers the time of the later snapshot.
-      Object.assign(deployment, { snapshot: deployment.snapshot.previous.snapshot, suspended: [] });
+      deployment.snapshot = deployment.snapshot.previous.snapshot;
     }
     if (!this.isOnPath(deployment.snapshot)) return 'the setup has changed';
-    if (last === undefined) return this.restore(housekeeping);
+    const { suspendsWorkers, workers } = this.plan;
+    const awaitsJobs = requestsBefore(this.plan)
+      .slice(deployment.snapshot.requests.length)
+      .some(({ waitMs }) => waitMs);
+    const suspended = suspendsWorkers && hasJumps && !awaitsJobs ? workers : [];
+    if (last === undefined) return this.restore(housekeeping, { suspended });
     const { run, execution } = last;
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
     if (isUnfinished) return 'a schedule left work unfinished';
-    return this.restore(
-      housekeeping,
-      this.unrecoveredActors(run, execution).map((actor) => execution.processOf(actor)),
-      hasJumps,
-    );
+    const broken = this.unrecoveredActors(run, execution).map((actor) => execution.processOf(actor));
+    return this.restore(housekeeping, { broken, hasJumps, suspended });
   }
 
-  /**
-   * Restarts the `broken` processes and the schedulers, including those that this attempt reveals. A run with jumps can
-   * keep a scheduler that the jumps of the idle period left silent, such as a server with a timer for idle connections.
-   * A scheduler that stayed suspended remembers no later time.
-   */
+  /** Restarts the broken processes and the schedulers that the next run needs, including those that this attempt reveals. */
   private async restore(
     { schedulers, senders }: Housekeeping,
-    broken: readonly string[] = [],
-    hasJumps = false,
+    { broken = [], hasJumps = false, suspended = [] }: RestoreOptions = {},
   ): Promise<string | undefined> {
     for (;;) {
       const known = [...schedulers];
-      const kept = known.filter((actor) =>
-        senders.has(actor) ? this.deployment.suspended?.includes(actor) : hasJumps,
-      );
+      const kept = known.filter((actor) => (senders.has(actor) ? suspended.includes(actor) : hasJumps));
       const obstacle = await this.restoreWith([...subtract(known, kept), ...broken], kept);
       if (obstacle === undefined) return undefined;
       const stale = this.testbed.staleSchedulers();

@@ -60,6 +60,23 @@ test('a worker that no request affects gets no reply during the cases', async ()
   expect(polls).toBe(before);
 });
 
+test.each([true, false])(
+  'a scheduler restarts only for the runs that wake it, with suspension %s',
+  async (suspends) => {
+    let starts = 0;
+    const worker: Program = (...args) => {
+      starts += 1;
+      return every(2_000, steps(['get', 'other']))(...args);
+    };
+    const push = steps(['push', 'n']);
+    const finish = await prepareScan([push, push, push], { workers: { worker }, suspends });
+    finish.housekeeping.schedulers.add('worker');
+    const before = starts;
+    expect(await finish()).toEqual({ symptoms: [], undecided: [] });
+    expect(starts === before).toBe(suspends);
+  },
+);
+
 test.each([
   { changes: 'nothing', keepsCount: false, isShort: true },
   { changes: 'a counter', keepsCount: true, isShort: false },

@@ -5,6 +5,7 @@ import { planCases } from '../plans/cases.ts';
 import { Player } from '../recording/replay.ts';
 import { usageOf } from '../recording/usage.ts';
 import { Scan } from '../scan/scan.ts';
+import type { ScanEvent } from '../scan/scan-record.ts';
 import type { Program } from './memory-testbed.ts';
 import { deployInMemory, type Service } from './search-in-memory.ts';
 
@@ -31,6 +32,7 @@ export async function prepareScan(handlers: Program[], { suspends = true, hasKil
   );
   const usage = { ...usageOf(steps), unread: [] };
   const plan = { ...deployed.plan, usage };
+  const events: ScanEvent<boolean>[] = [];
   const scan = new Scan({
     plan,
     housekeeping,
@@ -42,12 +44,12 @@ export async function prepareScan(handlers: Program[], { suspends = true, hasKil
     resume: undefined,
     hasBudget: () => true,
     describe: () => true,
-    onEvent: () => {},
+    onEvent: (event) => void events.push(event),
   });
   const run = async () => {
     await scan.work(explorer);
     const { findings, undecided } = scan.progress;
     return { symptoms: findings.flatMap(({ symptoms }) => symptoms), undecided };
   };
-  return Object.assign(run, { testbed: deployed.testbeds[0]! });
+  return Object.assign(run, { testbed: deployed.testbeds[0]!, housekeeping, events });
 }
