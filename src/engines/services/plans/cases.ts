@@ -23,7 +23,7 @@ import { changedRows } from './changed-rows.ts';
 import type { ClientRequest, DataUsage } from './service-plan.ts';
 
 /** The likely bugs come first, and cases that need a restart or conflict only on bookkeeping come last. */
-const PASS = { likely: 0, other: 1, last: 2 };
+export const PASS = { likely: 0, other: 1, last: 2 };
 
 export interface ScanCase {
   /**

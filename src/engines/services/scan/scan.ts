@@ -14,7 +14,7 @@ import type { Cause } from '../findings/cause.ts';
 import { causeOf } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';
 import { planOfCase } from '../plans/case-plan.ts';
-import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
+import { isRaceWithItself, PASS, type ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import type { Step } from '../recording/step.ts';
 import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
@@ -28,8 +28,10 @@ import { CaseSearch, Inapplicable, Undecided } from './case-search.ts';
 import type { ScanEvent, ScanProgress } from './scan-record.ts';
 import { applyScanEvent, emptyProgress, isKnown } from './scan-record.ts';
 
-/** Every case gets this many schedules before any case gets more. */
-const FIRST_VISIT_SCHEDULES = 8;
+/** The passes of the plan come first. Then follow the remaining schedules, and those that each need a restart. */
+const LATE_PASS = { rest: PASS.last + 1, restarts: PASS.last + 2 };
+/** The schedules of a visit, by pass. Most races show in the first two, and no case gets its tenth before `rest`. */
+const QUOTAS = { [PASS.likely]: 2, [PASS.other]: 7, [PASS.last]: 7 };
 
 export interface Evidence {
   readonly plan: ServicePlan;
@@ -51,15 +53,14 @@ export interface ScanOptions<Details> extends Pick<CaseContext, 'housekeeping' |
 
 interface Task {
   readonly index: number;
+  readonly pass: number;
   readonly search: CaseSearch;
 }
 
 export class Scan<Details> {
   readonly progress: ScanProgress<Details>;
   private readonly options: ScanOptions<Details>;
-  /** The first visits, the remaining schedules, and the cases that need a restart for each schedule. */
-  private readonly queues: Readonly<Record<'first' | 'rest' | 'restarts', Task[]>>;
-
+  private readonly tasks: Task[];
   /** The results of experiments that hold for every case. */
   private readonly shared = { repeatable: new Set<string>(), recovery: new Recovery() };
   private hasFailed = false;
@@ -76,22 +77,16 @@ export class Scan<Details> {
             cases.map(({ name }) => name),
           );
     const open = [...cases.keys()].filter((index) => !this.progress.finished.includes(index));
-    this.queues = {
-      first: open.map((index) => this.taskOf(index, this.needsWorkers(index) ? 'plain' : 'suspended')),
-      rest: [],
-      restarts: [],
-    };
+    this.tasks = open.map((index) => this.taskOf(index, this.needsWorkers(index) ? 'plain' : 'suspended'));
   }
 
   /** Several testbeds may work at once. Each returns when it finds no task or the budget ends. */
   async work(explorer: Explorer): Promise<void> {
-    const { first, rest, restarts } = this.queues;
     const numberOf = ({ index }: Task): number => itemAt(this.options.cases, index).first.number;
     while (this.hasBudget()) {
-      const quota = first.length > 0 ? FIRST_VISIT_SCHEDULES : Infinity;
-      const task = first.shift() ?? rest.sort((a, b) => numberOf(a) - numberOf(b)).shift() ?? restarts.shift();
+      const task = this.tasks.sort((a, b) => a.pass - b.pass || numberOf(a) - numberOf(b)).shift();
       if (task === undefined) return;
-      await this.visit(explorer, task, quota).catch((error: unknown) => {
+      await this.visit(explorer, task).catch((error: unknown) => {
         this.hasFailed = true;
         throw error;
       });
@@ -100,14 +95,18 @@ export class Scan<Details> {
 
   private readonly hasBudget = (): boolean => !this.hasFailed && this.options.hasBudget();
 
-  private async visit(explorer: Explorer, task: Task, quota: number): Promise<void> {
-    const { index, search } = task;
+  private async visit(explorer: Explorer, task: Task): Promise<void> {
+    const { index, pass, search } = task;
     let [problems, isApplicable]: [Reason[], boolean] = [[], true];
     try {
-      if (!(await search.visit(explorer, quota))) return void this.queues.rest.push(task);
+      if (!(await search.visit(explorer, QUOTAS[pass] ?? Infinity))) {
+        // Further violations of one case mostly have the same cause.
+        const isPromising = pass === PASS.likely && search.search?.record.failure === undefined;
+        return void this.tasks.push({ ...task, pass: isPromising ? PASS.other : LATE_PASS.rest });
+      }
       problems = search.problems();
     } catch (error) {
-      if (error instanceof WorkersAffected) return this.visit(explorer, this.taskOf(index, 'plain'), quota);
+      if (error instanceof WorkersAffected) return this.visit(explorer, { ...this.taskOf(index, 'plain'), pass });
       if (error instanceof PreludeError || error instanceof Inapplicable) {
         const reason =
           error instanceof PreludeError
@@ -121,7 +120,7 @@ export class Scan<Details> {
       else if (error instanceof FailureError) problems = [{ code: 'scan/case_failed', message: error.failure.message }];
       else throw error;
     }
-    if (search.needsRestarts) return void this.queues.restarts.push(this.taskOf(index, 'restarts'));
+    if (search.needsRestarts) return void this.tasks.push(this.taskOf(index, 'restarts'));
     const record = search.search?.record;
     for (const reason of problems) this.emit({ type: 'undecided', index, reason });
     if (record?.comparisons.skipped)
@@ -170,6 +169,7 @@ export class Scan<Details> {
     };
     return {
       index,
+      pass: mode === 'restarts' ? LATE_PASS.restarts : subject.pass,
       search: new CaseSearch(subject, planOfCase(base, options.steps, subject), context, mode === 'restarts'),
     };
   }

@@ -22,6 +22,17 @@ test.each([
   expect(plain.testbed.deployments).toBeGreaterThan(1 + symptoms);
 });
 
+test('a case with many schedules gets two before the next likely case begins', async () => {
+  function* counters(): Routine {
+    for (const key of ['a', 'b', 'c', 'd', 'e']) yield ['set', key, 1 + Number((yield ['get', key]) ?? 0)];
+  }
+  const scan = await prepareScan([counters, increment]);
+  await scan();
+  const cases = scan.events.flatMap(({ type, index }) => (type === 'schedule' ? index : []));
+  expect(cases.slice(0, 3)).toEqual([0, 0, 1]);
+  expect(cases.slice(3)).toContain(0);
+});
+
 /** The worker completes a transfer at its poll number `period`. */
 async function scanTransfers(period: number, pollMs: number) {
   let polls = 0;
