@@ -24,13 +24,18 @@ import { listedTools } from './listed-tools.ts';
  * would otherwise spend a quarter of it optimizing code that they barely use.
  */
 const V8_INTERRUPT_BUDGET = 800_000;
-/** A simulation runs for seconds, and each of its threads optimizes the same code. Less inlining makes that cheaper. */
-const V8_SIMULATION_FLAGS = '--interrupt-budget=200000 --max-inlined-bytecode-size-cumulative=150';
+const LONG_COMMANDS = ['test', 'scan'];
+/** Each thread of a simulation optimizes the same code. Less inlining makes that cheaper. */
+const V8_LONG_COMMAND_FLAGS = '--interrupt-budget=200000 --max-inlined-bytecode-size-cumulative=150';
 
 export function createProcessContext(program: string): CliContext {
   // V8 prints an error for unknown flags, and the interrupt budget was removed after Node 20.
   if (process.versions.node.startsWith('20.'))
-    setFlagsFromString(process.argv[2] === 'test' ? V8_SIMULATION_FLAGS : `--interrupt-budget=${V8_INTERRUPT_BUDGET}`);
+    setFlagsFromString(
+      LONG_COMMANDS.includes(process.argv[2] ?? '')
+        ? V8_LONG_COMMAND_FLAGS
+        : `--interrupt-budget=${V8_INTERRUPT_BUDGET}`,
+    );
   const state = stateDirectory(process.env);
   const nowMs = (): number => performance.now();
   const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });

@@ -6,6 +6,7 @@ import { IdleWork } from '../../../src/engines/services/execution/idle-work.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
+import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { Player } from '../../../src/engines/services/recording/replay.ts';
 import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
@@ -122,6 +123,14 @@ export class ScanSession {
     const { settings, testbeds, context, result } = this;
     context.progress(0, 1_000, 'starting the service and replaying the recording');
     const explorer = await this.openExplorer();
+    const explorers: Promise<Explorer | undefined>[] = [Promise.resolve(explorer)];
+    const openTestbedsFor = (cases: number): void => {
+      while (explorers.length < Math.min(settings.threads, testbeds.cores, cases / CASES_PER_TESTBED))
+        explorers.push(openAdditional(() => this.openExplorer()));
+    };
+    // The other testbeds start during the replay. A recording has about one case per request, or more.
+    if (input.recording instanceof Recording && settings.only === undefined)
+      openTestbedsFor(input.recording.entries.length);
     const housekeeping = await explorer.learnHousekeeping();
     const { plan, cases } = await this.plan(input, explorer, housekeeping);
     context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
@@ -137,26 +146,19 @@ export class ScanSession {
       onEvent: ({ index }) => this.onProgress(scan.progress, index),
       describe: (cause, evidence, name) => {
         const details = { ...describeFinding(evidence, this.mask), ...saveTest(cause, evidence, this.destination()) };
-        context.notice?.(
-          this.mask(`Found ${findingId(cause.symptom.kind, cause.subject, [cause.symptom])} in ${name}.`),
-        );
+        context.notice?.(this.mask(`Found ${idOf(cause)} in ${name}.`));
         this.unreduced.push({ cause, evidence, details });
         return details;
       },
     });
     result.progress = scan.progress;
 
-    const count = Math.min(
-      settings.threads,
-      testbeds.cores,
-      Math.ceil((cases.length - scan.progress.finished.length) / CASES_PER_TESTBED),
-    );
-    const explorers = [
-      Promise.resolve(explorer),
-      ...Array.from({ length: count - 1 }, () => openAdditional(() => this.openExplorer())),
-    ];
-    await onEach(explorers, (each) => scan.work(each));
-    await this.reduceTests(explorers, housekeeping);
+    openTestbedsFor(cases.length - scan.progress.finished.length);
+    const reducer = new Reducer({ setup: settings.plan.setup, housekeeping, values: this.values });
+    await onEach(explorers, async (each) => {
+      await scan.work(each);
+      await this.reduceTests(each, reducer);
+    });
     if (scan.progress.finished.length < cases.length)
       throw new Inconclusive(
         'search/stopped',
@@ -198,24 +200,19 @@ export class ScanSession {
   }
 
   /** The most severe finding goes first. */
-  private async reduceTests(
-    explorers: readonly Promise<Explorer | undefined>[],
-    housekeeping: Housekeeping,
-  ): Promise<void> {
-    const { settings, context, unreduced, values } = this;
+  private async reduceTests(explorer: Explorer, reducer: Reducer): Promise<void> {
+    const { context, unreduced } = this;
     const nowMs = context.programs.nowMs();
     const endMs = nowMs + Math.max(1_000 * REDUCTION.secondsMin, REDUCTION.share * (nowMs - this.startMs));
     const hasTime = (): boolean => this.result.obstacle === undefined && context.programs.nowMs() < endMs;
-    const reducer = new Reducer({ setup: settings.plan.setup, housekeeping, values, hasTime });
-    if (unreduced.length > 0) context.notice?.(`Reducing the tests of ${plural(unreduced.length, 'finding')}.`);
-    unreduced.sort((a, b) => a.cause.rank - b.cause.rank);
-    await onEach(explorers, async (explorer) => {
-      for (let next = unreduced.shift(); next !== undefined && hasTime(); next = unreduced.shift()) {
-        const reduction = await reducer.reduce(explorer, next.evidence);
-        if (reduction !== undefined)
-          Object.assign(next.details, saveTest(next.cause, reduction, this.destination(reducer.placeholders)));
-      }
-    });
+    while (hasTime()) {
+      const next = unreduced.sort((a, b) => a.cause.rank - b.cause.rank).shift();
+      if (next === undefined) return;
+      context.notice?.(this.mask(`Reducing the test of ${idOf(next.cause)}.`));
+      const reduction = await reducer.reduce(explorer, next.evidence, hasTime);
+      if (reduction !== undefined)
+        Object.assign(next.details, saveTest(next.cause, reduction, this.destination(reducer.placeholders)));
+    }
   }
 
   private destination(placeholders: ReadonlySet<string> = new Set()): Destination {
@@ -260,6 +257,10 @@ export class ScanSession {
         addUndecided(progress, { code, message: this.mask(`${missing}: ${remedy}`) });
     return (await this.settings.saved?.save(progress)) ?? '';
   }
+}
+
+function idOf({ symptom, subject }: Cause): string {
+  return findingId(symptom.kind, subject, [symptom]);
 }
 
 /** Waits for all testbeds, also after one has failed. */

@@ -46,7 +46,6 @@ export interface ReducerContext {
   readonly setup: ServicePlan['setup'];
   readonly housekeeping: Housekeeping;
   readonly values: OpaqueValues;
-  readonly hasTime: () => boolean;
 }
 
 export class Reducer {
@@ -61,8 +60,8 @@ export class Reducer {
   }
 
   /** Returns undefined if no reduced test reproduces the violation. */
-  async reduce(explorer: Explorer, evidence: Evidence): Promise<Reduction | undefined> {
-    const { setup, hasTime } = this.context;
+  async reduce(explorer: Explorer, evidence: Evidence, hasTime: () => boolean): Promise<Reduction | undefined> {
+    const { setup } = this.context;
     const { plan, run } = evidence;
     // Every trial can run its prelude from one snapshot.
     const whole = { ...plan, setup, prelude: [...plan.setup.slice(setup.length), ...(plan.prelude ?? [])] };
