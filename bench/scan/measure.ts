@@ -30,6 +30,7 @@ export interface Measurement extends Usage {
   readonly report: ScanReport;
   readonly seconds: number;
   readonly planSeconds: number;
+  /** When the first testbed ran out of cases. Another may have searched longer. */
   readonly searchEndSeconds: number;
   /** When each finding of the report was first printed, in ascending order. */
   readonly findingSeconds: readonly number[];
