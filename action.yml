@@ -8,7 +8,7 @@ inputs:
   args:
     description: >-
       The arguments of quorate, such as "test ./node.mjs --schedules 2000". Quotes group words; nothing else is expanded.
-      Without args, the action only puts quorate on the PATH.
+      Without args and upgrade-from, the action only puts quorate on the PATH.
     default: ''
   working-directory:
     description: The directory in which quorate runs.
@@ -18,6 +18,11 @@ inputs:
     default: ''
   stores:
     description: The stores to install for a service test on an Ubuntu runner, such as "postgres redis".
+    default: ''
+  upgrade-from:
+    description: >-
+      A git revision, such as origin/main, from which test or scan tests a rolling upgrade.
+      The checkout must have it, as with fetch-depth 0.
     default: ''
 
 outputs:
@@ -54,18 +59,20 @@ runs:
 
     - name: Run quorate
       id: run
-      if: inputs.args != ''
+      if: inputs.args != '' || inputs.upgrade-from != ''
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env:
         INPUT_ARGS: ${{ inputs.args }}
+        INPUT_UPGRADE_FROM: ${{ inputs.upgrade-from }}
       run: |
         # xargs splits at unquoted whitespace, and evaluates nothing.
         words=$(mktemp)
-        xargs printf '%s\0' <<<"$INPUT_ARGS" >"$words"
+        xargs printf '%s\0' <<<"${INPUT_ARGS:-test}" >"$words"
         args=()
         while IFS= read -r -d '' word; do args+=("$word"); done <"$words"
 
+        if [ -n "${INPUT_UPGRADE_FROM:-}" ]; then args=("${args[0]}" "--upgrade-from=$INPUT_UPGRADE_FROM" "${args[@]:1}"); fi
         annotations=$(mktemp)
         if [ "${args[0]}" = scan ]; then args=(scan --annotations "$annotations" "${args[@]:1}"); fi
 

@@ -1,8 +1,8 @@
 /** Measures `quorate test --quick` on reported bugs in published packages, next to a stress test and another build. */
 import { existsSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
-import { APPLICATIONS, type Application, VERSIONS } from './applications/catalog.ts';
+import { basename, dirname, join, resolve } from 'node:path';
+import { APPLICATIONS, type Application, VERSIONS, type Version } from './applications/catalog.ts';
 import { install } from './applications/install.ts';
 import { ARMS, type Arm, CACHES, type Cache, checkTargets, type Outcome, type Trial } from './applications/targets.ts';
 import { runTest, withTestCommand } from './run-test-command.ts';
@@ -35,8 +35,8 @@ export const applications: Topic = {
       const trials: Trial[] = [];
       const context: Record<string, string> = {};
       for (const { application, version } of subjects) {
-        const { name, releases, installCommand } = application;
-        const file = join(await install(name, version, installCommand(releases[version]!), note), 'quorate.yaml');
+        const { name } = application;
+        const file = await installCase(application, version, note);
         for await (const run of runArms(application, file, settings, scratch)) {
           const row = [name, version, run.arm, run.cache].filter(Boolean).join(' ');
           trials.push({ application, version, ...run });
@@ -48,6 +48,16 @@ export const applications: Topic = {
     });
   },
 };
+
+/** Returns the path of the test file. */
+async function installCase(
+  { name, file = `${name}/quorate.yaml`, oldRelease, releases, installCommand }: Application,
+  version: Version,
+  note: (line: string) => void,
+): Promise<string> {
+  if (oldRelease !== undefined) await install(name, 'old', installCommand(oldRelease), note, dirname(file));
+  return join(await install(name, version, installCommand(releases[version]!), note, dirname(file)), basename(file));
+}
 
 /** Returns the members of `known` that the option lists, by default all. */
 export function select<Value extends string>(options: Options, name: string, known: readonly Value[]): Value[] {
@@ -80,7 +90,7 @@ async function* runArms(
 ): AsyncGenerator<Omit<Trial, 'application' | 'version'>> {
   for (const arm of arms) {
     if (arm === 'stress') {
-      if (set !== 'stores') yield { arm, ...(await runStress(file, seconds, recoverySeconds).catch(errorOutcome)) };
+      if (set !== 'stores' && set !== 'upgrades') yield { arm, ...(await runStress(file, seconds, recoverySeconds).catch(errorOutcome)) };
       continue;
     }
     const cacheFolder = await mkdtemp(join(scratch, 'cache-'));

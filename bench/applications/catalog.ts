@@ -8,7 +8,11 @@ export interface Application {
   /** The name of its folder. */
   readonly name: string;
   /** `tuning` and `held-out` are reported bugs. A `jobs` case has one version, and only counts for its own target. A `stores` case has a reported bug and a store that the stress test lacks. */
-  readonly set: 'tuning' | 'held-out' | 'jobs' | 'stores';
+  readonly set: 'tuning' | 'held-out' | 'jobs' | 'stores' | 'upgrades';
+  /** The release from which an `upgrades` case starts. */
+  readonly oldRelease?: string;
+  /** Defaults to `NAME/quorate.yaml`. */
+  readonly file?: string;
   readonly releases: Readonly<Partial<Record<Version, string>>>;
   readonly installCommand: (release: string) => string;
   /** The real time that the stress test gives the package to recover a job, since it cannot move the clock. */
@@ -21,6 +25,11 @@ const KINTO_DEPENDENCIES =
   'pyramid==1.10.8 pyramid-multiauth==0.9.0 cornice==3.6.1 cornice-swagger==0.7.0 colander==1.8.3 jsonschema==3.2.0 sqlalchemy==1.3.24 zope.sqlalchemy==1.1 psycopg2-binary==2.9.13 setuptools==69.5.1';
 /** Generating a client does not use the schema engine. Setting its path prevents the download. */
 const PRISMA_GENERATE = 'CHECKPOINT_DISABLE=1 PRISMA_SCHEMA_ENGINE_BINARY=/bin/true node_modules/.bin/prisma generate';
+const OAUTH_TOOLKIT = {
+  set: 'upgrades',
+  oldRelease: '2.4.0',
+  installCommand: (release: string) => pipInstall(`django==4.2.16 psycopg2-binary==2.9.13 django-oauth-toolkit==${release}`),
+} as const;
 
 export const APPLICATIONS: readonly Application[] = [
   {
@@ -127,6 +136,29 @@ export const APPLICATIONS: readonly Application[] = [
     releases: { buggy: '0.5.17', fixed: '0.5.18' },
     installCommand: (release) =>
       pipInstall(`faststream==${release} aiokafka==0.11.0 pydantic==2.8.2 fast-depends==2.4.8 anyio==4.4.0`),
+  },
+  {
+    name: 'django-sessions',
+    set: 'upgrades',
+    oldRelease: '3.0.14',
+    releases: { buggy: '3.1', fixed: '3.1.1' },
+    installCommand: (release) => pipInstall(`django==${release} psycopg2-binary==2.9.13`),
+  },
+  { name: 'oauth-toolkit', ...OAUTH_TOOLKIT, releases: { buggy: '3.0.0', fixed: '3.0.1' } },
+  { name: 'oauth-toolkit-rolling', ...OAUTH_TOOLKIT, file: 'oauth-toolkit/rolling.yaml', releases: { buggy: '3.0.1' } },
+  {
+    name: 'huey',
+    set: 'upgrades',
+    oldRelease: '1.5.6',
+    releases: { buggy: '1.6.0', fixed: '1.6.1' },
+    installCommand: (release) => pipInstall(`huey==${release} redis==2.10.6`),
+  },
+  {
+    name: 'pg-boss',
+    set: 'upgrades',
+    oldRelease: '12.20.0',
+    releases: { buggy: '12.22.0', fixed: '12.24.1' },
+    installCommand: (release) => npmInstall(`pg-boss@${release}`),
   },
   {
     name: 'bullmq',

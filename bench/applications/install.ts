@@ -13,12 +13,13 @@ export async function install(
   version: string,
   command: string,
   note: (line: string) => void,
+  glue = name,
 ): Promise<string> {
   const folder = join(CACHE, name, version);
   const stamp = join(folder, 'installed');
   const isInstalled = (await readFile(stamp, 'utf8').catch(() => undefined)) === command;
   if (!isInstalled) await rm(folder, { recursive: true, force: true });
-  await cp(new URL(name, import.meta.url), folder, { recursive: true, preserveTimestamps: true });
+  await cp(new URL(glue, import.meta.url), folder, { recursive: true, preserveTimestamps: true });
   if (isInstalled) return folder;
   note(`installing ${folder}`);
   await promisify(exec)(command, { cwd: folder, env: { ...process.env, UV_VENV: join(CACHE, 'uv') } });

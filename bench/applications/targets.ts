@@ -32,6 +32,11 @@ const LIMITS: Readonly<Record<string, readonly [number, 'seconds' | 'schedules']
   'oscar fixed': [60, 'seconds'],
   'bullmq fixed': [60, 'seconds'],
   'celery fixed': [60, 'seconds'],
+  'django-sessions buggy': [60, 'seconds'],
+  'oauth-toolkit buggy': [60, 'seconds'],
+  'oauth-toolkit-rolling buggy': [60, 'seconds'],
+  'huey buggy': [60, 'seconds'],
+  'pg-boss buggy': [60, 'seconds'],
   'vendure buggy': [120, 'seconds'],
   'sidekiq buggy': [40, 'schedules'],
 };

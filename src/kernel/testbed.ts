@@ -36,6 +36,27 @@ export interface TestbedSpec {
   readonly isTrial?: true;
   /** A refusal or an unsupported call after the startup affects only the run that causes it, as in a scan. */
   readonly scopesObstacles?: boolean;
+  /** The `oldActors` run in the folder of the old version. The stores begin with the `schema` of one version. */
+  readonly upgrade?: { readonly old: OldVersion; readonly oldActors: readonly string[]; readonly schema: 'old' | 'new' };
+}
+
+export interface OldVersionRequest {
+  /** The folder of the test. */
+  readonly directory: string;
+  /** A folder or a git revision. */
+  readonly from: string;
+  readonly install: ServiceCommand | undefined;
+  readonly schemaFiles: readonly string[];
+}
+
+export interface OldVersion {
+  /** The counterpart of the test's folder. */
+  readonly directory: string;
+  /** The counterpart of `newRoot`, which is the repository or the test's folder. */
+  readonly root: string;
+  readonly newRoot: string;
+  /** For a revision, the source files that differ, relative to the roots. */
+  readonly changedFiles: readonly string[];
 }
 
 /** One of several services. The `stores` of the testbed list its stores too, as `SERVICE.KIND` and without a schema. */
@@ -457,6 +478,7 @@ export interface TestbedServices {
   readFile(directory: string, path: string, field: string): Promise<Uint8Array>;
   /** Reads the folder of a test file that need not exist. `name` is that of the file. */
   readProject(testFile: string): Promise<{ readonly project: Project; readonly name: string }>;
+  prepareOldVersion(request: OldVersionRequest): Promise<OldVersion & { readonly hasOtherSchema: boolean }>;
   openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
@@ -520,6 +542,8 @@ export interface IsolatedTestbeds extends Testbeds {
   cacheFiles(): readonly string[];
   redirects(): readonly Redirect[];
   usage(): Usage;
+  /** In an upgrade, whether a new process has used a file that differs from the old version. */
+  hasSeenChange(): boolean;
   /** The secret values of the environment and of `.env` files. */
   secrets(): readonly string[];
 }

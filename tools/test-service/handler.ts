@@ -9,7 +9,7 @@ import { withEnvironment } from './file/load-environment.ts';
 import { withMailLogin } from './mail-login.ts';
 import type { ScanReport } from './scan/report.ts';
 import type { ServiceRequest } from './schema.ts';
-import { runServiceTest } from './service-test.ts';
+import { runServiceTest, upgradeSource } from './service-test.ts';
 import type { TrialReport } from './trial/run-trials.ts';
 
 const INLINE_DOCUMENT = /\n|^\s*(?:\{.*:|\w+: )/;
@@ -30,13 +30,13 @@ export async function handleTestService(
   }
   const servers = requireServers(context.programs);
   const source = await servers.readTestFile({ file });
-  if (scan) {
+  if (scan && upgradeSource(source, input) === undefined) {
     const { runScan } = await import('./scan/run-scan.ts');
     return withMailLogin(await withEnvironment(source, servers), (each) => runScan(each, input, context));
   }
   const hasDepth = 'depth' in Object(source.document);
   const request = testRequestSchema.parse({ ...test, depth: input.depth ?? (hasDepth ? undefined : 'quick') });
-  return runServiceTest(source, request, context);
+  return runServiceTest(source, { ...request, scan }, context);
 }
 
 /** An inline test would let a caller without write access choose the commands and their environment. */

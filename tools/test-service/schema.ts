@@ -28,6 +28,7 @@ export const serviceRequestSchema = z.strictObject({
     ),
   try: z.boolean().optional().describe('Drafts and corrects the file from a trial run.'),
   only: z.string().min(1).optional().describe('Scans only the routes with this text.'),
+  upgrade_from: z.string().min(1).optional().describe('Tests a rolling deploy from this git revision.'),
   strict: shape.strict,
   update_serial: shape.update_serial,
   depth: shape.depth.describe("Default: the file's, or quick (the likely schedules)."),

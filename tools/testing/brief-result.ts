@@ -16,6 +16,7 @@ export function briefTestResult({
   history,
   findings,
   faults,
+  upgrade,
   conflict,
   steps,
   rows,
@@ -52,6 +53,7 @@ export function briefTestResult({
       steps === undefined
         ? faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected }))
         : [],
+    upgrade: upgrade && { safe_order: upgrade.safe_order, rollback: upgrade.rollback },
     conflict,
     steps,
     rows,

@@ -1,6 +1,7 @@
 /** Request and result schemas of `test_implementation`. */
 
 import * as z from 'zod';
+import { upgradeResultSchema } from './upgrade-schema.ts';
 import { NETWORK_MODES } from '../../src/engines/harness/drivers/servers/server-plan.ts';
 import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults/kinds.ts';
 import type { Latency } from '../../src/engines/harness/network.ts';
@@ -338,6 +339,7 @@ export const testRequestSchema = setup.extend({
   update_serial: terse(
     z.boolean().optional().describe('true to rewrite the serial results that a saved finding remembers.'),
   ),
+  upgrade_from: terse(z.string().min(1).optional().describe('A git revision or folder from which a service is upgraded.')),
   nodes_min: terse(
     z
       .int()
@@ -461,6 +463,7 @@ export const testResultSchema = z.object({
     })
     .optional()
     .describe('The plan and the progress of the search of a service.'),
+  upgrade: upgradeResultSchema.optional().describe('The result of the upgrade of a service.'),
   steps: z.array(z.string()).optional().describe("The scenario's steps in words, each with what came of it."),
   conflict: z
     .object({

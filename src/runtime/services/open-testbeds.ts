@@ -70,6 +70,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       ports: testbeds.flatMap((testbed) => testbed.otherPorts(spec.actors[0] ?? '')),
       databaseFiles: testbeds.flatMap((testbed) => testbed.isolation.files.databaseFiles()),
     }),
+    hasSeenChange: () => testbeds.some((testbed) => testbed.isolation.versions?.hasSeenChange),
     secrets: () =>
       readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
         detector.secretsOf(name, value),

@@ -70,7 +70,7 @@ export class ProcessTestbed implements Testbed {
       stores: () => this.stores.all,
     });
     this.stores = new StoreSets({
-      launcher: this.launcher,
+      launcher: spec.upgrade?.schema === 'old' ? this.launcher.forOldVersion() : this.launcher,
       activity: this.activity,
       wallMs: () => this.wallMs(),
       isGoClient: (actor) => this.time.processes.isGoClient(actor),
@@ -161,7 +161,8 @@ export class ProcessTestbed implements Testbed {
   }
 
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
-    const spec = this.launcher.forService(this.endpoints.of(actor).service).userProcess(command, {
+    const launcher = this.spec.upgrade?.oldActors.includes(actor) ? this.launcher.forOldVersion() : this.launcher.forService(this.endpoints.of(actor).service);
+    const spec = launcher.userProcess(command, {
       ...Object.fromEntries(Object.entries(saved).map(([name, value]) => [name, variableText(value) ?? ''])),
       LD_PRELOAD: [this.preload, process.env.LD_PRELOAD].filter(Boolean).join(':'),
       // An embedded store extends LD_PRELOAD.

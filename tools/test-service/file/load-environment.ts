@@ -12,6 +12,7 @@ const TEST_KEYS = [
   'finally',
   'finding',
   'scan',
+  'upgrade',
   'retry',
   'faults',
   'strict',

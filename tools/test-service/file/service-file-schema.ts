@@ -89,6 +89,12 @@ const scan = z.strictObject({
     .describe('An OpenAPI file, or { get: PATH } if the service serves it. The scan lists the writes that it lacks.'),
   accepted: z.array(text).default([]).describe('The ids of findings that do not fail a scan.'),
 });
+const upgrade = z.strictObject({
+  from: text.optional().describe('The deployed version: a git revision, or a folder.'),
+  install: command.optional().describe('Installs and builds that revision; by default it shares the installed packages.'),
+  migrate: command.optional().describe("Migrates an existing database; default the store's own command."),
+  order: z.array(z.enum(['stop', 'migrate', 'workers', 'service'])).optional().describe('The order of the deployment; default [migrate, service].'),
+});
 const finding = z.strictObject({
   atomic: z.boolean().optional().describe('Kills the only request between its writes.'),
   unread: z.array(text).default([]).describe('Tables in which a refused request may log its refusal.'),
@@ -228,6 +234,7 @@ export const serviceFileSchema = z.strictObject({
     .describe('Further variables, headers and fields with secrets, e.g. x-acme-*; !NAME has none.'),
   strict: z.boolean().optional().describe('true to fail for anomalies that are probably harmless.'),
   finding: finding.optional().describe('Written by quorate scan into the test of a finding.'),
+  upgrade: upgrade.optional().describe('With from, tests a rolling upgrade instead of races and faults.'),
   scan: scan.optional().describe('The settings of quorate scan.'),
   setup: z
     .array(setupRequest)

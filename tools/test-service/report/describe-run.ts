@@ -19,6 +19,7 @@ import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { SequenceDiagram, SequenceStep } from '../../../src/render/diagrams/sequence-diagram.ts';
 
 type DeviationEvent = Extract<ServiceEvent, { kind: 'deviation' }>;
+type ShownRun = Pick<ServiceRun, 'events' | 'violation' | 'unanswered'>;
 
 export interface Step {
   /** From 1, without idle polls. */
@@ -124,7 +125,7 @@ export function describeDeviation(
   return `${cause}, and ${repeat.role === 'request' ? `the client of ${actor} retried` : `${senderOf(repeat)} sent it again`}`;
 }
 
-export function stepsOf(run: ServiceRun): Step[] {
+export function stepsOf(run: ShownRun): Step[] {
   return shownEvents(run).map((event, index) => ({ number: index + 1, event }));
 }
 
@@ -163,7 +164,7 @@ export function sequenceOf(shown: readonly Step[], marked: readonly number[]): S
 }
 
 /** Omits idle polling and the deviations that their exchange shows, and merges consecutive jumps of the clock. */
-function shownEvents({ events, violation, unanswered }: ServiceRun): ServiceEvent[] {
+function shownEvents({ events, violation, unanswered }: ShownRun): ServiceEvent[] {
   const shown: ServiceEvent[] = [];
   for (const event of events) {
     const last = shown.at(-1);

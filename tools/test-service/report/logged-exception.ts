@@ -20,7 +20,11 @@ export function loggedException({ events, attempts, log }: ServiceRun): string |
         : [],
     ),
   ]);
-  if (failed.size === 0) return undefined;
+  return failed.size === 0 ? undefined : findException({ events, log }, failed);
+}
+
+/** Prefers the line that quotes a store's error, and then the lines of the `failed` actors. */
+export function findException({ events, log }: Pick<ServiceRun, 'events' | 'log'>, failed: ReadonlySet<string>): string | undefined {
   const quote = exchangesOf(events)
     .find(({ isError }) => isError)
     ?.reply?.replace(/^ERR\w*:? /, '')

@@ -24,6 +24,11 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
     command: 'quorate test',
   },
   {
+    name: 'upgrade',
+    description: 'a migration that breaks the running version, in Python without packages',
+    command: 'quorate test',
+  },
+  {
     name: 'saga',
     description: 'two services with their own databases, and a compensation that comes too early',
     command: 'npm install && quorate test',

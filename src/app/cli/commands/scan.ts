@@ -16,6 +16,7 @@ const FIELDS = {
   restart: 'restart',
   strict: 'strict',
   only: 'only',
+  upgradeFrom: 'upgrade_from',
   shard: 'shard',
   threads: 'threads',
 } as const;
@@ -52,6 +53,7 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--faults <list>', 'the faults to inject, or none')
     .option('--strict', 'also fail for the notes, which are probably harmless')
     .option('--only <route>', 'scan only the routes that contain this text')
+    .option('--upgrade-from <version>', 'test a rolling upgrade from this git revision or folder')
     .option('--threads <n>', 'the number of copies of the service; default one per core')
     .option('--shard <i/n>', 'scan one share of the cases, e.g. 2/4')
     .option('--restart', 'discard the progress of a stopped scan');

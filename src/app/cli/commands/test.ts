@@ -31,6 +31,7 @@ const FIELDS = {
   restart: 'restart',
   strict: 'strict',
   updateSerial: 'update_serial',
+  upgradeFrom: 'upgrade_from',
   invariants: 'invariants',
   spec: 'spec',
   specConfig: 'spec_config',

@@ -5,17 +5,18 @@ import type { VerdictStatus } from '../../../kernel/verdict.ts';
 import type { Locator, SourceLine } from './locator.ts';
 
 export const INCOMPLETE = 'incomplete-scan';
+export const UNSAFE_UPGRADE = 'unsafe-upgrade';
 
 export interface ScanOutcome {
   readonly verdict: VerdictStatus;
   readonly summary: string;
-  /** Absent if the scan ended with an error. */
+  /** Absent if the scan ended with an error, or tested an upgrade. */
   readonly scan?: ScanDetails | undefined;
 }
 
 export interface Problem {
   readonly id: string;
-  readonly kind: ScanFinding['kind'] | typeof INCOMPLETE;
+  readonly kind: ScanFinding['kind'] | typeof INCOMPLETE | typeof UNSAFE_UPGRADE;
   readonly title: string;
   readonly message: string;
   readonly location: SourceLine;
@@ -25,6 +26,8 @@ export interface Problem {
 
 /** An incomplete scan is a problem too, because CI shows an empty report as a pass. */
 export function problemsOf({ verdict, summary, scan }: ScanOutcome, locator: Locator): Problem[] {
+  if (verdict === 'violated' && scan === undefined)
+    return [{ id: UNSAFE_UPGRADE, kind: UNSAFE_UPGRADE, title: 'The upgrade is unsafe', message: summary, location: locator.testFile, related: [] }];
   const findings = (scan?.findings ?? []).map((finding) => problemOf(finding, locator));
   const gaps = Object.entries(gapsOf(scan)).flatMap(([label, items]) => items.map((item) => `${label}: ${item}`));
   if (verdict !== 'unknown' && gaps.length === 0) return findings;

@@ -1,6 +1,6 @@
 /** Renders the problems of a scan as SARIF 2.1.0. */
 import type { SourceLine } from './locator.ts';
-import { INCOMPLETE, type Problem } from './problems.ts';
+import { INCOMPLETE, UNSAFE_UPGRADE, type Problem } from './problems.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
@@ -17,6 +17,7 @@ const RULES: Readonly<Record<Problem['kind'], string>> = {
   'partial-write': 'A crash leaves a partial write.',
   'stale-cache': 'A race leaves a stale cache entry.',
   response: 'A response matches no serial order.',
+  [UNSAFE_UPGRADE]: 'A mix of the old and the new version behaves as neither does alone.',
   [INCOMPLETE]: 'The scan is incomplete.',
 };
 

@@ -5,7 +5,7 @@ import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 
 /** Omits what repeats the summary. A passing real run keeps its statistics, since courses set targets for them. */
 export function testOverview(brief: ToolResult, result: ToolResult): ToolResult {
-  const { history, repeats, statistics, findings: _, reason_codes: __, ...rest } = brief;
+  const { history, repeats, statistics, findings: _, reason_codes: __, upgrade: _upgrade, ...rest } = brief;
   const { mode, basis } = brief;
   const findings = result.findings as TestReport['findings'];
   // A service runs on a virtual clock, so its mode and latencies say nothing.

@@ -32,9 +32,8 @@ export interface BootOptions {
 }
 
 /** Round trips are released one actor at a time, so one replica finishes a migration at startup before another begins it. */
-export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: BootOptions): Promise<Supervisor> {
+export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: BootOptions, scheduler = new Scheduler(supervisor)): Promise<Supervisor> {
   const { plan, testbed } = supervisor;
-  const scheduler = new Scheduler(supervisor);
   const restarted = new Set<string>();
   await testbed.settle();
   for (;;) {
@@ -149,7 +148,7 @@ export function continueSetup(
   );
 }
 
-async function runRequests(
+export async function runRequests(
   supervisor: Supervisor,
   actor: string,
   requests: readonly ClientRequest[],

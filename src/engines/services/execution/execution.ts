@@ -51,6 +51,8 @@ export interface RunOptions {
   readonly restBudget?: 'brief' | 'sparse';
   /** The run only looks for jobs that jumps skip, so the exact clock follows few periods while the checks pass. */
   readonly isProbe?: boolean;
+  /** The caller continues after the run, so `horizonMs` has no minimum. */
+  readonly isPartial?: boolean;
 }
 
 export class Execution {
@@ -88,7 +90,7 @@ export class Execution {
       this.scheduler,
       this.restarts,
       schedule.deviations.some(isFault),
-      options.horizonMs,
+      options,
     );
     this.unreached = schedule.deviations;
     for (const { actor, requests } of supervisor.plan.actions) {
@@ -120,6 +122,11 @@ export class Execution {
     const { finalData } = this.completion;
     const outcome = initialData && finalData && outcomeOf(plan, run, [initialData, finalData], startMs);
     return { ...run, outcome, consumed: await readConsumed(testbed) };
+  }
+
+  /** The clients of the actions, in the order of the plan. */
+  get clients(): Client[] {
+    return [...this.scheduler.clients.values()].filter((client) => client instanceof Client);
   }
 
   processOf(actor: string, service?: string): string {

@@ -102,9 +102,20 @@ export class Launcher {
     return launcher;
   }
 
+  /** The launcher in the folder of the old version. Its commands have passed the operator's scope in the new folder. */
+  forOldVersion(): Launcher {
+    const { host, spec, activity, isolation } = this;
+    const { directory } = spec.upgrade?.old ?? spec;
+    const launcher =
+      this.services.get(directory) ??
+      new Launcher({ ...host, scope: { ...host.scope, isConfined: false } }, { ...spec, directory }, activity, isolation);
+    this.services.set(directory, launcher);
+    return launcher;
+  }
+
   /** The command gets the caller's environment, then `variables`, then the `env` of the test file. */
   userProcess(command: ServiceCommand, variables: Variables): ProcessSpec {
-    const env = withFileVariables({ ...this.inherited, ...variables }, this.spec, (key, name) =>
+    const env = withFileVariables({ ...this.inherited, ...relocated(variables, this.spec) }, this.spec, (key, name) =>
       failOnVariable(key, name, variables),
     );
     return resolveCommand(command, this.spec.directory, this.host.scope, env);
@@ -148,6 +159,15 @@ export class Launcher {
     for (const { running } of [this, ...this.services.values()]) for (const program of running) program.kill();
     this.isolation.close();
   }
+}
+
+/** An embedded store that the old version has created has a path in its folder. The new version opens the counterpart. */
+function relocated(variables: Variables, { directory, upgrade }: TestbedSpec): Variables {
+  if (upgrade?.schema !== 'old' || directory === upgrade.old.directory) return variables;
+  const { root, newRoot } = upgrade.old;
+  return Object.fromEntries(
+    Object.entries(variables).map(([name, value]) => [name, value.startsWith(`${root}/`) ? newRoot + value.slice(root.length) : value]),
+  );
 }
 
 export function failOnExit(what: string, { reason, output }: Exit, nextStep: string): never {

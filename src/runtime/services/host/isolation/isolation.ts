@@ -14,6 +14,7 @@ import { Redirects } from './redirects.ts';
 import type { IsolationSetup } from './setup.ts';
 import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
 import { ENV_FILE, envFilesIn, readVariables } from './variables.ts';
+import { VersionGuard } from './version-guard.ts';
 
 /** Without these, common tools would cause a refusal in every test. */
 const NO_TELEMETRY = {
@@ -37,6 +38,7 @@ export class Isolation {
   readonly redirects = new Redirects();
   readonly observed: IsolationSetup['observed'];
   readonly obstacles: Obstacles;
+  readonly versions: VersionGuard | undefined;
   /** The TCP ports that each owner has tried to bind, after any move. */
   readonly boundPorts = new Map<string, Set<number>>();
   private readonly network: NetworkPolicy;
@@ -50,6 +52,7 @@ export class Isolation {
     this.files = new FilePolicy(setup, activity.monitor);
     this.network = new NetworkPolicy(setup, activity, isTestbedPort, this.redirects);
     this.obstacles = new Obstacles(setup.spec.scopesObstacles === true, activity, this.network.escapes);
+    this.versions = setup.spec.upgrade && new VersionGuard(setup.spec.upgrade.old);
     this.observed = setup.observed;
     this.setup = setup;
     this.spec = setup.spec;
@@ -73,15 +76,17 @@ export class Isolation {
     const { supervisor } = this.setup;
     if (supervisor === undefined) return spec;
     const launch = { owner, isActor: this.spec.actors.includes(owner), env: spec.env };
-    const projects = [this.spec, ...Object.values(this.spec.services ?? {})].map(({ directory }) => directory);
-    const scope = spec.onFile ? 'trace' : projects.includes(spec.directory) ? 'files' : 'network';
+    const projects = [this.spec, this.spec.upgrade?.old, ...Object.values(this.spec.services ?? {})];
+    const isProject = projects.some((project) => project?.directory === spec.directory);
+    const observers = [spec.onFile, isProject && this.versions?.observerOf(owner, spec)].flatMap((each) => each || []);
+    const scope = observers.length > 0 ? 'trace' : isProject ? 'files' : 'network';
     return {
       ...spec,
       command: [supervisor, scope, this.files.view.folder, ...spec.command],
       wrappers: 1,
       onChannel: (channel) =>
         serveSupervisor(this.activity.watch(channel, owner), async (call) => {
-          if (spec.onFile) reportFiles(call, spec.onFile);
+          for (const onFile of observers) reportFiles(call, onFile);
           return this.decide(call, launch);
         }),
     };
@@ -104,6 +109,7 @@ export class Isolation {
   recorded(): Escape[] {
     return [
       ...this.uninspectable,
+      ...(this.versions?.escapes ?? []),
       ...this.network.escapes.values(),
       ...this.obstacles.unsupported.values(),
       ...this.files.escapes(),

@@ -99,7 +99,8 @@ export class SourceTracer {
     const { data } = ENTRY.safeParse(jsonOrText(json));
     if (data === undefined) return;
     const { call, file, line } = data;
-    const local = relative(this.launcher.spec.directory, file);
+    const { directory, upgrade } = this.launcher.spec;
+    const local = relative(upgrade && file.startsWith(`${upgrade.old.root}/`) ? upgrade.old.directory : directory, file);
     const isKnown = isAbsolute(file) && existsSync(file);
     calls.add(call, isKnown ? { file: local.startsWith('../') ? file : local, line } : undefined);
   }

@@ -1,0 +1,18 @@
+from django.http import JsonResponse
+from django.urls import path
+from oauth2_provider.decorators import protected_resource
+from oauth2_provider.models import Application
+from oauth2_provider.views import TokenView
+
+
+def register(request):
+    Application.objects.create(client_type="confidential", authorization_grant_type="client-credentials", **request.POST.dict())
+    return JsonResponse({})
+
+
+@protected_resource()
+def report(request):
+    return JsonResponse({"authorized": True})
+
+
+urlpatterns = [path("clients", register), path("token", TokenView.as_view()), path("report", report)]

@@ -1,0 +1,20 @@
+import { createServer } from 'node:http';
+import { PgBoss } from 'pg-boss';
+
+const boss = new PgBoss({ connectionString: process.env.DATABASE_URL, migrate: false, supervise: false, schedule: false });
+await boss.on('error', console.error).start();
+
+const routes = {
+  '/queue': () => boss.createQueue('mail'),
+  '/send': () => boss.send('mail', { to: 'ann' }),
+  '/fetch': async () => (await boss.fetch('mail')).map(({ data }) => data),
+};
+
+createServer(async (request, response) => {
+  try {
+    response.end(JSON.stringify({ result: await routes[request.url]() }));
+  } catch (error) {
+    console.error(error);
+    response.writeHead(500).end();
+  }
+}).listen(process.env.PORT);

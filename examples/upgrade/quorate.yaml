@@ -1,0 +1,7 @@
+service: python3 server.py
+sqlite: { path: app.db, schema: python3 migrate.py }
+# In a repository, name a revision instead of a folder, such as origin/main.
+upgrade: { from: deployed }
+actions:
+  - - { post: /users, json: { name: Ann }, save: { id: id } }
+    - { get: /users/$id }

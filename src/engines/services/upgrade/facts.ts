@@ -1,0 +1,100 @@
+/** Splits the result of a rollout into small facts, so that one field that varies does not hide the others. */
+import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { Row } from '../../../kernel/testbed.ts';
+import { visibleText } from '../execution/html.ts';
+import { maskValues } from '../masks.ts';
+import { isObject } from '../oracles/success.ts';
+import { exchangesOf } from '../schedule.ts';
+import type { RolloutRun, SentRequest } from './rollout-run.ts';
+
+/** Each process has its own port. */
+const PORT = /(?<=(?:127\.0\.0\.1|localhost):)\d+/g;
+/** Shorter words and numbers can be in all references by chance. */
+const WORD = /(?<![\p{L}\d])\p{L}{3,}(?![\p{L}\d])/gu;
+
+export type Subject =
+  | { readonly kind: 'response'; readonly index: number }
+  | { readonly kind: 'stub' | 'data'; readonly name: string }
+  | { readonly kind: 'exits' | 'deadlocks' };
+
+export interface Fact {
+  readonly subject: Subject;
+  /**
+   * - `count`: the number of rows, calls or events.
+   * - `value`: the values of a field, in any order.
+   * - `type`: their JSON types, which a random token has too.
+   * - `content`: a word or number occurs, under whichever field name. It survives a rename, and applies to HTML.
+   */
+  readonly aspect: 'count' | 'value' | 'type' | 'content';
+  /** A path such as `body.items[].price`. For `content`, the word. */
+  readonly field: string;
+  readonly value: string;
+}
+
+interface Leaf {
+  readonly path: string;
+  readonly value: Json;
+}
+
+/** The keys are equal for the same fact of another run. */
+export function factsOf(
+  { requests, calls, data, events }: Pick<RolloutRun, 'requests' | 'calls' | 'data' | 'events'>,
+  stubs: readonly string[],
+): Map<string, Fact> {
+  const effects = calls.filter(({ replayed, method }) => !replayed && method !== 'GET');
+  const callsTo = (name: string): Json[] =>
+    effects
+      .filter(({ stub }) => stub === name)
+      .map(({ method, path, query = null, body = null }) => ({ [`${method} ${maskValues(path)}`]: { path, query, body } }));
+  const facts = [
+    ...requests.flatMap(responseFacts),
+    ...stubs.flatMap((name) => [...rowFacts({ kind: 'stub', name }, callsTo(name)), ...contentFacts({ kind: 'stub', name }, callsTo(name))]),
+    countOf({ kind: 'exits' }, events.filter(({ kind }) => kind === 'exit')),
+    countOf({ kind: 'deadlocks' }, exchangesOf(events).filter(({ isDeadlock }) => isDeadlock)),
+    ...[...data].flatMap(([name, rows]) => rowFacts({ kind: 'data', name }, rows)),
+  ];
+  return new Map(facts.map((fact) => [JSON.stringify([fact.subject, fact.aspect, fact.field]), fact]));
+}
+
+function responseFacts({ response, location }: SentRequest, index: number): Fact[] {
+  const subject = { kind: 'response', index } as const;
+  const { status = null, ok = false, body: raw = null }: Row = response ?? {};
+  const body = typeof raw === 'string' ? visibleText(raw) : raw;
+  return [...fieldFacts(subject, [{ status, ok, location: location ?? null, body }]), ...contentFacts(subject, body)];
+}
+
+function rowFacts(subject: Subject, rows: readonly Json[]): Fact[] {
+  return [countOf(subject, rows), ...fieldFacts(subject, rows)];
+}
+
+function countOf(subject: Subject, { length }: readonly unknown[]): Fact {
+  return { subject, aspect: 'count', field: '', value: String(length) };
+}
+
+function fieldFacts(subject: Subject, rows: readonly Json[]): Fact[] {
+  return [...groupBy(rows.flatMap((row) => leavesOf(row, '')), ({ path }) => path)].flatMap(([field, leaves]): Fact[] => {
+    const values = leaves.map(({ value }) => canonicalJson(value).replace(PORT, 'PORT'));
+    const types = new Set(leaves.map(({ value }) => (value === null ? 'null' : typeof value)));
+    return [
+      { subject, aspect: 'value', field, value: values.sort().join(', ') },
+      { subject, aspect: 'type', field, value: [...types].sort().join(' or ') },
+    ];
+  });
+}
+
+/** The value is the number of occurrences. */
+function contentFacts(subject: Subject, json: Json): Fact[] {
+  const words = leavesOf(json, '').flatMap(({ value }) =>
+    typeof value === 'string' ? (value.match(WORD) ?? []) : typeof value === 'number' && value > 1 ? String(value) : [],
+  );
+  return [...groupBy(words, (word) => word)].map(([field, { length }]) => ({ subject, aspect: 'content', field, value: String(length) }));
+}
+
+/** The items of a list share one path, because a migration may change the order of unsorted rows. */
+function leavesOf(value: Json, path: string): Leaf[] {
+  if (Array.isArray(value))
+    return [{ path: `${path}.length`, value: value.length }, ...value.flatMap((item) => leavesOf(item, `${path}[]`))];
+  if (!isObject(value)) return [{ path, value }];
+  return Object.entries(value).flatMap(([name, member]) => leavesOf(member, path === '' ? name : `${path}.${name}`));
+}

@@ -1,0 +1,62 @@
+/** The running processes of both versions on one testbed. */
+import { FailureError } from '../../../kernel/failure.ts';
+import type { Testbed } from '../../../kernel/testbed.ts';
+import { awaitStartup, type BootOptions, logOf } from '../execution/boot.ts';
+import { Scheduler } from '../execution/scheduler.ts';
+import { Supervisor } from '../execution/supervisor.ts';
+import type { Action, ServicePlan } from '../plans/service-plan.ts';
+import type { ServiceEvent } from '../schedule.ts';
+import type { Abort } from './rollout-run.ts';
+
+/** Ends a rollout. */
+export class Aborted extends Error {
+  readonly abort: Abort;
+
+  constructor(abort: Abort, cause?: FailureError) {
+    super(abort.output, { cause });
+    this.abort = abort;
+  }
+}
+
+export class Fleet {
+  readonly supervisor: Supervisor;
+  private readonly base: ServicePlan;
+  private readonly sleep: BootOptions['sleep'];
+
+  constructor(base: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']) {
+    this.base = base;
+    this.sleep = sleep;
+    this.supervisor = new Supervisor({ ...base, processes: new Map(), workers: [], actions: [], checks: [] }, testbed);
+  }
+
+  get running(): string[] {
+    return [...this.supervisor.plan.processes.keys()];
+  }
+
+  /** The process of the first action also receives the webhooks. */
+  assign(...actions: Action[]): void {
+    this.supervisor.plan = { ...this.supervisor.plan, actions };
+  }
+
+  /** Stops all other processes, and starts those that are missing or have exited. Returns the events of the startup. */
+  async scaleTo(names: readonly string[]): Promise<ServiceEvent[]> {
+    const { supervisor, base, running } = this;
+    const { testbed, exits } = supervisor;
+    const processes = new Map([...base.processes].filter(([name]) => names.includes(name)));
+    supervisor.plan = { ...supervisor.plan, processes, workers: base.workers.filter((name) => processes.has(name)) };
+    const stopped = running.filter((name) => !processes.has(name));
+    const started = [...processes.keys()].filter((name) => !running.includes(name) || exits.has(name));
+    // A process that the plan no longer has stays down.
+    for (const name of [...stopped, ...started]) await supervisor.restart(name);
+    if (started.length === 0) return [];
+    const scheduler = new Scheduler(supervisor);
+    try {
+      await awaitStartup(supervisor, { isLazy: false, sleep: this.sleep }, scheduler);
+    } catch (error) {
+      const [actor] = [...exits.keys(), ...supervisor.starting];
+      if (!(error instanceof FailureError) || actor === undefined) throw error;
+      throw new Aborted({ step: 'startup', actor, output: logOf(testbed, actor) }, error);
+    }
+    return scheduler.events;
+  }
+}

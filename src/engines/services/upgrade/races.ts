@@ -1,0 +1,63 @@
+/** Selects the requests that race with the migration, and the preemptions of each race. */
+import { Counter } from '../counter.ts';
+import { type Exchange, exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+import { branchesOf, type Space } from '../search/branching.ts';
+import { isOpaque, resourcesOf } from '../search/conflicts.ts';
+import { MIGRATION, type UpgradePlan } from './upgrade-plan.ts';
+
+/** The first iterations of a loop, such as a backfill, stand for the others. */
+const ITERATIONS_MAX = 2;
+
+/** The statements that change data or the schema, or would do so if the tables had other rows. */
+export function writesOf(work: readonly Exchange[]): Exchange[] {
+  return work.filter(({ isRead, isCommit, hasEffect, writes }) => !isRead && !isCommit && (hasEffect || writes?.length));
+}
+
+/** Whether the statement uses one of the tables or keys. A change of the schema has their names only in its text. */
+export function touches(statement: Exchange, names: readonly string[]): boolean {
+  const own = isOpaque(statement) ? statement.template.split(/\W+/) : resourcesOf(statement);
+  return names.some((name) => own.includes(name));
+}
+
+/** Returns one index for each sequence of statements. `requests` has the round trips of each request and its jobs. */
+export function racingRequests(
+  requests: readonly (readonly Exchange[])[],
+  migration: readonly Exchange[],
+  depth: UpgradePlan['depth'],
+): number[] {
+  const writes = writesOf(migration);
+  const signatures = requests.map((work) => work.map(labelOf).join());
+  const conflicts = (statement: Exchange): boolean =>
+    writes.some((write) => write.target === statement.target && (depth === 'full' || mayConflict(statement, write)));
+  // The last of equal requests meets the most data.
+  return requests.flatMap((work, index) =>
+    work.some(conflicts) && !signatures.includes(signatures[index] ?? '', index + 1) ? index : [],
+  );
+}
+
+/** The schedules that hold one side of a serial run between two of its statements, while the other side runs. */
+export function preemptionsOf(serial: ServiceRun, space: Space, depth: UpgradePlan['depth']): ServiceSchedule[] {
+  const work = exchangesOf(serial.events).filter(({ role, isSignificant }) => role === 'round-trip' && isSignificant);
+  const writes = writesOf(work.filter(({ actor }) => actor === MIGRATION));
+  const shared = work.filter((each) => each.actor !== MIGRATION && writes.some((write) => mayConflict(each, write)));
+  const relevant = work.filter((each) =>
+    each.actor === MIGRATION
+      ? shared.some((statement) => mayConflict(statement, each)) || (depth === 'full' && writes.includes(each))
+      : depth === 'full' || shared.includes(each),
+  );
+  const iterations = new Counter();
+  return branchesOf(serial, space, 1)
+    .filter(({ exchange, deviation: { kind, actor, first: [rival] = [] } }) => {
+      if (!relevant.includes(exchange) || ![actor, rival].includes(MIGRATION)) return false;
+      if (kind !== 'switch') return kind === 'split-batch';
+      const isFirst = relevant.find((each) => each.actor === actor) === exchange;
+      return !isFirst && iterations.add(`${actor} ${rival} ${labelOf(exchange)}`) <= ITERATIONS_MAX;
+    })
+    .map(({ deviation }) => ({ ...serial.schedule, deviations: [deviation] }));
+}
+
+/** A script, a stored function or a batch may use any table. */
+function mayConflict(statement: Exchange, migration: Exchange): boolean {
+  const isUnknown = isOpaque(statement) || migration.isBatch === true || migration.routines !== undefined;
+  return statement.target === migration.target && (isUnknown || touches(migration, resourcesOf(statement)));
+}

@@ -1,0 +1,206 @@
+/** Executes the steps of one rollout. Unlike the client of an action, its traffic continues after a failed request. */
+import { FailureError } from '../../../kernel/failure.ts';
+import { invariant, itemAt } from '../../../kernel/invariant.ts';
+import type { Testbed } from '../../../kernel/testbed.ts';
+import { logOf, runBackgroundWork, runClient, runRequests } from '../execution/boot.ts';
+import type { Session } from '../execution/build-request.ts';
+import type { Client } from '../execution/client.ts';
+import { Execution } from '../execution/execution.ts';
+import type { Housekeeping } from '../execution/housekeeping.ts';
+import { QUIET_MS_MAX } from '../execution/progress.ts';
+import { Scheduler } from '../execution/scheduler.ts';
+import type { AttemptRow } from '../oracles/client-views.ts';
+import { findViolation } from '../oracles/run-checks.ts';
+import { withRequests } from '../plans/case-plan.ts';
+import { type Exchange, effectsOf, exchangesOf, type ServiceEvent, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+import { Aborted, type Fleet } from './fleet.ts';
+import type { CheckResult, SentRequest } from './rollout-run.ts';
+import type { RolloutStep } from './rollouts.ts';
+import { MIGRATION, type UpgradePlan, type UserRequest, type Version } from './upgrade-plan.ts';
+
+/** The virtual time in which workers can process the jobs of a request. */
+const JOB_WAIT_MS = 10_000;
+
+/** The state of a rollout outside the testbed. It can be cloned. */
+export interface History {
+  /** By user. */
+  readonly sessions: Map<string | undefined, Session>;
+  readonly events: ServiceEvent[];
+  readonly startup: Exchange[];
+  readonly requests: SentRequest[];
+  readonly attempts: AttemptRow[];
+  readonly checks: CheckResult[];
+  hasNewSchema: boolean;
+  race?: ServiceRun;
+}
+
+export interface ExecutionContext {
+  readonly plan: UpgradePlan;
+  readonly testbed: Testbed;
+  readonly fleet: Fleet;
+  readonly housekeeping: Housekeeping;
+  /** The time of day moves by this much before each request. */
+  readonly delayMs: number;
+}
+
+export class RolloutExecution {
+  readonly history: History;
+  private readonly context: ExecutionContext;
+
+  constructor(context: ExecutionContext, history?: History) {
+    const hasNewSchema = context.testbed.spec.upgrade?.schema === 'new';
+    this.context = context;
+    this.history = history ?? { sessions: new Map(), events: [], startup: [], requests: [], attempts: [], checks: [], hasNewSchema };
+  }
+
+  async execute(step: RolloutStep): Promise<void> {
+    const { plan, fleet } = this.context;
+    const isWorker = (name: string): boolean => plan.base.workers.includes(name);
+    switch (step.kind) {
+      case 'services':
+        this.history.startup.push(...exchangesOf(await fleet.scaleTo([...step.versions, ...fleet.running.filter(isWorker)])));
+        return;
+      case 'workers':
+        return this.startWorkers([...fleet.running.filter((name) => !isWorker(name)), ...step.versions.flatMap((each) => plan.workers[each])]);
+      case 'setup':
+        return this.setUp(step.version);
+      case 'migrate':
+        return this.migrate(step.version === 'new' ? MIGRATION : step.version);
+      case 'race':
+        return this.race(step.version, step.schedule);
+      case 'send':
+        while (this.history.requests.length < (step.until ?? plan.traffic.length)) await this.send(step.version);
+    }
+  }
+
+  /** Waits for delayed jobs and retries. */
+  async finish(): Promise<void> {
+    await this.wait(QUIET_MS_MAX);
+    await this.restartCrashed();
+    await this.runChecks(2);
+  }
+
+  /** The workers process the queued jobs before the next request. */
+  private async startWorkers(processes: readonly string[]): Promise<void> {
+    const events = await this.context.fleet.scaleTo(processes);
+    this.history.startup.push(...exchangesOf(events));
+    if (events.length === 0 || this.history.requests.length === 0) return;
+    this.history.events.push(...events);
+    await this.wait(JOB_WAIT_MS);
+  }
+
+  private async setUp(version: Version): Promise<void> {
+    const { plan, fleet } = this.context;
+    const { sessions } = this.history;
+    fleet.assign(withRequests({ actor: version }, []));
+    for (const { user, request } of plan.setup) {
+      const session = sessions.get(user) ?? { ...this.sessionOf(user), cookies: new Map() };
+      sessions.set(user, await runRequests(fleet.supervisor, version, [request], session));
+    }
+    await runBackgroundWork(this.newScheduler(), plan.base.workers.length > 0 ? JOB_WAIT_MS : 0);
+  }
+
+  private async migrate(actor: string): Promise<void> {
+    const { migration: command } = this.context.plan;
+    if (command === undefined) return;
+    const scheduler = this.newScheduler();
+    await runClient(scheduler, actor, [{ command, save: {} }], this.sessionOf(undefined));
+    this.history.events.push(...scheduler.events);
+    this.requireMigrated(actor, scheduler.attempts);
+  }
+
+  private async send(version: Version): Promise<void> {
+    const { plan, fleet } = this.context;
+    const { user, request } = await this.nextRequest();
+    fleet.assign(withRequests({ actor: version }, [request]));
+    const scheduler = this.newScheduler();
+    const client = await runClient(scheduler, version, [request], this.sessionOf(user));
+    const own = exchangesOf(scheduler.events);
+    if (effectsOf(own).length > 0 || 'message' in request) await runBackgroundWork(scheduler, request.waitMs ?? JOB_WAIT_MS);
+    this.record(version, client, scheduler, own.some(({ actor }) => plan.base.workers.includes(actor)));
+  }
+
+  private async race(version: Version, schedule: ServiceSchedule): Promise<void> {
+    const { plan, fleet, housekeeping } = this.context;
+    const { user, request } = await this.nextRequest();
+    invariant(plan.migration !== undefined, 'a race has a migration');
+    fleet.assign(withRequests({ actor: version }, [request]), withRequests({ actor: MIGRATION }, [{ command: plan.migration, save: {} }]));
+    const start = { supervisor: fleet.supervisor, session: this.sessionOf(user) };
+    const execution = new Execution(start, housekeeping, schedule, { horizonMs: JOB_WAIT_MS, isPartial: true });
+    const run = await execution.run();
+    this.history.race = run;
+    this.record(version, itemAt(execution.clients, 0), run, false);
+    this.requireMigrated(MIGRATION, run.attempts);
+  }
+
+  private async nextRequest(): Promise<UserRequest> {
+    const { plan, testbed, delayMs } = this.context;
+    const index = this.history.requests.length;
+    await this.restartCrashed();
+    if (index === plan.roundLength) await this.runChecks(1);
+    if (delayMs > 0) testbed.shiftWallClock(delayMs);
+    return itemAt(plan.traffic, index);
+  }
+
+  private record(version: Version, { session, response }: Client, run: Pick<ServiceRun, 'events' | 'attempts' | 'responses'>, needsWorker: boolean): void {
+    const { sessions, events, requests, attempts } = this.history;
+    const { user = '', request } = itemAt(this.context.plan.traffic, requests.length);
+    // Checks know a client by the name of its action.
+    const own = <Row extends { readonly actor: string }>(rows: readonly Row[], earlier: number): Row[] =>
+      rows.filter(({ actor }) => actor === version).map((row, index) => ({ ...row, actor: user, seq: earlier + index + 1 }));
+    sessions.set(user, session);
+    events.push(...run.events);
+    attempts.push(...own(run.attempts, attempts.length));
+    requests.push({
+      version,
+      response: own(run.responses, requests.length)[0],
+      location: response?.headers?.location,
+      events: run.events,
+      changesSession: (response?.cookies.length ?? 0) + Object.keys(request.save).length > 0,
+      needsWorker,
+    });
+  }
+
+  /** A deployment does not repeat a failed migration, so only the first attempt counts. */
+  private requireMigrated(actor: string, attempts: readonly AttemptRow[]): void {
+    if (!attempts.find((attempt) => attempt.actor === actor)?.ok)
+      throw new Aborted({ step: 'migration', actor, output: logOf(this.context.testbed, actor) });
+    this.history.hasNewSchema = actor === MIGRATION;
+  }
+
+  private async restartCrashed(): Promise<void> {
+    const { fleet } = this.context;
+    for (const [actor, { reason }] of fleet.supervisor.exits) this.history.events.push({ kind: 'exit', atMs: 0, actor, reason });
+    await fleet.scaleTo(fleet.running);
+  }
+
+  /** A check may need the new schema, and then has no result on the old one. */
+  private async runChecks(round: number): Promise<void> {
+    const { plan, testbed } = this.context;
+    const { requests, attempts, checks, hasNewSchema } = this.history;
+    const views = { attempts, responses: requests.flatMap(({ response }) => response ?? []) };
+    for (const check of plan.base.checks)
+      try {
+        checks.push({ name: check.name, round, rows: (await findViolation([check], testbed, views))?.rows });
+      } catch (error) {
+        if (hasNewSchema || !(error instanceof FailureError)) throw error;
+      }
+  }
+
+  private async wait(ms: number): Promise<void> {
+    const scheduler = this.newScheduler();
+    await runBackgroundWork(scheduler, ms);
+    this.history.events.push(...scheduler.events);
+  }
+
+  private sessionOf(user: string | undefined): Session {
+    const { plan, testbed } = this.context;
+    const { sessions } = this.history;
+    const variables = new Map(Object.entries({ ...testbed.urls(), ...plan.base.secrets }));
+    return sessions.get(user) ?? sessions.get(undefined) ?? { variables, cookies: new Map() };
+  }
+
+  private newScheduler(): Scheduler {
+    return new Scheduler(this.context.fleet.supervisor, undefined, this.context.housekeeping);
+  }
+}

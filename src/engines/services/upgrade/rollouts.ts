@@ -1,0 +1,146 @@
+/** The planner of an upgrade. A rollout sends the whole traffic, and deploys versions between its requests. */
+import type { ServiceSchedule } from '../schedule.ts';
+import type { Order, UpgradePlan, Version } from './upgrade-plan.ts';
+
+export const DIRECTIONS = [
+  'old-data',
+  'old-code-new-schema',
+  'new-code-old-schema',
+  'old-jobs',
+  'new-jobs',
+  'old-to-new',
+  'new-to-old',
+  'live-migration',
+  'old-restart',
+] as const;
+export type Direction = (typeof DIRECTIONS)[number];
+
+export type RolloutStep =
+  /** Starts these versions of the service or of the workers, and stops the others. */
+  | { readonly kind: 'services' | 'workers'; readonly versions: readonly Version[] }
+  | { readonly kind: 'setup' | 'migrate'; readonly version: Version }
+  /** Sends the traffic up to this number of requests, by default all. */
+  | { readonly kind: 'send'; readonly version: Version; readonly until?: number | undefined }
+  /** Sends the next request during the migration. */
+  | { readonly kind: 'race'; readonly version: Version; readonly schedule: ServiceSchedule };
+
+export interface Rollout {
+  /** The steps before the traffic. Consecutive rollouts with equal ones share a snapshot. */
+  readonly prefix: readonly RolloutStep[];
+  readonly steps: readonly RolloutStep[];
+  /** The time of day is later, and more time passes between requests. */
+  readonly isShifted?: true;
+}
+
+/** A position in the first round at which the version can change. The request before it has left some state. */
+export interface Boundary {
+  readonly position: number;
+  /** That request succeeds without a worker, so its jobs can stay in their queue. */
+  readonly canQueue: boolean;
+}
+
+const services = (...versions: Version[]): RolloutStep => ({ kind: 'services', versions });
+const workers = (...versions: Version[]): RolloutStep => ({ kind: 'workers', versions });
+const send = (version: Version, until?: number): RolloutStep => ({ kind: 'send', version, until });
+const deploy = (version: Version): RolloutStep[] => [services(version), workers(version)];
+const install = (version: Version): RolloutStep[] => [...deploy(version), { kind: 'setup', version }];
+const MIGRATE: RolloutStep = { kind: 'migrate', version: 'new' };
+const STOP = [workers(), services()];
+const BOTH = services('old', 'new');
+
+/** A command that fails here cannot run twice on one database, whatever the new version changes. */
+export const REPEATED_MIGRATION: Rollout = { prefix: [], steps: [{ kind: 'migrate', version: 'old' }] };
+
+/** The two runs differ in the fields that depend on chance, on time or on a restart of the workers. */
+export function referenceRollouts(version: Version, { roundLength }: UpgradePlan): Rollout[] {
+  const prefix = install(version);
+  return [
+    { prefix, steps: [send(version)] },
+    { prefix, steps: [send(version, roundLength), workers(), workers(version), send(version)], isShifted: true },
+  ];
+}
+
+/** The directions that occur in a deployment, the most basic first. */
+export function directionsOf({ migration, hasWorkersFirst }: Order): Direction[] {
+  if (migration === 'offline') return ['old-data'];
+  return [
+    'old-data',
+    migration === 'first' ? 'old-code-new-schema' : 'new-code-old-schema',
+    'old-jobs',
+    ...(hasWorkersFirst ? [] : ['new-jobs' as const]),
+    'old-to-new',
+    'new-to-old',
+    'live-migration',
+  ];
+}
+
+/** The directions that occur when the code is rolled back, and the schema is not. */
+export const ROLLBACK: readonly Direction[] = ['old-code-new-schema', 'new-jobs', 'new-to-old', 'old-restart'];
+
+export class RolloutPlanner {
+  private readonly plan: UpgradePlan;
+  private readonly order: Order;
+  private readonly boundaries: readonly Boundary[];
+
+  constructor(plan: UpgradePlan, order: Order, boundaries: readonly Boundary[]) {
+    this.plan = plan;
+    this.order = order;
+    this.boundaries = boundaries;
+  }
+
+  /** The version that serves requests during the migration. */
+  get liveVersion(): Version {
+    return this.order.migration === 'last' ? 'new' : 'old';
+  }
+
+  /** Empty if the direction does not apply to the test. */
+  rolloutsOf(direction: Exclude<Direction, 'live-migration'>): Rollout[] {
+    const { roundLength, base } = this.plan;
+    const jobs = (service: Version, worker: Version): Rollout[] =>
+      base.workers.length === 0 ? [] : [this.mixed(workers(worker), send(service))];
+    switch (direction) {
+      case 'old-data':
+        return [...this.boundaries.toReversed(), { position: 2 * roundLength, canQueue: false }].map(offline);
+      case 'old-code-new-schema':
+        // The first keeps the connections and prepared statements of the old process. The new one may migrate at startup.
+        return [fromOld(send('old', roundLength), MIGRATE, BOTH, send('old')), this.mixed(workers('old'), send('old'))];
+      case 'new-code-old-schema':
+        return [fromOld(...deploy('new'), send('new', roundLength), MIGRATE, send('new'))];
+      case 'old-jobs':
+        return jobs('old', 'new');
+      case 'new-jobs':
+        return jobs('new', 'old');
+      case 'old-to-new':
+        return this.handovers('old', 'new');
+      case 'new-to-old':
+        return this.handovers('new', 'old');
+      case 'old-restart':
+        return [this.mixed(...deploy('new'), send('new', roundLength), ...deploy('old'), send('old'))];
+    }
+  }
+
+  /** The request with this index races with the migration. The new version then serves the others. */
+  race(index: number, schedule: ServiceSchedule): Rollout {
+    const version = this.liveVersion;
+    return fromOld(...deploy(version), send(version, index), { kind: 'race', version, schedule }, ...deploy('new'), send('new'));
+  }
+
+  private handovers(from: Version, to: Version): Rollout[] {
+    const workersOf = (version: Version): RolloutStep => workers(this.order.hasWorkersFirst ? 'new' : version);
+    return this.boundaries.map(({ position }) => this.mixed(workersOf(from), send(from, position), workersOf(to), send(to)));
+  }
+
+  /** Begins in the middle of the deployment, when both versions of the service run. */
+  private mixed(...steps: RolloutStep[]): Rollout {
+    return { prefix: [...install('old'), ...(this.order.migration === 'last' ? [] : [MIGRATE]), workers(), BOTH], steps };
+  }
+}
+
+function fromOld(...steps: RolloutStep[]): Rollout {
+  return { prefix: install('old'), steps };
+}
+
+function offline({ position, canQueue }: Boundary): Rollout {
+  const queue = canQueue ? [send('old', position - 1), workers()] : [];
+  return fromOld(...queue, send('old', position), ...STOP, MIGRATE, ...deploy('new'), send('new'));
+}

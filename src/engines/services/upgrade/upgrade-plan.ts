@@ -1,0 +1,92 @@
+/** The plan of an upgrade test: each process in two versions, and the requests as one sequence. */
+import type { OldVersion, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
+import type { ClientRequest, ServicePlan } from '../plans/service-plan.ts';
+
+/** A version is also the name of the actor that serves its requests. */
+export const VERSIONS = ['old', 'new'] as const;
+export type Version = (typeof VERSIONS)[number];
+/** The actor that runs the migration. */
+export const MIGRATION = 'migration';
+
+export interface Order {
+  /** `offline` stops the old version before the migration, so the versions never run together. */
+  readonly migration: 'first' | 'last' | 'offline';
+  /** All workers are new before the first process of the service is. */
+  readonly hasWorkersFirst: boolean;
+}
+
+export interface UserRequest {
+  /** The action whose cookies and variables the request uses. Absent in the shared setup. */
+  readonly user?: string;
+  readonly request: ClientRequest;
+}
+
+export interface UpgradePlan {
+  /** Has the processes of both versions. */
+  readonly base: ServicePlan;
+  readonly old: OldVersion;
+  readonly workers: Readonly<Record<Version, readonly string[]>>;
+  readonly setup: readonly UserRequest[];
+  /** Two rounds of the actions, so that the second reads what the first wrote, and a migration meets several rows. */
+  readonly traffic: readonly UserRequest[];
+  readonly roundLength: number;
+  readonly migration: ServiceCommand | undefined;
+  readonly order: Order;
+  readonly depth: 'quick' | 'full';
+}
+
+export function planUpgrade(
+  plan: ServicePlan,
+  old: OldVersion,
+  settings: Pick<UpgradePlan, 'migration' | 'order' | 'depth'>,
+): UpgradePlan {
+  const { testbed, actions, allowedErrors = [] } = plan;
+  const nameOf = (version: Version, actor: string): string =>
+    plan.workers.includes(actor) ? `${version}-${actor}` : version;
+  const workersOf = (version: Version): string[] => plan.workers.map((worker) => nameOf(version, worker));
+  const workers = { old: workersOf('old'), new: workersOf('new') };
+  const statuses = allowedErrors.filter((error) => error !== 'deadlock');
+  const round = actions.flatMap(({ actor, requests }) => requestsOf(actor, requests));
+  return {
+    ...settings,
+    old,
+    base: {
+      ...plan,
+      testbed: {
+        ...testbed,
+        actors: [...VERSIONS, MIGRATION, ...workers.old, ...workers.new],
+        commands: [...testbed.commands, ...(settings.migration ? [settings.migration] : [])],
+        scopesObstacles: false,
+      },
+      processes: new Map(
+        VERSIONS.flatMap((version) => [...plan.processes].map(([actor, run]) => [nameOf(version, actor), run])),
+      ),
+      workers: [...workers.old, ...workers.new],
+      hasOneReplica: true,
+      // Any other retry would hide an error that the upgrade causes.
+      retry: { attempts: statuses.length > 0 ? plan.retry.attempts : 1, statuses },
+    },
+    workers,
+    setup: [
+      ...plan.setup.map((request) => ({ request: withActor(request, actions[0]?.actor) })),
+      ...actions.flatMap(({ actor, setup = [] }) => requestsOf(actor, setup)),
+    ],
+    traffic: [...round, ...round],
+    roundLength: round.length,
+  };
+}
+
+/** A testbed whose stores begin with the schema of this version. */
+export function testbedOf({ base, old, workers }: UpgradePlan, schema: Version): TestbedSpec {
+  return { ...base.testbed, upgrade: { old, oldActors: ['old', ...workers.old], schema } };
+}
+
+function requestsOf(user: string, requests: readonly ClientRequest[]): UserRequest[] {
+  return requests.map((request) => ({ user, request: withActor(request, user) }));
+}
+
+/** A client has the name of its version, so `$ACTOR` must be filled in beforehand. */
+function withActor(request: ClientRequest, actor = ''): ClientRequest {
+  const text = JSON.stringify(request).replaceAll(/\$\$|\$ACTOR\b|\$\{ACTOR\}/g, (match) => (match === '$$' ? match : actor));
+  return JSON.parse(text) as ClientRequest;
+}

@@ -1,0 +1,116 @@
+/** Provides the folder of the old version. A revision is exported into the cache, and gets its packages there. */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { fail } from '../../../kernel/failure.ts';
+import type { OldVersion, OldVersionRequest, ServiceCommand, TestbedServices } from '../../../kernel/testbed.ts';
+import { isAllowed, isDirectory, isFile } from '../../files/find-program.ts';
+import { writableCache } from '../../files/user-cache.ts';
+import { programEnvironment } from '../../processes/program-environment.ts';
+import { isWithin } from '../host/files/entries.ts';
+import { ENV_FILE } from '../host/isolation/variables.ts';
+import { haveSameContent } from '../host/isolation/version-guard.ts';
+import { failOnExit, type Host, resolveCommand } from '../host/launcher.ts';
+import { failOnRevision, Repository } from './repository.ts';
+
+const LOCK_FILE = /(?:\.lockb?|-lock\.(?:json|yaml)|npm-shrinkwrap\.json|requirements[\w/.-]*\.txt)$/;
+/** These pin the packages of a project without a lock file. */
+const MANIFEST = /(?:^|\/)(?:package\.json|pyproject\.toml|Gemfile|composer\.json)$/;
+const PACKAGE_FOLDERS = ['node_modules', 'vendor'];
+
+export async function prepareOldVersion(request: OldVersionRequest, host: Host): ReturnType<TestbedServices['prepareOldVersion']> {
+  const { directory, from, schemaFiles } = request;
+  const old = await locate(request, host);
+  const missing = schemaFiles.find((name) => !isFile(resolve(old.directory, name)));
+  if (missing !== undefined) failOnRevision(from, `the old version has no ${missing}`, 'Create the schema with a file or a command that both versions have.');
+  return { ...old, hasOtherSchema: schemaFiles.some((name) => !haveSameContent(resolve(old.directory, name), resolve(directory, name))) };
+}
+
+async function locate(request: OldVersionRequest, host: Host): Promise<OldVersion> {
+  const { from, install } = request;
+  const directory = realpathSync(request.directory);
+  const folder = resolve(directory, from);
+  if (!isDirectory(folder)) return exportRevision({ ...request, directory }, host);
+  const root = realpathSync(folder);
+  if (!isAllowed(root, host.scope)) failOnRevision(from, 'the folder is outside the directory that the operator allowed', 'Name a revision, as in upgrade: { from: HEAD }.');
+  if (root === directory) failOnRevision(from, 'this is the folder of the new version', 'Name a revision, as in upgrade: { from: HEAD }.');
+  if (install !== undefined) failOnRevision(from, 'install applies only to a revision, because a test does not change your folders', 'Run the command in that folder yourself, and remove upgrade.install.');
+  return { directory: root, root, newRoot: directory, changedFiles: [] };
+}
+
+async function exportRevision({ directory, from, install }: OldVersionRequest, host: Host): Promise<OldVersion> {
+  const repository = await Repository.containing(directory, from);
+  const newRoot = repository.root;
+  const commit = await repository.commitOf(from);
+  const project = relative(newRoot, directory);
+  const untracked = await repository.untrackedEntries();
+  const packages = untracked.filter((name) => isPackageFolder(join(newRoot, name)));
+  const settings = untracked.filter((name) => ENV_FILE.test(name) && isFile(join(newRoot, name)));
+  const links = install === undefined ? [...settings, ...packages] : settings;
+  const root = await cached([directory, commit, install, links], host, async (folder) => {
+    await repository.export(commit, folder);
+    if (!isDirectory(join(folder, project))) failOnRevision(from, `the revision has no folder ${project}`, 'Name a later revision, or a folder with the old version.');
+    for (const name of links)
+      if (isDirectory(dirname(join(folder, name))) && !existsSync(join(folder, name))) symlinkSync(join(newRoot, name), join(folder, name));
+    if (install !== undefined) await runInstall(install, join(folder, project), folder, host);
+  });
+  const files = [...new Set([...(await repository.filesOf(commit)), ...(await repository.currentFiles())])].filter(
+    (name) => !packages.some((folder) => isWithin(folder, name)),
+  );
+  const changedFiles = files.filter((name) => !haveSameContent(join(root, name), join(newRoot, name)));
+  const old = { directory: join(root, project), root, newRoot, changedFiles };
+  if (install === undefined) requireSamePackages(old, files, packages);
+  return old;
+}
+
+function isPackageFolder(path: string): boolean {
+  return PACKAGE_FOLDERS.includes(basename(path)) || isFile(join(path, 'pyvenv.cfg'));
+}
+
+/** Installed packages may contain their own path, so the folder is never moved. A link to it marks it as complete. */
+async function cached(inputs: unknown, host: Host, fill: (folder: string) => Promise<void>): Promise<string> {
+  const key = createHash('sha256').update(JSON.stringify(inputs)).digest('hex').slice(0, 16);
+  const link = join(writableCache(process.env) ?? host.folder('cache'), 'versions', key);
+  if (existsSync(link)) return realpathSync(link);
+  mkdirSync(dirname(link), { recursive: true });
+  const draft = realpathSync(mkdtempSync(`${link}-`));
+  const folder = join(draft, 'old');
+  try {
+    await fill(folder);
+  } catch (error) {
+    rmSync(draft, { recursive: true, force: true });
+    throw error;
+  }
+  symlinkSync(folder, join(draft, 'link'));
+  renameSync(join(draft, 'link'), link);
+  return folder;
+}
+
+/** The command needs a registry, so it runs without isolation. */
+async function runInstall(command: ServiceCommand, directory: string, root: string, host: Host): Promise<void> {
+  // A package manager would install the old packages into the active environment, which belongs to the new version.
+  const { VIRTUAL_ENV: active, ...env } = programEnvironment(process.env);
+  const PATH = env.PATH?.split(':').filter((folder) => !active || !isWithin(active, folder)).join(':');
+  const spec = resolveCommand(command, directory, { ...host.scope, directory: root }, { ...env, PATH });
+  const lines: string[] = [];
+  const collect = (line: string): void => void lines.push(line);
+  const reason = await new Promise<string>((ended) => host.start(spec, { line: collect, log: collect, ended }));
+  if (reason !== 'exit code 0')
+    failOnExit('upgrade.install', { reason, isSuccess: false, stdout: '', output: lines.join('\n') }, 'It must install and build a fresh checkout, as in install: npm ci && npm run build.');
+}
+
+function requireSamePackages({ directory, root, newRoot, changedFiles }: OldVersion, files: readonly string[], packages: readonly string[]): void {
+  const applies = (name: string): boolean => isWithin(dirname(join(root, name)), directory) || isWithin(directory, join(root, name));
+  const pattern = files.some((name) => LOCK_FILE.test(name) && applies(name)) ? LOCK_FILE : MANIFEST;
+  // Prisma can generate its client into the packages.
+  const hasGeneratedClient = packages.some((folder) => isDirectory(join(newRoot, folder, '@prisma')));
+  const changed = changedFiles.find((name) => applies(name) && (pattern.test(name) || (hasGeneratedClient && name.endsWith('.prisma'))));
+  if (changed === undefined) return;
+  fail('input/conflict', {
+    message: 'the old version cannot share the installed packages of the new one',
+    path: 'field upgrade.install',
+    received: `no command, although ${changed} has changed`,
+    expected: 'the command that installs and builds a fresh checkout',
+    nextStep: 'For example: upgrade: { install: npm ci }, or upgrade: { install: uv sync }',
+  });
+}

@@ -1,0 +1,92 @@
+/** Builds the result of an upgrade test. */
+import type { Trial, UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import type { Verdict } from '../../../src/kernel/verdict.ts';
+import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
+import { renderSequenceDiagram } from '../../../src/render/diagrams/sequence-diagram.ts';
+import { renderSequencePage, renderSequenceSvg } from '../../../src/render/diagrams/sequence-page.ts';
+import type { TestReport, TestRequest } from '../../testing/schema.ts';
+import { describeEvent, sequenceOf } from '../report/describe-run.ts';
+import { conflictLines, pageSteps } from '../report/explain-run.ts';
+import { findException } from '../report/logged-exception.ts';
+import { describeIncompatibility, describeSubject } from './describe-upgrade.ts';
+import { explainFailure } from './explain-failure.ts';
+import { adviceOf, failuresOf, type ObservedResult, upgradeVerdict } from './verdict.ts';
+
+const ROWS_MAX = 5;
+const OUTPUT_LENGTH_MAX = 300;
+
+export function reportUpgrade(result: ObservedResult, request: TestRequest): TestReport {
+  const { record } = result;
+  const verdict = upgradeVerdict(result);
+  const failures = record && verdict.verdict === 'violated' ? failuresOf(record.deployment, record) : [];
+  const trials = [...(record?.trials.values() ?? [])];
+  const responses = trials.flatMap(({ run }) => run.requests.map(({ response }) => response?.ok));
+  const count = (ok: boolean | undefined): number => responses.filter((each) => each === ok).length;
+  return {
+    ...verdict,
+    mode: 'real',
+    history: verdict.verdict,
+    findings: failures.map(({ direction, text }) => ({ kind: direction, blame: 'program', text, at_ms: 0, nodes: [], others: 0, log_lines: [] })),
+    ...(record && { upgrade: detailsOf(result, record) }),
+    faults: [],
+    statistics: { ok: count(true), failed: count(false), unknown: count(undefined), latency_ms: { p50: 0, p99: 0 } },
+    repeats: { failed: Math.min(1, failures.length), runs: 1 },
+    ...evidenceOf(failures[0]?.trial ?? trials.at(-1), record, verdict, request),
+    replay: { seed: request.seed, faults: [] },
+    evidence: [],
+    assumptions: [
+      'requests arrive one at a time and without faults, except that one races with the migration',
+      'the migration meets only the data of this test, so its duration is not tested',
+      'a rollback restores the code, and keeps the new schema',
+    ],
+    references: [],
+    next_steps: failures.length === 0 ? [] : ['Split the change into releases that are each compatible with the previous one, or state your order in upgrade.order.'],
+  };
+}
+
+function detailsOf(result: ObservedResult, record: UpgradeRecord): TestReport['upgrade'] {
+  const { plan, deployment, agreement } = check;
+  const { safeOrder, rollback } = adviceOf(result, record);
+  const own = deployment.results.map(({ direction }) => direction);
+  const results = [...deployment.results, ...record.rollback.results.filter(({ direction }) => !own.includes(direction))];
+  return {
+    directions: results.map(({ direction, rollouts, problem }) => ({ direction, verdict: problem?.status ?? 'holds', rollouts })),
+    safe_order: safeOrder,
+    rollback,
+    not_compared: [...new Set(agreement.disputed.map(({ subject, field }) => `${describeSubject(subject, plan)}: ${field || 'count'}`))],
+  };
+}
+
+/** The steps, rows, log and pictures of one rollout. */
+function evidenceOf(trial: Trial | undefined, record: UpgradeRecord | undefined, verdict: Verdict, { trace, include }: TestRequest): Partial<Omit<TestReport, keyof Verdict>> {
+  const isViolated = verdict.verdict === 'violated';
+  const explanation = { all: [], check: undefined, ...(trial && explainFailure(trial)), ...(!isViolated && { key: [], conflict: undefined }) };
+  const { all, key = [], conflict } = explanation;
+  const shown = trace === undefined ? key : all;
+  const diagram = sequenceOf(shown, conflict?.statements.map(({ step }) => step) ?? []);
+  const failure = isViolated ? trial : undefined;
+  const rows = failure && record ? [...new Set(failure.incompatibilities.map((each) => describeIncompatibility(each, failure.run, record.plan)))].slice(1, ROWS_MAX) : [];
+  const exception = failure && exceptionOf(failure);
+  const log = trial?.run.log.map(({ actor, text }) => `${actor}: ${text}`) ?? [];
+  const listings = { Conflict: conflict ? conflictLines(conflict) : [], Exception: exception ? [exception] : [], 'Further differences': rows };
+  return {
+    ...(conflict && { conflict }),
+    ...(exception && { exception }),
+    ...(rows.length > 0 && { rows }),
+    ...((verdict.verdict !== 'holds' || trace) && {
+      steps: shown.map(({ number, event }) => `${number}. ${describeEvent(event)}`),
+      sequence_diagram: renderSequenceDiagram(diagram),
+    }),
+    ...(include.includes('log') && { log: log.join('\n') }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderSequenceSvg(diagram, verdict) }),
+    ...(include.includes('page_html') && {
+      page_html: renderSequencePage({ title: 'Upgrade test', verdict, diagram, steps: pageSteps({ ...explanation, key, conflict }), log, listings }),
+    }),
+  };
+}
+
+function exceptionOf({ run: { log, abort, events } }: Trial): string | undefined {
+  if (abort === undefined) return findException({ log, events }, new Set());
+  const own = log.filter(({ actor }) => actor === abort.actor);
+  return findException({ log: own, events }, new Set()) ?? oneLine(abort.output.slice(-OUTPUT_LENGTH_MAX), OUTPUT_LENGTH_MAX);
+}
