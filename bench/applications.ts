@@ -90,7 +90,8 @@ async function* runArms(
 ): AsyncGenerator<Omit<Trial, 'application' | 'version'>> {
   for (const arm of arms) {
     if (arm === 'stress') {
-      if (set !== 'stores' && set !== 'upgrades') yield { arm, ...(await runStress(file, seconds, recoverySeconds).catch(errorOutcome)) };
+      if (set !== 'stores' && set !== 'upgrades')
+        yield { arm, ...(await runStress(file, seconds, recoverySeconds).catch(errorOutcome)) };
       continue;
     }
     const cacheFolder = await mkdtemp(join(scratch, 'cache-'));

@@ -28,7 +28,8 @@ const PRISMA_GENERATE = 'CHECKPOINT_DISABLE=1 PRISMA_SCHEMA_ENGINE_BINARY=/bin/t
 const OAUTH_TOOLKIT = {
   set: 'upgrades',
   oldRelease: '2.4.0',
-  installCommand: (release: string) => pipInstall(`django==4.2.16 psycopg2-binary==2.9.13 django-oauth-toolkit==${release}`),
+  installCommand: (release: string) =>
+    pipInstall(`django==4.2.16 psycopg2-binary==2.9.13 django-oauth-toolkit==${release}`),
 } as const;
 
 export const APPLICATIONS: readonly Application[] = [

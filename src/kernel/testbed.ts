@@ -37,7 +37,11 @@ export interface TestbedSpec {
   /** A refusal or an unsupported call after the startup affects only the run that causes it, as in a scan. */
   readonly scopesObstacles?: boolean;
   /** The `oldActors` run in the folder of the old version. The stores begin with the `schema` of one version. */
-  readonly upgrade?: { readonly old: OldVersion; readonly oldActors: readonly string[]; readonly schema: 'old' | 'new' };
+  readonly upgrade?: {
+    readonly old: OldVersion;
+    readonly oldActors: readonly string[];
+    readonly schema: 'old' | 'new';
+  };
 }
 
 export interface OldVersionRequest {

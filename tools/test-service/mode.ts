@@ -17,7 +17,16 @@ export const SEARCH_ARGUMENTS: readonly Argument[] = [
 export const SERVICE_MODE: TestMode = {
   subject: 'services',
   describes: (document) => FILE_KEYS.some((key) => key in document),
-  arguments: [...COMMON_ARGUMENTS, ...SEARCH_ARGUMENTS, 'scenario', 'runs', 'trace', 'strict', 'update_serial', 'upgrade_from'],
+  arguments: [
+    ...COMMON_ARGUMENTS,
+    ...SEARCH_ARGUMENTS,
+    'scenario',
+    'runs',
+    'trace',
+    'strict',
+    'update_serial',
+    'upgrade_from',
+  ],
   whyUnused: 'the test has no service',
   refusal: {
     test: 'a service test',

@@ -31,15 +31,19 @@ import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
 import { reportService } from './report/report.ts';
 import { runSearch, type SearchSettings } from './run-search.ts';
 import { SavedSearch } from './saved-search.ts';
-import type { ServiceRequest } from './schema.ts';
 import { toSchedule } from './scenario.ts';
+import type { ServiceRequest } from './schema.ts';
 
 /** The old version, if the call or the test file asks for an upgrade. */
 export function upgradeSource({ document }: TestFile, request: Pick<TestRequest, 'upgrade_from'>): string | undefined {
   return request.upgrade_from ?? serviceFileSchema.shape.upgrade.safeParse(Object(document).upgrade).data?.from;
 }
 
-export async function runServiceTest(given: TestFile, request: TestRequest & Pick<ServiceRequest, 'scan'>, context: TestContext): Promise<TestReport> {
+export async function runServiceTest(
+  given: TestFile,
+  request: TestRequest & Pick<ServiceRequest, 'scan'>,
+  context: TestContext,
+): Promise<TestReport> {
   const source = await withEnvironment(given, requireServers(context.programs));
   const from = upgradeSource(source, request);
   if (from === undefined) return withMailLogin(source, (each) => runTestFile(each, request, context));

@@ -1,7 +1,6 @@
 /** Request and result schemas of `test_implementation`. */
 
 import * as z from 'zod';
-import { upgradeResultSchema } from './upgrade-schema.ts';
 import { NETWORK_MODES } from '../../src/engines/harness/drivers/servers/server-plan.ts';
 import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults/kinds.ts';
 import type { Latency } from '../../src/engines/harness/network.ts';
@@ -22,6 +21,7 @@ import {
 import { copied, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
 import { DRIFT_MAX, OFFSET_MS_MAX, SCENARIO_LANGUAGE, stepSchema, traceQuerySchema } from './step-schema.ts';
+import { upgradeResultSchema } from './upgrade-schema.ts';
 
 export const NODES_MAX = 100;
 const CLIENTS_MAX = 1_000;
@@ -339,7 +339,9 @@ export const testRequestSchema = setup.extend({
   update_serial: terse(
     z.boolean().optional().describe('true to rewrite the serial results that a saved finding remembers.'),
   ),
-  upgrade_from: terse(z.string().min(1).optional().describe('A git revision or folder from which a service is upgraded.')),
+  upgrade_from: terse(
+    z.string().min(1).optional().describe('A git revision or folder from which a service is upgraded.'),
+  ),
   nodes_min: terse(
     z
       .int()

@@ -15,7 +15,10 @@ export const upgradeResultSchema = z.object({
       }),
     )
     .describe('The directions of the deployment that ran, and then those of a rollback.'),
-  safe_order: z.array(z.string()).optional().describe('A value of upgrade.order that holds. Empty if none does; absent if undecided.'),
+  safe_order: z
+    .array(z.string())
+    .optional()
+    .describe('A value of upgrade.order that holds. Empty if none does; absent if undecided.'),
   rollback: status.describe('Whether the old code works again after the upgrade, on the new schema.'),
   not_compared: z.array(z.string()).describe('The fields whose values differ between the versions, or between runs.'),
 });

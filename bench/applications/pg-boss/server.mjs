@@ -1,8 +1,13 @@
 import { createServer } from 'node:http';
 import { PgBoss } from 'pg-boss';
 
-const boss = new PgBoss({ connectionString: process.env.DATABASE_URL, migrate: false, supervise: false, schedule: false });
-await boss.on('error', console.error).start();
+const boss = new PgBoss({
+  connectionString: process.env.DATABASE_URL,
+  migrate: false,
+  supervise: false,
+  schedule: false,
+});
+await boss.start();
 
 const routes = {
   '/queue': () => boss.createQueue('mail'),
@@ -14,7 +19,6 @@ createServer(async (request, response) => {
   try {
     response.end(JSON.stringify({ result: await routes[request.url]() }));
   } catch (error) {
-    console.error(error);
-    response.writeHead(500).end();
+    response.writeHead(500).end(error.message);
   }
 }).listen(process.env.PORT);

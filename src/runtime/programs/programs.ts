@@ -253,7 +253,8 @@ function createTestbedServices(host: Host): TestbedServices {
     readFile: async (directory, path, field) =>
       (await import('../services/input-file.ts')).readInputFile(directory, path, field, host.scope),
     readProject: async (testFile) => (await import('../services/project-folder.ts')).readProject(testFile, host.scope),
-    prepareOldVersion: async (request) => (await import('../services/upgrade/old-version.ts')).prepareOldVersion(request, host),
+    prepareOldVersion: async (request) =>
+      (await import('../services/upgrade/old-version.ts')).prepareOldVersion(request, host),
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
     projectState: (testFile, outputs) => projectState(resolve(host.scope.directory, testFile), outputs),
     loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),

@@ -91,9 +91,14 @@ const scan = z.strictObject({
 });
 const upgrade = z.strictObject({
   from: text.optional().describe('The deployed version: a git revision, or a folder.'),
-  install: command.optional().describe('Installs and builds that revision; by default it shares the installed packages.'),
+  install: command
+    .optional()
+    .describe('Installs and builds that revision; by default it shares the installed packages.'),
   migrate: command.optional().describe("Migrates an existing database; default the store's own command."),
-  order: z.array(z.enum(['stop', 'migrate', 'workers', 'service'])).optional().describe('The order of the deployment; default [migrate, service].'),
+  order: z
+    .array(z.enum(['stop', 'migrate', 'workers', 'service']))
+    .optional()
+    .describe('The order of the deployment; default [migrate, service].'),
 });
 const finding = z.strictObject({
   atomic: z.boolean().optional().describe('Kills the only request between its writes.'),

@@ -24,7 +24,10 @@ export function loggedException({ events, attempts, log }: ServiceRun): string |
 }
 
 /** Prefers the line that quotes a store's error, and then the lines of the `failed` actors. */
-export function findException({ events, log }: Pick<ServiceRun, 'events' | 'log'>, failed: ReadonlySet<string>): string | undefined {
+export function findException(
+  { events, log }: Pick<ServiceRun, 'events' | 'log'>,
+  failed: ReadonlySet<string>,
+): string | undefined {
   const quote = exchangesOf(events)
     .find(({ isError }) => isError)
     ?.reply?.replace(/^ERR\w*:? /, '')

@@ -1,11 +1,11 @@
 /** The sentences about directions, rollouts and their differences. */
 import { routeOf } from '../../../src/engines/services/recording/step.ts';
 import type { Incompatibility } from '../../../src/engines/services/upgrade/agreement.ts';
-import type { Trial } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import type { Subject } from '../../../src/engines/services/upgrade/facts.ts';
 import type { RolloutRun } from '../../../src/engines/services/upgrade/rollout-run.ts';
 import type { Direction } from '../../../src/engines/services/upgrade/rollouts.ts';
 import type { UpgradePlan } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
+import type { Trial } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
@@ -21,6 +21,7 @@ const FAILURES: Readonly<Record<Direction, string>> = {
   'new-jobs': 'Old workers fail on the jobs of the new service',
   'old-to-new': 'The new code fails on what the old code writes during the deployment',
   'new-to-old': 'The old code fails on what the new code writes',
+  alternating: 'One version fails on data that the other has updated',
   'live-migration': 'The migration conflicts with live traffic',
   'old-restart': 'The old code fails when it starts again after the upgrade',
 };
@@ -31,15 +32,19 @@ export function describeFailure(direction: Direction, { run, incompatibilities }
 }
 
 export function describeIncompatibility(each: Incompatibility, run: RolloutRun, plan: UpgradePlan): string {
-  if (each.kind === 'check') return `the check "${each.name}" failed with ${oneLine(each.rows?.[0] ?? 'a row', VALUE_LENGTH_MAX)}`;
+  if (each.kind === 'check')
+    return `the check "${each.name}" failed with ${oneLine(each.rows?.[0] ?? 'a row', VALUE_LENGTH_MAX)}`;
   if (each.kind === 'abort')
-    return each.step === 'startup' ? `the process ${each.actor} did not start` : `the migration failed after ${plural(run.requests.length, 'request')}`;
+    return each.step === 'startup'
+      ? `the process ${each.actor} did not start`
+      : `the migration failed after ${plural(run.requests.length, 'request')}`;
   const { subject, aspect, field, value } = each.expected;
   const version = subject.kind === 'response' ? ` on the ${run.requests[subject.index]?.version} version` : '';
   const name = describeSubject(subject, plan) + version;
   const [actual, expected] = [each.actual, value].map((text) => text && oneLine(text, VALUE_LENGTH_MAX));
   if (aspect === 'count') return `the number of ${name} was ${actual ?? 0} instead of ${expected}`;
-  if (aspect === 'content') return `${name} had "${field}" ${plural(Number(actual ?? 0), 'time')} instead of ${expected}`;
+  if (aspect === 'content')
+    return `${name} had "${field}" ${plural(Number(actual ?? 0), 'time')} instead of ${expected}`;
   return `${name} had ${actual === undefined ? `no ${field}` : `${field} ${actual}`} instead of ${expected}`;
 }
 

@@ -1,9 +1,9 @@
 /** Selects the steps that explain a failed rollout: its first symptom, and the statement of another version that caused it. */
 import { type Exchange, exchangesOf, type ServiceEvent } from '../../../src/engines/services/schedule.ts';
 import { resourcesOf } from '../../../src/engines/services/search/conflicts.ts';
-import type { Trial } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { touches, writesOf } from '../../../src/engines/services/upgrade/races.ts';
 import { MIGRATION } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
+import type { Trial } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeEvent, type Step, stepsOf } from '../report/describe-run.ts';
 import type { Explanation } from '../report/explain-run.ts';
@@ -15,19 +15,40 @@ export function explainFailure({ run, incompatibilities: [first] }: Trial): Expl
   const shown = all.map(({ event }) => event);
   const subject = first?.kind === 'difference' ? first.expected.subject : undefined;
   const request = subject?.kind === 'response' ? run.requests[subject.index] : undefined;
-  const scope = shown.filter((event) => (run.abort ? 'actor' in event && event.actor === run.abort.actor : (request?.events.includes(event) ?? true)));
+  const scope = shown.filter((event) =>
+    run.abort ? 'actor' in event && event.actor === run.abort.actor : (request?.events.includes(event) ?? true),
+  );
   const error = scope.find(isError);
-  const statements = error ? [error] : scope.filter((event) => event.kind === 'exchange' && event.role === 'round-trip' && event.actor !== MIGRATION);
+  const statements = error
+    ? [error]
+    : scope.filter((event) => event.kind === 'exchange' && event.role === 'round-trip' && event.actor !== MIGRATION);
   const [pair] = (request ? statements.toReversed() : statements).flatMap((symptom) => {
     const cause = causeOf(symptom, exchangesOf(shown.slice(0, shown.indexOf(symptom))));
     return cause ? [[cause, symptom]] : [];
   });
   const last = exchangesOf(scope).findLast(({ role }) => role === 'response');
-  const end = Math.max(...[request || run.abort ? last : shown.at(-1), pair?.[1]].map((event) => (event ? shown.indexOf(event) : -1)));
+  const end = Math.max(
+    ...[request || run.abort ? last : shown.at(-1), pair?.[1]].map((event) => (event ? shown.indexOf(event) : -1)),
+  );
   const isKey = ({ event }: Step): boolean =>
-    event === error || pair?.includes(event) || (event.kind === 'exchange' ? event.role !== 'round-trip' || event.wasBlocked === true : event.kind !== 'clock');
-  const key = all.slice(0, end < 0 ? undefined : end + 1).filter(isKey).slice(-KEY_STEPS_MAX);
-  return { all, key, check: undefined, conflict: pair && describeConflict(all.filter(({ event }) => pair.includes(event)), error !== undefined) };
+    event === error ||
+    pair?.includes(event) ||
+    (event.kind === 'exchange' ? event.role !== 'round-trip' || event.wasBlocked === true : event.kind !== 'clock');
+  const key = all
+    .slice(0, end < 0 ? undefined : end + 1)
+    .filter(isKey)
+    .slice(-KEY_STEPS_MAX);
+  return {
+    all,
+    key,
+    check: undefined,
+    conflict:
+      pair &&
+      describeConflict(
+        all.filter(({ event }) => pair.includes(event)),
+        error !== undefined,
+      ),
+  };
 }
 
 function isError(event: ServiceEvent): boolean {

@@ -9,20 +9,42 @@ export interface UpgradeSettings extends Pick<UpgradePlan, 'migration' | 'order'
   readonly old: OldVersion;
 }
 
-export async function loadUpgrade(from: string, file: ServiceFile, plan: ServicePlan, services: TestbedServices): Promise<UpgradeSettings> {
+export async function loadUpgrade(
+  from: string,
+  file: ServiceFile,
+  plan: ServicePlan,
+  services: TestbedServices,
+): Promise<UpgradeSettings> {
   const { install, migrate, order: steps = ['service'] } = file.upgrade ?? {};
   const names = Object.keys(file.services);
-  if (names.length > 0) rejectUpgrade('services', 'an upgrade tests one service with its workers', names, 'service, and stubs for the other services');
-  if (plan.actions.length === 0) rejectUpgrade('actions', 'an upgrade needs requests to compare', [], 'e.g. actions: [{ run: node enqueue.js }]');
+  if (names.length > 0)
+    rejectUpgrade(
+      'services',
+      'an upgrade tests one service with its workers',
+      names,
+      'service, and stubs for the other services',
+    );
+  if (plan.actions.length === 0)
+    rejectUpgrade('actions', 'an upgrade needs requests to compare', [], 'e.g. actions: [{ run: node enqueue.js }]');
   const order = parseOrder(steps);
   const { directory, stores } = plan.testbed;
   const schemaFiles = Object.values(stores).flatMap(({ schema }) => (schema && 'file' in schema ? schema.file : []));
   const old = await services.prepareOldVersion({ directory, from, install, schemaFiles });
   if (migrate === undefined && old.hasOtherSchema)
-    rejectUpgrade('upgrade.migrate', 'the schema file has changed, and cannot be applied to an existing database', schemaFiles.join(), 'the command that migrates, e.g. migrate: psql -v ON_ERROR_STOP=1 -f migration.sql');
+    rejectUpgrade(
+      'upgrade.migrate',
+      'the schema file has changed, and cannot be applied to an existing database',
+      schemaFiles.join(),
+      'the command that migrates, e.g. migrate: psql -v ON_ERROR_STOP=1 -f migration.sql',
+    );
   const migration = migrate ?? schemaCommandOf(plan);
   if (migration === undefined && order.migration === 'last')
-    rejectUpgrade('upgrade.order', 'the test has no migration command', steps, 'upgrade.migrate, or an order without migrate');
+    rejectUpgrade(
+      'upgrade.order',
+      'the test has no migration command',
+      steps,
+      'upgrade.migrate, or an order without migrate',
+    );
   return { old, order, migration };
 }
 
@@ -30,12 +52,20 @@ export async function loadUpgrade(from: string, file: ServiceFile, plan: Service
 export function formatOrder({ migration, hasWorkersFirst }: Order, plan: UpgradePlan): string[] {
   const code = hasWorkersFirst ? ['workers', 'service'] : ['service'];
   const migrate = plan.migration === undefined ? [] : ['migrate'];
-  return { first: [...migrate, ...code], last: [...code, ...migrate], offline: ['stop', ...migrate, ...code] }[migration];
+  return { first: [...migrate, ...code], last: [...code, ...migrate], offline: ['stop', ...migrate, ...code] }[
+    migration
+  ];
 }
 
 export function rejectUpgrade(field: string, message: string, received: unknown, expected: string): never {
   const nextStep = 'Compare it with the quorate.yaml of quorate example upgrade.';
-  return fail('input/invalid', { message, path: `field ${field}`, received: renderReceived(received), expected, nextStep });
+  return fail('input/invalid', {
+    message,
+    path: `field ${field}`,
+    received: renderReceived(received),
+    expected,
+    nextStep,
+  });
 }
 
 function parseOrder(steps: readonly string[]): Order {
@@ -44,7 +74,12 @@ function parseOrder(steps: readonly string[]): Order {
   const isLast = !isOffline && rest.at(-1) === 'migrate';
   const code = (isLast ? rest.slice(0, -1) : rest.slice(Number(rest[0] === 'migrate'))).join();
   if (!['service', 'service,workers', 'workers,service'].includes(code))
-    rejectUpgrade('upgrade.order', 'this order is not supported', steps, '[migrate, service], [service, migrate] or [stop, migrate, service], with workers before or after service');
+    rejectUpgrade(
+      'upgrade.order',
+      'this order is not supported',
+      steps,
+      '[migrate, service], [service, migrate] or [stop, migrate, service], with workers before or after service',
+    );
   return { migration: isOffline ? 'offline' : isLast ? 'last' : 'first', hasWorkersFirst: code === 'workers,service' };
 }
 

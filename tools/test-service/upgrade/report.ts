@@ -26,7 +26,15 @@ export function reportUpgrade(result: ObservedResult, request: TestRequest): Tes
     ...verdict,
     mode: 'real',
     history: verdict.verdict,
-    findings: failures.map(({ direction, text }) => ({ kind: direction, blame: 'program', text, at_ms: 0, nodes: [], others: 0, log_lines: [] })),
+    findings: failures.map(({ direction, text }) => ({
+      kind: direction,
+      blame: 'program',
+      text,
+      at_ms: 0,
+      nodes: [],
+      others: 0,
+      log_lines: [],
+    })),
     ...(record && { upgrade: detailsOf(result, record) }),
     faults: [],
     statistics: { ok: count(true), failed: count(false), unknown: count(undefined), latency_ms: { p50: 0, p99: 0 } },
@@ -40,35 +48,70 @@ export function reportUpgrade(result: ObservedResult, request: TestRequest): Tes
       'a rollback restores the code, and keeps the new schema',
     ],
     references: [],
-    next_steps: failures.length === 0 ? [] : ['Split the change into releases that are each compatible with the previous one, or state your order in upgrade.order.'],
+    next_steps:
+      failures.length === 0
+        ? []
+        : [
+            'Split the change into releases that are each compatible with the previous one, or state your order in upgrade.order.',
+          ],
   };
 }
 
 function detailsOf(result: ObservedResult, record: UpgradeRecord): TestReport['upgrade'] {
-  const { plan, deployment, agreement } = check;
+  const { plan, deployment, agreement } = record;
   const { safeOrder, rollback } = adviceOf(result, record);
   const own = deployment.results.map(({ direction }) => direction);
-  const results = [...deployment.results, ...record.rollback.results.filter(({ direction }) => !own.includes(direction))];
+  const results = [
+    ...deployment.results,
+    ...record.rollback.results.filter(({ direction }) => !own.includes(direction)),
+  ];
   return {
-    directions: results.map(({ direction, rollouts, problem }) => ({ direction, verdict: problem?.status ?? 'holds', rollouts })),
+    directions: results.map(({ direction, rollouts, problem }) => ({
+      direction,
+      verdict: problem?.status ?? 'holds',
+      rollouts,
+    })),
     safe_order: safeOrder,
     rollback,
-    not_compared: [...new Set(agreement.disputed.map(({ subject, field }) => `${describeSubject(subject, plan)}: ${field || 'count'}`))],
+    not_compared: [
+      ...new Set(
+        agreement.disputed.map(({ subject, field }) => `${describeSubject(subject, plan)}: ${field || 'count'}`),
+      ),
+    ],
   };
 }
 
 /** The steps, rows, log and pictures of one rollout. */
-function evidenceOf(trial: Trial | undefined, record: UpgradeRecord | undefined, verdict: Verdict, { trace, include }: TestRequest): Partial<Omit<TestReport, keyof Verdict>> {
+function evidenceOf(
+  trial: Trial | undefined,
+  record: UpgradeRecord | undefined,
+  verdict: Verdict,
+  { trace, include }: TestRequest,
+): Partial<Omit<TestReport, keyof Verdict>> {
   const isViolated = verdict.verdict === 'violated';
-  const explanation = { all: [], check: undefined, ...(trial && explainFailure(trial)), ...(!isViolated && { key: [], conflict: undefined }) };
+  const explanation = {
+    all: [],
+    check: undefined,
+    ...(trial && explainFailure(trial)),
+    ...(!isViolated && { key: [], conflict: undefined }),
+  };
   const { all, key = [], conflict } = explanation;
   const shown = trace === undefined ? key : all;
   const diagram = sequenceOf(shown, conflict?.statements.map(({ step }) => step) ?? []);
   const failure = isViolated ? trial : undefined;
-  const rows = failure && record ? [...new Set(failure.incompatibilities.map((each) => describeIncompatibility(each, failure.run, record.plan)))].slice(1, ROWS_MAX) : [];
+  const rows =
+    failure && record
+      ? [
+          ...new Set(failure.incompatibilities.map((each) => describeIncompatibility(each, failure.run, record.plan))),
+        ].slice(1, ROWS_MAX)
+      : [];
   const exception = failure && exceptionOf(failure);
   const log = trial?.run.log.map(({ actor, text }) => `${actor}: ${text}`) ?? [];
-  const listings = { Conflict: conflict ? conflictLines(conflict) : [], Exception: exception ? [exception] : [], 'Further differences': rows };
+  const listings = {
+    Conflict: conflict ? conflictLines(conflict) : [],
+    Exception: exception ? [exception] : [],
+    'Further differences': rows,
+  };
   return {
     ...(conflict && { conflict }),
     ...(exception && { exception }),
@@ -80,7 +123,14 @@ function evidenceOf(trial: Trial | undefined, record: UpgradeRecord | undefined,
     ...(include.includes('log') && { log: log.join('\n') }),
     ...(include.includes('timeline_svg') && { timeline_svg: renderSequenceSvg(diagram, verdict) }),
     ...(include.includes('page_html') && {
-      page_html: renderSequencePage({ title: 'Upgrade test', verdict, diagram, steps: pageSteps({ ...explanation, key, conflict }), log, listings }),
+      page_html: renderSequencePage({
+        title: 'Upgrade test',
+        verdict,
+        diagram,
+        steps: pageSteps({ ...explanation, key, conflict }),
+        log,
+        listings,
+      }),
     }),
   };
 }
@@ -88,5 +138,7 @@ function evidenceOf(trial: Trial | undefined, record: UpgradeRecord | undefined,
 function exceptionOf({ run: { log, abort, events } }: Trial): string | undefined {
   if (abort === undefined) return findException({ log, events }, new Set());
   const own = log.filter(({ actor }) => actor === abort.actor);
-  return findException({ log: own, events }, new Set()) ?? oneLine(abort.output.slice(-OUTPUT_LENGTH_MAX), OUTPUT_LENGTH_MAX);
+  return (
+    findException({ log: own, events }, new Set()) ?? oneLine(abort.output.slice(-OUTPUT_LENGTH_MAX), OUTPUT_LENGTH_MAX)
+  );
 }

@@ -1,10 +1,11 @@
 /** The conditions under which an upgrade without a violation may say `holds`, and the limits of that verdict. */
+
+import { resourcesOf } from '../../../src/engines/services/search/conflicts.ts';
 import { httpStatusOf, isServerError } from '../../../src/engines/services/upgrade/agreement.ts';
-import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { touches } from '../../../src/engines/services/upgrade/races.ts';
 import { boundariesOf, runsOf, workOf } from '../../../src/engines/services/upgrade/references.ts';
 import { VERSIONS, type Version } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
-import { resourcesOf } from '../../../src/engines/services/search/conflicts.ts';
+import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { Requirement } from '../../../src/kernel/verdict.ts';
@@ -12,15 +13,18 @@ import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeSubject } from './describe-upgrade.ts';
 
 const STATEMENT_LENGTH_MAX = 80;
+const ALTERED_TABLE = /\balter\s+table\s+(?:if\s+exists\s+)?(?:only\s+)?([\w."`]+)/gi;
 
 export function upgradeRequirements(record: UpgradeRecord): Requirement[] {
-  const { plan, references, agreement, startupMigration } = check;
+  const { plan, references, agreement, startupMigration } = record;
   const shared = firstRound(record).filter((index) => servingVersions(record, index).length === VERSIONS.length);
   const workers = idleWorkers(record);
   const failing = plan.base.checks.filter(({ name }) => ![1, 2].some((round) => agreement.isRequired({ name, round })));
   const unused = unusedTables(record);
   return [
-    ...firstRound(record).flatMap((index) => requestRequirement(record, index) ?? []).slice(0, 1),
+    ...firstRound(record)
+      .flatMap((index) => requestRequirement(record, index) ?? [])
+      .slice(0, 1),
     {
       isMet: shared.some((index) => workOf(itemAt(references.new.second.requests, index)).length > 0),
       missing: 'No request that uses a store or a stub succeeded on both versions, so nothing was compared',
@@ -47,7 +51,7 @@ export function upgradeRequirements(record: UpgradeRecord): Requirement[] {
       remedy: 'add requests that write and read there',
     },
     {
-      isMet: startupMigration === undefined || plan.migration !== undefined || plan.order.migration === 'offline',
+      isMet: startupMigration === undefined || record.migration.size > 0 || plan.order.migration === 'offline',
       missing: `The new version migrates at its startup ("${oneLine(startupMigration?.template ?? '', STATEMENT_LENGTH_MAX)}"), which did not race with requests`,
       remedy: 'give upgrade.migrate a command that migrates and exits',
     },
@@ -55,35 +59,52 @@ export function upgradeRequirements(record: UpgradeRecord): Requirement[] {
 }
 
 export function upgradeNotes(record: UpgradeRecord): string[] {
-  const { references, migration } = check;
+  const { references, migration } = record;
+  const hasRaced = record.deployment.results.some(({ direction }) => direction === 'live-migration');
   const writes = [...migration.values()];
-  const small = [...references.old.first.data].flatMap(([name, rows]) => (rows.length < 2 && writes.some((write) => touches(write, [name])) ? name : []));
-  const routines = new Set(writes.flatMap((write) => write.routines ?? (write.isBatch && !write.splitPoints ? 'a batch' : [])));
+  const small = [...references.old.first.data].flatMap(([name, rows]) =>
+    rows.length < 2 && writes.some((write) => touches(write, [name])) ? name : [],
+  );
+  const routines = new Set(
+    writes.flatMap((write) => write.routines ?? (write.isBatch && !write.splitPoints ? 'a batch' : [])),
+  );
   return [
     ...VERSIONS.map((version) => {
       const own = firstRound(record).filter((index) => servingVersions(record, index).join() === version);
-      return own.length === 0 ? '' : `Only the ${version} version serves ${formatList([...new Set(own.map((index) => nameOf(record, index)))])}.`;
+      return own.length === 0
+        ? ''
+        : `Only the ${version} version serves ${formatList([...new Set(own.map((index) => nameOf(record, index)))])}.`;
     }),
     migration.size === 0 && record.plan.migration !== undefined ? 'The migration changed nothing.' : '',
+    migration.size > 0 && !hasRaced ? 'No request raced with the migration.' : '',
     small.length === 0 ? '' : `The requests left fewer than two rows for the migration in ${formatList(small)}.`,
     routines.size === 0 ? '' : `No request ran inside ${formatList([...routines])} of the migration.`,
   ];
 }
 
 function requestRequirement(record: UpgradeRecord, index: number): Requirement | undefined {
-  const { plan, references } = check;
+  const { plan, references } = record;
   const name = nameOf(record, index);
   for (const version of VERSIONS) {
-    const [first, second] = [itemAt(references[version].first.requests, index), itemAt(references[version].second.requests, index)];
+    const [first, second] = [
+      itemAt(references[version].first.requests, index),
+      itemAt(references[version].second.requests, index),
+    ];
     const missing = `${name} had status ${httpStatusOf(first)} on the ${version} version alone`;
     if (httpStatusOf(first) !== httpStatusOf(second))
-      return { isMet: false, missing: `${missing}, and ${httpStatusOf(second)} in a second run`, remedy: 'make its result repeatable' };
+      return {
+        isMet: false,
+        missing: `${missing}, and ${httpStatusOf(second)} in a second run`,
+        remedy: 'make its result repeatable',
+      };
     // The upgrade may be the fix of an error in the old version.
-    if (version === 'new' && isServerError(first)) return { isMet: false, missing, remedy: 'test that version without the upgrade' };
+    if (version === 'new' && isServerError(first))
+      return { isMet: false, missing, remedy: 'test that version without the upgrade' };
   }
   // Of two copies of an action, the second may rightly be refused.
   const textOf = (each: number): string => JSON.stringify(plan.traffic[each]?.request);
-  if (firstRound(record).some((each) => textOf(each) === textOf(index) && servingVersions(record, each).length > 0)) return undefined;
+  if (firstRound(record).some((each) => textOf(each) === textOf(index) && servingVersions(record, each).length > 0))
+    return undefined;
   return {
     isMet: false,
     missing: `${name} failed on both versions, with status ${httpStatusOf(itemAt(references.new.first.requests, index))}`,
@@ -104,12 +125,14 @@ function idleWorkers({ plan: { workers, base }, references }: UpgradeRecord): st
 /** The existing tables that the migration alters, and that the traffic never reaches. */
 function unusedTables({ references, migration }: UpgradeRecord): string[] {
   const work = runsOf(references).flatMap(workOf);
-  const used = [...work.flatMap(resourcesOf), ...runsOf(references).flatMap(({ data }) => [...data.keys()])].map(unqualified);
-  const altered = [...migration.values()].flatMap(({ template }) => [...template.matchAll(ALTERED_TABLE)].map(([, name = '']) => unqualified(name)));
+  const used = [...work.flatMap(resourcesOf), ...runsOf(references).flatMap(({ data }) => [...data.keys()])].map(
+    unqualified,
+  );
+  const altered = [...migration.values()].flatMap(({ template }) =>
+    [...template.matchAll(ALTERED_TABLE)].map(([, name = '']) => unqualified(name)),
+  );
   return references.old.tables.map(unqualified).filter((name) => altered.includes(name) && !used.includes(name));
 }
-
-const ALTERED_TABLE = /\balter\s+table\s+(?:if\s+exists\s+)?(?:only\s+)?([\w."`]+)/gi;
 
 function unqualified(name: string): string {
   return name.replaceAll(/^.*\.|["`]/g, '').toLowerCase();

@@ -14,7 +14,12 @@ import { formatList } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
-import { Inconclusive, type IsolatedTestbeds, type TestbedServices, type TestbedSpec } from '../../../src/kernel/testbed.ts';
+import {
+  Inconclusive,
+  type IsolatedTestbeds,
+  type TestbedServices,
+  type TestbedSpec,
+} from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import type { TestContext } from '../../testing/context.ts';
@@ -33,7 +38,17 @@ import { loadUpgrade, rejectUpgrade } from './load-upgrade.ts';
 import { reportUpgrade } from './report.ts';
 import type { UpgradeResult } from './verdict.ts';
 
-const ARGUMENTS = ['file', 'scan', 'upgrade_from', 'depth', 'seconds', 'schedules', 'trace', 'include', 'response_format'];
+const ARGUMENTS = [
+  'file',
+  'scan',
+  'upgrade_from',
+  'depth',
+  'seconds',
+  'schedules',
+  'trace',
+  'include',
+  'response_format',
+];
 /** The recording replaces this action. */
 const RECORDED = { actions: [{ get: '/' }], never: {}, finally: {} };
 const STOPS = {
@@ -43,7 +58,12 @@ const STOPS = {
 
 type UpgradeRequest = TestRequest & Pick<ServiceRequest, 'scan'>;
 
-export async function runUpgrade(from: string, source: ResolvedFile, request: UpgradeRequest, context: TestContext): Promise<TestReport> {
+export async function runUpgrade(
+  from: string,
+  source: ResolvedFile,
+  request: UpgradeRequest,
+  context: TestContext,
+): Promise<TestReport> {
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   if (request.scenario ?? request.replay)
     rejectUpgrade('upgrade', 'a scenario runs on one version', from, 'either an upgrade or a scenario');
@@ -115,14 +135,19 @@ class UpgradeSession {
       const runner = new RolloutRunner(plan, await testbeds.open().catch(blameOldVersion), this.sleep);
       const old = await runReference(plan, 'old', runner).catch(blameOldVersion);
       result.record = new UpgradeRecord(plan, { old, new: fresh });
-const check = new UpgradeCheck(result.record, runner, (direction, finished) => {
+      const check = new UpgradeCheck(result.record, runner, (direction, finished) => {
         context.progress(Math.min(2 + finished, 999), 1_000, `rollout ${finished + 1}: ${direction}`);
         return finished < schedules && context.programs.nowMs() < endMs;
       });
       await check.run();
     });
     if (result.record?.isUnrepeatable && file.upgrade?.migrate === undefined)
-      rejectUpgrade('upgrade.migrate', 'the command that creates the schema fails when it runs again, also in the old version', plan.migration, 'a command that only applies the pending migrations, without the seed');
+      rejectUpgrade(
+        'upgrade.migrate',
+        'the command that creates the schema fails when it runs again, also in the old version',
+        plan.migration,
+        'a command that only applies the pending migrations, without the seed',
+      );
   }
 
   /** Replays the recording on the new version, which turns its ids and tokens into variables. */
@@ -131,22 +156,46 @@ const check = new UpgradeCheck(result.record, runner, (direction, finished) => {
     const recording = await loadRecording(typeof scan === 'boolean' ? undefined : scan, this.file, plan, this.services);
     const values = new OpaqueValues(new SecretDetector(plan.testbed.secretNames), () => false);
     const { steps, failures } = await this.using(plan.testbed, async (testbeds) => {
-      const explorer = await Explorer.open({ ...plan, retry: { attempts: 1, statuses: [] } }, await testbeds.open(), this.sleep);
+      const explorer = await Explorer.open(
+        { ...plan, retry: { attempts: 1, statuses: [] } },
+        await testbeds.open(),
+        this.sleep,
+      );
       const housekeeping = await explorer.learnHousekeeping();
       return replayRecording(
         { recording, uploads: plan.uploads, operations: undefined },
         testbeds,
         async (needsFresh = false) => new Player(await explorer.prepare(housekeeping, { needsFresh }), housekeeping),
-        (requests) => this.recordedSecrets.push(...values.find(requests).filter(({ isSecret }) => isSecret).map(plainText)),
+        (requests) =>
+          this.recordedSecrets.push(
+            ...values
+              .find(requests)
+              .filter(({ isSecret }) => isSecret)
+              .map(plainText),
+          ),
       );
     });
     this.result.notReplayed = failures;
-    if (steps.length === 0) throw new Inconclusive(`The recording has no request that can be replayed. ${failures[0] ?? ''}`.trim());
-    return { ...plan, actions: [withRequests({ actor: 'A' }, steps.map(({ request }) => request))] };
+    if (steps.length === 0)
+      throw new Inconclusive(`The recording has no request that can be replayed. ${failures[0] ?? ''}`.trim());
+    return {
+      ...plan,
+      actions: [
+        withRequests(
+          { actor: 'A' },
+          steps.map(({ request }) => request),
+        ),
+      ],
+    };
   }
 
-  private async using<Result>(spec: TestbedSpec, use: (testbeds: IsolatedTestbeds) => Promise<Result>): Promise<Result> {
-    const testbeds = await this.services.openTestbeds(spec).catch((error: unknown) => rethrowWithField(error, this.file));
+  private async using<Result>(
+    spec: TestbedSpec,
+    use: (testbeds: IsolatedTestbeds) => Promise<Result>,
+  ): Promise<Result> {
+    const testbeds = await this.services
+      .openTestbeds(spec)
+      .catch((error: unknown) => rethrowWithField(error, this.file));
     this.opened.push(testbeds);
     try {
       if (this.result.obstacle !== undefined) throw new Inconclusive(this.result.obstacle);
@@ -158,7 +207,8 @@ const check = new UpgradeCheck(result.record, runner, (direction, finished) => {
     }
   }
 
-  private readonly sleep = (ms: number): Promise<void> => new Promise((resolve) => this.context.programs.after(ms, resolve));
+  private readonly sleep = (ms: number): Promise<void> =>
+    new Promise((resolve) => this.context.programs.after(ms, resolve));
 }
 
 /** The same commands and setup have already worked in the new version. */
@@ -167,6 +217,7 @@ function blameOldVersion(error: unknown): never {
   throw new FailureError({
     ...error.failure,
     message: `in the old version, ${error.failure.message.replace(/^The /, 'the ')}`,
-    nextStep: 'The commands and the setup must work in both versions. A revision has only its committed files, so build the others with upgrade: { install: COMMAND }.',
+    nextStep:
+      'The commands and the setup must work in both versions. A revision has only its committed files, so build the others with upgrade: { install: COMMAND }.',
   });
 }

@@ -1,11 +1,24 @@
 /** The verdict of an upgrade, with the safe order and the result of a rollback. */
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
-import { type Assessment, statusOf, type Trial, type UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { workOf } from '../../../src/engines/services/upgrade/references.ts';
 import type { Direction } from '../../../src/engines/services/upgrade/rollouts.ts';
+import {
+  type Assessment,
+  statusOf,
+  type Trial,
+  type UpgradeRecord,
+} from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
-import { holdsIfExercised, type Requirement, unknown, type Verdict, type VerdictStatus, violated, withNotes } from '../../../src/kernel/verdict.ts';
+import {
+  holdsIfExercised,
+  type Requirement,
+  unknown,
+  type Verdict,
+  type VerdictStatus,
+  violated,
+  withNotes,
+} from '../../../src/kernel/verdict.ts';
 import { describeIncomplete } from '../report/describe-run.ts';
 import { describeFailure } from './describe-upgrade.ts';
 import { formatOrder } from './load-upgrade.ts';
@@ -47,15 +60,29 @@ export interface Advice {
 export function upgradeVerdict(result: ObservedResult): Verdict {
   const { from, record, obstacle = '', escapes } = result;
   const trials = [...(record?.trials.values() ?? [])];
-  const evidence = { basis: 'observed', exercised: { schedules: trials.length, round_trips: trials.flatMap(({ run }) => workOf(run)).length, compared_facts: record?.agreement.agreed.size ?? 0 } } as const;
+  const evidence = {
+    basis: 'observed',
+    exercised: {
+      schedules: trials.length,
+      round_trips: trials.flatMap(({ run }) => workOf(run)).length,
+      compared_facts: record?.agreement.agreed.size ?? 0,
+    },
+  } as const;
   const escaped = findEscapeObstacle(escapes);
   if (escaped !== undefined || record === undefined) return unknown({ ...evidence, summary: escaped ?? obstacle });
-  const { plan, deployment } = check;
+  const { plan, deployment } = record;
   const { safeOrder, rollback } = adviceOf(result, record);
   const failures = failuresOf(deployment, record).map(({ text }) => text);
-  const rollbackNotes = [ROLLBACKS[rollback], ...failuresOf(record.rollback, record).flatMap(({ text }) => (failures.includes(text) ? [] : text))];
+  const rollbackNotes = [
+    ROLLBACKS[rollback],
+    ...failuresOf(record.rollback, record).flatMap(({ text }) => (failures.includes(text) ? [] : text)),
+  ];
   if (failures.length > 0)
-    return withNotes(violated({ ...evidence, summary: failures.join(' ') }), [describeSafeOrder(safeOrder), ...rollbackNotes, obstacle]);
+    return withNotes(violated({ ...evidence, summary: failures.join(' ') }), [
+      describeSafeOrder(safeOrder),
+      ...rollbackNotes,
+      obstacle,
+    ]);
   if (!deployment.isComplete) return unknown({ ...evidence, summary: obstacle });
   const count = deployment.results.reduce((sum, each) => sum + each.rollouts, 0);
   const verdict = holdsIfExercised({
@@ -70,7 +97,7 @@ export function upgradeVerdict(result: ObservedResult): Verdict {
 
 /** An order or a rollback counts as safe only under the requirements of `holds`. */
 export function adviceOf(result: ObservedResult, record: UpgradeRecord): Advice {
-  const { safeOrder, plan } = check;
+  const { safeOrder, plan } = record;
   const isExercised = requirementsOf(result, record).every(({ isMet }) => isMet);
   const rollback = statusOf(record.rollback);
   return {
@@ -88,19 +115,32 @@ export function failuresOf({ results }: Assessment, { plan }: UpgradeRecord): Fa
 function describeSafeOrder(order: Advice['safeOrder']): string {
   if (order === undefined) return 'The test could not establish a safe order.';
   if (order.length === 0) return 'No order of deployment is safe.';
-  return order[0] === 'stop' ? `The safe order needs downtime: [${order.join(', ')}].` : `The order [${order.join(', ')}] is safe.`;
+  return order[0] === 'stop'
+    ? `The safe order needs downtime: [${order.join(', ')}].`
+    : `The order [${order.join(', ')}] is safe.`;
 }
 
-function requirementsOf({ isIsolated, hasSeenChange, escapes, notReplayed }: ObservedResult, record: UpgradeRecord): [Requirement, ...Requirement[]] {
+function requirementsOf(
+  { isIsolated, hasSeenChange, escapes, notReplayed }: ObservedResult,
+  record: UpgradeRecord,
+): [Requirement, ...Requirement[]] {
   return [
-    { isMet: isIsolated, missing: 'Without isolation, the test cannot see which code each version loads', remedy: 'unset QUORATE_ISOLATION' },
+    {
+      isMet: isIsolated,
+      missing: 'Without isolation, the test cannot see which code each version loads',
+      remedy: 'unset QUORATE_ISOLATION',
+    },
     {
       isMet: hasSeenChange || !isIsolated,
       missing: 'The two versions are identical in every file that the processes loaded',
       remedy: 'name the deployed version in upgrade.from, and build the new one',
     },
     ...escapeRequirements(escapes),
-    { isMet: notReplayed.length === 0, missing: `${plural(notReplayed.length, 'request')} could not be replayed (${notReplayed[0]})`, remedy: 'correct the recording' },
+    {
+      isMet: notReplayed.length === 0,
+      missing: `${plural(notReplayed.length, 'request')} could not be replayed (${notReplayed[0]})`,
+      remedy: 'correct the recording',
+    },
     ...upgradeRequirements(record),
   ];
 }

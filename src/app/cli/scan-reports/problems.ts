@@ -27,7 +27,16 @@ export interface Problem {
 /** An incomplete scan is a problem too, because CI shows an empty report as a pass. */
 export function problemsOf({ verdict, summary, scan }: ScanOutcome, locator: Locator): Problem[] {
   if (verdict === 'violated' && scan === undefined)
-    return [{ id: UNSAFE_UPGRADE, kind: UNSAFE_UPGRADE, title: 'The upgrade is unsafe', message: summary, location: locator.testFile, related: [] }];
+    return [
+      {
+        id: UNSAFE_UPGRADE,
+        kind: UNSAFE_UPGRADE,
+        title: 'The upgrade is unsafe',
+        message: summary,
+        location: locator.testFile,
+        related: [],
+      },
+    ];
   const findings = (scan?.findings ?? []).map((finding) => problemOf(finding, locator));
   const gaps = Object.entries(gapsOf(scan)).flatMap(([label, items]) => items.map((item) => `${label}: ${item}`));
   if (verdict !== 'unknown' && gaps.length === 0) return findings;

@@ -62,7 +62,7 @@ const toolCallSchema = z.strictObject({
   tool: z.string().min(1),
   input: z.record(z.string(), jsonSchema),
   /** Files that only the offline arm gets, because they contain the answer. */
-  files: z.record(z.string().regex(/^\w[\w.-]*$/), z.string()).optional(),
+  files: z.record(z.string().regex(/^(?:\w+\/)?\w[\w.-]*$/), z.string()).optional(),
   finds: z.record(z.string().min(1), selectorSchema),
 });
 

@@ -32,7 +32,11 @@ export interface BootOptions {
 }
 
 /** Round trips are released one actor at a time, so one replica finishes a migration at startup before another begins it. */
-export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: BootOptions, scheduler = new Scheduler(supervisor)): Promise<Supervisor> {
+export async function awaitStartup(
+  supervisor: Supervisor,
+  { isLazy, sleep }: BootOptions,
+  scheduler = new Scheduler(supervisor),
+): Promise<Supervisor> {
   const { plan, testbed } = supervisor;
   const restarted = new Set<string>();
   await testbed.settle();

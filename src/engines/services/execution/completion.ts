@@ -49,7 +49,12 @@ export class Completion {
   private state: { readonly data: unknown; readonly sinceMs: number } | undefined;
 
   /** A passing run ends after a quiet period of at least `horizonMs`. */
-  constructor(scheduler: Scheduler, restarts: Restarts, hasFault: boolean, { horizonMs, isPartial }: { readonly horizonMs: number; readonly isPartial?: boolean }) {
+  constructor(
+    scheduler: Scheduler,
+    restarts: Restarts,
+    hasFault: boolean,
+    { horizonMs, isPartial }: { readonly horizonMs: number; readonly isPartial?: boolean },
+  ) {
     this.scheduler = scheduler;
     this.restarts = restarts;
     this.quietMs = QUIET_MS[hasFault ? 'withFault' : 'withoutFault'];

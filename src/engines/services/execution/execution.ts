@@ -86,12 +86,7 @@ export class Execution {
     this.scheduler = new Scheduler(supervisor, schedule, housekeeping);
     this.restarts = new Restarts(supervisor, this.scheduler);
     this.injector = new Injector(this.scheduler, this.restarts);
-    this.completion = new Completion(
-      this.scheduler,
-      this.restarts,
-      schedule.deviations.some(isFault),
-      options,
-    );
+    this.completion = new Completion(this.scheduler, this.restarts, schedule.deviations.some(isFault), options);
     this.unreached = schedule.deviations;
     for (const { actor, requests } of supervisor.plan.actions) {
       const length = schedule.requestCounts?.[actor] ?? requests.length;

@@ -19,7 +19,10 @@ export class Agreement {
   private readonly references: readonly RolloutRun[];
   private readonly stubs: readonly string[];
 
-  constructor(references: readonly RolloutRun[], { testbed, allowedErrors }: Pick<ServicePlan, 'testbed' | 'allowedErrors'>) {
+  constructor(
+    references: readonly RolloutRun[],
+    { testbed, allowedErrors }: Pick<ServicePlan, 'testbed' | 'allowedErrors'>,
+  ) {
     this.references = references;
     this.stubs = Object.keys(testbed.stubs);
     const all = references.map((run) => factsOf(run, this.stubs));
@@ -53,7 +56,9 @@ export class Agreement {
 
   /** A check that fails with one version alone says nothing about a mix. */
   isRequired({ name, round }: Pick<CheckResult, 'name' | 'round'>): boolean {
-    return !this.references.some(({ checks }) => checks.some((each) => each.name === name && each.round === round && each.rows !== undefined));
+    return !this.references.some(({ checks }) =>
+      checks.some((each) => each.name === name && each.round === round && each.rows !== undefined),
+    );
   }
 }
 
@@ -67,5 +72,7 @@ export function httpStatusOf({ response }: SentRequest): string {
 
 /** A field that varies may add occurrences of a word. */
 function isKept(expected: Fact, actual: Fact | undefined): boolean {
-  return expected.aspect === 'content' ? Number(actual?.value) >= Number(expected.value) : actual?.value === expected.value;
+  return expected.aspect === 'content'
+    ? Number(actual?.value) >= Number(expected.value)
+    : actual?.value === expected.value;
 }

@@ -5,7 +5,14 @@ import { hasDiverged } from '../schedule.ts';
 import { preemptionsOf, racingRequests } from './races.ts';
 import { boundariesOf, skipsStore, workOf } from './references.ts';
 import type { MixOptions, RolloutRunner } from './rollout-runner.ts';
-import { type Direction, directionsOf, REPEATED_MIGRATION, ROLLBACK, type Rollout, RolloutPlanner } from './rollouts.ts';
+import {
+  type Direction,
+  directionsOf,
+  REPEATED_MIGRATION,
+  ROLLBACK,
+  type Rollout,
+  RolloutPlanner,
+} from './rollouts.ts';
 import { MIGRATION, type Order } from './upgrade-plan.ts';
 import { type Assessment, statusOf, type Trial, type UpgradeRecord } from './upgrade-record.ts';
 
@@ -14,6 +21,8 @@ const ORDERS = (['first', 'last', 'offline'] as const).flatMap((migration) =>
 );
 /** The other directions include these, and would only repeat their failure. */
 const PREREQUISITES: readonly Direction[] = ['old-code-new-schema', 'new-code-old-schema'];
+/** These include the other directions. */
+const COMPOSITES: readonly Direction[] = ['alternating', 'live-migration'];
 
 export class UpgradeCheck {
   private readonly record: UpgradeRecord;
@@ -41,7 +50,8 @@ export class UpgradeCheck {
     if (first?.problem?.run.abort?.step === 'migration')
       record.isUnrepeatable = (await this.runner.runMix(REPEATED_MIGRATION, this.options)).abort !== undefined;
     if (statusOf(record.deployment) === 'holds') record.safeOrder = order;
-    if (first?.problem?.run.abort === undefined) await this.assess(record.rollback, { ...order, migration: 'first' }, ROLLBACK);
+    if (first?.problem?.run.abort === undefined)
+      await this.assess(record.rollback, { ...order, migration: 'first' }, ROLLBACK);
     if (statusOf(record.deployment) === 'violated') record.safeOrder = await this.findSafeOrder();
   }
 
@@ -59,15 +69,20 @@ export class UpgradeCheck {
   }
 
   /** Stops at the first violated direction, unless it `listsAll` that fail independently. */
-  private async assess(assessment: Assessment, order: Order, directions: readonly Direction[], listsAll = false): Promise<void> {
+  private async assess(
+    assessment: Assessment,
+    order: Order,
+    directions: readonly Direction[],
+    listsAll = false,
+  ): Promise<void> {
     const planner = new RolloutPlanner(this.record.plan, order, boundariesOf(this.record.plan, this.record.references));
     for (const direction of directions) {
-      if (direction === 'live-migration' && statusOf(assessment) === 'violated') break;
+      if (COMPOSITES.includes(direction) && statusOf(assessment) === 'violated') break;
       const trials: Trial[] = [];
       for await (const trial of this.trialsOf(direction, planner, order)) {
-trials.push(trial);
-if (trial.status === 'violated') break;
-}
+        trials.push(trial);
+        if (trial.status === 'violated') break;
+      }
       const violated = trials.find(({ status }) => status === 'violated');
       const problem = violated ?? trials.find(({ status }) => status === 'unknown');
       if (trials.length > 0) assessment.results.push({ direction, rollouts: trials.length, problem });
@@ -92,7 +107,10 @@ if (trial.status === 'violated') break;
     const requests = this.record.references[version].second.requests.slice(0, roundLength).map(workOf);
     const space = { plan: base, faults: [], polls: this.options.housekeeping.polls };
     for (const index of racingRequests(requests, [...this.record.migration.values()], depth))
-      for (const order of [[MIGRATION, version], [version, MIGRATION]]) {
+      for (const order of [
+        [MIGRATION, version],
+        [version, MIGRATION],
+      ]) {
         const serial = await this.attempt('live-migration', planner.race(index, { order, deviations: [] }));
         yield serial;
         for (const schedule of serial.run.race ? preemptionsOf(serial.run.race, space, depth) : [])

@@ -10,8 +10,8 @@ import type { RolloutRun, SentRequest } from './rollout-run.ts';
 
 /** Each process has its own port. */
 const PORT = /(?<=(?:127\.0\.0\.1|localhost):)\d+/g;
-/** Shorter words and numbers can be in all references by chance. */
-const WORD = /(?<![\p{L}\d])\p{L}{3,}(?![\p{L}\d])/gu;
+/** A word, or a number that stands alone. A part of a token or a time can be in all references by chance. */
+const WORD = /(?<![\p{L}\d])\p{L}{3,}(?![\p{L}\d])|(?<=^|[\s\p{Sc}])\d+(?:[.,]\d+)*(?=\.?(?:\s|$))/gu;
 
 export type Subject =
   | { readonly kind: 'response'; readonly index: number }
@@ -46,12 +46,23 @@ export function factsOf(
   const callsTo = (name: string): Json[] =>
     effects
       .filter(({ stub }) => stub === name)
-      .map(({ method, path, query = null, body = null }) => ({ [`${method} ${maskValues(path)}`]: { path, query, body } }));
+      .map(({ method, path, query = null, body = null }) => ({
+        [`${method} ${maskValues(path)}`]: { path, query, body },
+      }));
   const facts = [
     ...requests.flatMap(responseFacts),
-    ...stubs.flatMap((name) => [...rowFacts({ kind: 'stub', name }, callsTo(name)), ...contentFacts({ kind: 'stub', name }, callsTo(name))]),
-    countOf({ kind: 'exits' }, events.filter(({ kind }) => kind === 'exit')),
-    countOf({ kind: 'deadlocks' }, exchangesOf(events).filter(({ isDeadlock }) => isDeadlock)),
+    ...stubs.flatMap((name) => [
+      ...rowFacts({ kind: 'stub', name }, callsTo(name)),
+      ...contentFacts({ kind: 'stub', name }, callsTo(name)),
+    ]),
+    countOf(
+      { kind: 'exits' },
+      events.filter(({ kind }) => kind === 'exit'),
+    ),
+    countOf(
+      { kind: 'deadlocks' },
+      exchangesOf(events).filter(({ isDeadlock }) => isDeadlock),
+    ),
     ...[...data].flatMap(([name, rows]) => rowFacts({ kind: 'data', name }, rows)),
   ];
   return new Map(facts.map((fact) => [JSON.stringify([fact.subject, fact.aspect, fact.field]), fact]));
@@ -73,7 +84,12 @@ function countOf(subject: Subject, { length }: readonly unknown[]): Fact {
 }
 
 function fieldFacts(subject: Subject, rows: readonly Json[]): Fact[] {
-  return [...groupBy(rows.flatMap((row) => leavesOf(row, '')), ({ path }) => path)].flatMap(([field, leaves]): Fact[] => {
+  return [
+    ...groupBy(
+      rows.flatMap((row) => leavesOf(row, '')),
+      ({ path }) => path,
+    ),
+  ].flatMap(([field, leaves]): Fact[] => {
     const values = leaves.map(({ value }) => canonicalJson(value).replace(PORT, 'PORT'));
     const types = new Set(leaves.map(({ value }) => (value === null ? 'null' : typeof value)));
     return [
@@ -88,7 +104,12 @@ function contentFacts(subject: Subject, json: Json): Fact[] {
   const words = leavesOf(json, '').flatMap(({ value }) =>
     typeof value === 'string' ? (value.match(WORD) ?? []) : typeof value === 'number' && value > 1 ? String(value) : [],
   );
-  return [...groupBy(words, (word) => word)].map(([field, { length }]) => ({ subject, aspect: 'content', field, value: String(length) }));
+  return [...groupBy(words, (word) => word)].map(([field, { length }]) => ({
+    subject,
+    aspect: 'content',
+    field,
+    value: String(length),
+  }));
 }
 
 /** The items of a list share one path, because a migration may change the order of unsorted rows. */

@@ -10,7 +10,9 @@ const ITERATIONS_MAX = 2;
 
 /** The statements that change data or the schema, or would do so if the tables had other rows. */
 export function writesOf(work: readonly Exchange[]): Exchange[] {
-  return work.filter(({ isRead, isCommit, hasEffect, writes }) => !isRead && !isCommit && (hasEffect || writes?.length));
+  return work.filter(
+    ({ isRead, isCommit, hasEffect, writes }) => !isRead && !isCommit && (hasEffect || writes?.length),
+  );
 }
 
 /** Whether the statement uses one of the tables or keys. A change of the schema has their names only in its text. */

@@ -47,6 +47,8 @@ export function boundariesOf({ traffic, roundLength }: UpgradePlan, references: 
 export function skipsStore(run: RolloutRun, references: References): boolean {
   return run.requests.some((request, index) => {
     const targets = exchangesOf(request.events).map(({ target }) => target);
-    return workOf(itemAt(references[request.version].second.requests, index)).some(({ target }) => !targets.includes(target));
+    return workOf(itemAt(references[request.version].second.requests, index)).some(
+      ({ target }) => !targets.includes(target),
+    );
   });
 }

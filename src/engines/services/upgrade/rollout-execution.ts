@@ -12,7 +12,14 @@ import { Scheduler } from '../execution/scheduler.ts';
 import type { AttemptRow } from '../oracles/client-views.ts';
 import { findViolation } from '../oracles/run-checks.ts';
 import { withRequests } from '../plans/case-plan.ts';
-import { type Exchange, effectsOf, exchangesOf, type ServiceEvent, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+import {
+  type Exchange,
+  effectsOf,
+  exchangesOf,
+  type ServiceEvent,
+  type ServiceRun,
+  type ServiceSchedule,
+} from '../schedule.ts';
 import { Aborted, type Fleet } from './fleet.ts';
 import type { CheckResult, SentRequest } from './rollout-run.ts';
 import type { RolloutStep } from './rollouts.ts';
@@ -50,7 +57,15 @@ export class RolloutExecution {
   constructor(context: ExecutionContext, history?: History) {
     const hasNewSchema = context.testbed.spec.upgrade?.schema === 'new';
     this.context = context;
-    this.history = history ?? { sessions: new Map(), events: [], startup: [], requests: [], attempts: [], checks: [], hasNewSchema };
+    this.history = history ?? {
+      sessions: new Map(),
+      events: [],
+      startup: [],
+      requests: [],
+      attempts: [],
+      checks: [],
+      hasNewSchema,
+    };
   }
 
   async execute(step: RolloutStep): Promise<void> {
@@ -58,10 +73,15 @@ export class RolloutExecution {
     const isWorker = (name: string): boolean => plan.base.workers.includes(name);
     switch (step.kind) {
       case 'services':
-        this.history.startup.push(...exchangesOf(await fleet.scaleTo([...step.versions, ...fleet.running.filter(isWorker)])));
+        this.history.startup.push(
+          ...exchangesOf(await fleet.scaleTo([...step.versions, ...fleet.running.filter(isWorker)])),
+        );
         return;
       case 'workers':
-        return this.startWorkers([...fleet.running.filter((name) => !isWorker(name)), ...step.versions.flatMap((each) => plan.workers[each])]);
+        return this.startWorkers([
+          ...fleet.running.filter((name) => !isWorker(name)),
+          ...step.versions.flatMap((each) => plan.workers[each]),
+        ]);
       case 'setup':
         return this.setUp(step.version);
       case 'migrate':
@@ -116,15 +136,24 @@ export class RolloutExecution {
     const scheduler = this.newScheduler();
     const client = await runClient(scheduler, version, [request], this.sessionOf(user));
     const own = exchangesOf(scheduler.events);
-    if (effectsOf(own).length > 0 || 'message' in request) await runBackgroundWork(scheduler, request.waitMs ?? JOB_WAIT_MS);
-    this.record(version, client, scheduler, own.some(({ actor }) => plan.base.workers.includes(actor)));
+    if (effectsOf(own).length > 0 || 'message' in request)
+      await runBackgroundWork(scheduler, request.waitMs ?? JOB_WAIT_MS);
+    this.record(
+      version,
+      client,
+      scheduler,
+      own.some(({ actor }) => plan.base.workers.includes(actor)),
+    );
   }
 
   private async race(version: Version, schedule: ServiceSchedule): Promise<void> {
     const { plan, fleet, housekeeping } = this.context;
     const { user, request } = await this.nextRequest();
     invariant(plan.migration !== undefined, 'a race has a migration');
-    fleet.assign(withRequests({ actor: version }, [request]), withRequests({ actor: MIGRATION }, [{ command: plan.migration, save: {} }]));
+    fleet.assign(
+      withRequests({ actor: version }, [request]),
+      withRequests({ actor: MIGRATION }, [{ command: plan.migration, save: {} }]),
+    );
     const start = { supervisor: fleet.supervisor, session: this.sessionOf(user) };
     const execution = new Execution(start, housekeeping, schedule, { horizonMs: JOB_WAIT_MS, isPartial: true });
     const run = await execution.run();
@@ -142,12 +171,19 @@ export class RolloutExecution {
     return itemAt(plan.traffic, index);
   }
 
-  private record(version: Version, { session, response }: Client, run: Pick<ServiceRun, 'events' | 'attempts' | 'responses'>, needsWorker: boolean): void {
+  private record(
+    version: Version,
+    { session, response }: Client,
+    run: Pick<ServiceRun, 'events' | 'attempts' | 'responses'>,
+    needsWorker: boolean,
+  ): void {
     const { sessions, events, requests, attempts } = this.history;
     const { user = '', request } = itemAt(this.context.plan.traffic, requests.length);
     // Checks know a client by the name of its action.
     const own = <Row extends { readonly actor: string }>(rows: readonly Row[], earlier: number): Row[] =>
-      rows.filter(({ actor }) => actor === version).map((row, index) => ({ ...row, actor: user, seq: earlier + index + 1 }));
+      rows
+        .filter(({ actor }) => actor === version)
+        .map((row, index) => ({ ...row, actor: user, seq: earlier + index + 1 }));
     sessions.set(user, session);
     events.push(...run.events);
     attempts.push(...own(run.attempts, attempts.length));
@@ -170,7 +206,8 @@ export class RolloutExecution {
 
   private async restartCrashed(): Promise<void> {
     const { fleet } = this.context;
-    for (const [actor, { reason }] of fleet.supervisor.exits) this.history.events.push({ kind: 'exit', atMs: 0, actor, reason });
+    for (const [actor, { reason }] of fleet.supervisor.exits)
+      this.history.events.push({ kind: 'exit', atMs: 0, actor, reason });
     await fleet.scaleTo(fleet.running);
   }
 

@@ -56,7 +56,12 @@ export class RolloutRunner {
       await this.runPrefix(execution, rollout);
       const before = await readStoredData(testbed);
       await this.runSteps(execution, rollout);
-      return this.resultOf(execution, rollout, true, await this.readData(changedSources(before, await readStoredData(testbed))));
+      return this.resultOf(
+        execution,
+        rollout,
+        true,
+        await this.readData(changedSources(before, await readStoredData(testbed))),
+      );
     } catch (error) {
       throw error instanceof Aborted ? error.cause : error;
     }
@@ -100,7 +105,11 @@ export class RolloutRunner {
   private async runPrefix(execution: RolloutExecution, { prefix }: Rollout): Promise<void> {
     for (const step of prefix) await execution.execute(step);
     await this.testbed.snapshot();
-    this.snapshot = { prefix: JSON.stringify(prefix), running: this.fleet.running, history: structuredClone(execution.history) };
+    this.snapshot = {
+      prefix: JSON.stringify(prefix),
+      running: this.fleet.running,
+      history: structuredClone(execution.history),
+    };
   }
 
   /** A snapshot stays usable while the schema and its processes are unchanged, and the clock is not shifted. */
@@ -115,7 +124,10 @@ export class RolloutRunner {
 
   private newExecution({ isShifted }: Rollout, housekeeping: Housekeeping, history?: History): RolloutExecution {
     const { plan, testbed, fleet } = this;
-    return new RolloutExecution({ plan, testbed, fleet, housekeeping, delayMs: isShifted ? SHIFT_MS.request : 0 }, history);
+    return new RolloutExecution(
+      { plan, testbed, fleet, housekeeping, delayMs: isShifted ? SHIFT_MS.request : 0 },
+      history,
+    );
   }
 
   /** Expiring keys are left out, because a cache may be empty. */
@@ -124,16 +136,34 @@ export class RolloutRunner {
     const entries = (await readEntries(this.testbed)).filter(({ expires }) => !expires);
     return new Map<string, readonly Row[]>([
       ...tables.map(([name, { rows }]) => [name, rows] as const),
-      ...[...groupBy(entries, ({ key }) => maskTimesAndTokens(key))].map(([key, group]) => [key, group.map(({ value }) => ({ value }))] as const),
+      ...[...groupBy(entries, ({ key }) => maskTimesAndTokens(key))].map(
+        ([key, group]) => [key, group.map(({ value }) => ({ value }))] as const,
+      ),
     ]);
   }
 
-  private resultOf({ history }: RolloutExecution, rollout: Rollout, isFresh: boolean, data: RolloutRun['data']): RolloutRun {
+  private resultOf(
+    { history }: RolloutExecution,
+    rollout: Rollout,
+    isFresh: boolean,
+    data: RolloutRun['data'],
+  ): RolloutRun {
     const { testbed } = this;
     const { events, startup, requests, checks, race } = history;
     const obstacle = findEscapeObstacle(testbed.escapes());
     if (obstacle !== undefined) throw new Inconclusive(obstacle);
-    return { rollout, isFresh, events, startup, requests, checks, race, data, calls: testbed.calls(), log: testbed.log() };
+    return {
+      rollout,
+      isFresh,
+      events,
+      startup,
+      requests,
+      checks,
+      race,
+      data,
+      calls: testbed.calls(),
+      log: testbed.log(),
+    };
   }
 }
 

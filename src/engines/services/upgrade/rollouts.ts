@@ -10,6 +10,7 @@ export const DIRECTIONS = [
   'new-jobs',
   'old-to-new',
   'new-to-old',
+  'alternating',
   'live-migration',
   'old-restart',
 ] as const;
@@ -70,6 +71,7 @@ export function directionsOf({ migration, hasWorkersFirst }: Order): Direction[]
     ...(hasWorkersFirst ? [] : ['new-jobs' as const]),
     'old-to-new',
     'new-to-old',
+    'alternating',
     'live-migration',
   ];
 }
@@ -114,6 +116,8 @@ export class RolloutPlanner {
         return this.handovers('old', 'new');
       case 'new-to-old':
         return this.handovers('new', 'old');
+      case 'alternating':
+        return [...this.detours('new', 'old'), ...this.detours('old', 'new')];
       case 'old-restart':
         return [this.mixed(...deploy('new'), send('new', roundLength), ...deploy('old'), send('old'))];
     }
@@ -122,17 +126,38 @@ export class RolloutPlanner {
   /** The request with this index races with the migration. The new version then serves the others. */
   race(index: number, schedule: ServiceSchedule): Rollout {
     const version = this.liveVersion;
-    return fromOld(...deploy(version), send(version, index), { kind: 'race', version, schedule }, ...deploy('new'), send('new'));
+    return fromOld(
+      ...deploy(version),
+      send(version, index),
+      { kind: 'race', version, schedule },
+      ...deploy('new'),
+      send('new'),
+    );
   }
 
   private handovers(from: Version, to: Version): Rollout[] {
-    const workersOf = (version: Version): RolloutStep => workers(this.order.hasWorkersFirst ? 'new' : version);
-    return this.boundaries.map(({ position }) => this.mixed(workersOf(from), send(from, position), workersOf(to), send(to)));
+    return this.boundaries.map(({ position }) => this.mixed(...this.serve(from, position), ...this.serve(to)));
+  }
+
+  /** One write reaches the other version, which may update only a part of what the main version reads. */
+  private detours(main: Version, other: Version): Rollout[] {
+    return this.boundaries.map(({ position }, index) => {
+      // The first write has something to update only in the second round.
+      const end = index === 0 ? position + this.plan.roundLength : position;
+      return this.mixed(...this.serve(main, end - 1), ...this.serve(other, end), ...this.serve(main));
+    });
+  }
+
+  private serve(version: Version, until?: number): RolloutStep[] {
+    return [workers(this.order.hasWorkersFirst ? 'new' : version), send(version, until)];
   }
 
   /** Begins in the middle of the deployment, when both versions of the service run. */
   private mixed(...steps: RolloutStep[]): Rollout {
-    return { prefix: [...install('old'), ...(this.order.migration === 'last' ? [] : [MIGRATE]), workers(), BOTH], steps };
+    return {
+      prefix: [...install('old'), ...(this.order.migration === 'last' ? [] : [MIGRATE]), workers(), BOTH],
+      steps,
+    };
   }
 }
 

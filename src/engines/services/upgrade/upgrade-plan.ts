@@ -87,6 +87,8 @@ function requestsOf(user: string, requests: readonly ClientRequest[]): UserReque
 
 /** A client has the name of its version, so `$ACTOR` must be filled in beforehand. */
 function withActor(request: ClientRequest, actor = ''): ClientRequest {
-  const text = JSON.stringify(request).replaceAll(/\$\$|\$ACTOR\b|\$\{ACTOR\}/g, (match) => (match === '$$' ? match : actor));
+  const text = JSON.stringify(request).replaceAll(/\$\$|\$ACTOR\b|\$\{ACTOR\}/g, (match) =>
+    match === '$$' ? match : actor,
+  );
   return JSON.parse(text) as ClientRequest;
 }

@@ -108,7 +108,12 @@ export class Launcher {
     const { directory } = spec.upgrade?.old ?? spec;
     const launcher =
       this.services.get(directory) ??
-      new Launcher({ ...host, scope: { ...host.scope, isConfined: false } }, { ...spec, directory }, activity, isolation);
+      new Launcher(
+        { ...host, scope: { ...host.scope, isConfined: false } },
+        { ...spec, directory },
+        activity,
+        isolation,
+      );
     this.services.set(directory, launcher);
     return launcher;
   }
@@ -166,7 +171,10 @@ function relocated(variables: Variables, { directory, upgrade }: TestbedSpec): V
   if (upgrade?.schema !== 'old' || directory === upgrade.old.directory) return variables;
   const { root, newRoot } = upgrade.old;
   return Object.fromEntries(
-    Object.entries(variables).map(([name, value]) => [name, value.startsWith(`${root}/`) ? newRoot + value.slice(root.length) : value]),
+    Object.entries(variables).map(([name, value]) => [
+      name,
+      value.startsWith(`${root}/`) ? newRoot + value.slice(root.length) : value,
+    ]),
   );
 }
 

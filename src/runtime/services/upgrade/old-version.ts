@@ -18,12 +18,25 @@ const LOCK_FILE = /(?:\.lockb?|-lock\.(?:json|yaml)|npm-shrinkwrap\.json|require
 const MANIFEST = /(?:^|\/)(?:package\.json|pyproject\.toml|Gemfile|composer\.json)$/;
 const PACKAGE_FOLDERS = ['node_modules', 'vendor'];
 
-export async function prepareOldVersion(request: OldVersionRequest, host: Host): ReturnType<TestbedServices['prepareOldVersion']> {
+export async function prepareOldVersion(
+  request: OldVersionRequest,
+  host: Host,
+): ReturnType<TestbedServices['prepareOldVersion']> {
   const { directory, from, schemaFiles } = request;
   const old = await locate(request, host);
   const missing = schemaFiles.find((name) => !isFile(resolve(old.directory, name)));
-  if (missing !== undefined) failOnRevision(from, `the old version has no ${missing}`, 'Create the schema with a file or a command that both versions have.');
-  return { ...old, hasOtherSchema: schemaFiles.some((name) => !haveSameContent(resolve(old.directory, name), resolve(directory, name))) };
+  if (missing !== undefined)
+    failOnRevision(
+      from,
+      `the old version has no ${missing}`,
+      'Create the schema with a file or a command that both versions have.',
+    );
+  return {
+    ...old,
+    hasOtherSchema: schemaFiles.some(
+      (name) => !haveSameContent(resolve(old.directory, name), resolve(directory, name)),
+    ),
+  };
 }
 
 async function locate(request: OldVersionRequest, host: Host): Promise<OldVersion> {
@@ -32,9 +45,20 @@ async function locate(request: OldVersionRequest, host: Host): Promise<OldVersio
   const folder = resolve(directory, from);
   if (!isDirectory(folder)) return exportRevision({ ...request, directory }, host);
   const root = realpathSync(folder);
-  if (!isAllowed(root, host.scope)) failOnRevision(from, 'the folder is outside the directory that the operator allowed', 'Name a revision, as in upgrade: { from: HEAD }.');
-  if (root === directory) failOnRevision(from, 'this is the folder of the new version', 'Name a revision, as in upgrade: { from: HEAD }.');
-  if (install !== undefined) failOnRevision(from, 'install applies only to a revision, because a test does not change your folders', 'Run the command in that folder yourself, and remove upgrade.install.');
+  if (!isAllowed(root, host.scope))
+    failOnRevision(
+      from,
+      'the folder is outside the directory that the operator allowed',
+      'Name a revision, as in upgrade: { from: HEAD }.',
+    );
+  if (root === directory)
+    failOnRevision(from, 'this is the folder of the new version', 'Name a revision, as in upgrade: { from: HEAD }.');
+  if (install !== undefined)
+    failOnRevision(
+      from,
+      'install applies only to a revision, because a test does not change your folders',
+      'Run the command in that folder yourself, and remove upgrade.install.',
+    );
   return { directory: root, root, newRoot: directory, changedFiles: [] };
 }
 
@@ -49,10 +73,17 @@ async function exportRevision({ directory, from, install }: OldVersionRequest, h
   const links = install === undefined ? [...settings, ...packages] : settings;
   const root = await cached([directory, commit, install, links], host, async (folder) => {
     await repository.export(commit, folder);
-    if (!isDirectory(join(folder, project))) failOnRevision(from, `the revision has no folder ${project}`, 'Name a later revision, or a folder with the old version.');
-    for (const name of links)
-      if (isDirectory(dirname(join(folder, name))) && !existsSync(join(folder, name))) symlinkSync(join(newRoot, name), join(folder, name));
+    if (!isDirectory(join(folder, project)))
+      failOnRevision(
+        from,
+        `the revision has no folder ${project}`,
+        'Name a later revision, or a folder with the old version.',
+      );
     if (install !== undefined) await runInstall(install, join(folder, project), folder, host);
+    // The links come last, so that the installation cannot write through them.
+    for (const name of links)
+      if (isDirectory(dirname(join(folder, name))) && !existsSync(join(folder, name)))
+        symlinkSync(join(newRoot, name), join(folder, name));
   });
   const files = [...new Set([...(await repository.filesOf(commit)), ...(await repository.currentFiles())])].filter(
     (name) => !packages.some((folder) => isWithin(folder, name)),
@@ -90,21 +121,35 @@ async function cached(inputs: unknown, host: Host, fill: (folder: string) => Pro
 async function runInstall(command: ServiceCommand, directory: string, root: string, host: Host): Promise<void> {
   // A package manager would install the old packages into the active environment, which belongs to the new version.
   const { VIRTUAL_ENV: active, ...env } = programEnvironment(process.env);
-  const PATH = env.PATH?.split(':').filter((folder) => !active || !isWithin(active, folder)).join(':');
-  const spec = resolveCommand(command, directory, { ...host.scope, directory: root }, { ...env, PATH });
+  const PATH = env.PATH?.split(':')
+    .filter((folder) => !active || !isWithin(active, folder))
+    .join(':');
+  const variables = { ...env, PATH, PIP_REQUIRE_VIRTUALENV: '1' };
+  const spec = resolveCommand(command, directory, { ...host.scope, directory: root }, variables);
   const lines: string[] = [];
   const collect = (line: string): void => void lines.push(line);
   const reason = await new Promise<string>((ended) => host.start(spec, { line: collect, log: collect, ended }));
   if (reason !== 'exit code 0')
-    failOnExit('upgrade.install', { reason, isSuccess: false, stdout: '', output: lines.join('\n') }, 'It must install and build a fresh checkout, as in install: npm ci && npm run build.');
+    failOnExit(
+      'upgrade.install',
+      { reason, isSuccess: false, stdout: '', output: lines.join('\n') },
+      'It must install and build a fresh checkout, as in install: npm ci && npm run build.',
+    );
 }
 
-function requireSamePackages({ directory, root, newRoot, changedFiles }: OldVersion, files: readonly string[], packages: readonly string[]): void {
-  const applies = (name: string): boolean => isWithin(dirname(join(root, name)), directory) || isWithin(directory, join(root, name));
+function requireSamePackages(
+  { directory, root, newRoot, changedFiles }: OldVersion,
+  files: readonly string[],
+  packages: readonly string[],
+): void {
+  const applies = (name: string): boolean =>
+    isWithin(dirname(join(root, name)), directory) || isWithin(directory, join(root, name));
   const pattern = files.some((name) => LOCK_FILE.test(name) && applies(name)) ? LOCK_FILE : MANIFEST;
   // Prisma can generate its client into the packages.
   const hasGeneratedClient = packages.some((folder) => isDirectory(join(newRoot, folder, '@prisma')));
-  const changed = changedFiles.find((name) => applies(name) && (pattern.test(name) || (hasGeneratedClient && name.endsWith('.prisma'))));
+  const changed = changedFiles.find(
+    (name) => applies(name) && (pattern.test(name) || (hasGeneratedClient && name.endsWith('.prisma'))),
+  );
   if (changed === undefined) return;
   fail('input/conflict', {
     message: 'the old version cannot share the installed packages of the new one',

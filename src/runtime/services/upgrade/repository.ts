@@ -4,14 +4,23 @@ import { promisify } from 'node:util';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { type CommandError, describeCommandError } from '../../native/compile-c.ts';
 
-const SETTINGS = ['core.fsmonitor=false', 'core.splitIndex=false', 'core.sparseCheckout=false', 'core.hooksPath=/dev/null'];
+const SETTINGS = [
+  'core.fsmonitor=false',
+  'core.splitIndex=false',
+  'core.sparseCheckout=false',
+  'core.hooksPath=/dev/null',
+];
 
 export class Repository {
   readonly root: string;
 
   static async containing(directory: string, revision: string): Promise<Repository> {
     const root = await git(directory, ['rev-parse', '--show-toplevel']).catch((error: CommandError) =>
-      failOnRevision(revision, `there is no such folder, and git found no repository (${describeCommandError(error)})`, 'Put the old version into a folder, and name it, as in upgrade: { from: ../previous }.'),
+      failOnRevision(
+        revision,
+        `there is no such folder, and git found no repository (${describeCommandError(error)})`,
+        'Put the old version into a folder, and name it, as in upgrade: { from: ../previous }.',
+      ),
     );
     return new Repository(root);
   }
@@ -24,8 +33,16 @@ export class Repository {
     const { root } = this;
     return git(root, ['rev-parse', '--verify', '--end-of-options', `${revision}^{commit}`]).catch(async () =>
       (await git(root, ['rev-parse', '--is-shallow-repository'])) === 'true'
-        ? failOnRevision(revision, 'this shallow clone does not have the revision', 'Fetch it, as with git fetch --unshallow origin "+refs/heads/*:refs/remotes/origin/*". In GitHub Actions, give actions/checkout fetch-depth: 0.')
-        : failOnRevision(revision, 'there is no such revision or folder', 'Run git fetch, or name another one, as in upgrade: { from: HEAD~1 }.'),
+        ? failOnRevision(
+            revision,
+            'this shallow clone does not have the revision',
+            'Fetch it, as with git fetch --unshallow origin "+refs/heads/*:refs/remotes/origin/*". In GitHub Actions, give actions/checkout fetch-depth: 0.',
+          )
+        : failOnRevision(
+            revision,
+            'there is no such revision or folder',
+            'Run git fetch, or name another one, as in upgrade: { from: HEAD~1 }.',
+          ),
     );
   }
 

@@ -25,7 +25,10 @@ export class VersionGuard {
   }
 
   /** Tracing slows a process down, so only the first start of each command gets an observer. */
-  observerOf(owner: string, { directory, command }: ProcessSpec): ((path: string, isWrite: boolean) => void) | undefined {
+  observerOf(
+    owner: string,
+    { directory, command }: ProcessSpec,
+  ): ((path: string, isWrite: boolean) => void) | undefined {
     const isOld = directory === this.old.directory;
     const key = JSON.stringify([owner, command]);
     if (this.traced.has(key) || (!isOld && this.hasSeenChange)) return undefined;
@@ -46,7 +49,8 @@ export class VersionGuard {
       kind: 'unsupported',
       process: owner,
       target: `The old version loaded ${relative(this.old.newRoot, path)} of the new version`,
-      remedy: 'use relative paths in the commands and in env. After an editable install or with workspace links, give the old version its own packages with upgrade.install',
+      remedy:
+        'use relative paths in the commands and in env. After an editable install or with workspace links, give the old version its own packages with upgrade.install',
     });
   }
 

@@ -100,7 +100,10 @@ export class SourceTracer {
     if (data === undefined) return;
     const { call, file, line } = data;
     const { directory, upgrade } = this.launcher.spec;
-    const local = relative(upgrade && file.startsWith(`${upgrade.old.root}/`) ? upgrade.old.directory : directory, file);
+    const local = relative(
+      upgrade && file.startsWith(`${upgrade.old.root}/`) ? upgrade.old.directory : directory,
+      file,
+    );
     const isKnown = isAbsolute(file) && existsSync(file);
     calls.add(call, isKnown ? { file: local.startsWith('../') ? file : local, line } : undefined);
   }

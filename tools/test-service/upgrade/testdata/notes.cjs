@@ -1,0 +1,17 @@
+// A service whose version is in version.json. It stores a note in Redis under the field that its version names.
+const { connect } = require('node:net');
+const { writes, reads, status = 200 } = require(process.env.VERSION ?? './version.json');
+const url = new URL(process.env.REDIS_URL);
+const socket = connect(url.port, url.hostname);
+
+function redis(...words) {
+  socket.write(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`);
+  return new Promise((resolve) => socket.once('data', (data) => resolve(String(data).split('\r\n')[1])));
+}
+
+const server = require('node:http').createServer(async (request, response) => {
+  if (request.method === 'POST') await redis('SET', 'note', JSON.stringify(Object.fromEntries(writes.map((name) => [name, 'hello']))));
+  const note = JSON.parse((await redis('GET', 'note')) || '{}');
+  response.writeHead(status).end(JSON.stringify({ text: reads.map((name) => note[name]).find(Boolean), trace: Math.random() }));
+});
+redis(...(url.password ? ['AUTH', url.password] : ['PING'])).then(() => server.listen(process.env.PORT));

@@ -1,0 +1,113 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import type { TestReport } from '../../testing/schema.ts';
+import { callerIn, projectWith } from '../testdata/project.ts';
+
+const REQUESTS = [{ post: '/note' }, { get: '/note' }];
+const OLD = { writes: ['a'], reads: ['a'] };
+const EXPANDED = { writes: ['a', 'b'], reads: ['b', 'a'] };
+const RENAMED = { writes: ['b'], reads: ['b', 'a'] };
+
+function git(cwd: string, ...args: string[]): string {
+  return execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], {
+    cwd,
+    encoding: 'utf8',
+  });
+}
+
+/** A repository with the old version in its commit, and `version` in its work tree. */
+function repositoryWith(version: object, document: object = {}): string {
+  const root = projectWith(
+    { redis: true, actions: [REQUESTS], ...document },
+    {
+      'service.cjs': readFileSync(new URL('testdata/notes.cjs', import.meta.url), 'utf8'),
+      'version.json': JSON.stringify(OLD),
+    },
+  );
+  git(root, 'init', '--quiet');
+  git(root, 'add', 'service.cjs', 'version.json', 'schema.sql');
+  git(root, 'commit', '--quiet', '--message', 'old');
+  writeFileSync(join(root, 'version.json'), JSON.stringify(version));
+  return root;
+}
+
+function upgrade(root: string, input: object = {}): Promise<TestReport> {
+  return callerIn(root, true, 'test_service').resultOf({ upgrade_from: 'HEAD', ...input });
+}
+
+test('a compatible change holds, and leaves the repository as it was', async () => {
+  const root = repositoryWith(EXPANDED);
+  const state = (): unknown[] => [
+    git(root, '--no-optional-locks', 'status', '--short'),
+    git(root, 'show-ref'),
+    readFileSync(join(root, '.git/index')),
+  ];
+  const before = state();
+  const report = await upgrade(root);
+  expect(report).toMatchObject({ verdict: 'holds', upgrade: { rollback: 'holds', safe_order: ['service'] } });
+  expect(report.upgrade?.not_compared).toContain('GET /note: body.trace');
+  expect(state()).toEqual(before);
+});
+
+test('a scan finds a format that breaks one direction without any error', async () => {
+  const report = await upgrade(repositoryWith(RENAMED, { scan: { recording: REQUESTS } }), { scan: true });
+  expect(report).toMatchObject({
+    verdict: 'violated',
+    findings: [{ kind: 'new-to-old' }],
+    upgrade: { rollback: 'violated', safe_order: ['stop', 'service'] },
+  });
+});
+
+test('the example breaks the old code', async () => {
+  const report = await callerIn(fileURLToPath(new URL('../../../examples/upgrade', import.meta.url))).resultOf({
+    file: 'quorate.yaml',
+  });
+  expect(report).toMatchObject({
+    findings: [{ kind: 'old-code-new-schema' }],
+    upgrade: { safe_order: ['stop', 'migrate', 'service'] },
+  });
+});
+
+test.each([
+  ['identical', OLD, {}],
+  ['status 500 on the new version alone', { ...OLD, status: 500 }, {}],
+  ['The budget ended', RENAMED, { schedules: 1 }],
+])('the verdict is unknown: %s', async (reason, version, input) => {
+  const report = await upgrade(repositoryWith(version), input);
+  expect(report).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining(reason),
+    upgrade: { rollback: 'unknown' },
+  });
+});
+
+test('an old process that loads new code gives no verdict', async () => {
+  const root = repositoryWith(RENAMED);
+  const file = join(root, 'quorate.yaml');
+  writeFileSync(
+    file,
+    JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), env: { VERSION: join(root, 'version.json') } }),
+  );
+  expect(await upgrade(root)).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining('loaded version.json of the new version'),
+  });
+});
+
+test.each<[string, object, string, string?]>([
+  ['no such revision', {}, '--output=file'],
+  ['shallow clone', {}, 'HEAD~1', '.git/shallow'],
+  ['folder of the new version', {}, '.'],
+  ['outside the directory', {}, '..'],
+  ['cannot share the installed packages', {}, 'HEAD', 'package-lock.json'],
+  ['the schema file has changed', { postgres: 'schema.sql' }, 'HEAD', 'schema.sql'],
+  ['upgrade.install failed', { upgrade: { install: 'node schema.sql' } }, 'HEAD'],
+  ['order is not supported', { upgrade: { order: ['service', 'stop'] } }, 'HEAD'],
+])('bad input: %s', async (message, document, from, changedFile) => {
+  const root = repositoryWith(EXPANDED, document);
+  if (changedFile) writeFileSync(join(root, changedFile), git(root, 'rev-parse', 'HEAD'));
+  expect((await callerIn(root, true, 'test_service').failureOf({ upgrade_from: from })).message).toContain(message);
+});
