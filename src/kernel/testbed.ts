@@ -291,6 +291,8 @@ export interface Table {
 /** `rows` has the added rows. An update removes one row and adds another. */
 export interface TableChanges extends Table {
   readonly removed: readonly Row[];
+  /** Its changes are listed under its partitions. */
+  readonly isPartitioned?: true;
 }
 
 /** `route` is the pattern of the canned response, if one matched. */

@@ -20,6 +20,7 @@ export function upgradeRequirements(record: UpgradeRecord): Requirement[] {
   const shared = firstRound(record).filter((index) => servingVersions(record, index).length === VERSIONS.length);
   const workers = idleWorkers(record);
   const failing = plan.base.checks.filter(({ name }) => ![1, 2].some((round) => agreement.isRequired({ name, round })));
+  const hasCrashed = references.new.first.events.some((event) => event.kind === 'exit' && event.reason !== 'exit code 0');
   const unused = unusedTables(record);
   return [
     ...firstRound(record)
@@ -34,6 +35,11 @@ export function upgradeRequirements(record: UpgradeRecord): Requirement[] {
       isMet: boundariesOf(plan, references).length > 0,
       missing: 'No request changed anything, so no data passed between the versions',
       remedy: 'add a request that writes, and one that reads its result',
+    },
+    {
+      isMet: !hasCrashed,
+      missing: 'A process crashed with the new version alone',
+      remedy: 'test that version without the upgrade',
     },
     {
       isMet: workers.length === 0,

@@ -20,7 +20,7 @@ const ORDERS = (['first', 'last', 'offline'] as const).flatMap((migration) =>
   [false, true].map((hasWorkersFirst): Order => ({ migration, hasWorkersFirst })),
 );
 /** The other directions include these, and would only repeat their failure. */
-const PREREQUISITES: readonly Direction[] = ['old-code-new-schema', 'new-code-old-schema'];
+const PREREQUISITES: readonly Direction[] = ['old-code-new-schema', 'new-code-old-schema', 'old-jobs'];
 /** These include the other directions. */
 const COMPOSITES: readonly Direction[] = ['alternating', 'live-migration'];
 

@@ -7,11 +7,13 @@ import { MIGRATION, type UpgradePlan } from './upgrade-plan.ts';
 
 /** The first iterations of a loop, such as a backfill, stand for the others. */
 const ITERATIONS_MAX = 2;
+/** It only repeats the writes of its transaction, except in an embedded store. */
+const BARE_COMMIT = /^\s*commit[\s;]*$/i;
 
 /** The statements that change data or the schema, or would do so if the tables had other rows. */
 export function writesOf(work: readonly Exchange[]): Exchange[] {
   return work.filter(
-    ({ isRead, isCommit, hasEffect, writes }) => !isRead && !isCommit && (hasEffect || writes?.length),
+    ({ isRead, isLocal, template, hasEffect, writes }) => !isRead && (isLocal || !BARE_COMMIT.test(template)) && (hasEffect || writes?.length),
   );
 }
 
@@ -31,10 +33,10 @@ export function racingRequests(
   const signatures = requests.map((work) => work.map(labelOf).join());
   const conflicts = (statement: Exchange): boolean =>
     writes.some((write) => write.target === statement.target && (depth === 'full' || mayConflict(statement, write)));
-  // The last of equal requests meets the most data.
+  // A later request meets more data, so it goes first, and stands for equal ones.
   return requests.flatMap((work, index) =>
     work.some(conflicts) && !signatures.includes(signatures[index] ?? '', index + 1) ? index : [],
-  );
+  ).reverse();
 }
 
 /** The schedules that hold one side of a serial run between two of its statements, while the other side runs. */

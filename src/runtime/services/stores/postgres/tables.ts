@@ -64,7 +64,7 @@ export class TableReader {
           ? known.changes
           : await this.readChanges(table, this.migrated.get(label), current.get(label));
       if (content !== undefined) this.atSnapshot.set(table, { content, changes });
-      tables.push([label, changes]);
+      tables.push([label, table.isPartitioned ? { ...changes, isPartitioned: true } : changes]);
     }
     return Object.fromEntries(tables);
   }
