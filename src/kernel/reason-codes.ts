@@ -155,6 +155,26 @@ export const REASON_CODES = {
     cause: 'An error, such as a failed restart, ended a case.',
     fix: 'Correct the error listed under "Undecided".',
   },
+  'upgrade/shared_code': {
+    cause: 'The old version loaded a file of the new one, or isolation was off.',
+    fix: 'Use relative paths. With an editable install or workspace links, set `upgrade.install`.',
+  },
+  'upgrade/identical': {
+    cause: 'The versions are identical in every loaded file.',
+    fix: 'Name an earlier revision, or rebuild the new version.',
+  },
+  'upgrade/fails_alone': {
+    cause: 'A request, process or check failed with one version alone.',
+    fix: 'Test that version without the upgrade.',
+  },
+  'upgrade/not_exercised': {
+    cause: 'No request wrote data, used an altered table or gave a worker a job.',
+    fix: 'Add such requests, which both versions must serve.',
+  },
+  'upgrade/startup_migration': {
+    cause: 'The new version migrates at its startup, where no request can race with it.',
+    fix: 'Set `upgrade.migrate`.',
+  },
   'shards/incomplete': {
     cause: 'A shard of a sweep had no verdict, or an input was not used.',
     fix: 'Correct the cause in the summary, and run the sweep again.',

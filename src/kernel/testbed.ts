@@ -50,7 +50,7 @@ export interface OldVersionRequest {
   /** A folder or a git revision. */
   readonly from: string;
   readonly install: ServiceCommand | undefined;
-  readonly schemaFiles: readonly string[];
+  readonly schemas: readonly string[];
 }
 
 export interface OldVersion {

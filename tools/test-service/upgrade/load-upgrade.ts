@@ -28,13 +28,13 @@ export async function loadUpgrade(
     rejectUpgrade('actions', 'an upgrade needs requests to compare', [], 'e.g. actions: [{ run: node enqueue.js }]');
   const order = parseOrder(steps);
   const { directory, stores } = plan.testbed;
-  const schemaFiles = Object.values(stores).flatMap(({ schema }) => (schema && 'file' in schema ? schema.file : []));
-  const old = await services.prepareOldVersion({ directory, from, install, schemaFiles });
+  const schemas = Object.values(stores).flatMap(({ schema }) => (schema && 'file' in schema ? schema.file : []));
+  const old = await services.prepareOldVersion({ directory, from, install, schemas });
   if (migrate === undefined && old.hasOtherSchema)
     rejectUpgrade(
       'upgrade.migrate',
       'the schema file has changed, and cannot be applied to an existing database',
-      schemaFiles.join(),
+      schemas.join(),
       'the command that migrates, e.g. migrate: psql -v ON_ERROR_STOP=1 -f migration.sql',
     );
   const migration = migrate ?? schemaCommandOf(plan);

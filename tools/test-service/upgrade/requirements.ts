@@ -8,14 +8,14 @@ import { VERSIONS, type Version } from '../../../src/engines/services/upgrade/up
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
-import type { Requirement } from '../../../src/kernel/verdict.ts';
+import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeSubject } from './describe-upgrade.ts';
 
 const STATEMENT_LENGTH_MAX = 80;
 const ALTERED_TABLE = /\balter\s+table\s+(?:if\s+exists\s+)?(?:only\s+)?([\w."`]+)/gi;
 
-export function upgradeRequirements(record: UpgradeRecord): Requirement[] {
+export function upgradeRequirements(record: UpgradeRecord): CodedRequirement[] {
   const { plan, references, agreement, startupMigration } = record;
   const shared = firstRound(record).filter((index) => servingVersions(record, index).length === VERSIONS.length);
   const workers = idleWorkers(record);
@@ -27,37 +27,37 @@ export function upgradeRequirements(record: UpgradeRecord): Requirement[] {
       .flatMap((index) => requestRequirement(record, index) ?? [])
       .slice(0, 1),
     {
-      isMet: shared.some((index) => workOf(itemAt(references.new.second.requests, index)).length > 0),
+      code: 'upgrade/not_exercised', isMet: shared.some((index) => workOf(itemAt(references.new.second.requests, index)).length > 0),
       missing: 'No request that uses a store or a stub succeeded on both versions, so nothing was compared',
       remedy: 'add requests that both versions serve',
     },
     {
-      isMet: boundariesOf(plan, references).length > 0,
+      code: 'upgrade/not_exercised', isMet: boundariesOf(plan, references).length > 0,
       missing: 'No request changed anything, so no data passed between the versions',
       remedy: 'add a request that writes, and one that reads its result',
     },
     {
-      isMet: !hasCrashed,
+      code: 'upgrade/fails_alone', isMet: !hasCrashed,
       missing: 'A process crashed with the new version alone',
       remedy: 'test that version without the upgrade',
     },
     {
-      isMet: workers.length === 0,
+      code: 'upgrade/not_exercised', isMet: workers.length === 0,
       missing: `${formatList(workers)} processed no job`,
       remedy: 'add a request that enqueues one, or remove the worker',
     },
     {
-      isMet: failing.length === 0,
+      code: 'upgrade/fails_alone', isMet: failing.length === 0,
       missing: `The check "${failing[0]?.name}" also fails with one version alone`,
       remedy: 'test that version without the upgrade, or remove the check',
     },
     {
-      isMet: unused.length === 0,
+      code: 'upgrade/not_exercised', isMet: unused.length === 0,
       missing: `The migration changes ${formatList(unused)}, which no request uses`,
       remedy: 'add requests that write and read there',
     },
     {
-      isMet: startupMigration === undefined || record.migration.size > 0 || plan.order.migration === 'offline',
+      code: 'upgrade/startup_migration', isMet: startupMigration === undefined || record.migration.size > 0 || plan.order.migration === 'offline',
       missing: `The new version migrates at its startup ("${oneLine(startupMigration?.template ?? '', STATEMENT_LENGTH_MAX)}"), which did not race with requests`,
       remedy: 'give upgrade.migrate a command that migrates and exits',
     },
@@ -88,7 +88,7 @@ export function upgradeNotes(record: UpgradeRecord): string[] {
   ];
 }
 
-function requestRequirement(record: UpgradeRecord, index: number): Requirement | undefined {
+function requestRequirement(record: UpgradeRecord, index: number): CodedRequirement | undefined {
   const { plan, references } = record;
   const name = nameOf(record, index);
   for (const version of VERSIONS) {
@@ -99,20 +99,20 @@ function requestRequirement(record: UpgradeRecord, index: number): Requirement |
     const missing = `${name} had status ${httpStatusOf(first)} on the ${version} version alone`;
     if (httpStatusOf(first) !== httpStatusOf(second))
       return {
-        isMet: false,
+        code: 'search/diverged', isMet: false,
         missing: `${missing}, and ${httpStatusOf(second)} in a second run`,
         remedy: 'make its result repeatable',
       };
     // The upgrade may be the fix of an error in the old version.
     if (version === 'new' && isServerError(first))
-      return { isMet: false, missing, remedy: 'test that version without the upgrade' };
+      return { code: 'upgrade/fails_alone', isMet: false, missing, remedy: 'test that version without the upgrade' };
   }
   // Of two copies of an action, the second may rightly be refused.
   const textOf = (each: number): string => JSON.stringify(plan.traffic[each]?.request);
   if (firstRound(record).some((each) => textOf(each) === textOf(index) && servingVersions(record, each).length > 0))
     return undefined;
   return {
-    isMet: false,
+    code: 'action/failed', isMet: false,
     missing: `${name} failed on both versions, with status ${httpStatusOf(itemAt(references.new.first.requests, index))}`,
     remedy: 'correct the request, or give it the status that you expect',
   };

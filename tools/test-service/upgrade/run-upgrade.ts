@@ -100,14 +100,14 @@ class UpgradeSession {
     context.progress(0, 1_000, 'preparing the old version');
     const { old, ...settings } = await loadUpgrade(result.from, file, plan, services);
     const stopListening = onStop(context, (reason = 'interrupt') => {
-      result.obstacle = STOPS[reason];
+      result.obstacle = { code: 'search/stopped', message: STOPS[reason] };
       for (const testbeds of opened) testbeds.close();
     });
     try {
       const depth = request.depth ?? file.depth ?? 'full';
       await this.check(planUpgrade(request.scan ? await this.withRecording(plan) : plan, old, { ...settings, depth }));
     } catch (error) {
-      if (error instanceof Inconclusive) result.obstacle ??= error.message;
+      if (error instanceof Inconclusive) result.obstacle ??= { code: error.code, message: error.message };
       else if (result.obstacle === undefined) throw error;
     } finally {
       stopListening();
@@ -177,7 +177,7 @@ class UpgradeSession {
     });
     this.result.notReplayed = failures;
     if (steps.length === 0)
-      throw new Inconclusive(`The recording has no request that can be replayed. ${failures[0] ?? ''}`.trim());
+      throw new Inconclusive('scan/not_replayed', `The recording has no request that can be replayed. ${failures[0] ?? ''}`.trim());
     return {
       ...plan,
       actions: [
@@ -198,7 +198,7 @@ class UpgradeSession {
       .catch((error: unknown) => rethrowWithField(error, this.file));
     this.opened.push(testbeds);
     try {
-      if (this.result.obstacle !== undefined) throw new Inconclusive(this.result.obstacle);
+      if (this.result.obstacle !== undefined) throw new Inconclusive('search/stopped', this.result.obstacle.message);
       return await use(testbeds);
     } catch (error) {
       throw explainError(error, testbeds);

@@ -8,13 +8,12 @@ import {
   type Trial,
   type UpgradeRecord,
 } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import { type CodedRequirement, type CodedVerdict, holdsOrUnknown, unknownBecause } from '../../../src/kernel/coded-verdict.ts';
+import type { Reason } from '../../../src/kernel/reason-codes.ts';
+import { invariant } from '../../../src/kernel/invariant.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
 import {
-  holdsIfExercised,
-  type Requirement,
-  unknown,
-  type Verdict,
   type VerdictStatus,
   violated,
   withNotes,
@@ -34,8 +33,8 @@ export interface UpgradeResult {
   readonly from: string;
   /** Absent if the test ended before both references had run. */
   record?: UpgradeRecord;
-  /** A sentence that says why the test could not continue. */
-  obstacle?: string;
+  /** The reason why the test could not continue. */
+  obstacle?: Reason;
   notReplayed: readonly string[];
 }
 
@@ -57,8 +56,8 @@ export interface Advice {
   readonly rollback: VerdictStatus;
 }
 
-export function upgradeVerdict(result: ObservedResult): Verdict {
-  const { from, record, obstacle = '', escapes } = result;
+export function upgradeVerdict(result: ObservedResult): CodedVerdict {
+  const { from, record, obstacle, escapes } = result;
   const trials = [...(record?.trials.values() ?? [])];
   const evidence = {
     basis: 'observed',
@@ -69,30 +68,32 @@ export function upgradeVerdict(result: ObservedResult): Verdict {
     },
   } as const;
   const escaped = findEscapeObstacle(escapes);
-  if (escaped !== undefined || record === undefined) return unknown({ ...evidence, summary: escaped ?? obstacle });
+  if (escaped !== undefined) return unknownBecause(escaped, evidence);
+  if (obstacle && (record === undefined || statusOf(record.deployment) === 'unknown')) return unknownBecause(obstacle, evidence);
+  invariant(record !== undefined, 'only an obstacle ends an upgrade before its references');
   const { plan, deployment } = record;
   const { safeOrder, rollback } = adviceOf(result, record);
   const failures = failuresOf(deployment, record).map(({ text }) => text);
   const rollbackNotes = [
     ROLLBACKS[rollback],
     ...failuresOf(record.rollback, record).flatMap(({ text }) => (failures.includes(text) ? [] : text)),
+...undecidedRollouts(record.rollback, record).map(({ missing }) => `${missing}, so the rollback is undecided.`),
+obstacle?.message ?? '',
   ];
   if (failures.length > 0)
     return withNotes(violated({ ...evidence, summary: failures.join(' ') }), [
       describeSafeOrder(safeOrder),
       ...rollbackNotes,
-      obstacle,
     ]);
-  if (!deployment.isComplete) return unknown({ ...evidence, summary: obstacle });
   const count = deployment.results.reduce((sum, each) => sum + each.rollouts, 0);
-  const verdict = holdsIfExercised({
+  const verdict = holdsOrUnknown({
     ...evidence,
     basis: 'exhaustive',
     summary: `The upgrade from ${from} in the order [${formatOrder(plan.order, plan).join(', ')}] kept everything that both versions agree on, in all ${plural(count, plan.depth === 'quick' ? 'quick rollout' : 'rollout')} of ${plural(plan.roundLength, 'request')}.`,
-    requires: [...requirementsOf(result, record), ...undecidedRollouts(record)],
+    requires: [...requirementsOf(result, record), ...undecidedRollouts(deployment, record)],
     unused: [],
   });
-  return withNotes(verdict, [...rollbackNotes, ...upgradeNotes(record), obstacle]);
+  return withNotes(verdict, [...rollbackNotes, ...upgradeNotes(record)]);
 }
 
 /** An order or a rollback counts as safe only under the requirements of `holds`. */
@@ -123,21 +124,21 @@ function describeSafeOrder(order: Advice['safeOrder']): string {
 function requirementsOf(
   { isIsolated, hasSeenChange, escapes, notReplayed }: ObservedResult,
   record: UpgradeRecord,
-): [Requirement, ...Requirement[]] {
+): [CodedRequirement, ...CodedRequirement[]] {
   return [
     {
-      isMet: isIsolated,
+      code: 'upgrade/shared_code', isMet: isIsolated,
       missing: 'Without isolation, the test cannot see which code each version loads',
       remedy: 'unset QUORATE_ISOLATION',
     },
     {
-      isMet: hasSeenChange || !isIsolated,
+      code: 'upgrade/identical', isMet: hasSeenChange || !isIsolated,
       missing: 'The two versions are identical in every file that the processes loaded',
       remedy: 'name the deployed version in upgrade.from, and build the new one',
     },
     ...escapeRequirements(escapes),
     {
-      isMet: notReplayed.length === 0,
+      code: 'scan/not_replayed', isMet: notReplayed.length === 0,
       missing: `${plural(notReplayed.length, 'request')} could not be replayed (${notReplayed[0]})`,
       remedy: 'correct the recording',
     },
@@ -145,12 +146,12 @@ function requirementsOf(
   ];
 }
 
-function undecidedRollouts({ deployment, plan }: UpgradeRecord): Requirement[] {
-  return deployment.results.flatMap(({ direction, problem }) => {
-    if (problem === undefined) return [];
+function undecidedRollouts({ results }: Assessment, { plan }: UpgradeRecord): CodedRequirement[] {
+  return results.flatMap(({ direction, problem }) => {
+    if (problem?.status !== 'unknown') return [];
     const { run, incompatibilities } = problem;
     return {
-      isMet: false,
+      code: 'search/diverged', isMet: false,
       missing:
         run.race && incompatibilities.length === 0
           ? `In a race with the migration, ${describeIncomplete(run.race)}`

@@ -151,7 +151,7 @@ export class RolloutRunner {
     const { testbed } = this;
     const { events, startup, requests, checks, race } = history;
     const obstacle = findEscapeObstacle(testbed.escapes());
-    if (obstacle !== undefined) throw new Inconclusive(obstacle);
+    if (obstacle !== undefined) throw new Inconclusive(obstacle.code, obstacle.message);
     return {
       rollout,
       isFresh,

@@ -11,6 +11,7 @@ import { isWithin } from '../host/files/entries.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
 import { haveSameContent } from '../host/isolation/version-guard.ts';
 import { failOnExit, type Host, resolveCommand } from '../host/launcher.ts';
+import { schemaFiles } from '../schema-files.ts';
 import { failOnRevision, Repository } from './repository.ts';
 
 const LOCK_FILE = /(?:\.lockb?|-lock\.(?:json|yaml)|npm-shrinkwrap\.json|requirements[\w/.-]*\.txt)$/;
@@ -22,18 +23,19 @@ export async function prepareOldVersion(
   request: OldVersionRequest,
   host: Host,
 ): ReturnType<TestbedServices['prepareOldVersion']> {
-  const { directory, from, schemaFiles } = request;
+  const { directory, from, schemas } = request;
   const old = await locate(request, host);
-  const missing = schemaFiles.find((name) => !isFile(resolve(old.directory, name)));
+  const missing = schemas.find((name) => !existsSync(resolve(old.directory, name)));
   if (missing !== undefined)
     failOnRevision(
       from,
       `the old version has no ${missing}`,
       'Create the schema with a file or a command that both versions have.',
     );
+  const files = schemas.flatMap((name) => [directory, old.directory].flatMap((each) => schemaFiles(each, name)));
   return {
     ...old,
-    hasOtherSchema: schemaFiles.some(
+    hasOtherSchema: files.some(
       (name) => !haveSameContent(resolve(old.directory, name), resolve(directory, name)),
     ),
   };

@@ -47,6 +47,7 @@ export class VersionGuard {
     if (this.escapes.length > 0 || !this.isNewCode(path)) return;
     this.escapes.push({
       kind: 'unsupported',
+      code: 'upgrade/shared_code',
       process: owner,
       target: `The old version loaded ${relative(this.old.newRoot, path)} of the new version`,
       remedy:
