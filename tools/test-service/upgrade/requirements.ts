@@ -20,44 +20,53 @@ export function upgradeRequirements(record: UpgradeRecord): CodedRequirement[] {
   const shared = firstRound(record).filter((index) => servingVersions(record, index).length === VERSIONS.length);
   const workers = idleWorkers(record);
   const failing = plan.base.checks.filter(({ name }) => ![1, 2].some((round) => agreement.isRequired({ name, round })));
-  const hasCrashed = references.new.first.events.some((event) => event.kind === 'exit' && event.reason !== 'exit code 0');
+  const hasCrashed = references.new.first.events.some(
+    (event) => event.kind === 'exit' && event.reason !== 'exit code 0',
+  );
   const unused = unusedTables(record);
   return [
     ...firstRound(record)
       .flatMap((index) => requestRequirement(record, index) ?? [])
       .slice(0, 1),
     {
-      code: 'upgrade/not_exercised', isMet: shared.some((index) => workOf(itemAt(references.new.second.requests, index)).length > 0),
+      code: 'upgrade/not_exercised',
+      isMet: shared.some((index) => workOf(itemAt(references.new.second.requests, index)).length > 0),
       missing: 'No request that uses a store or a stub succeeded on both versions, so nothing was compared',
       remedy: 'add requests that both versions serve',
     },
     {
-      code: 'upgrade/not_exercised', isMet: boundariesOf(plan, references).length > 0,
+      code: 'upgrade/not_exercised',
+      isMet: boundariesOf(plan, references).length > 0,
       missing: 'No request changed anything, so no data passed between the versions',
       remedy: 'add a request that writes, and one that reads its result',
     },
     {
-      code: 'upgrade/fails_alone', isMet: !hasCrashed,
+      code: 'upgrade/fails_alone',
+      isMet: !hasCrashed,
       missing: 'A process crashed with the new version alone',
       remedy: 'test that version without the upgrade',
     },
     {
-      code: 'upgrade/not_exercised', isMet: workers.length === 0,
+      code: 'upgrade/not_exercised',
+      isMet: workers.length === 0,
       missing: `${formatList(workers)} processed no job`,
       remedy: 'add a request that enqueues one, or remove the worker',
     },
     {
-      code: 'upgrade/fails_alone', isMet: failing.length === 0,
+      code: 'upgrade/fails_alone',
+      isMet: failing.length === 0,
       missing: `The check "${failing[0]?.name}" also fails with one version alone`,
       remedy: 'test that version without the upgrade, or remove the check',
     },
     {
-      code: 'upgrade/not_exercised', isMet: unused.length === 0,
+      code: 'upgrade/not_exercised',
+      isMet: unused.length === 0,
       missing: `The migration changes ${formatList(unused)}, which no request uses`,
       remedy: 'add requests that write and read there',
     },
     {
-      code: 'upgrade/startup_migration', isMet: startupMigration === undefined || record.migration.size > 0 || plan.order.migration === 'offline',
+      code: 'upgrade/startup_migration',
+      isMet: startupMigration === undefined || record.migration.size > 0 || plan.order.migration === 'offline',
       missing: `The new version migrates at its startup ("${oneLine(startupMigration?.template ?? '', STATEMENT_LENGTH_MAX)}"), which did not race with requests`,
       remedy: 'give upgrade.migrate a command that migrates and exits',
     },
@@ -99,7 +108,8 @@ function requestRequirement(record: UpgradeRecord, index: number): CodedRequirem
     const missing = `${name} had status ${httpStatusOf(first)} on the ${version} version alone`;
     if (httpStatusOf(first) !== httpStatusOf(second))
       return {
-        code: 'search/diverged', isMet: false,
+        code: 'search/diverged',
+        isMet: false,
         missing: `${missing}, and ${httpStatusOf(second)} in a second run`,
         remedy: 'make its result repeatable',
       };
@@ -112,7 +122,8 @@ function requestRequirement(record: UpgradeRecord, index: number): CodedRequirem
   if (firstRound(record).some((each) => textOf(each) === textOf(index) && servingVersions(record, each).length > 0))
     return undefined;
   return {
-    code: 'action/failed', isMet: false,
+    code: 'action/failed',
+    isMet: false,
     missing: `${name} failed on both versions, with status ${httpStatusOf(itemAt(references.new.first.requests, index))}`,
     remedy: 'correct the request, or give it the status that you expect',
   };

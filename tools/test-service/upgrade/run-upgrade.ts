@@ -177,7 +177,10 @@ class UpgradeSession {
     });
     this.result.notReplayed = failures;
     if (steps.length === 0)
-      throw new Inconclusive('scan/not_replayed', `The recording has no request that can be replayed. ${failures[0] ?? ''}`.trim());
+      throw new Inconclusive(
+        'scan/not_replayed',
+        `The recording has no request that can be replayed. ${failures[0] ?? ''}`.trim(),
+      );
     return {
       ...plan,
       actions: [

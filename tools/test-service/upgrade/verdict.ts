@@ -8,16 +8,17 @@ import {
   type Trial,
   type UpgradeRecord,
 } from '../../../src/engines/services/upgrade/upgrade-record.ts';
-import { type CodedRequirement, type CodedVerdict, holdsOrUnknown, unknownBecause } from '../../../src/kernel/coded-verdict.ts';
+import {
+  type CodedRequirement,
+  type CodedVerdict,
+  holdsOrUnknown,
+  unknownBecause,
+} from '../../../src/kernel/coded-verdict.ts';
 import type { Reason } from '../../../src/kernel/reason-codes.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
-import {
-  type VerdictStatus,
-  violated,
-  withNotes,
-} from '../../../src/kernel/verdict.ts';
+import { type VerdictStatus, violated, withNotes } from '../../../src/kernel/verdict.ts';
 import { describeIncomplete } from '../report/describe-run.ts';
 import { describeFailure } from './describe-upgrade.ts';
 import { formatOrder } from './load-upgrade.ts';
@@ -69,7 +70,8 @@ export function upgradeVerdict(result: ObservedResult): CodedVerdict {
   } as const;
   const escaped = findEscapeObstacle(escapes);
   if (escaped !== undefined) return unknownBecause(escaped, evidence);
-  if (obstacle && (record === undefined || statusOf(record.deployment) === 'unknown')) return unknownBecause(obstacle, evidence);
+  if (obstacle && (record === undefined || statusOf(record.deployment) === 'unknown'))
+    return unknownBecause(obstacle, evidence);
   invariant(record !== undefined, 'only an obstacle ends an upgrade before its references');
   const { plan, deployment } = record;
   const { safeOrder, rollback } = adviceOf(result, record);
@@ -77,8 +79,8 @@ export function upgradeVerdict(result: ObservedResult): CodedVerdict {
   const rollbackNotes = [
     ROLLBACKS[rollback],
     ...failuresOf(record.rollback, record).flatMap(({ text }) => (failures.includes(text) ? [] : text)),
-...undecidedRollouts(record.rollback, record).map(({ missing }) => `${missing}, so the rollback is undecided.`),
-obstacle?.message ?? '',
+    ...undecidedRollouts(record.rollback, record).map(({ missing }) => `${missing}, so the rollback is undecided.`),
+    obstacle?.message ?? '',
   ];
   if (failures.length > 0)
     return withNotes(violated({ ...evidence, summary: failures.join(' ') }), [
@@ -127,18 +129,21 @@ function requirementsOf(
 ): [CodedRequirement, ...CodedRequirement[]] {
   return [
     {
-      code: 'upgrade/shared_code', isMet: isIsolated,
+      code: 'upgrade/shared_code',
+      isMet: isIsolated,
       missing: 'Without isolation, the test cannot see which code each version loads',
       remedy: 'unset QUORATE_ISOLATION',
     },
     {
-      code: 'upgrade/identical', isMet: hasSeenChange || !isIsolated,
+      code: 'upgrade/identical',
+      isMet: hasSeenChange || !isIsolated,
       missing: 'The two versions are identical in every file that the processes loaded',
       remedy: 'name the deployed version in upgrade.from, and build the new one',
     },
     ...escapeRequirements(escapes),
     {
-      code: 'scan/not_replayed', isMet: notReplayed.length === 0,
+      code: 'scan/not_replayed',
+      isMet: notReplayed.length === 0,
       missing: `${plural(notReplayed.length, 'request')} could not be replayed (${notReplayed[0]})`,
       remedy: 'correct the recording',
     },
@@ -151,7 +156,8 @@ function undecidedRollouts({ results }: Assessment, { plan }: UpgradeRecord): Co
     if (problem?.status !== 'unknown') return [];
     const { run, incompatibilities } = problem;
     return {
-      code: 'search/diverged', isMet: false,
+      code: 'search/diverged',
+      isMet: false,
       missing:
         run.race && incompatibilities.length === 0
           ? `In a race with the migration, ${describeIncomplete(run.race)}`

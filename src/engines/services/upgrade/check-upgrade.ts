@@ -123,7 +123,10 @@ export class UpgradeCheck {
     const known = this.record.trialOf(rollout);
     if (known !== undefined) return known;
     if (!this.mayStart(direction, this.record.trials.size))
-      throw new Inconclusive('search/stopped', 'The budget ended before the last rollout: raise or remove seconds and schedules.');
+      throw new Inconclusive(
+        'search/stopped',
+        'The budget ended before the last rollout: raise or remove seconds and schedules.',
+      );
     const trial = await this.confirm(await this.runOnce(rollout, false));
     this.record.add(trial);
     return trial;

@@ -13,7 +13,8 @@ const BARE_COMMIT = /^\s*commit[\s;]*$/i;
 /** The statements that change data or the schema, or would do so if the tables had other rows. */
 export function writesOf(work: readonly Exchange[]): Exchange[] {
   return work.filter(
-    ({ isRead, isLocal, template, hasEffect, writes }) => !isRead && (isLocal || !BARE_COMMIT.test(template)) && (hasEffect || writes?.length),
+    ({ isRead, isLocal, template, hasEffect, writes }) =>
+      !isRead && (isLocal || !BARE_COMMIT.test(template)) && (hasEffect || writes?.length),
   );
 }
 
@@ -34,9 +35,11 @@ export function racingRequests(
   const conflicts = (statement: Exchange): boolean =>
     writes.some((write) => write.target === statement.target && (depth === 'full' || mayConflict(statement, write)));
   // A later request meets more data, so it goes first, and stands for equal ones.
-  return requests.flatMap((work, index) =>
-    work.some(conflicts) && !signatures.includes(signatures[index] ?? '', index + 1) ? index : [],
-  ).reverse();
+  return requests
+    .flatMap((work, index) =>
+      work.some(conflicts) && !signatures.includes(signatures[index] ?? '', index + 1) ? index : [],
+    )
+    .reverse();
 }
 
 /** The schedules that hold one side of a serial run between two of its statements, while the other side runs. */

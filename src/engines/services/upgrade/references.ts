@@ -21,7 +21,9 @@ export async function runReference(plan: UpgradePlan, version: Version, runner: 
   const rollouts = referenceRollouts(version, plan);
   const first = await runner.runReference(itemAt(rollouts, 0));
   const idle = await runner.runIdlePeriod();
-  const tables = Object.entries(await runner.testbed.changes()).flatMap(([name, table]) => (table.isPartitioned ? [] : name));
+  const tables = Object.entries(await runner.testbed.changes()).flatMap(([name, table]) =>
+    table.isPartitioned ? [] : name,
+  );
   return { first, idle, tables, second: await runner.runReference(itemAt(rollouts, 1), new Housekeeping(idle)) };
 }
 

@@ -35,9 +35,7 @@ export async function prepareOldVersion(
   const files = schemas.flatMap((name) => [directory, old.directory].flatMap((each) => schemaFiles(each, name)));
   return {
     ...old,
-    hasOtherSchema: files.some(
-      (name) => !haveSameContent(resolve(old.directory, name), resolve(directory, name)),
-    ),
+    hasOtherSchema: files.some((name) => !haveSameContent(resolve(old.directory, name), resolve(directory, name))),
   };
 }
 
