@@ -6,9 +6,9 @@ import { touches } from '../../../src/engines/services/upgrade/races.ts';
 import { boundariesOf, runsOf, workOf } from '../../../src/engines/services/upgrade/references.ts';
 import { VERSIONS, type Version } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
-import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeSubject } from './describe-upgrade.ts';
 

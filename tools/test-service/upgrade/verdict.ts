@@ -14,9 +14,9 @@ import {
   holdsOrUnknown,
   unknownBecause,
 } from '../../../src/kernel/coded-verdict.ts';
-import type { Reason } from '../../../src/kernel/reason-codes.ts';
-import { invariant } from '../../../src/kernel/invariant.ts';
 import { plural } from '../../../src/kernel/format.ts';
+import { invariant } from '../../../src/kernel/invariant.ts';
+import type { Reason } from '../../../src/kernel/reason-codes.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
 import { type VerdictStatus, violated, withNotes } from '../../../src/kernel/verdict.ts';
 import { describeIncomplete } from '../report/describe-run.ts';
