@@ -1,8 +1,10 @@
 import os
+from threading import Thread
 from urllib.request import urlopen
 
 from huey import RedisHuey
 
+Thread.isAlive = Thread.is_alive  # These releases predate Python 3.9.
 huey = RedisHuey("mail", url=os.environ["REDIS_URL"])
 
 

@@ -5,5 +5,5 @@ upgrade: { from: ../old, order: [stop, migrate, service] }
 setup:
   - { post: /clients, form: { client_id: shop, client_secret: test } }
 actions:
-  - - { post: /token, form: { grant_type: client_credentials, client_id: shop, client_secret: test }, save: { token: access_token } }
+  - - { post: /token, form: { grant_type: password, username: ann, password: test, client_id: shop, client_secret: test }, save: { token: access_token } }
     - { get: /report, headers: { Authorization: Bearer $token } }

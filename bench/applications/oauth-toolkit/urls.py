@@ -1,3 +1,4 @@
+from django.contrib.auth.models import User
 from django.http import JsonResponse
 from django.urls import path
 from oauth2_provider.decorators import protected_resource
@@ -6,7 +7,8 @@ from oauth2_provider.views import TokenView
 
 
 def register(request):
-    Application.objects.create(client_type="confidential", authorization_grant_type="client-credentials", **request.POST.dict())
+    User.objects.create_user("ann", password="test")
+    Application.objects.create(client_type="confidential", authorization_grant_type="password", **request.POST.dict())
     return JsonResponse({})
 
 

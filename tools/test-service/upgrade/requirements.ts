@@ -91,7 +91,7 @@ export function upgradeNotes(record: UpgradeRecord): string[] {
         : `Only the ${version} version serves ${formatList([...new Set(own.map((index) => nameOf(record, index)))])}.`;
     }),
     migration.size === 0 && record.plan.migration !== undefined ? 'The migration changed nothing.' : '',
-    migration.size > 0 && !hasRaced ? 'No request raced with the migration.' : '',
+    migration.size > 0 && !hasRaced && record.plan.order.migration !== 'offline' ? 'No request raced with the migration.' : '',
     small.length === 0 ? '' : `The requests left fewer than two rows for the migration in ${formatList(small)}.`,
     routines.size === 0 ? '' : `No request ran inside ${formatList([...routines])} of the migration.`,
   ];

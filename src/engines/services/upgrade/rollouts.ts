@@ -102,7 +102,8 @@ export class RolloutPlanner {
       base.workers.length === 0 ? [] : [this.mixed(workers(worker), send(service))];
     switch (direction) {
       case 'old-data':
-        return [...this.boundaries.toReversed(), { position: 2 * roundLength, canQueue: false }].map(offline);
+        // The migration meets the most data first.
+        return [{ position: 2 * roundLength, canQueue: false }, ...this.boundaries.toReversed()].map(offline);
       case 'old-code-new-schema':
         // The first keeps the connections and prepared statements of the old process. The new one may migrate at startup.
         return [fromOld(send('old', roundLength), MIGRATE, BOTH, send('old')), this.mixed(workers('old'), send('old'))];
