@@ -24,14 +24,14 @@ export const serviceRequestSchema = z.strictObject({
     .union([z.boolean(), z.string().min(1), z.array(z.string()).min(1)])
     .optional()
     .describe(
-      "Finds races without actions or checks, from a HAR file or a YAML list of requests. true: the file's scan: {recording: a command that calls $SERVICE_URL}.",
+      "Finds races without actions or checks, from a HAR file or YAML request list. true: the file's scan: {recording: a command that calls $SERVICE_URL}.",
     ),
-  try: z.boolean().optional().describe('Drafts and corrects the file from a trial run.'),
-  only: z.string().min(1).optional().describe('Scans only the routes with this text.'),
-  upgrade_from: z.string().min(1).optional().describe('Tests a rolling deploy from this git revision.'),
+  try: z.boolean().optional().describe('Drafts and corrects the file.'),
+  only: z.string().min(1).optional().describe('Scans only routes with this text.'),
+  upgrade_from: z.string().optional().describe('The deployed git revision.'),
   strict: shape.strict,
   update_serial: shape.update_serial,
-  depth: shape.depth.describe("Default: the file's, or quick (the likely schedules)."),
+  depth: shape.depth.describe("Default: the file's, or quick (likely schedules)."),
   seconds: shape.seconds.describe('Search budget.'),
   schedules: shape.schedules,
   faults: shape.faults.describe('E.g. loss, kill; [] for races only.'),

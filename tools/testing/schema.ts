@@ -339,9 +339,7 @@ export const testRequestSchema = setup.extend({
   update_serial: terse(
     z.boolean().optional().describe('true to rewrite the serial results that a saved finding remembers.'),
   ),
-  upgrade_from: terse(
-    z.string().min(1).optional().describe('A git revision or folder from which a service is upgraded.'),
-  ),
+  upgrade_from: terse(z.string().optional().describe('A git revision or folder from which a service is upgraded.')),
   nodes_min: terse(
     z
       .int()

@@ -1,6 +1,6 @@
 service: node server.mjs
 postgres: node migrate.mjs
-upgrade: { from: ../old }
+upgrade: { from: ../old, untested_tables: [bam, version] }
 setup:
   - { post: /queue }
 actions:

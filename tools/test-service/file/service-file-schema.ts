@@ -99,6 +99,10 @@ const upgrade = z.strictObject({
     .array(z.enum(['stop', 'migrate', 'workers', 'service']))
     .optional()
     .describe('The order of the deployment; default [migrate, service].'),
+  untested_tables: z
+    .array(text)
+    .optional()
+    .describe('Tables that the migration may alter although no request uses them.'),
 });
 const finding = z.strictObject({
   atomic: z.boolean().optional().describe('Kills the only request between its writes.'),

@@ -5,7 +5,7 @@ import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import type { OldVersion, ServiceCommand, TestbedServices } from '../../../src/kernel/testbed.ts';
 import type { ServiceFile } from '../file/service-file-schema.ts';
 
-export interface UpgradeSettings extends Pick<UpgradePlan, 'migration' | 'order'> {
+export interface UpgradeSettings extends Pick<UpgradePlan, 'migration' | 'order' | 'untestedTables'> {
   readonly old: OldVersion;
 }
 
@@ -45,7 +45,7 @@ export async function loadUpgrade(
       steps,
       'upgrade.migrate, or an order without migrate',
     );
-  return { old, order, migration };
+  return { old, order, migration, untestedTables: file.upgrade?.untested_tables ?? [] };
 }
 
 /** The value of `upgrade.order` that gives this order. */

@@ -23,7 +23,7 @@ export function upgradeRequirements(record: UpgradeRecord): CodedRequirement[] {
   const hasCrashed = references.new.first.events.some(
     (event) => event.kind === 'exit' && event.reason !== 'exit code 0',
   );
-  const unused = unusedTables(record);
+  const unused = unusedTables(record).filter((name) => !plan.untestedTables.map(unqualified).includes(name));
   return [
     ...firstRound(record)
       .flatMap((index) => requestRequirement(record, index) ?? [])
@@ -62,7 +62,7 @@ export function upgradeRequirements(record: UpgradeRecord): CodedRequirement[] {
       code: 'upgrade/not_exercised',
       isMet: unused.length === 0,
       missing: `The migration changes ${formatList(unused)}, which no request uses`,
-      remedy: 'add requests that write and read there',
+      remedy: `add requests that write and read there, or set upgrade: { untested_tables: [${unused.join(', ')}] }`,
     },
     {
       code: 'upgrade/startup_migration',
@@ -91,7 +91,9 @@ export function upgradeNotes(record: UpgradeRecord): string[] {
         : `Only the ${version} version serves ${formatList([...new Set(own.map((index) => nameOf(record, index)))])}.`;
     }),
     migration.size === 0 && record.plan.migration !== undefined ? 'The migration changed nothing.' : '',
-    migration.size > 0 && !hasRaced && record.plan.order.migration !== 'offline' ? 'No request raced with the migration.' : '',
+    migration.size > 0 && !hasRaced && record.plan.order.migration !== 'offline'
+      ? 'No request raced with the migration.'
+      : '',
     small.length === 0 ? '' : `The requests left fewer than two rows for the migration in ${formatList(small)}.`,
     routines.size === 0 ? '' : `No request ran inside ${formatList([...routines])} of the migration.`,
   ];

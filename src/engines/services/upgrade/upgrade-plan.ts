@@ -32,13 +32,15 @@ export interface UpgradePlan {
   readonly roundLength: number;
   readonly migration: ServiceCommand | undefined;
   readonly order: Order;
+  /** The migration may alter these although no request uses them. */
+  readonly untestedTables: readonly string[];
   readonly depth: 'quick' | 'full';
 }
 
 export function planUpgrade(
   plan: ServicePlan,
   old: OldVersion,
-  settings: Pick<UpgradePlan, 'migration' | 'order' | 'depth'>,
+  settings: Pick<UpgradePlan, 'migration' | 'order' | 'untestedTables' | 'depth'>,
 ): UpgradePlan {
   const { testbed, actions, allowedErrors = [] } = plan;
   const nameOf = (version: Version, actor: string): string =>
