@@ -35,6 +35,23 @@ export const REASON_CODES = {
     cause: 'A statement committed before another actor could run.',
     fix: 'Send it inside a transaction.',
   },
+  'replica/unused': {
+    cause: 'No statement reached the read replica.',
+    fix: 'Map `$REPLICA_DATABASE_URL` to the variable that the service reads, and add a request that uses it.',
+  },
+  'replica/unsupported': {
+    cause:
+      'The service used a feature in which the [emulated replica](topology-faults.md#limits-of-the-replica) differs from a hot standby.',
+    fix: 'Send that statement to the primary, or test without the replica.',
+  },
+  'stop/unhandled': {
+    cause: 'SIGTERM ended a process at once, and the test has no checks.',
+    fix: 'Handle the signal, start the program without a wrapper, or add a check.',
+  },
+  'failover/no_recovery': {
+    cause: 'No process wrote to the store again after the old primary had rejected its write.',
+    fix: 'Allow the client to `retry` the failed request, or add a later request that writes.',
+  },
   'action/failed': {
     cause: 'An action never succeeded, or lacked a value to save.',
     fix: 'Correct the request, its `status` or its `save`.',

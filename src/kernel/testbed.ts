@@ -25,6 +25,8 @@ export interface TestbedSpec {
   /** Null removes a variable. */
   readonly env: Readonly<Record<string, string | null>>;
   readonly stores: Readonly<Record<string, StoreSpec>>;
+  /** Each store that can have a read replica gets one. */
+  readonly hasReadReplica?: boolean;
   readonly stubs: Readonly<Record<string, StubSpec>>;
   readonly stubOptions?: ReadonlyMap<string, StubOptions>;
   /** The limit in real time for a migration, a check, or a process that stays busy. */
@@ -90,6 +92,8 @@ export interface StoreTraits {
   /** The store is a file that the service opens itself, and such a service usually has one process. */
   readonly isEmbedded?: true;
   readonly canEvict: boolean;
+  readonly canLag?: true;
+  readonly canFailOver?: true;
   /** The views that the store adds to the schema `quorate`. */
   readonly views: Readonly<Record<string, ViewSpec>>;
 }
@@ -173,6 +177,8 @@ export interface Statement {
   /** The stored functions and procedures that the statement calls, and that may write. */
   readonly routines?: readonly string[];
   readonly isSubscription?: true;
+  /** Present if the connection leads to a read-only server. */
+  readonly standby?: 'replica' | 'old primary';
   /** The line of the application that sent the statement, if sources are traced and it is certain. */
   readonly source?: SourceLocation;
 }
@@ -353,6 +359,7 @@ export class Obstructed extends Inconclusive {}
 
 /** A reset concerns all four parts. */
 export interface Testbed extends TestbedProcesses, TestbedTraffic, TestbedClock, TestbedData {
+  readonly topology?: TestbedTopology;
   /** Kills all actors, and returns the stores to their state after the migration. */
   recreate(): Promise<void>;
   /** Saves the data and the time of day. */
@@ -368,6 +375,19 @@ export interface Testbed extends TestbedProcesses, TestbedTraffic, TestbedClock,
   restoreObstacle(): string | undefined;
   /** The actors that failed the last `restore`, because they remember the time of their next job. */
   staleSchedulers(): readonly string[];
+}
+
+/** Replica lag, graceful shutdown and failover. */
+export interface TestbedTopology {
+  /** The read replica of the store keeps its current data until `endLag`. */
+  beginLag(target: string): Promise<void>;
+  endLag(target: string): Promise<void>;
+  /** A clause, present if a real replica could have answered differently since `beginLag`. */
+  replicaLimitation(target: string): string | undefined;
+  /** Sends SIGTERM to the actor's main process, and returns the name of its program. */
+  terminate(actor: string): Promise<string | undefined>;
+  /** Makes the open connections to the store read-only until the next reset, and returns their number. */
+  failOver(target: string): number;
 }
 
 /** Starts, kills and observes the actors. */

@@ -36,6 +36,9 @@ const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
   'client-timeout': { do: 'timeout', actor: 'node' },
   evict: { do: 'drop', actor: 'node', type: 'evict' },
   pause: { do: 'pause', actor: 'node', options: ['ms'] },
+  lag: { do: 'delay', actor: 'node', type: 'lag' },
+  stop: { do: 'crash', actor: 'node', type: 'stop' },
+  failover: { do: 'partition', actor: 'node', type: 'failover' },
   kill: { do: 'crash', actor: 'node' },
 };
 const EXPECTED =

@@ -6,7 +6,7 @@ import { FAULT_KINDS, type FaultKind } from '../../src/engines/harness/faults/ki
 import { deviationsOf, SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
 import { describeUndefinedVariables } from '../../src/engines/services/oracles/undefined-variables.ts';
 import type { ServicePlan } from '../../src/engines/services/plans/service-plan.ts';
-import { type DeviationKind, hasDiverged, isFault } from '../../src/engines/services/schedule.ts';
+import { type DeviationKind, hasDiverged, isFault, isTopologyFault } from '../../src/engines/services/schedule.ts';
 import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
 import { fingerprint } from '../../src/kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
@@ -73,11 +73,9 @@ async function runTestFile(source: ResolvedFile, request: TestRequest, context: 
   } = request;
   const named = requestedFaults({ ...request, faults });
   rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, named, 'faults');
-  if (plan.checks.length === 0 && !plan.isAtomic && (scenario?.deviations.some(isFault) ?? named.length > 0))
-    failWithoutChecks();
+  validateFaults(plan, scenario?.deviations.filter(isFault).map(({ kind }) => kind) ?? deviationsOf(named));
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
-  const deviations =
-    plan.checks.length === 0 ? deviationsOf(plan.isAtomic ? ['kill'] : []) : faultDeviations({ ...request, faults });
+  const deviations = searchedFaults(plan, { ...request, faults }, file.finding !== undefined);
   const onSerialResults = request.update_serial ? serialUpdater(source.own, plan, context, notes) : undefined;
   const settings = { faults: deviations, onSerialResults, depth, shard, scenario, runs, seconds, schedules, threads };
   const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
@@ -190,6 +188,25 @@ export function faultDeviations(request: TestRequest): DeviationKind[] {
   const kinds = request.faults === undefined ? FAULT_KINDS.filter(isDefault) : requestedFaults(request);
   rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, kinds, 'faults');
   return deviationsOf(kinds);
+}
+
+/** A read replica makes lag a default, except in the test of a scan's finding. */
+function searchedFaults(plan: ServicePlan, request: TestRequest, isFinding: boolean): DeviationKind[] {
+  if (plan.isAtomic) return ['kill'];
+  const kinds = faultDeviations(request).filter((kind) => plan.checks.length > 0 || isTopologyFault(kind));
+  return plan.testbed.hasReadReplica && request.faults === undefined && !isFinding ? [...kinds, 'lag'] : kinds;
+}
+
+function validateFaults({ checks, isAtomic, testbed }: ServicePlan, kinds: readonly DeviationKind[]): void {
+  if (checks.length === 0 && !isAtomic && !kinds.every(isTopologyFault)) failWithoutChecks();
+  if (kinds.includes('lag') && !testbed.hasReadReplica)
+    fail('input/conflict', {
+      message: 'the fault lag needs a read replica',
+      path: 'faults',
+      received: 'a test file without one',
+      expected: 'the key postgres, and $REPLICA_DATABASE_URL or $REPLICA_PGPORT in env',
+      nextStep: 'For example: env: { READ_URL: $REPLICA_DATABASE_URL }',
+    });
 }
 
 function argumentNotes({ trace }: TestRequest, provided: readonly string[], isSearch: boolean): string[] {

@@ -43,12 +43,15 @@ export const APPLIES_TO: Readonly<Record<DeviationKind, (message: Message) => bo
   late: (message) => (isRemote(message) && !message.isRead) || isWebhookRequest(message),
   'client-timeout': isRoundTrip,
   evict: isRoundTrip,
+  lag: isRoundTrip,
+  stop: isRoundTrip,
+  failover: isRoundTrip,
   kill: ({ role }) => role !== 'request',
 };
 
 const NO_PEERS = { unsupported: 'replicas talk only to their stores, and loss and outage cut those connections' };
 const NO_DISK = { unsupported: 'the stores keep their data' };
-const FIXED_PROCESSES = { unsupported: 'a process is only killed and restarted' };
+const FIXED_PROCESSES = { unsupported: 'a process is only stopped, killed and restarted' };
 
 export const SERVICE_FAULTS: FaultTable<{ readonly deviations: readonly DeviationKind[]; readonly isOptIn?: true }> = {
   loss: { deviations: ['lose-response', 'lose-request'] },
@@ -60,6 +63,9 @@ export const SERVICE_FAULTS: FaultTable<{ readonly deviations: readonly Deviatio
   pause: { deviations: ['pause'] },
   kill: { deviations: ['kill'] },
   evict: { deviations: ['evict'], isOptIn: true },
+  lag: { deviations: ['lag'], isOptIn: true },
+  stop: { deviations: ['stop'], isOptIn: true },
+  failover: { deviations: ['failover'], isOptIn: true },
   'clock-jump': { unsupported: 'the clock jumps with the fault pause, and whenever all actors are idle' },
   'clock-skew': { unsupported: 'the processes of a service share one clock' },
   'clock-drift': { unsupported: 'the processes of a service share one clock' },
@@ -73,7 +79,6 @@ export const SERVICE_FAULTS: FaultTable<{ readonly deviations: readonly Deviatio
   truncate: NO_DISK,
   corrupt: NO_DISK,
   wipe: NO_DISK,
-  stop: FIXED_PROCESSES,
   start: FIXED_PROCESSES,
   upgrade: FIXED_PROCESSES,
   command: FIXED_PROCESSES,

@@ -18,7 +18,12 @@ import type { Violation } from './oracles/violation.ts';
  */
 const PREEMPTIONS = ['switch', 'split', 'split-batch', 'overtake', 'early-webhook'] as const;
 
+/** These faults have oracles of their own, so they need no check. */
+const TOPOLOGY_FAULTS = ['lag', 'stop', 'failover'] as const;
+export type TopologyFault = (typeof TOPOLOGY_FAULTS)[number];
+
 export type DeviationKind =
+  | TopologyFault
   | (typeof PREEMPTIONS)[number]
   | 'lose-response'
   | 'lose-request'
@@ -130,6 +135,8 @@ export type ServiceEvent =
           readonly pauseMs?: number;
         }
       | { readonly kind: 'kill' | 'restart'; readonly actor: string }
+      | { readonly kind: 'sigterm'; readonly actor: string; readonly program: string; readonly isHandled: boolean }
+      | { readonly kind: 'caught-up'; readonly actor: string }
       | ({ readonly kind: 'unheld-error' } & UnheldError)
       | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
     ));
@@ -177,6 +184,14 @@ export function effectsOf(work: readonly Exchange[]): Exchange[] {
 
 export function isFault({ kind }: Pick<Deviation, 'kind'>): boolean {
   return !PREEMPTIONS.some((each) => each === kind);
+}
+
+export function isTopologyFault(kind: string): kind is TopologyFault {
+  return TOPOLOGY_FAULTS.some((each) => each === kind);
+}
+
+export function topologyFaultOf({ deviations }: ServiceSchedule): TopologyFault | undefined {
+  return deviations.map(({ kind }) => kind).find(isTopologyFault);
 }
 
 export function hasDiverged({ missed }: ServiceRun): boolean {

@@ -77,6 +77,13 @@ export class Endpoints {
       if (owner !== undefined && (service ?? owner) !== owner) continue;
       const port = await this.proxies.openProxy(actor, name, store.port, createProtocol);
       Object.assign(variables, scopeVariables(store.variables(port), owner, service));
+      const { replica } = store;
+      if (replica !== undefined) {
+        const replicaPort = await this.proxies.openProxy(actor, name, store.port, createProtocol, undefined, () =>
+          replica.createFilter(),
+        );
+        Object.assign(variables, scopeVariables(replica.variables(replicaPort), owner, service));
+      }
       if (owner === undefined || owner === service) actors.push(actor);
     }
     const { addresses = [] } = spec.stores[name] ?? {};

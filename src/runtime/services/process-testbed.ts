@@ -1,4 +1,5 @@
 /** Implements `Testbed` with real processes. */
+
 import { join } from 'node:path';
 import { variableText } from '../../kernel/expand-variables.ts';
 import { storeName } from '../../kernel/service-names.ts';
@@ -29,12 +30,14 @@ import { Proxies } from './proxy/proxies.ts';
 import { requireVirtualTime } from './stores/store.ts';
 import { type SharedMigrations, StoreSets } from './stores/store-sets.ts';
 import { StubSet } from './stubs/stub-set.ts';
+import { Topology } from './topology.ts';
 
 const LOG_LINES_MAX = 1_000;
 
 export class ProcessTestbed implements Testbed {
   readonly spec: TestbedSpec;
   readonly isolation: Isolation;
+  readonly topology: Topology;
   private readonly preload: string;
   private readonly activity: Activity;
   private readonly launcher: Launcher;
@@ -76,6 +79,7 @@ export class ProcessTestbed implements Testbed {
       isGoClient: (actor) => this.time.processes.isGoClient(actor),
       clockVariables: { LD_PRELOAD: preload, VIRTUAL_WALL_CLOCK: this.clock.path },
     });
+    this.topology = new Topology(this.stores, this.proxies, this.activity, isolation.supervisor);
     this.stubs = new StubSet(this.proxies, {
       launcher: this.launcher,
       activity: this.activity,
@@ -128,6 +132,7 @@ export class ProcessTestbed implements Testbed {
   async restore(mayBeStale: readonly string[] = []): Promise<boolean> {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
+    for (const link of this.proxies.links) link.promote();
 
     return this.stores.restore(
       (store) => this.hasTransaction(store),

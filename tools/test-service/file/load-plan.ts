@@ -9,6 +9,7 @@ import { actionsOf, requestOf } from './load-actions.ts';
 import { processesOf, serviceSpecsOf, withServiceStores } from './load-services.ts';
 import { stubsOf } from './load-stubs.ts';
 import { loadUploads } from './load-uploads.ts';
+import { usesReadReplica } from './read-replica.ts';
 import { reject } from './reject-field.ts';
 import type { ServiceFile } from './service-file-schema.ts';
 import { hasOneReplica, storeSpecsOf } from './store-specs.ts';
@@ -51,6 +52,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
       ],
       env: file.env,
       stores: withServiceStores(stores, serviceSpecs),
+      ...(usesReadReplica(file) && { hasReadReplica: true }),
       stubs,
       stubOptions,
       timeoutMs: 1_000 * file.timeout_seconds,
@@ -70,6 +72,11 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     pauseMs: 1_000 * file.pause_seconds,
 
     outageMs: 1_000 * file.outage_seconds,
+    topologyMs: {
+      lag: 1_000 * file.lag_seconds,
+      stop: 1_000 * file.stop_seconds,
+      failover: 1_000 * file.failover_seconds,
+    },
     hasOneReplica: hasOneReplica(file) && processes.some(({ isWorker }) => !isWorker),
     hasSeparateReplicas: file.replicas === 'separate',
     isReplicaCountAssumed: hasOneReplica(file) && file.replicas === undefined,

@@ -1,6 +1,7 @@
 /** The schema of a service's test file. */
 
 import * as z from 'zod';
+import { TOPOLOGY_MS } from '../../../src/engines/services/plans/service-plan.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
 import { STORE_NAMES, STORES, type StoreName } from '../../../src/runtime/services/stores/catalog.ts';
 import { SECONDS_MAX, testRequestSchema } from '../../testing/schema.ts';
@@ -268,7 +269,7 @@ export const serviceFileSchema = z.strictObject({
     .prefault({})
     .describe('Clients retry after a connection error, or one of these statuses.'),
   faults: testRequestSchema.shape.faults.describe(
-    'Some of loss, error, error-after-effect, outage, delay, duplicate, pause, kill and evict; default all but evict.',
+    'Some of loss, error, error-after-effect, outage, delay, duplicate, pause, kill, lag, evict, stop and failover. The last three are opt-in, and lag needs $REPLICA_DATABASE_URL in env.',
   ),
   pause_seconds: z
     .number()
@@ -282,6 +283,24 @@ export const serviceFileSchema = z.strictObject({
     .max(86_400)
     .default(45)
     .describe("The length of an outage, which should exceed an SDK's retries."),
+  lag_seconds: z
+    .number()
+    .min(0.01)
+    .max(600)
+    .default(TOPOLOGY_MS.lag / 1_000)
+    .describe('The length of a replica lag.'),
+  stop_seconds: z
+    .number()
+    .min(1)
+    .max(600)
+    .default(TOPOLOGY_MS.stop / 1_000)
+    .describe('The grace period between SIGTERM and SIGKILL.'),
+  failover_seconds: z
+    .number()
+    .min(1)
+    .max(600)
+    .default(TOPOLOGY_MS.failover / 1_000)
+    .describe('The time in which a service must recover from a failover.'),
   depth: testRequestSchema.shape.depth.describe('quick searches only the likely schedules; default full.'),
   seconds: testRequestSchema.shape.seconds.describe('The search budget.'),
   timeout_seconds: z

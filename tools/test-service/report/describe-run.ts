@@ -68,6 +68,9 @@ const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, 
   'lose-request': (actor, statement) => `${actor}'s ${statement} was lost`,
   error: (actor, statement) => `${actor}'s ${statement} failed`,
   pause: (actor, statement) => `${actor} paused before ${statement}`,
+  lag: (actor, statement) => `the replica lagged behind ${actor}'s ${statement}`,
+  stop: (actor, statement) => `${actor} got SIGTERM during ${statement}`,
+  failover: (actor, statement) => `the primary became read-only before ${actor}'s ${statement}`,
   kill: (actor, statement) => `${actor} was killed after ${statement}`,
 };
 
@@ -84,6 +87,8 @@ const NOTES: Readonly<Partial<Record<DeviationKind, (actor: string, statement: s
     `${target} becomes unavailable after it executes the next request`,
   late: (actor, statement) => `${actor}'s ${statement} is delayed in the network`,
   'client-timeout': (actor, statement) => `${actor} is held before ${statement}, and its client times out`,
+  lag: (_actor, _statement, target) => `the replica of ${target} begins to lag`,
+  failover: (_actor, _statement, target) => `${target} fails over, and its open connections become read-only`,
   evict: (_actor, _statement, target) => `${target} evicts its expiring keys`,
 };
 
@@ -186,7 +191,10 @@ function shownEvents({ events, violation, unanswered }: ShownRun): ServiceEvent[
 function describeExchange(exchange: Exchange, lengths: typeof LENGTHS.step): string {
   const { role, target, reply, fault, wasBlocked } = exchange;
   const actor = senderOf(exchange);
-  const route = role === 'request' ? `${target} → ${actor}` : `${actor} → ${target}`;
+  const route =
+    role === 'request'
+      ? `${target} → ${actor}`
+      : `${actor} → ${target}${exchange.standby ? ` (${exchange.standby})` : ''}`;
   const result = reply || wasBlocked ? ` ⇒ ${replyOf(exchange, lengths.reply)}` : '';
   const loss = fault === 'lose-request' ? ' [REQUEST LOST]' : losesResponse(fault) ? ' [RESPONSE LOST]' : '';
   return `${route}: ${shorten(textOf(exchange, lengths.statement), lengths.statement)}${result}${loss}`;
@@ -205,6 +213,8 @@ function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
   if (event.kind === 'clock') return `the clock advances by ${formatDuration(event.ms)}`;
   if (event.kind === 'unheld-error')
     return `${event.actor} → ${event.target}: ${shorten(event.text, LENGTHS.step.statement)} ⇒ ${oneLine(event.reply, LENGTHS.step.statement)}`;
+  if (event.kind === 'sigterm') return `${event.actor} (${event.program}) gets SIGTERM`;
+  if (event.kind === 'caught-up') return `the replica of ${event.actor} catches up`;
   if (event.kind === 'exit') return `${event.actor} exits (${event.reason})`;
   if (event.kind !== 'deviation')
     return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;

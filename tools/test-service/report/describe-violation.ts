@@ -9,6 +9,7 @@ import type {
   RaceError,
   Violation,
 } from '../../../src/engines/services/oracles/violation.ts';
+import type { TopologyFault } from '../../../src/engines/services/schedule.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
 import { variableText } from '../../../src/kernel/expand-variables.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
@@ -16,7 +17,7 @@ import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 const DIFFERENCES_MAX = 10;
 const VALUE_LENGTH_MAX = 60;
 
-const TITLES: Readonly<Record<Mismatch['kind'] | 'hang', string>> = {
+const TITLES: Readonly<Record<Mismatch['kind'] | 'hang' | 'stale-connection' | TopologyFault, string>> = {
   state: 'The final state matches no serial order',
   refusal: 'The final state matches no serial order of the requests that succeeded',
   partial: 'The request took effect only in part',
@@ -26,6 +27,10 @@ const TITLES: Readonly<Record<Mismatch['kind'] | 'hang', string>> = {
   response: 'A response matches no serial order',
   regression: 'The serial result changed',
   hang: 'A request hangs',
+  lag: 'Replica lag makes a request fail',
+  stop: 'A shutdown makes a request in flight fail',
+  failover: 'A request keeps failing after a failover',
+  'stale-connection': 'A connection keeps writing to the old primary',
 };
 
 const NOTES: Readonly<Record<NoteReason, string>> = {
@@ -41,11 +46,21 @@ const NOTES: Readonly<Record<NoteReason, string>> = {
 
 export function titleOf(violation: Violation): string {
   if (violation.kind === 'check') return violation.check;
+  if (violation.kind === 'failed-request') return TITLES[violation.fault];
   return violation.kind === 'error' ? `A race causes a ${violation.errors[0]?.code}` : TITLES[violation.kind];
 }
 
 export function rowsOf(violation: Violation | undefined): readonly string[] {
   if (violation === undefined || violation.kind === 'check') return violation?.rows ?? [];
+  if (violation.kind === 'failed-request')
+    return violation.attempts.map(
+      ({ actor, method, path, status, attempt }) =>
+        `${actor}'s ${method} ${path} got ${status ?? 'no response'} in attempt ${attempt}`,
+    );
+  if (violation.kind === 'stale-connection')
+    return [
+      `${violation.store} rejected the writes on one connection of ${violation.actor} for ${Math.round(violation.forMs / 1_000)} s`,
+    ];
   if (violation.kind === 'hang') return violation.actors.map((actor) => `${actor} got no response within a day`);
   if (violation.kind === 'error') return [...new Set(violation.errors.map(describeError))];
   return violation.differences.slice(0, DIFFERENCES_MAX).map((each) => describeDifference(each, violation.kind));

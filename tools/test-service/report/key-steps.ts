@@ -29,11 +29,16 @@ export interface Focus {
 }
 
 export function keySteps(all: readonly Step[], { conflict, checked, needsAllActors }: Focus): Step[] {
-  const causes = new Set<ServiceEvent | undefined>([...(conflict?.statements ?? []), conflict?.staleRead?.next]);
+  const causes = new Set<ServiceEvent | undefined>([
+    ...(conflict?.statements ?? []),
+    conflict?.staleRead?.next,
+    ...laggingStatements(all),
+  ]);
   const isCause = (event: ServiceEvent): boolean =>
     causes.has(event) ||
     event.kind === 'deviation' ||
     event.kind === 'kill' ||
+    event.kind === 'sigterm' ||
     (event.kind === 'exchange' && event.fault !== undefined);
   const needed = new Set(
     all.flatMap(({ event }) =>
@@ -68,6 +73,13 @@ export function keySteps(all: readonly Step[], { conflict, checked, needsAllActo
     .slice(0, Math.max(STEPS_MAX.folded, anchors.length))
     .map(({ step }) => step)
     .sort((a, b) => a.number - b.number);
+}
+
+/** The write at which a lag began, and the next statement on the replica. */
+function laggingStatements(steps: readonly Step[]): (Exchange | undefined)[] {
+  const start = steps.findIndex(({ event }) => event.kind === 'deviation' && event.deviation.kind === 'lag');
+  const later = start < 0 ? [] : steps.slice(start).flatMap(({ event }) => (event.kind === 'exchange' ? event : []));
+  return [later[0], later.find(({ standby }) => standby === 'replica')];
 }
 
 /** The delivery of an event that the service ignores has only a request and a response. */

@@ -2,7 +2,8 @@
 
 import { QUIET_MS } from '../../../src/engines/services/execution/completion.ts';
 import type { Check } from '../../../src/engines/services/plans/service-plan.ts';
-import { exchangesOf, type ServiceRun } from '../../../src/engines/services/schedule.ts';
+import { TOPOLOGY_MS } from '../../../src/engines/services/plans/service-plan.ts';
+import { exchangesOf, isTopologyFault, type ServiceRun } from '../../../src/engines/services/schedule.ts';
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { shellQuote } from '../../../src/kernel/shell-words.ts';
@@ -21,6 +22,11 @@ const ROW_LENGTH_MAX = 300;
 const LOG_LINES_MAX = 8;
 const NO_STEPS = { steps: [], sequence_diagram: 'sequenceDiagram' };
 const NO_EXPLANATION = { all: [], key: [], conflict: undefined, check: undefined };
+const TOPOLOGY_ASSUMPTIONS = {
+  lag: 'the replica lags by',
+  stop: 'SIGKILL follows SIGTERM after',
+  failover: 'after a failover, a client retries for at least',
+};
 
 export function reportService(result: ServiceResult, request: TestRequest): TestReport {
   const { plan, record, isSearch } = result;
@@ -108,13 +114,14 @@ function withoutRepeatedLine(conflict: NonNullable<TestReport['conflict']>): Tes
 }
 
 function methodOf({ plan, record, isSearch }: ServiceResult): Pick<TestReport, 'evidence' | 'assumptions'> {
+  const topology = [...record.deviations.keys()].filter(isTopologyFault).sort();
   return {
     evidence: [
       {
         kind: 'exploration',
         claim:
           plan.checks.length === 0
-            ? 'Every interleaving ends as a serial order does.'
+            ? `Every interleaving ends as a serial order does${topology.length > 0 ? `, and the service tolerates ${topology.join(' and ')}` : ''}.`
             : `These checks pass: ${plan.checks.map(({ name }) => name).join('; ')}.`,
         method: `real processes and stores, with one round trip released at a time and ${isSearch && record.restartReason === undefined ? 'the data reset' : 'new processes'} for each schedule`,
         result:
@@ -129,7 +136,10 @@ function methodOf({ plan, record, isSearch }: ServiceResult): Pick<TestReport, '
         : 'the service may have several processes, and faults are injected with one for each action',
       `the serial orders continue for a virtual day after their last work; other schedules for ${formatDuration(Math.max(record.horizonMs, QUIET_MS.withoutFault.end))}, or ${formatDuration(Math.max(record.horizonMs, QUIET_MS.withFault.end))} after a fault`,
       `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, an outage lasts ${formatDuration(plan.outageMs)}, and a pause lasts ${formatDuration(plan.pauseMs)}`,
-      'the stores do not fail over or lose data, and a statement is one step',
+      ...topology.map(
+        (kind) => `${TOPOLOGY_ASSUMPTIONS[kind]} ${formatDuration((plan.topologyMs ?? TOPOLOGY_MS)[kind])}`,
+      ),
+      `the stores do not ${topology.includes('failover') ? '' : 'fail over or '}lose data, and a statement is one step`,
     ],
   };
 }
@@ -207,7 +217,7 @@ function nextSteps({ record, isSearch, stoppedBy }: ServiceResult, { seconds = 0
     'After a fix, search again without the scenario.',
     ...(when === 'never' ? ['If this state is acceptable while work is in progress, move the check to finally.'] : []),
     ...(errors ? [`If this error is by design, add allow_errors: [${errors.join(', ')}] to the test file.`] : []),
-    ...(when === 'serial' && !errors
+    ...(when === 'serial' && !errors && violation?.kind !== 'failed-request' && violation?.kind !== 'stale-connection'
       ? ['If this difference is acceptable, state what must hold under never or finally.']
       : []),
   ];

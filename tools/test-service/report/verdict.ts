@@ -1,13 +1,20 @@
 /** The verdict of a service test. */
+
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
 import {
   incompleteCode,
   serviceRequirements,
   unusedServiceInput,
 } from '../../../src/engines/services/oracles/requirements.ts';
+import { topologyNotes, topologyRequirements } from '../../../src/engines/services/oracles/topology-coverage.ts';
 import { coverageNotes, replicaRequirements } from '../../../src/engines/services/oracles/vacuity.ts';
 import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
-import { type DeviationKind, isFault, type ServiceRun } from '../../../src/engines/services/schedule.ts';
+import {
+  type DeviationKind,
+  isFault,
+  isTopologyFault,
+  type ServiceRun,
+} from '../../../src/engines/services/schedule.ts';
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
 import type { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
 import {
@@ -54,6 +61,9 @@ const NOUNS: Readonly<Record<DeviationKind, string>> = {
   outcome: 'stub outcome',
   evict: 'eviction',
   kill: 'kill',
+  lag: 'replica lag',
+  stop: 'stop',
+  failover: 'failover',
 };
 
 const PLAN_LENGTH = 8;
@@ -100,6 +110,7 @@ export function serviceVerdict(result: ServiceResult): CodedVerdict {
       ...serviceRequirements(plan, record, isSearch),
       ...escapeRequirements(result.escapes),
       ...completeness(result),
+      ...topologyRequirements(plan, record.coverage),
       ...required.map((kinds) => ({
         isMet: kinds.some((kind) => record.deviations.has(kind) || record.delegated.has(kind)),
         code: 'search/fault_unused' as const,
@@ -112,7 +123,11 @@ export function serviceVerdict(result: ServiceResult): CodedVerdict {
     ],
     unused: unusedServiceInput(plan, record),
   });
-  return withNotes(verdict, [...coverageNotes(plan, record.coverage), ...notesOf(record)]);
+  return withNotes(verdict, [
+    ...coverageNotes(plan, record.coverage),
+    ...topologyNotes(plan, record.coverage),
+    ...notesOf(record),
+  ]);
 }
 
 export function describeViolation(run: ServiceRun, checks: ServicePlan['checks']): string {
@@ -139,7 +154,11 @@ function completeness({ record, isSearch }: ServiceResult): CodedRequirement[] {
       code: incompleteCode(run),
       missing: `${isSearch ? `${plural(incomplete, 'schedule')} gave no result, and the first` : 'The scenario'} ${problem} (${describeIncomplete(run)})`,
       remedy:
-        run.pending === undefined ? ifDiverged : 'look for a wait without a timeout or an endless retry in the steps',
+        run.pending === undefined
+          ? ifDiverged
+          : run.pendingCode === 'replica/unsupported'
+            ? 'leave lag out of faults, or test other requests'
+            : 'look for a wait without a timeout or an endless retry in the steps',
     };
   });
 }
@@ -160,7 +179,11 @@ function describeBound({ plan, record, shard }: ServiceResult): string {
   const passed = second.schedules - second.incomplete;
   const isAll = second.isExhausted && second.incomplete === 0;
   return [
-    plan.checks.length > 0 ? 'No check failed' : 'The final state never differed from that of a serial order',
+    plan.checks.length > 0
+      ? 'No check failed'
+      : kinds.some(isTopologyFault)
+        ? 'No violation occurred'
+        : 'The final state never differed from that of a serial order',
     remaining > 0
       ? ` in the ${count} quick schedules of ${formatList(actors)}, which have at most one ${nouns} at a request boundary, a conflicting statement, a durable write or an outside call. A full search adds at least ${remaining} at the other round trips`
       : ` in all ${count} schedules of ${formatList(actors)} with at most one ${nouns}`,
@@ -171,7 +194,7 @@ function describeBound({ plan, record, shard }: ServiceResult): string {
       : '',
     plan.checks.length > 0 || plan.isAtomic
       ? ''
-      : ' No faults were injected: they need a check under never or finally.',
+      : ` No ${kinds.some(isTopologyFault) ? 'other ' : ''}faults were injected: they need a check under never or finally.`,
   ].join('');
 }
 
@@ -184,12 +207,12 @@ function notesOf(record: SearchRecord): string[] {
     restartReason,
     restarts,
   } = record;
-  const exit = shown?.events.find((event) => event.kind === 'exit');
+  const exit = shown?.events.find((event) => event.kind === 'exit' || event.kind === 'sigterm');
   return [
     ...[...record.notes].map(
       ([reason, violation]) => `Note, which fails only with strict: ${describeNote(reason, violation)}.`,
     ),
-    exit ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
+    exit?.kind === 'exit' ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
     second?.firstIncomplete
       ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
       : '',

@@ -3,6 +3,7 @@
 import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
+import { isTopologyFault } from '../../../src/engines/services/schedule.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
@@ -55,7 +56,8 @@ export async function runScan(
   invariant(services !== undefined && servers !== undefined, 'a call that can read a test file can open testbeds');
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
-  const faults = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
+  const requested = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
+  const faults = requested.filter((kind) => !isTopologyFault(kind));
   const { only, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
   const plan = await loadEnvironment(
@@ -90,6 +92,9 @@ export async function runScan(
   const unused = [
     ...providedArguments.filter((name) => !ARGUMENTS.includes(name)),
     ...keys.flatMap(([key]) => (TEST_KEYS.includes(key) ? key : [])),
+    ...[...new Set([...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)])].map(
+      (kind) => `the fault ${kind}`,
+    ),
   ];
   const { seconds = file.seconds ?? SECONDS_DEFAULT, schedules = Infinity } = request;
   const settings = {

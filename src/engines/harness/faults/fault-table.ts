@@ -20,6 +20,8 @@ export const SERVICE_ONLY_FAULTS = {
   'error-after-effect': NEEDS_PROXY,
   outage: NEEDS_STORE,
   evict: NEEDS_STORE,
+  lag: NEEDS_STORE,
+  failover: NEEDS_STORE,
 } as const;
 
 export type FaultTable<Handler> = Readonly<Record<FaultKind, Handler | Unsupported>>;

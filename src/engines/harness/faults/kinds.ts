@@ -123,6 +123,8 @@ const RECORDS = {
   },
   outage: { ...ON_MESSAGES, names: ['outage'], describe: () => 'a store temporarily unavailable' },
   evict: { ...DAMAGE, nodesMin: 1, names: ['evict'], describe: () => 'keys evicted from a cache' },
+  lag: { ...ON_MESSAGES, names: ['lag'], describe: () => 'a read replica behind its primary' },
+  failover: { ...ON_MESSAGES, names: ['failover'], describe: () => 'connections left on a read-only old primary' },
   /** A fault that a test file defines. */
   command: {
     names: ['command'],

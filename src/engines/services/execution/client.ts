@@ -28,6 +28,8 @@ export interface ClientContext {
   readonly testbed: Testbed;
   readonly nowMs: number;
   readonly hasFault?: boolean;
+  /** Replaces the attempts and the backoff of the plan after a failover. */
+  readonly steadyRetry?: { readonly attempts: number; readonly intervalMs: number } | undefined;
   /** The rows of `quorate.responses`. */
   readonly responses: ResponseRow[];
   /** The rows of `quorate.attempts`. */
@@ -217,7 +219,7 @@ export class Client {
   private receive(request: ClientRequest, result: Result): void {
     if (this.followRedirect(request, result)) return;
     const { isOk, isRetried, status, error, body = '', cookies = [] } = result;
-    const { plan, nowMs, responses, attempts } = this.context;
+    const { plan, nowMs, responses, attempts, steadyRetry } = this.context;
     const { method, path, body: sent = '' } = this.describe(request);
     const row = {
       actor: this.actor,
@@ -239,8 +241,8 @@ export class Client {
     });
     this.ended += 1;
     this.state = 'sending';
-    if (isRetried && this.attempts < plan.retry.attempts) {
-      this.readyMs = nowMs + (BACKOFF_MS[this.attempts - 1] ?? MINUTE_MS);
+    if (isRetried && this.attempts < (steadyRetry ?? plan.retry).attempts) {
+      this.readyMs = nowMs + (steadyRetry?.intervalMs ?? BACKOFF_MS[this.attempts - 1] ?? MINUTE_MS);
       this.prepare();
       return;
     }

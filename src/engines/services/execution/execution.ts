@@ -13,6 +13,7 @@ import {
   exchangesOf,
   isFault,
   isMatch,
+  isTopologyFault,
   type ServiceRun,
   type ServiceSchedule,
   senderOf,
@@ -111,6 +112,7 @@ export class Execution {
       if (this.unreached[0]?.position === undefined) end = (await this.completion.checkSafety()) ?? end;
       if (this.isOverLimit())
         end ??= { pending: `the actors were still working after ${this.scheduler.events.length} steps` };
+      end = (await this.injector.topology.afterStep(end !== undefined)) ?? end;
     }
     this.injector.isClosed = true;
     const run = this.resultOf(this.unlessSkipped(end));
@@ -132,6 +134,7 @@ export class Execution {
   async drain(): Promise<boolean> {
     const { scheduler, injector } = this;
     const { clients, progress } = scheduler;
+    if (injector.topology.isActive) return false;
     while (await injector.endDue(true));
     while (!this.isOverLimit()) {
       const [point] = scheduler.runnable();
@@ -209,10 +212,10 @@ export class Execution {
     return scheduler.heldProcesses().includes(scheduler.currentProcess(actor)) ? SHARED_SLEEP_MS_MAX : SLEEP_MS_MAX;
   }
 
-  /** Until the first deviation, an action does not begin while another sleeps, or a serial order would not be serial. */
+  /** In a serial order, an action does not begin while another sleeps. Only a topology fault keeps the order serial. */
   private awaitsPredecessor({ actor, role }: Arrival): boolean {
     const { clients, progress, plan, responses } = this.scheduler;
-    if (role !== 'request' || this.reached.length > 0) return false;
+    if (role !== 'request' || this.reached.some(({ kind }) => !isTopologyFault(kind))) return false;
     const isEarly = progress.quietMs < MINUTE_MS;
     if (clients.get(actor)?.state !== 'new')
       return (
@@ -247,9 +250,10 @@ export class Execution {
     return undefined;
   }
 
-  /** Moves the clock by at most `ms`. The timers of `awake` fire even if its process has a held round trip. */
-  private async advance(ms: number, awake?: string): Promise<void> {
+  /** Moves the clock by at most `wantedMs`. The timers of `awake` fire even if its process has a held round trip. */
+  private async advance(wantedMs: number, awake?: string): Promise<void> {
     const { scheduler, injector, options } = this;
+    const ms = Math.min(wantedMs, injector.topology.jumpLimitMs);
     const { testbed, progress } = scheduler;
     const exempt = [
       awake && scheduler.currentProcess(awake),

@@ -273,8 +273,12 @@ export class Explorer {
     const all = exchangesOf(events).map((each) =>
       each.service === undefined ? each : { ...each, actor: execution.processOf(each.actor, each.service) },
     );
+    const demoted = events.flatMap((each) =>
+      each.kind === 'deviation' && each.deviation.kind === 'failover' ? each.message.target : [],
+    );
     return all.flatMap((exchange, index) => {
       const { actor, target, role, fault, isStubCall } = exchange;
+      if (demoted.includes(target)) return this.plan.processes.has(execution.processOf(actor)) ? actor : [];
       if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
       const affected = isOutage(fault) ? all.flatMap((each) => (each.target === target ? each.actor : [])) : [actor];
       return [...new Set(affected)].filter((each) => !this.hasRecovered(each, all, index, exchange));

@@ -2,11 +2,12 @@
 
 import type { Fate } from '../../../kernel/testbed.ts';
 import { isWebhookRequest } from '../deviations.ts';
-import { type Choice, type Deviation, type Exchange, isFault } from '../schedule.ts';
+import { type Choice, type Deviation, type Exchange, isFault, isTopologyFault } from '../schedule.ts';
 import type { Offer } from '../search/strategy.ts';
 import { MINUTE_MS } from './progress.ts';
 import type { Restarts } from './restarts.ts';
 import type { Arrival, Scheduler } from './scheduler.ts';
+import { TopologyFaults } from './topology-faults.ts';
 
 /** A sender that has timed out has moved on once it is quiet for this long. */
 const MOVED_ON_MS = 2_000;
@@ -14,6 +15,7 @@ const MOVED_ON_MS = 2_000;
 export class Injector {
   /** The deviations that have had their effect. */
   readonly done = new Set<Deviation>();
+  readonly topology: TopologyFaults;
   /** The paused processes. */
   paused: readonly string[] = [];
   pauseEndMs = 0;
@@ -31,6 +33,7 @@ export class Injector {
   constructor(scheduler: Scheduler, restarts: Restarts) {
     this.scheduler = scheduler;
     this.restarts = restarts;
+    this.topology = new TopologyFaults(scheduler, restarts);
   }
 
   /** The time until the next lasting fault ends by itself. */
@@ -39,13 +42,13 @@ export class Injector {
   }
 
   get isActive(): boolean {
-    return this.paused.length > 0 || this.remainingMs < Infinity;
+    return this.paused.length > 0 || this.remainingMs < Infinity || this.topology.isActive;
   }
 
   /** Undefined if not even a switch can make the point run. */
   statusOf(point: Arrival): Offer<Arrival>['status'] | undefined {
     const isPaused = this.paused.includes(this.scheduler.processAt(point));
-    if (point === this.late?.point) return undefined;
+    if (point === this.late?.point || this.topology.isWithheld(point)) return undefined;
     if (this.scheduler.nowMs < this.pauseEndMs && (isPaused || point.role === 'request')) return undefined;
     if (isPaused) return 'waiting';
     return this.overtaken.has(point) ? 'overtaken' : 'ready';
@@ -129,6 +132,7 @@ export class Injector {
   private async hold({ kind, actor, pauseMs }: Deviation, point: Arrival, { siblings }: Choice): Promise<boolean> {
     const { scheduler } = this;
     const { nowMs, plan, testbed, clients } = scheduler;
+    if (isTopologyFault(kind)) return this.topology.inject(kind, point);
     if (kind === 'evict') return testbed.evict(point.target);
     if (isWebhookRequest(point)) {
       // A timer may have sent the webhook after a quiet day, when each jump is longer than the delay.

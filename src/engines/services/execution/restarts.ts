@@ -15,6 +15,8 @@ interface History {
 }
 
 export class Restarts {
+  /** The end of the grace period of each process that has received SIGTERM. */
+  readonly stopping = new Map<string, number>();
   private readonly supervisor: Supervisor;
   private readonly scheduler: Scheduler;
   private readonly killed: string[] = [];
@@ -30,9 +32,19 @@ export class Restarts {
     this.killed.push(actor);
   }
 
+  exitReasonOf(actor: string): string | undefined {
+    return this.supervisor.exits.get(actor)?.reason;
+  }
+
   async restartDue(): Promise<void> {
     const { supervisor } = this;
     const { events, nowMs: atMs } = this.scheduler;
+    for (const [actor, untilMs] of this.stopping) {
+      const hasExited = supervisor.exits.has(actor);
+      if (!hasExited && atMs < untilMs) continue;
+      if (!hasExited) this.kill(actor);
+      this.stopping.delete(actor);
+    }
     for (const actor of this.killed.splice(0)) {
       events.push({ kind: 'kill', atMs, actor });
       await supervisor.restart(actor);

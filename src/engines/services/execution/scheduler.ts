@@ -52,6 +52,7 @@ export class Scheduler implements ClientContext {
   /** These processes get no reply and no timer. */
   readonly suspended: readonly string[];
   nowMs = 0;
+  steadyRetry: ClientContext['steadyRetry'];
   /** The number of released points that may have changed data. */
   writes = 0;
   /** The number of replies that may have changed data, without housekeeping. */

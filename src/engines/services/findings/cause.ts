@@ -39,6 +39,8 @@ const KINDS: Readonly<Record<Anomaly['kind'], FindingKind>> = {
   response: 'response',
   error: 'error',
   hang: 'hang',
+  'failed-request': 'error',
+  'stale-connection': 'error',
 };
 
 /** One way in which a case fails. It is plain JSON, and the unit that a user accepts. */

@@ -1,10 +1,12 @@
 /** Accumulates what the runs of a test exercised. */
+
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { maskValues } from '../masks.ts';
 import { isWebhook, type ServicePlan } from '../plans/service-plan.ts';
 import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
 import { baseName, isNearMatch, literalsOf, textsOf } from './check-inputs.ts';
 import { changesBetween, type DataSample } from './data-changes.ts';
+import { isRejectedWrite } from './topology-errors.ts';
 
 /** Stands for the tables of a statement that may write any. */
 export const ANY_TABLE = '*';
@@ -42,6 +44,10 @@ interface Facts {
   singleStep: [name: string];
   /** An action was held at a round trip, and another action did or did not reach a store or stub meanwhile. */
   overlap: [result: 'ran' | 'waited'];
+  replica: [state: 'read' | 'lagged' | 'read during lag'];
+  unhandledStop: [actor: string, program: string];
+  /** The old primary rejected a write, or the new one accepted a later write of that actor. */
+  failover: [state: 'rejected' | 'recovered', sender: string, store: string];
   literal: [text: string];
   nearMatch: [literal: string, value: string];
 }
@@ -81,6 +87,7 @@ export class Coverage {
         this.note('webhook', target, actor.replace(/#.*/, ''));
     this.addAttempts(run);
     this.addOverlap(run);
+    this.addTopology(run);
     // A final state lacks intermediate values, but the statements have them.
     for (const literal of this.unseenLiterals())
       if (
@@ -124,6 +131,30 @@ export class Coverage {
 
   private note<Kind extends keyof Facts>(kind: Kind, ...values: Facts[Kind]): void {
     this.facts.set(JSON.stringify([kind, ...values]), [kind, ...values]);
+  }
+
+  private addTopology({ events }: ServiceRun): void {
+    const rejected = new Set<string>();
+    let isLagging = false;
+    for (const event of events) {
+      if (event.kind === 'sigterm' && !event.isHandled) this.note('unhandledStop', event.actor, event.program);
+      if (event.kind === 'caught-up') isLagging = false;
+      if (event.kind === 'deviation' && event.deviation.kind === 'lag') {
+        isLagging = true;
+        this.note('replica', 'lagged');
+      }
+      if (event.kind !== 'exchange' || (event.standby === undefined && rejected.size === 0)) continue;
+      const { actor, service = 'the service', target, standby, isRead, isError } = event;
+      const sender = this.plan.workers.includes(actor) ? actor : service;
+      const key = `${actor} ${sender} ${target}`;
+      if (standby === 'replica') this.note('replica', 'read');
+      if (standby === 'replica' && isLagging) this.note('replica', 'read during lag');
+      if (isRejectedWrite(event)) {
+        rejected.add(key);
+        this.note('failover', 'rejected', sender, target);
+      } else if (rejected.has(key) && !standby && !isRead && !isError)
+        this.note('failover', 'recovered', sender, target);
+    }
   }
 
   private addRoundTrip(exchange: Exchange): void {

@@ -80,7 +80,12 @@ export function serviceRequirements(
       remedy: `add a second action or times: 2, or ${plan.checks.length === 0 ? 'add a check, which turns faults on' : 'allow more faults'}`,
     },
     {
-      isMet: plan.checks.length > 0 || comparisons.compared > 0 || (isSearch && record.deviations.size === 0),
+      isMet:
+        plan.checks.length > 0 ||
+        comparisons.compared > 0 ||
+        record.deviations.has('failover') ||
+        coverage.has('unhandledStop') ||
+        (isSearch && record.deviations.size === 0),
       code: 'check/not_compared',
       missing: 'No interleaving could be compared with a serial order',
       remedy: 'add a check under never or finally',

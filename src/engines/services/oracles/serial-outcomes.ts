@@ -7,15 +7,15 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import type { ServiceSchedule } from '../schedule.ts';
-import { isFault } from '../schedule.ts';
+import { isFault, topologyFaultOf } from '../schedule.ts';
 import { serialOrders } from '../search/branching.ts';
 import { closestState, compareOutcomes, successesOf } from './compare-outcomes.ts';
 import type { InexactFields } from './normalizer.ts';
 import { Normalizer } from './normalizer.ts';
 import { isMinorDifference } from './notes.ts';
 import type { Answer, Item, Outcome } from './outcome.ts';
-import { responseShape, subjectOf, subjectsOf } from './outcome.ts';
-import { contentOf, subtract } from './state-difference.ts';
+import { CALLS, responseShape, subjectOf, subjectsOf } from './outcome.ts';
+import { contentOf, eraseIds, subtract } from './state-difference.ts';
 import type { Repetition } from './variation.ts';
 import { Variation } from './variation.ts';
 import type { Difference, Mismatch } from './violation.ts';
@@ -69,7 +69,9 @@ export class SerialOutcomes {
   async judge(sample: Sample, experiments: Experiments): Promise<Comparison | undefined> {
     const { actions } = this.plan;
     const { outcome, schedule } = sample;
-    if (schedule.deviations.some(isFault)) return this.judgeFault(sample, experiments);
+    const fault = topologyFaultOf(schedule);
+    if (fault === 'stop') return this.refine(sample, this.ordersOf(schedule), experiments, compareCalls);
+    if (fault !== 'lag' && schedule.deviations.some(isFault)) return this.judgeFault(sample, experiments);
     const complete = this.ordersOf(schedule);
     const countsOf = (isAccepted: (answer: Answer) => boolean): Record<string, number> =>
       Object.fromEntries(
@@ -282,6 +284,21 @@ export class SerialOutcomes {
 }
 
 type Compare = (own: Outcome, references: readonly Outcome[], normalizer: Normalizer) => Mismatch | undefined;
+
+/** A restart may rightly change data, register itself or fetch a token, so only the calls of every serial run count. */
+function compareCalls(own: Outcome, references: readonly Outcome[]): Mismatch | undefined {
+  const endpointOf = ({ source, row }: Item): string => (source === CALLS ? eraseIds(JSON.stringify(row.call)) : '');
+  const usual = references.map(({ added }) => added.map(endpointOf));
+  const callsOf = (outcome: Outcome): Outcome => ({
+    ...outcome,
+    added: outcome.added.filter(
+      (item) => item.source === CALLS && usual.every((each) => each.includes(endpointOf(item))),
+    ),
+    removed: [],
+  });
+  const { differences } = closestState(callsOf(own), references.map(callsOf), () => false);
+  return differences.length === 0 ? undefined : { kind: 'state', differences };
+}
 
 /** Removes the changes to tables and keys that none of the `others` changes. */
 function restrictTo(outcome: Outcome, others: readonly Outcome[]): Outcome {

@@ -2,6 +2,7 @@
 
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Row } from '../../../kernel/testbed.ts';
+import type { AttemptRow } from './client-views.ts';
 import type { Item } from './outcome.ts';
 
 export type Violation = CheckViolation | (Anomaly & { readonly when: 'serial'; readonly check?: undefined });
@@ -18,6 +19,12 @@ export interface CheckViolation {
 export type Anomaly =
   | { readonly kind: 'error'; readonly errors: readonly RaceError[] }
   | { readonly kind: 'hang'; readonly actors: readonly string[] }
+  | {
+      readonly kind: 'failed-request';
+      readonly fault: 'lag' | 'stop' | 'failover';
+      readonly attempts: readonly AttemptRow[];
+    }
+  | { readonly kind: 'stale-connection'; readonly actor: string; readonly store: string; readonly forMs: number }
   | Mismatch;
 
 export type RaceError = { readonly actor: string } & (

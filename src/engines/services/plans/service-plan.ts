@@ -12,6 +12,9 @@ export const FINDINGS_FOLDER = 'quorate-findings';
 
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
 
+/** The default length of a lag, grace period of a stop, and time to recover from a failover. */
+export const TOPOLOGY_MS = { lag: 1_000, stop: 30_000, failover: 60_000 };
+
 export interface ServicePlan {
   readonly testbed: TestbedSpec;
   /** The long-running command of each actor that has one. */
@@ -33,6 +36,7 @@ export interface ServicePlan {
   readonly retry: { readonly attempts: number; readonly statuses: readonly (number | '5xx')[] };
   readonly pauseMs: number;
   readonly outageMs: number;
+  readonly topologyMs?: typeof TOPOLOGY_MS;
   /** Only one process of the service is deployed. It belongs to the first action. */
   readonly hasOneReplica: boolean;
   /** Each action needs its own replica, for example because the service reads `ACTOR`. */

@@ -57,9 +57,14 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
   const exchanges = exchangesOf(events);
   const from = exchangesOf(events.slice(0, events.findLastIndex(({ kind }) => kind === 'deviation') + 1)).length;
   if (last !== undefined && wasFutile(last, exchanges.slice(from))) return [];
+  // Without checks, no oracle decides a stop or a failover together with a race.
+  const needsSerialOrder = (kind: DeviationKind): boolean =>
+    space.plan.checks.length === 0 && (kind === 'stop' || kind === 'failover');
+  if (last !== undefined && needsSerialOrder(last.kind)) return [];
   // An outcome is an input of the service, so a fault can follow it.
   const hasFault = schedule.deviations.some((each) => isFault(each) && each.kind !== 'outcome');
-  const faults = schedule.isShared || hasFault ? [] : space.faults;
+  const faults =
+    schedule.isShared || hasFault ? [] : space.faults.filter((kind) => last === undefined || !needsSerialOrder(kind));
   const walk = new Walk(exchanges, schedule.order, space);
   // The point of a split has already run, and the actor after a switch or a split is part of that deviation.
   const isSplit = last?.kind === 'split' || last?.kind === 'split-batch';
@@ -276,6 +281,19 @@ class Walk {
           this.requesting.has(actor) &&
           plan.retry.attempts > 1 &&
           plan.actions.some((action) => action.actor === actor && isHttpAction(action))
+        );
+      case 'lag':
+        return (
+          isSignificant && isDurable(exchange) && !exchange.standby && plan.testbed.stores[target]?.canLag === true
+        );
+      case 'stop':
+        return isSignificant && !plan.actions.some((action) => action.actor === actor && !isHttpAction(action));
+      case 'failover':
+        return (
+          isSignificant &&
+          exchange.hasEffect === true &&
+          !exchange.standby &&
+          plan.testbed.stores[target]?.canFailOver === true
         );
       case 'evict':
         return plan.testbed.stores[target]?.canEvict === true;

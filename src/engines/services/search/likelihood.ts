@@ -26,14 +26,15 @@ const FAULT_TIERS = {
     'saved-error': 2,
     pause: 2,
     kill: 2,
+    stop: 2,
     late: 4,
     error: 4,
     'lose-request': 8,
   },
-  lookup: { outage: 4, error: 8 },
-  write: { 'lose-response': 2, pause: 4, 'lose-request': 4, kill: 8 },
+  lookup: { outage: 4, error: 8, stop: 8 },
+  write: { 'lose-response': 2, pause: 4, 'lose-request': 4, kill: 8, lag: 1, stop: 4, failover: 2 },
   /** The first write of a transaction, which may then time out or be retried. */
-  transaction: { error: 4, pause: 4 },
+  transaction: { error: 4, pause: 4, stop: 8, failover: 2 },
   response: { 'lose-response': 2 },
 } as const satisfies Record<string, FaultTiers>;
 /** The first iterations of a loop stand for the others. */
@@ -126,7 +127,7 @@ export class Likelihood {
     } = branch;
     const { plan, seen } = this;
     const tier = this.faultTiers(exchange, context)[kind];
-    if (kind === 'evict') return tier;
+    if (kind === 'evict' || kind === 'lag') return tier;
     const isPerStore = isOutage(kind) && !exchange.isStubCall;
     const point = isPerStore ? exchange.target : `${kindOf(exchange)} ${context.iteration}`;
     // Another serial order lets other actions run during a pause.
@@ -149,7 +150,11 @@ export class Likelihood {
       (each) => each.actor !== actor && programOf(plan, each.actor) === programOf(plan, actor),
     );
     const isRaced = !hasCopy && context.hasAccessed && (context.isReadModifyWrite || isStubCall);
-    const common: FaultTiers = { ...(isRaced && { 'client-timeout': 2 }), ...(!isRoutine && { evict: 2 }) };
+    const common: FaultTiers = {
+      ...(isRaced && { 'client-timeout': 2 }),
+      ...(!isRoutine && { evict: 2 }),
+      ...(context.index === 0 && { stop: 8 }),
+    };
     if (isStubCall) return { ...common, ...FAULT_TIERS[isRead ? 'lookup' : 'call'] };
     if (context.isFirstWriteOfTransaction && !isRoutine) return { ...common, ...FAULT_TIERS.transaction };
     return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll))

@@ -17,11 +17,12 @@ import { RaceErrors } from '../oracles/race-errors.ts';
 import { measureResult, orderName } from '../oracles/remembered-results.ts';
 import type { Sample } from '../oracles/serial-outcomes.ts';
 import { SerialOutcomes } from '../oracles/serial-outcomes.ts';
+import { hasUnhandledStop, TopologyErrors } from '../oracles/topology-errors.ts';
 import type { Violation } from '../oracles/violation.ts';
 import { differencesOf } from '../oracles/violation.ts';
 import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
 import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
-import { exchangesOf, hasDiverged, isFault } from '../schedule.ts';
+import { exchangesOf, hasDiverged, isFault, topologyFaultOf } from '../schedule.ts';
 import type { Emit } from './events.ts';
 import type { Recovery } from './recovery.ts';
 import type { SearchRecord } from './search-record.ts';
@@ -53,6 +54,7 @@ export interface RunnerContext {
 export class Runner {
   readonly context: RunnerContext;
   private readonly raceErrors: RaceErrors;
+  private readonly topologyErrors: TopologyErrors;
   private readonly serial: SerialOutcomes;
   /** The latest run of each serial order. */
   private readonly serialRuns = new Map<string, ServiceRun>();
@@ -60,6 +62,7 @@ export class Runner {
   constructor(context: RunnerContext) {
     this.context = context;
     this.raceErrors = new RaceErrors(context.plan);
+    this.topologyErrors = new TopologyErrors(context.plan);
     this.serial = new SerialOutcomes(context.plan);
   }
 
@@ -67,7 +70,7 @@ export class Runner {
     const { plan, record, housekeeping, emit } = this.context;
     const run = await explorer.run(schedule, housekeeping, {
       // A periodic job may complete a killed request hours later.
-      horizonMs: plan.isAtomic ? QUIET_MS_MAX : record.horizonMs,
+      horizonMs: plan.isAtomic || topologyFaultOf(schedule) === 'stop' ? QUIET_MS_MAX : record.horizonMs,
       ...options,
       needsFresh: options.needsFresh === true || schedule.isCold === true || record.restartReason !== undefined,
     });
@@ -118,6 +121,7 @@ export class Runner {
     if (sample !== undefined && pending === undefined) this.serial.add(sample, hasBackgroundWork(run));
     if (schedule.requestCounts) return;
     this.raceErrors.learn(run);
+    this.topologyErrors.learn(run);
     this.serialRuns.set(orderName(schedule), run);
   }
 
@@ -129,12 +133,15 @@ export class Runner {
     const { plan, emit } = this.context;
     const { schedule, unanswered, realTimePrograms } = run;
     const failing = (violation: Violation): ExploredRun => ({ ...run, violation, pending: undefined });
-    const failure = run.violation ?? this.raceErrors.judge(run);
+    const failure = run.violation ?? this.raceErrors.judge(run) ?? this.topologyErrors.judge(run);
     if (failure !== undefined) return failing(failure);
     if (unanswered !== undefined && realTimePrograms.length === 0 && !schedule.deviations.some(isFault))
       return failing({ kind: 'hang', when: 'serial', actors: unanswered });
     const sample = this.sampleOf(run);
     if (sample === undefined || run.pending !== undefined) return run;
+    const fault = topologyFaultOf(schedule);
+    // An interrupted request may rightly be executed twice.
+    if (fault === 'failover' || hasUnhandledStop(run)) return run;
 
     const comparison = await this.serial.judge(sample, {
       run: (each) => this.attempt(explorer, each),
@@ -149,7 +156,7 @@ export class Runner {
       comparison,
       doubtfulKeys: isDoubtful ? mismatch.differences.map(({ resource }) => resource) : [],
     });
-    if (mismatch === undefined || isDoubtful) return run;
+    if (mismatch === undefined || isDoubtful || (fault === 'lag' && mismatch.kind === 'response')) return run;
     const subjects = formatList([...new Set(mismatch.differences.map(subjectOf))]);
     if (isUnrepeatable)
       return {

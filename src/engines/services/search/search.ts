@@ -15,7 +15,7 @@ import { fieldsToRemember, findRegression, orderName } from '../oracles/remember
 import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
 import { canShareReplica } from '../plans/service-plan.ts';
 import type { DeviationKind, ServiceRun, ServiceSchedule } from '../schedule.ts';
-import { isFault } from '../schedule.ts';
+import { isFault, topologyFaultOf } from '../schedule.ts';
 import { serialOrders } from './branching.ts';
 import type { Result } from './confirm.ts';
 import { confirm, needsTwoReplicas, stabilize, withoutNeedlessFaults } from './confirm.ts';
@@ -178,7 +178,7 @@ export class Search {
     const { plan, record, runner, emit } = this;
     const serial = [plan.checks.length === 0 ? await this.warmUp(explorer, first) : first];
     // An error counts as the result of a race only if no serial order has it.
-    if (!scenario.deviations.some(isFault))
+    if (!scenario.deviations.some(isFault) || topologyFaultOf(scenario))
       for (const order of this.orders.slice(1)) serial.push(await runner.attempt(explorer, order));
     emit({ type: 'replaying', runs });
     for (const each of serial) {

@@ -9,7 +9,15 @@ import { invariant } from '../../../kernel/invariant.ts';
 import { parseStoreName } from '../../../kernel/service-names.ts';
 import type { Fate, OnReply, Reply, RoundTrip, Statement, UnheldError } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
-import type { DeferredCommit, Protocol, Request, Result, ServerMessage, SplitBatch } from './protocol.ts';
+import type {
+  DeferredCommit,
+  Protocol,
+  Request,
+  Result,
+  ServerMessage,
+  SplitBatch,
+  StandbyFilter,
+} from './protocol.ts';
 import { joinStatements, NO_ACCESS, withWritesOf } from './statements.ts';
 
 export const LOOPBACK = '127.0.0.1';
@@ -55,6 +63,8 @@ interface LinkOptions {
   readonly protocol: Protocol;
   /** Returns the stream that replaces the connection to the store. */
   readonly wrapServer?: ((server: Duplex) => Duplex) | undefined;
+  /** Present for a connection to the read replica. */
+  readonly replica?: StandbyFilter | undefined;
   readonly activity: Activity;
   /** Whether any connection to the store awaits a reply. */
   readonly hasWaiters: () => boolean;
@@ -72,6 +82,8 @@ export class Link {
   private readonly server: Duplex;
   private fromClient: Buffer = Buffer.alloc(0);
   private fromServer: Buffer = Buffer.alloc(0);
+  private standby: StandbyFilter | undefined;
+  private unfiltered: Buffer = Buffer.alloc(0);
   /** Messages for the client, which are sent in one write. */
   private output: Buffer[] = [];
   private readonly queue: Queued[] = [];
@@ -89,6 +101,7 @@ export class Link {
     const { activity, port, target, protocol } = options;
     this.options = options;
     this.client = client;
+    this.standby = options.replica;
     const server = protocol.server ?? activity.watch(connect(port, LOOPBACK), parseStoreName(target).kind);
     this.server = options.wrapServer?.(server) ?? server;
     client.on('data', (bytes: Buffer) => this.onClientData(bytes));
@@ -97,7 +110,7 @@ export class Link {
       this.forwardUnheld();
     });
     this.server.on('data', (bytes: Buffer) => {
-      this.fromServer = append(this.fromServer, bytes);
+      this.fromServer = append(this.fromServer, this.filter(bytes));
       this.readMessages();
     });
     this.server.on('close', () => this.onServerClose());
@@ -120,11 +133,39 @@ export class Link {
     this.options.onClose(wantedTls);
   }
 
+  /** A failover ends a blocked statement or an uncommitted write together with its connection. */
+  demote(): void {
+    if (this.unanswered !== undefined || this.transaction.hasEffect) this.cut(false);
+    else this.standby = this.options.protocol.demote?.();
+    this.heldRequest = undefined;
+  }
+
+  /** Undoes `demote`. */
+  promote(): void {
+    if (this.standby === this.options.replica) return;
+    this.standby = undefined;
+    this.heldRequest = undefined;
+  }
+
   /** Returns whether the protocol has a heartbeat. */
   sendHeartbeat(): boolean {
     const { heartbeat } = this.options.protocol;
     if (heartbeat !== undefined && this.client.writable) this.client.write(heartbeat);
     return heartbeat !== undefined;
+  }
+
+  private filter(bytes: Buffer): Buffer {
+    if (this.standby === undefined) return bytes;
+    const messages: Buffer[] = [];
+    this.unfiltered = append(this.unfiltered, bytes);
+    while (this.unfiltered.length > 0) {
+      const message = this.standby.receive(this.unfiltered);
+      if (message === undefined) break;
+      this.unfiltered = this.unfiltered.subarray(message.length);
+      messages.push(message.toClient);
+      if (message.toServer?.length && this.server.writable) this.server.write(message.toServer);
+    }
+    return Buffer.concat(messages);
   }
 
   private onServerClose(): void {
@@ -179,8 +220,15 @@ export class Link {
   }
 
   private roundTrip(statement: Statement, release: (fate: Fate, onReply: OnReply) => void): RoundTrip {
-    const { actor, target, connection } = this.options;
-    return { ...statement, actor, target, connection, release };
+    const { actor, target, connection, replica } = this.options;
+    return {
+      ...statement,
+      ...(this.standby && { standby: replica ? 'replica' : 'old primary' }),
+      actor,
+      target,
+      connection,
+      release,
+    };
   }
 
   private execute(requests: readonly Queued[], isLost: boolean, onResults: (results: readonly Result[]) => void): void {
@@ -276,7 +324,7 @@ export class Link {
 
   /** One write keeps a pipeline together. */
   private forward(entries: readonly Forwarded[]): void {
-    this.server.write(Buffer.concat(entries.map(({ request }) => request.bytes)));
+    this.server.write(Buffer.concat(entries.map(({ request }) => this.standby?.send(request) ?? request.bytes)));
     this.lastForwarded = entries.at(-1);
     for (const { request } of entries) request.onForward?.();
     for (const entry of entries) if (entry.request.expectsReply) this.forwarded.push(entry);

@@ -85,6 +85,16 @@ export interface SplitBatch<Own extends Request = Request> {
   merge(head: readonly Buffer[], rest: readonly Buffer[]): readonly Buffer[];
 }
 
+/** Makes the server behave as a read-only standby on one connection, by translating the traffic behind the codec. */
+export interface StandbyFilter<Own extends Request = Request> {
+  /** Returns the bytes for the server. */
+  send(request: Own): Buffer;
+  /** Translates the first message of the server, or returns undefined if it is incomplete. */
+  receive(
+    bytes: Buffer,
+  ): { readonly length: number; readonly toClient: Buffer; readonly toServer?: Buffer } | undefined;
+}
+
 /** `port` is the one to which the actor has connected. */
 export type CreateProtocol = (client: { readonly actor: string; readonly port: number }) => Protocol;
 
@@ -99,6 +109,8 @@ export interface Protocol<Own extends Request = Request> {
   deferCommit?(request: Own): DeferredCommit<Own> | undefined;
   /** Returns undefined unless the request, if sent now, can be split between all of its statements. */
   batchOf?(request: Own): Batch<Own> | undefined;
+  /** Returns the filter for a connection that stays on the old primary after a failover. */
+  demote?(): StandbyFilter<Own>;
   /** A request that the server answers with a transient error. */
   readonly failing?: Own;
   /** Replaces the TCP connection to the store's port. */

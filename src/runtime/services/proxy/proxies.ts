@@ -9,7 +9,7 @@ import { StubLog } from '../stubs/stub-log.ts';
 import { createStubServer } from '../stubs/stub-server.ts';
 import { isTlsHandshake, Link, LOOPBACK } from './link.ts';
 import { Outages } from './outages.ts';
-import type { CreateProtocol } from './protocol.ts';
+import type { CreateProtocol, StandbyFilter } from './protocol.ts';
 import { createServiceProxy } from './service-proxy.ts';
 
 export class Proxies {
@@ -37,6 +37,7 @@ export class Proxies {
     port: number,
     createProtocol: CreateProtocol,
     wrapServer?: Link['options']['wrapServer'],
+    createReplica?: () => StandbyFilter,
   ): Promise<number> {
     const accept = (client: Socket): void => {
       const onClose = (wantedTls: boolean): void => {
@@ -50,6 +51,7 @@ export class Proxies {
         port,
         protocol: createProtocol({ actor, port: client.localPort ?? 0 }),
         wrapServer,
+        replica: createReplica?.(),
         activity: this.activity,
         hasWaiters: () => [...this.links].some((each) => each.options.target === target && each.unanswered),
         onError: (error) => this.errors.push(error),

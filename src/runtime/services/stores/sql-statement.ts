@@ -40,7 +40,7 @@ export const ADVISORY_LOCKS = 'advisory locks';
 const NO_EFFECT: Analysis = { ...NO_ACCESS, effect: 'none', mayModifyRows: false };
 /** Longer SQL is bulk data, which is not parsed. */
 export const SQL_LENGTH_MAX = 50_000;
-const LITERAL_OR_COMMENT = /'[^']*'(?:'[^']*')*|--.*|\/\*[\s\S]*?\*\//g;
+export const LITERAL_OR_COMMENT = /'[^']*'(?:'[^']*')*|--.*|\/\*[\s\S]*?\*\//g;
 const SESSION_COMMAND =
   /^(?:begin|start transaction|set|reset|show|unlisten|savepoint|release|deallocate|use)\b|^select @@/i;
 const PING =

@@ -10,7 +10,7 @@ import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from '../host/activity.ts';
 import type { VirtualClock } from '../host/clock/virtual-clock.ts';
 import { failOnExit, type Launcher, type Variables } from '../host/launcher.ts';
-import type { CreateProtocol, Protocol } from '../proxy/protocol.ts';
+import type { CreateProtocol, Protocol, StandbyFilter } from '../proxy/protocol.ts';
 import type { Login } from './login.ts';
 
 export interface Store {
@@ -22,6 +22,7 @@ export interface Store {
   variables(port: number): Variables;
   /** Called once, while the server runs. Returns a factory of one codec per connection. */
   loadCodec(): Promise<CreateProtocol>;
+  readonly replica?: ReadReplica | undefined;
   /** Translates the handshake of a redirected client. */
   login?(): Login;
   /** Replaces `login` if the server must know the password: accepts the credentials of the URLs among `values`. */
@@ -62,6 +63,16 @@ export interface Store {
   limitJump?(ms: number): number;
   /** Whether clients are in a handshake with backoffs, which the next long jump would make them start again. */
   isRecovering?(suspended: readonly string[]): boolean;
+}
+
+/** See `TestbedTopology`. */
+export interface ReadReplica {
+  readonly limitation: string | undefined;
+  /** The environment of a client whose replica is at `port`. */
+  variables(port: number): Variables;
+  createFilter(): StandbyFilter;
+  beginLag(): Promise<void>;
+  endLag(): Promise<void>;
 }
 
 export interface StoreTimer {

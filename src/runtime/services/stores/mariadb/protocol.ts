@@ -1,7 +1,9 @@
 /** MySQL's wire protocol. A round trip is a `COM_QUERY` or a `COM_STMT_EXECUTE`. */
-import type { DeferredCommit, Protocol, ServerMessage } from '../../proxy/protocol.ts';
+
+import type { DeferredCommit, Protocol, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier, type SqlRequest } from '../sql-statement.ts';
 import { LIST_BUILT_IN_FUNCTIONS, loadAnalyzer } from './analyze-sql.ts';
+import { MYSQL_STANDBY } from './standby.ts';
 import { PacketReader } from './values.ts';
 
 const HEADER_BYTES = 4;
@@ -102,6 +104,10 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     const isEquivalent = request.dmlCommands === 1 && !this.hasTableLocks && !this.shared.usesRowCount;
     if (!request.mayModifyRows || !isAutocommit || !isEquivalent) return undefined;
     return { begin: BEGIN, execute: request, commit: COMMIT, merge: mergeReplies };
+  }
+
+  demote(): StandbyFilter<SqlRequest> {
+    return MYSQL_STANDBY;
   }
 
   private readExecution(body: Buffer): Execution[] {

@@ -7,7 +7,7 @@ export const LIST_PURE_FUNCTIONS = "select proname from pg_proc group by proname
 /** All channels share one name, because the argument of `pg_notify` is often an expression. */
 const CHANNELS = 'notification channels';
 const HARMLESS_VOLATILE =
-  /^(?:random|clock_timestamp|timeofday|gen_random_uuid|uuid_generate_v\d|uuidv\d|pg_sleep|currval|lastval|set_config)$/;
+  /^(?:random|clock_timestamp|timeofday|gen_random_uuid|uuid_generate_v\d|uuidv\d|pg_sleep|currval|lastval|set_config|pg_is_in_recovery|pg_(?:current|last)_wal_\w*lsn|pg_last_xact_replay_timestamp)$/;
 const WRITING_FUNCTIONS = [
   [/^pg_(?:try_)?advisory_/, ADVISORY_LOCKS],
   [/^pg_notify$/, CHANNELS],

@@ -151,7 +151,8 @@ export class Cluster {
     this.clients.delete(database);
   }
 
-  private connect(database: string): Promise<PostgresClient> {
+  /** The caller closes the connection. */
+  connect(database: string): Promise<PostgresClient> {
     return PostgresClient.connect({ port: this.port, user: ADMIN, password: this.adminPassword() }, database);
   }
 }

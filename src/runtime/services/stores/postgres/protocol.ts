@@ -3,10 +3,11 @@
  * contain an `Execute`. Client libraries decode only the server's messages, and keep neither their boundaries nor binary
  * values, so the proxy reads the few fields that it shows.
  */
+
 import { serialize } from 'pg-protocol';
 import type { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
 import { BINARY, printable } from '../../proxy/printable.ts';
-import type { Batch, DeferredCommit, Protocol, Result, ServerMessage } from '../../proxy/protocol.ts';
+import type { Batch, DeferredCommit, Protocol, Result, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier } from '../sql-statement.ts';
 import { LIST_PURE_FUNCTIONS, loadAnalyzer, loadCommandParser } from './analyze-sql.ts';
 import { BatchSplitter } from './batches.ts';
@@ -23,6 +24,7 @@ import {
   query,
   typeAt,
 } from './messages.ts';
+import { OLD_PRIMARY, PostgresStandby } from './standby.ts';
 
 const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
@@ -139,6 +141,10 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   /** After an error in a pipeline, the server answers nothing before the next `Sync`. */
   batchOf(request: PostgresRequest): Batch<PostgresRequest> | undefined {
     return this.pipeline.hasFailed ? undefined : this.splitter.batchOf(request, this.isInTransaction);
+  }
+
+  demote(): StandbyFilter {
+    return new PostgresStandby(OLD_PRIMARY, this.prepared);
   }
 
   private requestOf(bytes: Buffer, frames: readonly Frame[], lastType: string): PostgresRequest {

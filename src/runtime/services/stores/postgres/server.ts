@@ -1,4 +1,5 @@
 /** A private PostgreSQL server in a temporary folder. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { DatabaseError } from 'pg-protocol';
@@ -26,6 +27,7 @@ import { adaptDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { postgresLogin } from './login.ts';
 import { loadPostgresCodec } from './protocol.ts';
+import { PostgresReplica } from './replica.ts';
 import { Rewinder } from './rewind.ts';
 import {
   ADMIN,
@@ -50,6 +52,7 @@ class Postgres implements Database {
   readonly name = 'postgres';
   readonly port: number;
   readonly version: string;
+  readonly replica: PostgresReplica | undefined;
   private readonly context: StoreContext;
   private readonly cluster: Cluster;
   private migrated: Schema | undefined;
@@ -62,9 +65,16 @@ class Postgres implements Database {
     this.port = port;
     this.cluster = new Cluster(context, port);
     this.version = programVersion(this.cluster.server.program);
+    if (context.launcher.spec.hasReadReplica)
+      this.replica = new PostgresReplica(this.cluster, context.activity, (each) => this.addressVariables(each));
   }
 
+  /** For a migration or a check, the address of the replica leads to the primary. */
   variables(port: number): Variables {
+    return { ...this.addressVariables(port), ...this.replica?.variables(port) };
+  }
+
+  private addressVariables(port: number): Variables {
     const { password } = this.cluster.server;
     // A check command, which uses no proxy, must see all rows.
     const user = this.hasRowSecurity && port === this.port ? CHECKER : USER;

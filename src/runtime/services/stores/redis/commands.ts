@@ -15,8 +15,7 @@ export class CommandTable {
 
   /** The access of a command without keys, such as `SCAN` or `FLUSHDB`, is unknown. */
   accessOf(words: readonly string[]): Access & { readonly isRead: boolean } {
-    const [name = '', subcommand] = words.slice(0, 2).map((word) => word.toLowerCase());
-    const entry = this.entries.get(`${name}|${subcommand}`) ?? this.entries.get(name) ?? [];
+    const entry = this.entryOf(words);
     const flags = listOf(entry[2]).map(textOf);
     const [first = 0, last = 0, step = 1] = entry.slice(3, 6).map(Number);
     const keys = flags.includes('movablekeys')
@@ -24,6 +23,16 @@ export class CommandTable {
       : range(words, first, last < 0 ? words.length + last : last, step);
     const isRead = flags.includes('readonly');
     return keys.length === 0 ? { isRead } : { isRead, reads: keys, writes: isRead ? [] : keys };
+  }
+
+  /** Whether a replica rejects the command. */
+  isWrite(words: readonly string[]): boolean {
+    return listOf(this.entryOf(words)[2]).map(textOf).includes('write');
+  }
+
+  private entryOf(words: readonly string[]): List {
+    const [name = '', subcommand] = words.slice(0, 2).map((word) => word.toLowerCase());
+    return this.entries.get(`${name}|${subcommand}`) ?? this.entries.get(name) ?? [];
   }
 }
 

@@ -1,11 +1,13 @@
 /** Redis's wire protocol. A round trip is a pipeline: all commands that are queued once the client is idle. */
+
 import { createHash } from 'node:crypto';
 import { type RespValue, readResp, writeCommand } from '../../../../kernel/resp.ts';
 import type { Statement } from '../../../../kernel/testbed.ts';
 import { printable } from '../../proxy/printable.ts';
-import type { Protocol, Request, ServerMessage } from '../../proxy/protocol.ts';
+import type { Protocol, Request, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { joinAccess, NO_ACCESS } from '../../proxy/statements.ts';
 import { CommandTable, listOf, textOf } from './commands.ts';
+import { redisStandby } from './standby.ts';
 
 const SESSION_COMMAND = /^(?:HELLO|AUTH|CLIENT|INFO|SELECT|PING|ECHO|SCRIPT|COMMAND|CONFIG|QUIT|READONLY|UNWATCH)$/;
 /** Clients probe the server with the other session commands, and expect errors. */
@@ -102,6 +104,10 @@ class RedisProtocol implements Protocol<RedisRequest> {
   batchSize(queue: readonly RedisRequest[]): number {
     const blocking = queue.findIndex(({ waitsForever }) => waitsForever);
     return blocking < 0 ? queue.length : Math.max(1, blocking);
+  }
+
+  demote(): StandbyFilter {
+    return redisStandby(this.commands);
   }
 
   private requestOf(bytes: Buffer, name: string, args: readonly string[]): RedisRequest {
