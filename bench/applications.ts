@@ -90,7 +90,7 @@ async function* runArms(
 ): AsyncGenerator<Omit<Trial, 'application' | 'version'>> {
   for (const arm of arms) {
     if (arm === 'stress') {
-      if (set !== 'stores' && set !== 'upgrades')
+      if (set !== 'stores' && set !== 'upgrades' && set !== 'topology')
         yield { arm, ...(await runStress(file, seconds, recoverySeconds).catch(errorOutcome)) };
       continue;
     }

@@ -8,7 +8,7 @@ export interface Application {
   /** The name of its folder. */
   readonly name: string;
   /** `tuning` and `held-out` are reported bugs. A `jobs` case has one version, and only counts for its own target. A `stores` case has a reported bug and a store that the stress test lacks. */
-  readonly set: 'tuning' | 'held-out' | 'jobs' | 'stores' | 'upgrades';
+  readonly set: 'tuning' | 'held-out' | 'jobs' | 'stores' | 'upgrades' | 'topology';
   /** The release from which an `upgrades` case starts. */
   readonly oldRelease?: string;
   /** Defaults to `NAME/quorate.yaml`. */
@@ -130,6 +130,36 @@ export const APPLICATIONS: readonly Application[] = [
     set: 'stores',
     releases: { buggy: '1.6.10', fixed: '1.6.11' },
     installCommand: (release) => npmInstall(`better-auth@${release} mongodb@7.10.1`),
+  },
+  {
+    name: 'mikro-orm',
+    set: 'topology',
+    releases: { buggy: '5.8.10', fixed: '5.9.0' },
+    installCommand: (release) => npmInstall(`@mikro-orm/core@${release} @mikro-orm/postgresql@${release}`),
+  },
+  {
+    name: 'typeorm',
+    set: 'topology',
+    releases: { buggy: '0.2.24', fixed: '0.3.20' },
+    installCommand: (release) => npmInstall(`typeorm@${release} pg@8.16.3`),
+  },
+  {
+    name: 'mysql2',
+    set: 'topology',
+    releases: { buggy: '3.17.1', fixed: '3.17.2' },
+    installCommand: (release) => npmInstall(`mysql2@${release}`),
+  },
+  {
+    name: 'ioredis',
+    set: 'topology',
+    releases: { buggy: 'default', fixed: 'reconnectOnError' },
+    installCommand: (release) => `${npmInstall('ioredis@6.2.0')} && echo ${release} > variant`,
+  },
+  {
+    name: 'graphile-worker',
+    set: 'topology',
+    releases: { buggy: '0.13.0', fixed: '0.16.6' },
+    installCommand: (release) => npmInstall(`graphile-worker@${release}`),
   },
   {
     name: 'faststream',

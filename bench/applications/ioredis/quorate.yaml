@@ -1,0 +1,5 @@
+service: node server.mjs
+redis: true
+faults: [failover]
+actions:
+  - { post: /visits }

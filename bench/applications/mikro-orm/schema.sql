@@ -1,0 +1,1 @@
+create table users (id serial primary key, email text unique, name text);

@@ -1,0 +1,5 @@
+service: node server.mjs
+mysql: schema.sql
+faults: [failover]
+actions:
+  - { post: /notes }
