@@ -385,7 +385,7 @@ export interface TestbedTopology {
   /** A clause, present if a real replica could have answered differently since `beginLag`. */
   replicaLimitation(target: string): string | undefined;
   /** Sends SIGTERM to the actor's main process, and returns the name of its program. */
-  terminate(actor: string): Promise<string | undefined>;
+  terminate(actor: string): string | undefined;
   /** Makes the open connections to the store read-only until the next reset, and returns their number. */
   failOver(target: string): number;
 }

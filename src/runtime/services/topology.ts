@@ -1,15 +1,12 @@
 /** Implements `TestbedTopology` with one server per store. */
 import { basename } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import type { TestbedTopology } from '../../kernel/testbed.ts';
 import type { Activity } from './host/activity.ts';
-import { existsInProc, readProc, readProcLink } from './host/proc-files.ts';
+import { readProc, readProcLink } from './host/proc-files.ts';
 import type { Proxies } from './proxy/proxies.ts';
 import type { StoreSets } from './stores/store-sets.ts';
 
 const SHELL_PREFIX = '/bin/sh\0-c\0';
-const EXIT_POLL_MS = 5;
-const EXIT_POLLS_MAX = 40;
 
 export class Topology implements TestbedTopology {
   private readonly stores: StoreSets;
@@ -37,7 +34,7 @@ export class Topology implements TestbedTopology {
   }
 
   /** Skips the supervisor and the shell that quorate adds, because production has neither. */
-  async terminate(actor: string): Promise<string | undefined> {
+  terminate(actor: string): string | undefined {
     const pids = this.activity.monitor.processesOf(actor).filter(isRunning);
     const unwrap = (pid: number): number[] =>
       readProcLink(`${pid}/exe`) === this.supervisor || readProc(`${pid}/cmdline`).includes(SHELL_PREFIX)
@@ -47,10 +44,6 @@ export class Topology implements TestbedTopology {
     const main = roots.flatMap(unwrap);
     const [program] = main.map((pid) => basename(readProc(`${pid}/cmdline`).split('\0')[0] ?? ''));
     for (const pid of main) this.activity.signal(pid, 'SIGTERM');
-    await this.activity.idle();
-    // A wrapper such as npm can look idle shortly before the signal ends it.
-    for (let polls = 0; polls < EXIT_POLLS_MAX && roots.some(existsInProc); polls++) await setTimeout(EXIT_POLL_MS);
-    this.activity.notify(actor);
     return program;
   }
 

@@ -96,7 +96,7 @@ export class TopologyFaults {
   /** Some runtimes catch the signal only to raise it again, so the exit shows whether the program handles it. */
   private async stop(topology: TestbedTopology, actor: string, graceMs: number): Promise<boolean> {
     const { testbed, plan, events, nowMs } = this.scheduler;
-    const program = plan.processes.has(actor) ? await topology.terminate(actor) : undefined;
+    const program = plan.processes.has(actor) ? topology.terminate(actor) : undefined;
     if (program === undefined) return false;
     await testbed.settle();
     const isHandled = !FATAL_SIGTERM.test(this.restarts.exitReasonOf(actor) ?? '');

@@ -68,6 +68,10 @@ export class ThreadMonitor {
     for (const thread of threads) {
       const state = stateOf(thread);
       if (state === '') this.forget(thread);
+      if (state === '' && thread.id === thread.pid) {
+        this.awaitReaper(thread.owner);
+        return undefined;
+      }
       if (isBusy(state) || (state === 'Z' && this.roots.has(thread.id))) {
         this.recentlyBusy = [...new Set([thread, ...this.recentlyBusy])].slice(0, RECENT_THREADS);
         return undefined;
@@ -94,6 +98,15 @@ export class ThreadMonitor {
     for (const thread of this.threads.values()) this.forget(thread);
     this.owners.clear();
     this.lastPid.close();
+  }
+
+  /**
+   * The kernel reports a parent as sleeping while it reaps a child in wait(2). A read of `syscall` returns only when such a
+   * thread has left its CPU or is reported as running.
+   */
+  private awaitReaper(owner: string): void {
+    for (const thread of this.threads.values())
+      if (thread.owner === owner) readProc(`${thread.pid}/task/${thread.id}/syscall`);
   }
 
   private readRunTime(thread: Thread): void {
@@ -170,5 +183,5 @@ function stateOf(thread: Thread): string {
 }
 
 function isBusy(state: string): boolean {
-  return state === 'R' || state === 'D';
+  return state === 'R' || state === 'D' || state === 'X';
 }
