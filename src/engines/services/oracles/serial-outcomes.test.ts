@@ -55,11 +55,11 @@ function outcome(data: Data, replies: readonly Reply[], startMs: number): Outcom
   };
 }
 
-async function judge(serial: Model, raced: Model, replies = { serial: [OK, OK], raced: [OK, OK] }) {
+async function judge(serial: Model, raced: Model, replies = { serial: [OK, OK], raced: [OK, OK] }, startMs = START_MS) {
   const oracle = new SerialOutcomes(PLAN);
   let count = 0;
   const run = async (schedule: ServiceSchedule) => {
-    const [now, n] = [START_MS + (schedule.shiftMs ?? 0), schedule.order.length];
+    const [now, n] = [startMs + (schedule.shiftMs ?? 0), schedule.order.length];
     oracle.add(
       { schedule, setup: SETUP, outcome: outcome(serial({ run: ++count, now, n }), replies.serial.slice(0, n), now) },
       false,
@@ -67,7 +67,7 @@ async function judge(serial: Model, raced: Model, replies = { serial: [OK, OK], 
   };
   const order = { order: ['A', 'B'], deviations: [] };
   await run(order);
-  const own = outcome(raced({ run: 99, now: START_MS + 1_007, n: 2 }), replies.raced, START_MS);
+  const own = outcome(raced({ run: 99, now: startMs + 1_007, n: 2 }), replies.raced, startMs);
   return (await oracle.judge({ schedule: order, setup: SETUP, outcome: own }, { run }))!;
 }
 
@@ -95,6 +95,16 @@ test('a comparison names the field that differs, and those that it left out', as
     inexact: { random: ['t.data.pid'], time: ['t.sent'] },
     mismatch: { differences: [{ source: 't', fields: [{ name: 'data.n', got: '1', serial: '2' }] }] },
   });
+});
+
+test.each([
+  { serial: 0, raced: 3, kind: undefined },
+  { serial: 0, raced: DAY_MS, kind: 'state' },
+  { serial: 1, raced: 3, kind: 'state' },
+])('only the start of a run is a time that ignores the shift: %o', async ({ serial, raced, kind }) => {
+  const startMs = START_MS + 574;
+  const takenAt = (ms: number) => () => ({ jobs: [{ takenAt: startMs + ms }] });
+  expect((await judge(takenAt(serial), takenAt(raced), undefined, startMs)).mismatch?.kind).toBe(kind);
 });
 
 test('a minute that only a spaced order reaches is a time', async () => {

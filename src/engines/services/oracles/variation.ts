@@ -46,6 +46,7 @@ export class Variation {
     const aligned = repetitions.map((repetition) => ({ repetition, pairs: align(repetition) }));
     while (aligned.some(({ pairs }) => pairs.some((sides) => this.learnShape(sides))));
     for (const { repetition, pairs } of aligned) this.learnValues(pairs, repetition);
+    for (const { outcomes } of repetitions) for (const outcome of outcomes) this.learnStartTimes(outcome);
   }
 
   valuesOf(items: readonly Item[]): Value[] {
@@ -104,6 +105,15 @@ export class Variation {
       }
     }
     for (const slot of seen) if (hasSameSetup && !differing.has(slot)) this.repeatable.add(slot);
+  }
+
+  /** A worker sends its first poll before the clock is shifted, so a time in that poll never moves. It is the run's start. */
+  private learnStartTimes({ added, startMs }: Outcome): void {
+    // A request may have a whole second by chance.
+    if (startMs % 1_000 === 0) return;
+    for (const { field, slot, text } of this.valuesOf(added))
+      if (!this.slots.has(slot) && Math.floor(asTimeMs(text) ?? 0) === startMs)
+        this.slots.set(slot, { field, texts: new Set([text]), movements: new Set([true]), isPerRun: false });
   }
 }
 
