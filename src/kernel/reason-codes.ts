@@ -176,6 +176,10 @@ export const REASON_CODES = {
     cause: 'The old version loaded a file of the new one, or isolation was off.',
     fix: 'Use relative paths. With an editable install or workspace links, set `upgrade.install`.',
   },
+  'upgrade/unshared_file': {
+    cause: 'One version looked for a file, such as an upload, that the other had created in its own folder.',
+    fix: 'Give both one absolute folder with `env`, and list it under `writable_paths`.',
+  },
   'upgrade/identical': {
     cause: 'The versions are identical in every loaded file.',
     fix: 'Name an earlier revision, or rebuild the new version.',

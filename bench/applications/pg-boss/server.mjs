@@ -15,10 +15,12 @@ const routes = {
   '/fetch': async () => (await boss.fetch('mail')).map(({ data }) => data),
 };
 
-createServer(async (request, response) => {
+async function handle(request, response) {
   try {
     response.end(JSON.stringify({ result: await routes[request.url]() }));
   } catch (error) {
     response.writeHead(500).end(error.message);
   }
-}).listen(process.env.PORT);
+}
+
+createServer((request, response) => void handle(request, response)).listen(process.env.PORT);

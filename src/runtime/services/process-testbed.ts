@@ -211,6 +211,7 @@ export class ProcessTestbed implements Testbed {
       this.stubs.send(request.stub, actor, request, onResponse);
       return;
     }
+    this.isolation.unshared?.onRequest();
     const { host, port } = this.endpoints.of(actor);
     void sendRequest({ host, port }, request, (socket) => this.activity.watch(socket, actor)).then(
       onResponse,

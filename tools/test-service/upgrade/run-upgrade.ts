@@ -104,7 +104,7 @@ class UpgradeSession {
       for (const testbeds of opened) testbeds.close();
     });
     try {
-      const depth = request.depth ?? file.depth ?? 'full';
+      const depth = request.depth ?? file.depth ?? (request.scan ? 'quick' : 'full');
       await this.check(planUpgrade(request.scan ? await this.withRecording(plan) : plan, old, { ...settings, depth }));
     } catch (error) {
       if (error instanceof Inconclusive) result.obstacle ??= { code: error.code, message: error.message };

@@ -61,6 +61,16 @@ test('a scan finds a format that breaks one direction without any error', async 
   });
 });
 
+test('install builds the exported revision, and not the work tree', async () => {
+  const root = repositoryWith(EXPANDED, {
+    env: { VERSION: './built.json' },
+    upgrade: { install: 'cp version.json built.json' },
+  });
+  writeFileSync(join(root, 'built.json'), JSON.stringify(RENAMED));
+  const report = await callerIn(root, false, 'test_service').resultOf({ upgrade_from: 'HEAD' });
+  expect(report).toMatchObject({ findings: [{ kind: 'new-to-old' }] });
+});
+
 test('the example breaks the old code', async () => {
   const report = await callerIn(fileURLToPath(new URL('../../../examples/upgrade', import.meta.url))).resultOf({
     file: 'quorate.yaml',

@@ -9,9 +9,11 @@ function redis(...words) {
   return new Promise((resolve) => socket.once('data', (data) => resolve(String(data).split('\r\n')[1])));
 }
 
-const server = require('node:http').createServer(async (request, response) => {
+async function handle(request, response) {
   if (request.method === 'POST') await redis('SET', 'note', JSON.stringify(Object.fromEntries(writes.map((name) => [name, 'hello']))));
   const note = JSON.parse((await redis('GET', 'note')) || '{}');
   response.writeHead(status).end(JSON.stringify({ text: reads.map((name) => note[name]).find(Boolean), trace: Math.random() }));
-});
-redis(...(url.password ? ['AUTH', url.password] : ['PING'])).then(() => server.listen(process.env.PORT));
+}
+
+const server = require('node:http').createServer((request, response) => void handle(request, response));
+void redis(...(url.password ? ['AUTH', url.password] : ['PING'])).then(() => server.listen(process.env.PORT));

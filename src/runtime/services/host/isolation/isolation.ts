@@ -13,6 +13,7 @@ import { Obstacles } from './obstacles.ts';
 import { Redirects } from './redirects.ts';
 import type { IsolationSetup } from './setup.ts';
 import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
+import { UnsharedFiles } from './unshared-files.ts';
 import { ENV_FILE, envFilesIn, readVariables } from './variables.ts';
 import { VersionGuard } from './version-guard.ts';
 
@@ -41,6 +42,7 @@ export class Isolation {
   readonly versions: VersionGuard | undefined;
   /** The TCP ports that each owner has tried to bind, after any move. */
   readonly boundPorts = new Map<string, Set<number>>();
+  readonly unshared: UnsharedFiles | undefined;
   private readonly network: NetworkPolicy;
   private readonly setup: IsolationSetup;
   private readonly spec: TestbedSpec;
@@ -53,6 +55,7 @@ export class Isolation {
     this.network = new NetworkPolicy(setup, activity, isTestbedPort, this.redirects);
     this.obstacles = new Obstacles(setup.spec.scopesObstacles === true, activity, this.network.escapes);
     this.versions = setup.spec.upgrade && new VersionGuard(setup.spec.upgrade.old);
+    this.unshared = setup.spec.upgrade && new UnsharedFiles(setup.spec.upgrade.old, this.files.view);
     this.observed = setup.observed;
     this.setup = setup;
     this.spec = setup.spec;
@@ -87,6 +90,7 @@ export class Isolation {
       onChannel: (channel) =>
         serveSupervisor(this.activity.watch(channel, owner), async (call) => {
           for (const onFile of observers) reportFiles(call, onFile);
+          if (this.unshared) reportFiles(call, this.unshared.onFile);
           return this.decide(call, launch);
         }),
     };
@@ -110,6 +114,7 @@ export class Isolation {
     return [
       ...this.uninspectable,
       ...(this.versions?.escapes ?? []),
+      ...(this.unshared?.escapes() ?? []),
       ...this.network.escapes.values(),
       ...this.obstacles.unsupported.values(),
       ...this.files.escapes(),

@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { callerIn, projectWith } from '../testdata/project.ts';
+
+const CREATE = 'create table if not exists notes (a text)';
+const OLD = { migrate: [CREATE], POST: "insert into notes (a) values ('hello')", GET: 'select a from notes' };
+
+function upgrade(old: object, current: object, document: object = {}) {
+  const project = (version: object) =>
+    projectWith(
+      { postgres: 'node service.cjs migrate', actions: [[{ post: '/' }, { get: '/' }]], ...document },
+      {
+        'service.cjs': readFileSync(new URL('testdata/statements.cjs', import.meta.url), 'utf8'),
+        'version.json': JSON.stringify({ ...OLD, ...version }),
+      },
+    );
+  return callerIn(project(current), false, 'test_service').resultOf({ upgrade_from: project(old), depth: 'quick' });
+}
+
+const BACKFILL = 'update notes set b = a';
+const DEFAULT = "alter table notes alter b set default 'hello'";
+
+test.each([
+  { order: 'before', steps: [BACKFILL, DEFAULT], report: { findings: [{ kind: 'live-migration' }] } },
+  { order: 'after', steps: [DEFAULT, BACKFILL], report: { verdict: 'holds' } },
+])('a write races with a backfill that runs $order new rows get their value', async ({ steps, report }) => {
+  const migrate = [CREATE, 'alter table notes add if not exists b text', ...steps];
+  expect(await upgrade({}, { migrate, GET: 'select b as a from notes' })).toMatchObject(report);
+});
+
+test('a column can be dropped only after the code that writes it', async () => {
+  const old = {
+    migrate: ['create table if not exists notes (a text, b int)'],
+    POST: "insert into notes values ('hello', 1)",
+  };
+  expect(await upgrade(old, { migrate: [CREATE, 'alter table notes drop if exists b'] })).toMatchObject({
+    findings: [{ kind: 'old-code-new-schema' }],
+    upgrade: { safe_order: ['service', 'migrate'], rollback: 'violated' },
+  });
+});
+
+test('a new format of jobs needs the new workers first', async () => {
+  const work = "update notes set a = 'done' where a = 'hello'";
+  const current = { POST: "insert into notes values ('hi')", work: `${work} or a = 'hi'` };
+  const report = await upgrade({ work }, current, { workers: { jobs: 'node service.cjs work' } });
+  expect(report).toMatchObject({
+    findings: [{ kind: 'new-jobs' }],
+    upgrade: { safe_order: ['migrate', 'workers', 'service'] },
+  });
+});
+
+test('an upload gives a verdict only in a folder that both versions share', async () => {
+  const versions = [{ hasUploads: true }, { hasUploads: true, GET: 'table notes' }] as const;
+  expect(await upgrade(...versions)).toMatchObject({ verdict: 'unknown', reason_codes: ['upgrade/unshared_file'] });
+  const folder = projectWith({});
+  expect(await upgrade(...versions, { env: { UPLOADS: folder }, writable_paths: [folder] })).toMatchObject({
+    verdict: 'holds',
+  });
+});
