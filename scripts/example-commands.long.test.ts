@@ -27,6 +27,7 @@ const NOT_RUN = {
     /--queue|--store|example stores |doctor --server|kubectl|completion (?:zsh|fish)|redis-cli|setup .*--write/,
   'needs packages, and runs in the docs test': /example (?:hashicorp-raft|payments|checkout|saga) /,
   "needs the user's service and recording": /^quorate (?:scan |sweep test_service scan=|test quorate-findings )/,
+  "needs the user's repository": /--upgrade-from origin/,
   'does not end': /serve .*--http/,
 };
 /** These commands run only with `FULL_TESTS=1`, and are otherwise parsed. */
