@@ -6,6 +6,7 @@ import { VERDICT_STATUSES } from '../../src/kernel/verdict.ts';
 const status = z.enum(VERDICT_STATUSES);
 
 export const upgradeResultSchema = z.object({
+  depth: z.enum(['quick', 'full']).describe('Whether the migration raced only at the statements on common tables.'),
   directions: z
     .array(
       z.object({

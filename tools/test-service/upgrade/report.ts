@@ -66,6 +66,7 @@ function detailsOf(result: ObservedResult, record: UpgradeRecord): TestReport['u
     ...record.rollback.results.filter(({ direction }) => !own.includes(direction)),
   ];
   return {
+    depth: plan.depth,
     directions: results.map(({ direction, rollouts, problem }) => ({
       direction,
       verdict: problem?.status ?? 'holds',

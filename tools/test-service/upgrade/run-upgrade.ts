@@ -51,6 +51,7 @@ const ARGUMENTS = [
 ];
 /** The recording replaces this action. */
 const RECORDED = { actions: [{ get: '/' }], never: {}, finally: {} };
+const ROLLOUTS_PER_NOTICE = 5;
 const STOPS = {
   deadline: 'The call reached its time limit before the last rollout: use the command line.',
   interrupt: 'The test was interrupted.',
@@ -136,7 +137,9 @@ class UpgradeSession {
       const old = await runReference(plan, 'old', runner).catch(blameOldVersion);
       result.record = new UpgradeRecord(plan, { old, new: fresh });
       const check = new UpgradeCheck(result.record, runner, (direction, finished) => {
-        context.progress(Math.min(2 + finished, 999), 1_000, `rollout ${finished + 1}: ${direction}`);
+        const status = `rollout ${finished + 1}, ${direction}`;
+        context.progress(Math.min(2 + finished, 999), 1_000, status);
+        if (finished % ROLLOUTS_PER_NOTICE === 0) context.notice?.(`Progress: ${status}.`);
         return finished < schedules && context.programs.nowMs() < endMs;
       });
       await check.run();

@@ -10,7 +10,9 @@ export function testOverview(brief: ToolResult, result: ToolResult): ToolResult 
   const findings = result.findings as TestReport['findings'];
   // A service runs on a virtual clock, so its mode and latencies say nothing.
   const isService = 'round_trips' in Object(result.exercised);
-  const isQuick = (result.search as TestReport['search'])?.depth === 'quick' && basis === 'exhaustive';
+  const isQuick =
+    ((result.search ?? result.upgrade) as TestReport['search' | 'upgrade'])?.depth === 'quick' &&
+    basis === 'exhaustive';
   const isMeasured = result.mode === 'real' && result.verdict === 'holds';
   const present = Object.entries(rest).filter(([, value]) => !Array.isArray(value) || value.length > 0);
   return {
