@@ -119,7 +119,7 @@ function requestRequirement(record: UpgradeRecord, index: number): CodedRequirem
     if (version === 'new' && isServerError(first))
       return { code: 'upgrade/fails_alone', isMet: false, missing, remedy: 'test that version without the upgrade' };
   }
-  // Of two copies of an action, the second may rightly be refused.
+  // The service may rightly refuse the second copy of an action.
   const textOf = (each: number): string => JSON.stringify(plan.traffic[each]?.request);
   if (firstRound(record).some((each) => textOf(each) === textOf(index) && servingVersions(record, each).length > 0))
     return undefined;
