@@ -58,7 +58,10 @@ export interface Cause {
   readonly subject: string;
   /** Two violations are one finding if they share a key. */
   readonly keys: readonly string[];
-  /** Names the stale read by its line, or by its statement alone if the run has no lines. */
+  /**
+   * Names the stale read and its consequence. The read has its line, if the run has lines. The consequence separates the
+   * bugs of routes that only share a helper for loading a row.
+   */
   readonly read: string | undefined;
   /** Lower is more severe. */
   readonly rank: number;
@@ -119,7 +122,10 @@ export function causeOf(
       failed?.writes?.[0] ?? subjects[0] ?? run.calls.find(() => violation.check)?.stub ?? resource ?? names.join(),
     ),
     keys: [...keys, symptom].map((key) => JSON.stringify(key)),
-    read: isCause && failures.length === 0 ? JSON.stringify([resource, labelOf(read), read.source]) : undefined,
+    read:
+      isCause && failures.length === 0
+        ? JSON.stringify([resource, labelOf(read), read.source, symptom.details])
+        : undefined,
     rank: FINDING_KINDS.indexOf(kind) + (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
   };
 }
