@@ -4,7 +4,7 @@ import type { SearchOptions } from '../../../src/engines/services/search/search.
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 
 export interface Selection extends Pick<SearchOptions, 'shard'> {
-  /** A part of an operation's name. */
+  /** A part of an operation's name, or the whole name of a case. */
   readonly only: string | undefined;
 }
 
@@ -13,7 +13,9 @@ export function selectCases(
   { only, shard = { index: 1, count: 1 } }: Selection,
 ): ScanCase[] {
   const namesOf = ({ operations }: ScanCase): string[] => Object.values(operations).flat();
-  const matching = cases.filter((each) => namesOf(each).some((name) => name.includes(only ?? '')));
+  const matching = cases.filter(
+    (each) => each.name === only || namesOf(each).some((name) => name.includes(only ?? '')),
+  );
   const names = [...new Set(cases.flatMap(namesOf))];
   if (matching.length === 0 && cases.length > 0)
     fail('input/invalid', {

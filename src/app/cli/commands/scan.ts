@@ -52,7 +52,7 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--schedules <n>', 'stop after this many schedules in total')
     .option('--faults <list>', 'the faults to inject, or none')
     .option('--strict', 'also fail for the notes, which are probably harmless')
-    .option('--only <route>', 'scan only the routes that contain this text')
+    .option('--only <route>', 'scan only the routes that contain this text, or the case with this name')
     .option('--upgrade-from <version>', 'test a rolling upgrade from this git revision or folder')
     .option('--threads <n>', 'the number of copies of the service; default one per core')
     .option('--shard <i/n>', 'scan one share of the cases, e.g. 2/4')
