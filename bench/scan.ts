@@ -67,25 +67,31 @@ export const scan: Topic = {
 
 /**
  * A counterpart has the same kind and subject, and shares a case. An id of version 0.3 can be computed only from a run, so
- * one more scan accepts the remaining ids and reports those that occur.
+ * further scans accept the remaining ids, repeat their cases and report the ids that occur.
  */
 async function findLost(ours: Measurement, baseline: Measurement, setup: ScanSetup): Promise<string[]> {
   const stem = (id: string): string => id.replace(/(-[\da-f]{6,7})+$/, '');
-  const accepted = baseline.report.scan.findings
-    .filter(
-      (old) =>
-        !ours.report.scan.findings.some(
-          ({ id, requests }) => stem(id) === stem(old.id) && requests.some((name) => old.requests.includes(name)),
-        ),
-    )
-    .map(({ id }) => id);
-  if (accepted.length === 0) return [];
-  setup.note(`scanning again to match ${accepted.join(', ')}`);
+  const unmatched = baseline.report.scan.findings.filter(
+    (old) =>
+      !ours.report.scan.findings.some(
+        ({ id, requests }) => stem(id) === stem(old.id) && requests.some((name) => old.requests.includes(name)),
+      ),
+  );
+  const lost = new Set(unmatched.map(({ id }) => id));
+  if (lost.size === 0) return [];
   const file = 'scan-accepted.yaml';
   const test = parse(await readFile(join(setup.folder, setup.file), 'utf8'));
-  await writeFile(join(setup.folder, file), stringify({ ...test, scan: { accepted } }));
-  const { report } = await freshScan('accepted', { ...setup, file });
-  return accepted.filter((id) => !report.scan.accepted.includes(id));
+  await writeFile(join(setup.folder, file), stringify({ ...test, scan: { accepted: [...lost] } }));
+  for (const { id, requests } of unmatched)
+    for (const name of requests) {
+      if (!lost.has(id)) break;
+      // This build may not plan the case.
+      const repeated = await freshScan(id, { ...setup, file }, '--only', name).catch((error) =>
+        setup.note(String(error)),
+      );
+      for (const each of repeated?.report.scan.accepted ?? []) lost.delete(each);
+    }
+  return [...lost];
 }
 
 function describeLost({ lost }: Result): string {
