@@ -276,8 +276,8 @@ export class Execution {
     const { restBudget = 'brief' } = options;
     const budget = isWaiting ? 'brief' : isPastSuspect && this.completion.isPassing ? restBudget : 'full';
     // Tracing would double the cost of the thousands of polls that follow.
-    if (budget === 'sparse' || (isPastSuspect && this.completion.failingCheck !== undefined))
-      testbed.traceSources(false);
+    const isUnreported = budget === 'sparse' || (budget === 'brief' && options.isProbe);
+    if (isUnreported || (isPastSuspect && this.completion.failingCheck !== undefined)) testbed.traceSources(false);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
     const stepMs = clock.limit(ms, deadlines, now, BUDGETS[budget]);

@@ -63,6 +63,7 @@ export class Scan<Details> {
   private readonly tasks: Task[];
   /** The results of experiments that hold for every case. */
   private readonly shared = { repeatable: new Set<string>(), recovery: new Recovery() };
+  private readonly running = new Set<Task>();
   private hasFailed = false;
 
   constructor(options: ScanOptions<Details>) {
@@ -82,14 +83,23 @@ export class Scan<Details> {
 
   /** Several testbeds may work at once. Each returns when it finds no task or the budget ends. */
   async work(explorer: Explorer): Promise<void> {
-    const numberOf = ({ index }: Task): number => itemAt(this.options.cases, index).first.number;
+    const { tasks, running, options } = this;
+    const caseOf = ({ index }: Task): ScanCase => itemAt(options.cases, index);
+    // Two kills of one operation have the same findings, and each would spend thousands of polls on confirming them.
+    const mayStart = (task: Task): boolean =>
+      ![...running].map(caseOf).some(({ kind, name }) => kind === 'crash' && name === caseOf(task).name);
     while (this.hasBudget()) {
-      const task = this.tasks.sort((a, b) => a.pass - b.pass || numberOf(a) - numberOf(b)).shift();
+      const task = tasks
+        .sort((a, b) => a.pass - b.pass || caseOf(a).first.number - caseOf(b).first.number)
+        .find(mayStart);
       if (task === undefined) return;
+      tasks.splice(tasks.indexOf(task), 1);
+      running.add(task);
       await this.visit(explorer, task).catch((error: unknown) => {
         this.hasFailed = true;
         throw error;
       });
+      running.delete(task);
     }
   }
 

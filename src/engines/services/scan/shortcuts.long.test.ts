@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Routine } from '../testdata/memory-testbed.ts';
-import { increment, steps } from '../testdata/programs.ts';
+import { every, increment, steps } from '../testdata/programs.ts';
 import { prepareScan } from '../testdata/scan-in-memory.ts';
 
 const USERS = ['ann', 'ann', 'bob', 'bob'];
@@ -62,4 +62,53 @@ test('without a recovery, an idle worker polls fewer than 2,500 times', async ()
   const { kinds, polls } = await scanTransfers(Infinity, 1_000);
   expect(kinds).toEqual(['partial-write']);
   expect(polls).toBeLessThan(2_500);
+});
+
+/** Two routes lose an update. The worker corrects the count of the second at its poll number `period`. */
+async function scanCounters(period: number) {
+  const pollsByProcess: number[] = [];
+  function* vote(): Routine {
+    yield ['push', 'ballots'];
+    yield ['set', 'votes', 1 + (yield ['get', 'votes'])];
+  }
+  function* worker(): Routine {
+    const process = pollsByProcess.length;
+    for (let count = 1; ; count++) {
+      pollsByProcess[process] = count;
+      yield ['get', 'other'];
+      const ballots = count % period === 0 && (yield ['get', 'ballots']);
+      if (ballots && ballots !== (yield ['get', 'votes'])) yield ['set', 'votes', ballots];
+      yield ['sleep', 100];
+    }
+  }
+  const { symptoms } = await (await prepareScan([increment, vote], { workers: { worker } }))();
+  return { routes: symptoms.flatMap(({ operations }) => operations), pollsByProcess };
+}
+
+test('only the first confirmation follows the polls of a whole minute', async () => {
+  const { routes, pollsByProcess } = await scanCounters(Infinity);
+  expect(routes).toEqual(['POST /p0', 'POST /p1']);
+  expect(pollsByProcess.filter((polls) => polls >= 500)).toHaveLength(1);
+});
+
+test('a later confirmation still waits for a rare poll that reads its writes', async () => {
+  expect((await scanCounters(500)).routes).toEqual(['POST /p0']);
+});
+
+test('two testbeds confirm the kill of one operation once', async () => {
+  function* transfer(): Routine {
+    if (yield ['push', 'debit']) yield ['get', 'fee'];
+    yield ['push', 'credit'];
+  }
+  const pollsWith = async (threads: number) => {
+    let polls = 0;
+    const worker = every(1_000, function* () {
+      yield ['get', 'other'];
+      polls += 1;
+    });
+    const scan = await prepareScan([transfer, transfer], { workers: { worker }, hasKills: true });
+    expect((await scan(threads)).symptoms).toMatchObject([{ kind: 'partial-write' }]);
+    return polls;
+  };
+  expect(await pollsWith(2)).toBeLessThan(500 + (await pollsWith(1)));
 });

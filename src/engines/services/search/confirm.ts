@@ -85,11 +85,10 @@ async function removeShortcuts(runner: Runner, explorer: Explorer, suspect: Expl
   const exact = { ...schedule, deviations, isExact: true } as const;
   const hasJumped = events.some(({ kind }) => kind === 'clock');
   const lastWorkMs = exchangesOf(events).findLast(({ isSignificant }) => isSignificant)?.atMs ?? 0;
-  const recovery = violation?.kind === 'partial' ? (runner.context.recovery ?? new Recovery()) : undefined;
+  const recovery = violation?.kind === 'check' ? undefined : (runner.context.recovery ?? new Recovery());
   const options = {
     suspect,
     suspectUntilMs: lastWorkMs,
-    // No check fails while a killed request awaits its recovery.
     ...recovery?.optionsFor(suspect),
     ...(deviations.length === 0 && { horizonMs: QUIET_MS_MAX }),
   };
@@ -97,7 +96,7 @@ async function removeShortcuts(runner: Runner, explorer: Explorer, suspect: Expl
     const attempt = (fresh: Explorer): Promise<ServiceRun> =>
       runner.attempt(fresh, exact, { ...options, needsFresh: true, isConfirming: true });
     const run = (await runner.context.spare?.use(attempt)) ?? (await attempt(explorer));
-    recovery?.learn(run);
+    recovery?.learn(run, suspect);
     return run.violation === undefined ? run : withPlainestClock(run, suspect);
   };
 

@@ -1,32 +1,43 @@
 /**
- * Decides how long a confirmation looks for a job that completes a killed request. Such a job may run once in a thousand
- * polls, so the first confirmation follows that many. It also shows what the processes access in a quiet day.
+ * Decides how many polls a confirmation follows, in search of a job that repairs the violation. The first confirmation
+ * follows all polls of a minute, and the first of a killed request a thousand. They show what idle processes access, so
+ * later confirmations skip the polls that cannot read their writes.
  */
 
 import type { RunOptions } from '../execution/execution.ts';
-import { QUIET_MS_MAX } from '../execution/progress.ts';
+import { MINUTE_MS, QUIET_MS_MAX } from '../execution/progress.ts';
 import type { Exchange, ServiceRun } from '../schedule.ts';
 import { effectsOf, exchangesOf, labelOf } from '../schedule.ts';
 import { affects } from './conflicts.ts';
 
 export class Recovery {
-  /** One statement of each kind. */
-  private quietDay: readonly Exchange[] | undefined;
+  /** One statement of each kind that followed the requests, after a kill and after other violations. */
+  private readonly idleStatements = new Map<boolean, readonly Exchange[]>();
 
-  optionsFor(suspect: ServiceRun): Pick<RunOptions, 'suspectUntilMs' | 'restBudget'> {
+  optionsFor(suspect: ServiceRun): Pick<RunOptions, 'suspectUntilMs' | 'restBudget' | 'isProbe'> {
     const { afterwards, isAccessedBy } = split(suspect);
-    if (isAccessedBy([...afterwards, ...(this.quietDay ?? [])])) return { suspectUntilMs: Infinity };
-    return { restBudget: this.quietDay === undefined ? 'sparse' : 'brief' };
+    const isKill = isPartialWrite(suspect);
+    const idle = this.idleStatements.get(isKill);
+    // No check fails while a killed request awaits its recovery.
+    if (isAccessedBy([...afterwards, ...(idle ?? [])])) return isKill ? { suspectUntilMs: Infinity } : {};
+    if (idle === undefined) return isKill ? { restBudget: 'sparse' } : {};
+    return { isProbe: effectsOf(afterwards).every(({ isSignificant }) => !isSignificant) };
   }
 
   /** The run had the options for its suspect. */
-  learn(run: ServiceRun): void {
+  learn(run: ServiceRun, suspect: ServiceRun): void {
     const { afterwards, isAccessedBy } = split(run);
+    const isKill = isPartialWrite(suspect);
     const last = run.events.at(-1);
     const endMs = (last?.atMs ?? 0) + (last?.kind === 'clock' ? last.ms : 0);
-    if (endMs >= QUIET_MS_MAX && !isAccessedBy(afterwards))
-      this.quietDay ??= [...new Map(afterwards.map((each) => [labelOf(each), each])).values()];
+    if (endMs < (isKill ? QUIET_MS_MAX : MINUTE_MS) || isAccessedBy(afterwards)) return;
+    const all = [...(this.idleStatements.get(isKill) ?? []), ...afterwards];
+    this.idleStatements.set(isKill, [...new Map(all.map((each) => [labelOf(each), each])).values()]);
   }
+}
+
+function isPartialWrite({ violation }: ServiceRun): boolean {
+  return violation?.kind === 'partial';
 }
 
 /** Returns the round trips after the last response, and a test of whether statements access the writes before it. */

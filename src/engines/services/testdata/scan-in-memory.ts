@@ -21,7 +21,8 @@ export async function prepareScan(handlers: Program[], { suspends = true, hasKil
   const deployed = deployInMemory({ ...service, actions: [handlers, handlers] });
   // The keys of this store are not tables.
   Object.assign(deployed.plan.testbed.stores.db!, { isSql: false });
-  const explorer = await Explorer.open(deployed.plan, await deployed.open(), async () => {});
+  const open = async () => Explorer.open(deployed.plan, await deployed.open(), async () => {});
+  const explorer = await open();
   const housekeeping = await explorer.learnHousekeeping();
   const player = new Player(await explorer.prepare(housekeeping, { needsFresh: false }), housekeeping);
   const { steps } = await player.replay(
@@ -46,8 +47,9 @@ export async function prepareScan(handlers: Program[], { suspends = true, hasKil
     describe: () => true,
     onEvent: (event) => void events.push(event),
   });
-  const run = async () => {
-    await scan.work(explorer);
+  const run = async (threads = 1) => {
+    const others = await Promise.all(Array.from({ length: threads - 1 }, open));
+    await Promise.all([explorer, ...others].map((each) => scan.work(each)));
     const { findings, undecided } = scan.progress;
     return { symptoms: findings.flatMap(({ symptoms }) => symptoms), undecided };
   };
