@@ -41,6 +41,8 @@ export class Inapplicable extends Error {}
 export interface CaseContext extends Pick<SearchOptions, 'faults' | 'idleWork' | 'repeatable' | 'recovery'> {
   readonly housekeeping: Housekeeping;
   readonly retry: ServicePlan['retry'];
+  /** The requests that write nothing on a process that has handled them before. The cases share this set. */
+  readonly remembered: Set<Step>;
   readonly hasBudget: () => boolean;
   readonly isCovered: (schedule: ServiceSchedule) => boolean;
   readonly isKnown: (run: ServiceRun, plan: ServicePlan) => boolean;
@@ -69,6 +71,7 @@ export class CaseSearch {
   /** Runs up to `quota` schedules after the serial orders, and returns whether none is left. */
   async visit(explorer: Explorer, quota: number): Promise<boolean> {
     this.quota = quota;
+    this.requireRepeatable();
     if (this.search === undefined) this.search = await this.begin(explorer);
     else {
       explorer.switchPlan(this.search.plan);
@@ -193,7 +196,12 @@ export class CaseSearch {
       hasBudget: () => this.search === undefined || (this.quota > 0 && context.hasBudget()),
       isWanted: (schedule) => schedule.deviations.some(isFault) === faults.length > 0 && !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
-      onMemory: (cold, warm) => this.onMemory(firstUseWrites(cold, warm)),
+      onMemory: (cold, warm) => {
+        for (const [actor, step] of Object.entries({ A: subject.first, B: subject.second }))
+          if (step && this.hasLostWrites(actor, cold.events, warm.events)) context.remembered.add(step);
+        this.requireRepeatable();
+        this.onMemory(firstUseWrites(cold, warm));
+      },
       onEvent: (event) => {
         if (event.type === 'schedule' && event.candidate) this.quota -= 1;
         context.onEvent(event, search);
@@ -215,12 +223,14 @@ export class CaseSearch {
     const written = writtenBy(exchangesOf(run.events).filter(({ isSignificant }) => isSignificant));
     // The prelude may have taken what the first request needs.
     if (prelude.length === 0) {
-      if (!hasSucceeded(run, 'A') || (written.length === 0 && effectsOf(first.work).length > 0))
-        throw this.mayBeMemory('the request did not behave as it did in the recording');
       const expected = writtenBy(first.work).filter(
         (name) => subjectsOf(first.delta).includes(name) && !usage?.incidental.includes(name),
       );
       const missing = expected.filter((name) => !written.includes(name));
+      if (expected.length > 0 && this.hasLostWrites('A', first.work, run.events)) this.context.remembered.add(first);
+      this.requireRepeatable();
+      if (!hasSucceeded(run, 'A') || (written.length === 0 && effectsOf(first.work).length > 0))
+        throw this.mayBeMemory('the request did not behave as it did in the recording');
       if (missing.length > 0) this.onMemory(missing);
     }
     if (actions.length > 1 && first !== second && !runs.some((each) => hasSucceeded(each, 'B')))
@@ -245,6 +255,23 @@ export class CaseSearch {
       (own.every((label) => other.includes(label)) || other.every((label) => own.includes(label))) &&
       own.length + other.length > 0;
     this.needsRestarts ||= !this.restarts && !isCovered;
+  }
+
+  /** A search on used processes would not exercise a remembered request, and its serial runs would be wrong references. */
+  private requireRepeatable(): void {
+    const { first, second = first } = this.subject;
+    if (!this.restarts && [first, second].some((step) => this.context.remembered.has(step)))
+      throw this.mayBeMemory('the request wrote nothing on used processes');
+  }
+
+  /** Whether the actor changed more than bookkeeping before, and no longer does. */
+  private hasLostWrites(actor: string, before: ServiceRun['events'], after: ServiceRun['events']): boolean {
+    const hasWritten = (events: ServiceRun['events']): boolean =>
+      effectsOf(exchangesOf(events))
+        .filter((each) => each.actor === actor && each.isSignificant)
+        .flatMap(({ writes, target }) => writes ?? target)
+        .some((name) => !this.plan.usage?.incidental.includes(maskValues(name)));
+    return hasWritten(before) && !hasWritten(after);
   }
 
   private mayBeMemory(problem: string): Undecided {

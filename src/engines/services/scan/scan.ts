@@ -62,7 +62,7 @@ export class Scan<Details> {
   private readonly options: ScanOptions<Details>;
   private readonly tasks: Task[];
   /** The results of experiments that hold for every case. */
-  private readonly shared = { repeatable: new Set<string>(), recovery: new Recovery() };
+  private readonly shared = { repeatable: new Set<string>(), remembered: new Set<Step>(), recovery: new Recovery() };
   private readonly running = new Set<Task>();
   private hasFailed = false;
 

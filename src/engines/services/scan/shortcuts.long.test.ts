@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Routine } from '../testdata/memory-testbed.ts';
+import type { Program, Routine } from '../testdata/memory-testbed.ts';
 import { every, increment, steps } from '../testdata/programs.ts';
 import { prepareScan } from '../testdata/scan-in-memory.ts';
 
@@ -111,4 +111,19 @@ test('two testbeds confirm the kill of one operation once', async () => {
     return polls;
   };
   expect(await pollsWith(2)).toBeLessThan(500 + (await pollsWith(1)));
+});
+
+test('a request that used processes ignore races with other requests on fresh ones', async () => {
+  const pay: Program = function* ({ memory }) {
+    if ((yield ['get', 'canceled']) || (yield ['get', 'paid']) || memory.hasPaid) return;
+    memory.hasPaid = 1;
+    yield ['set', 'paid', 1];
+  };
+  function* cancel(): Routine {
+    yield ['push', 'requests'];
+    if (!(yield ['get', 'paid'])) yield ['set', 'canceled', 1];
+  }
+  const { symptoms, undecided } = await (await prepareScan([pay, cancel]))();
+  expect(symptoms).toContainEqual(expect.objectContaining({ kind: 'race', operations: ['POST /p0', 'POST /p1'] }));
+  expect(undecided).toEqual([]);
 });
