@@ -3,11 +3,12 @@ import { applyScanEvent, emptyProgress } from '../scan/scan-record.ts';
 import { deviation, planWith, runWith, statement } from '../testdata/runs.ts';
 import { causeOf } from './cause.ts';
 
-function lostUpdate(route: string, line: number, column: string) {
+function lostUpdate(route: string, read: number, write: number, column: string) {
+  const at = (line: number) => ({ source: { file: 'baskets.py', line } });
   const events = [
-    statement('A', 'select', 'baskets', { source: { file: 'baskets.py', line } }),
+    statement('A', 'select', 'baskets', at(read)),
     deviation('switch'),
-    ...['B', 'A'].map((actor) => statement(actor, 'update', 'baskets')),
+    ...['B', 'A'].map((actor) => statement(actor, 'update', 'baskets', at(write))),
   ];
   const fields = [{ name: column, got: 1, serial: 2 }];
   const differences = [{ source: 'baskets', resource: 'baskets', got: {}, serial: {}, fields }];
@@ -16,12 +17,12 @@ function lostUpdate(route: string, line: number, column: string) {
 }
 
 test.each([
-  { line: 1, column: 'total', findings: 1 },
-  { line: 2, column: 'total', findings: 2 },
-  { line: 1, column: 'status', findings: 2 },
-])('a second route that reads at line $line and loses $column gives $findings', ({ line, column, findings }) => {
+  { read: 1, write: 5, findings: 1 },
+  { read: 2, write: 5, findings: 2 },
+  { read: 1, write: 6, findings: 2 },
+])('a second route that reads at line $read and writes at $write gives $findings', ({ read, write, findings }) => {
   const progress = emptyProgress<boolean>('', ['/add twice', '/pay twice']);
-  for (const [index, cause] of [lostUpdate('/add', 1, 'total'), lostUpdate('/pay', line, column)].entries())
+  for (const [index, cause] of [lostUpdate('/add', 1, 5, 'total'), lostUpdate('/pay', read, write, 'status')].entries())
     applyScanEvent(progress, { type: 'violation', index, cause, details: true });
   expect(progress.findings).toHaveLength(findings);
 });

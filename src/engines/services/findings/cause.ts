@@ -59,7 +59,7 @@ export interface Cause {
   /** Two violations are one finding if they share a key. */
   readonly keys: readonly string[];
   /**
-   * Names the stale read and its consequence. The read has its line, if the run has lines. The consequence separates the
+   * Names the stale read and the write that follows it, with their lines if the run has any. The write separates the
    * bugs of routes that only share a helper for loading a row.
    */
   readonly read: string | undefined;
@@ -124,7 +124,7 @@ export function causeOf(
     keys: [...keys, symptom].map((key) => JSON.stringify(key)),
     read:
       isCause && failures.length === 0
-        ? JSON.stringify([resource, labelOf(read), read.source, symptom.details])
+        ? JSON.stringify([resource, ...[read, staleRead.next].map((each) => [labelOf(each), each.source])])
         : undefined,
     rank: FINDING_KINDS.indexOf(kind) + (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
   };
