@@ -29,3 +29,6 @@ export function memoizeByText<Value>(compute: (text: string) => Value): (text: s
   const cache = new TextCache<Value>();
   return (text) => cache.get(text, compute);
 }
+
+/** Returns an equal text that is already in memory, so that long-lived objects share one copy. */
+export const intern = memoizeByText((text) => text);

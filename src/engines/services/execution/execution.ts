@@ -1,8 +1,9 @@
 /** Runs one schedule to its end or its first violation. */
+
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import { memoizeByText } from '../../../kernel/text-cache.ts';
+import { intern, memoizeByText } from '../../../kernel/text-cache.ts';
 import { ChangeRecorder } from '../oracles/data-changes.ts';
 import type { StoredData } from '../oracles/outcome.ts';
 import { outcomeOf } from '../oracles/read-outcome.ts';
@@ -10,6 +11,7 @@ import { readConsumed } from '../oracles/store-views.ts';
 import { isWebhook } from '../plans/service-plan.ts';
 import {
   type Deviation,
+  type Exchange,
   exchangesOf,
   isFault,
   isMatch,
@@ -338,13 +340,12 @@ export class Execution {
     );
   }
 
-  /** A blocked statement is copied, because it can get its reply after the end of the run. */
   private resultOf({ violation, pending, pendingCode, unanswered }: End): Omit<ServiceRun, 'outcome'> {
     const { events, responses, attempts, testbed, progress } = this.scheduler;
     const deviations = [...this.reached, ...this.unreached];
     return {
       schedule: { ...this.schedule, deviations },
-      events: events.map((event) => (event.kind === 'exchange' && event.wasBlocked ? { ...event } : event)),
+      events: events.map((event) => (event.kind === 'exchange' ? compactCopy(event) : event)),
       responses: [...responses],
       attempts: [...attempts],
       calls: testbed.calls(),
@@ -360,4 +361,12 @@ export class Execution {
       log: testbed.log(),
     };
   }
+}
+
+/**
+ * A blocked statement can get its reply after the end of the run, so the result needs a copy. A scan retains the runs of
+ * all open cases, and V8 stores the original as a large hash table.
+ */
+function compactCopy(exchange: Exchange): Exchange {
+  return { ...exchange, text: intern(exchange.text), position: intern(exchange.position) };
 }

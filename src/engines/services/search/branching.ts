@@ -3,7 +3,9 @@
  * PLDI 2007). A preemption or a fault costs 1, and the choice after an actor ends or blocks is free. Actions start in the
  * order of the schedule, so each interleaving descends from exactly one serial order.
  */
+
 import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { intern } from '../../../kernel/text-cache.ts';
 import { Counter } from '../counter.ts';
 import { APPLIES_TO, isWebhookRequest } from '../deviations.ts';
 import { type Housekeeping, POLL_WAIT_MS } from '../execution/housekeeping.ts';
@@ -150,7 +152,7 @@ class Walk {
     const { actor, position, isPoll, isRoutine } = exchange;
     // The phase of a periodic statement may depend on earlier schedules.
     const poll = isRoutine === false ? ({ expectsWork: true } as const) : { isOptional: true };
-    const at = labelOf(exchange).slice(0, LABEL_LENGTH_MAX);
+    const at = intern(labelOf(exchange).slice(0, LABEL_LENGTH_MAX));
     const occurrence = 1 + this.occurrences.of(keyOf(exchange));
     return {
       actor,
