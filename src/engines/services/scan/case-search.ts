@@ -55,10 +55,11 @@ export class CaseSearch {
   /** The processes remember earlier schedules, so only a search that restarts them covers the case. */
   needsRestarts = false;
   search: Search | undefined;
+  /** Each schedule gets fresh processes. */
+  readonly restarts: boolean;
   private readonly subject: ScanCase;
   private readonly plan: ServicePlan;
   private readonly context: CaseContext;
-  private readonly restarts: boolean;
   private quota = 0;
 
   constructor(subject: ScanCase, plan: ServicePlan, context: CaseContext, restarts: boolean) {
@@ -76,7 +77,7 @@ export class CaseSearch {
     else {
       explorer.switchPlan(this.search.plan);
       // These processes may not have handled the requests yet, and a new snapshot needs its own serial run.
-      await this.search.runner.attempt(explorer, itemAt(this.search.orders, 0));
+      if (!this.restarts) await this.search.runner.attempt(explorer, itemAt(this.search.orders, 0));
     }
     await this.search.explore(explorer);
     return this.search.record.level(1).isExhausted;

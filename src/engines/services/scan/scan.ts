@@ -30,8 +30,8 @@ import { applyScanEvent, emptyProgress, isKnown } from './scan-record.ts';
 
 /** The passes of the plan come first. Then follow the remaining schedules, and those that each need a restart. */
 const LATE_PASS = { rest: PASS.last + 1, restarts: PASS.last + 2 };
-/** The schedules of a visit, by pass. Most races show in the first two, and no case gets its tenth before `rest`. */
-const QUOTAS = { [PASS.likely]: 2, [PASS.other]: 7, [PASS.last]: 7 };
+/** The schedules of a visit. Most races show in the first two, and no case gets its tenth before `rest`. */
+const QUOTA = { best: 2, further: 7 };
 
 export interface Evidence {
   readonly plan: ServicePlan;
@@ -90,7 +90,12 @@ export class Scan<Details> {
       ![...running].map(caseOf).some(({ kind, name }) => kind === 'crash' && name === caseOf(task).name);
     while (this.hasBudget()) {
       const task = tasks
-        .sort((a, b) => a.pass - b.pass || caseOf(a).first.number - caseOf(b).first.number)
+        .sort(
+          (a, b) =>
+            a.pass - b.pass ||
+            Number(a.search.restarts) - Number(b.search.restarts) ||
+            caseOf(a).first.number - caseOf(b).first.number,
+        )
         .find(mayStart);
       if (task === undefined) return;
       tasks.splice(tasks.indexOf(task), 1);
@@ -109,7 +114,8 @@ export class Scan<Details> {
     const { index, pass, search } = task;
     let [problems, isApplicable]: [Reason[], boolean] = [[], true];
     try {
-      if (!(await search.visit(explorer, QUOTAS[pass] ?? Infinity))) {
+      if (!(await search.visit(explorer, quotaOf(task)))) {
+        if (search.restarts) return void this.tasks.push({ ...task, pass: LATE_PASS.restarts });
         // Further violations of one case mostly have the same cause.
         const isPromising = pass === PASS.likely && search.search?.record.failure === undefined;
         return void this.tasks.push({ ...task, pass: isPromising ? PASS.other : LATE_PASS.rest });
@@ -130,7 +136,8 @@ export class Scan<Details> {
       else if (error instanceof FailureError) problems = [{ code: 'scan/case_failed', message: error.failure.message }];
       else throw error;
     }
-    if (search.needsRestarts) return void this.tasks.push(this.taskOf(index, 'restarts'));
+    if (search.needsRestarts)
+      return void this.tasks.push({ ...this.taskOf(index, 'restarts'), pass: this.restartPassOf(task) });
     const record = search.search?.record;
     for (const reason of problems) this.emit({ type: 'undecided', index, reason });
     if (record?.comparisons.skipped)
@@ -142,6 +149,12 @@ export class Scan<Details> {
     if (record?.artifacts)
       this.emit({ type: 'ignored', index, reason: 'a violation did not repeat on fresh processes' });
     return this.emit({ type: 'finished', index, record, isApplicable });
+  }
+
+  /** A case that could not begin on used processes has not had its best schedules. A single serial order is the cheapest. */
+  private restartPassOf({ index, pass, search }: Task): number {
+    if (search.search !== undefined) return LATE_PASS.restarts;
+    return isRaceWithItself(itemAt(this.options.cases, index)) ? pass : PASS.last;
   }
 
   /** The data of an earlier request may lead a late job to tables that the idle workers never read. */
@@ -179,7 +192,7 @@ export class Scan<Details> {
     };
     return {
       index,
-      pass: mode === 'restarts' ? LATE_PASS.restarts : subject.pass,
+      pass: subject.pass,
       search: new CaseSearch(subject, planOfCase(base, options.steps, subject), context, mode === 'restarts'),
     };
   }
@@ -223,4 +236,9 @@ export class Scan<Details> {
     applyScanEvent(this.progress, event);
     this.options.onEvent(event);
   }
+}
+
+function quotaOf({ pass, search }: Task): number {
+  if (pass > PASS.last) return Infinity;
+  return pass === PASS.likely || search.restarts ? QUOTA.best : QUOTA.further;
 }

@@ -22,11 +22,21 @@ test.each([
   expect(plain.testbed.deployments).toBeGreaterThan(1 + symptoms);
 });
 
-test('a case with many schedules gets two before the next likely case begins', async () => {
-  function* counters(): Routine {
-    for (const key of ['a', 'b', 'c', 'd', 'e']) yield ['set', key, 1 + Number((yield ['get', key]) ?? 0)];
-  }
-  const scan = await prepareScan([counters, increment]);
+function* counters(): Routine {
+  for (const key of ['a', 'b', 'c', 'd', 'e']) yield ['set', key, 1 + Number((yield ['get', key]) ?? 0)];
+}
+
+const incrementOnce: Program = function* ({ memory }) {
+  if (memory.isDone) return;
+  memory.isDone = 1;
+  yield* increment();
+};
+
+test.each([
+  { processes: 'used', next: increment },
+  { processes: 'fresh', next: incrementOnce },
+])('a case with many schedules gets two before a likely case that needs $processes processes', async ({ next }) => {
+  const scan = await prepareScan([counters, next]);
   await scan();
   const cases = scan.events.flatMap(({ type, index }) => (type === 'schedule' ? index : []));
   expect(cases.slice(0, 3)).toEqual([0, 0, 1]);
