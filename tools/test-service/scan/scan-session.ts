@@ -126,7 +126,7 @@ export class ScanSession {
     const explorers: Promise<Explorer | undefined>[] = [Promise.resolve(explorer)];
     const openTestbedsFor = (cases: number): void => {
       while (explorers.length < Math.min(settings.threads, testbeds.cores, cases / CASES_PER_TESTBED))
-        explorers.push(openAdditional(() => this.openExplorer()));
+        explorers.push(openAdditional(async () => explorer.openAnother(await testbeds.open())));
     };
     // The other testbeds start during the replay. A recording has about one case per request, or more.
     if (input.recording instanceof Recording && settings.only === undefined)
@@ -199,14 +199,19 @@ export class ScanSession {
     return { plan, cases: selectCases(cases, settings) };
   }
 
-  /** The most severe finding goes first. */
+  /** The most severe finding goes first, and one that was merged into another goes last. */
   private async reduceTests(explorer: Explorer, reducer: Reducer): Promise<void> {
     const { context, unreduced } = this;
     const nowMs = context.programs.nowMs();
     const endMs = nowMs + Math.max(1_000 * REDUCTION.secondsMin, REDUCTION.share * (nowMs - this.startMs));
     const hasTime = (): boolean => this.result.obstacle === undefined && context.programs.nowMs() < endMs;
     while (hasTime()) {
-      const next = unreduced.sort((a, b) => a.cause.rank - b.cause.rank).shift();
+      const reported = new Set(this.result.progress?.findings.map(({ details }) => details));
+      const next = unreduced
+        .sort(
+          (a, b) => Number(reported.has(b.details)) - Number(reported.has(a.details)) || a.cause.rank - b.cause.rank,
+        )
+        .shift();
       if (next === undefined) return;
       context.notice?.(this.mask(`Reducing the test of ${idOf(next.cause)}.`));
       const reduction = await reducer.reduce(explorer, next.evidence, hasTime);

@@ -57,19 +57,12 @@ export class Explorer {
   readonly testbed: Testbed;
   private plan: ServicePlan;
   private readonly options: BootOptions;
-  private readonly firstSetup: ServicePlan['setup'];
+  private readonly firstPlan: ServicePlan;
   private deployment: Deployment;
   /** The combinations of a command, a store and a fault from which a process has recovered. */
   private readonly recoveries = new Set<string>();
 
-  /** If `isTraced`, the first run can confirm a violation without another deployment. */
-  static async open(
-    plan: ServicePlan,
-    testbed: Testbed,
-    sleep: BootOptions['sleep'],
-    isTraced = false,
-  ): Promise<Explorer> {
-    testbed.traceSources(isTraced);
+  static async open(plan: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']): Promise<Explorer> {
     await testbed.recreate();
     const seeds = await entriesOf(testbed);
     const supervisor = await awaitStartup(new Supervisor(plan, testbed), { isLazy: false, sleep });
@@ -81,15 +74,22 @@ export class Explorer {
     const options = { isLazy, sleep };
     const deployment = isLazy ? await deploy(plan, testbed, options) : await finishDeployment(supervisor);
     await validateChecks(plan, testbed);
-    return new Explorer(plan, testbed, options, { ...deployment, isTraced });
+    return new Explorer(plan, testbed, options, deployment);
   }
 
   private constructor(plan: ServicePlan, testbed: Testbed, options: BootOptions, deployment: Deployment) {
     this.plan = plan;
     this.testbed = testbed;
     this.options = options;
-    this.firstSetup = plan.setup;
+    this.firstPlan = plan;
     this.deployment = deployment;
+  }
+
+  /** Deploys the same service on another testbed. If `isTraced`, its first run can confirm a violation. */
+  async openAnother(testbed: Testbed, isTraced = false): Promise<Explorer> {
+    const { firstPlan, options } = this;
+    testbed.traceSources(isTraced);
+    return new Explorer(firstPlan, testbed, options, { ...(await deploy(firstPlan, testbed, options)), isTraced });
   }
 
   async learnHousekeeping(): Promise<Housekeeping> {
@@ -154,10 +154,10 @@ export class Explorer {
 
   /** Keeps a snapshot after the first plan's setup, so that a later plan can start there on the same processes. */
   private async redeploy(): Promise<void> {
-    const { plan, testbed, options, firstSetup } = this;
+    const { plan, testbed, options, firstPlan } = this;
     this.discardProcesses();
-    if (firstSetup.length < plan.setup.length) {
-      this.deployment = await deploy({ ...plan, setup: firstSetup }, testbed, options);
+    if (firstPlan.setup.length < plan.setup.length) {
+      this.deployment = await deploy({ ...plan, setup: firstPlan.setup }, testbed, options);
       this.deployment.supervisor.plan = plan;
       if ((await this.extendSetup()) === undefined) return;
       this.discardProcesses();

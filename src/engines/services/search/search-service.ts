@@ -59,7 +59,7 @@ export async function searchService(
         await sleep(HEAD_START_MS);
         if (record.unconfirmed.size > 0 || record.failure !== undefined) return undefined;
         const testbed = await testbeds.open();
-        const deployment = openAdditional(() => Explorer.open(plan, testbed, sleep, index === 0));
+        const deployment = openAdditional(() => explorer.openAnother(testbed, index === 0));
         if (index === 0) spare.offer(deployment);
         return deployment;
       }),

@@ -21,8 +21,8 @@ export async function prepareScan(handlers: Program[], { suspends = true, hasKil
   const deployed = deployInMemory({ ...service, actions: [handlers, handlers] });
   // The keys of this store are not tables.
   Object.assign(deployed.plan.testbed.stores.db!, { isSql: false });
-  const open = async () => Explorer.open(deployed.plan, await deployed.open(), async () => {});
-  const explorer = await open();
+  const explorer = await Explorer.open(deployed.plan, await deployed.open(), async () => {});
+  const open = async () => explorer.openAnother(await deployed.open());
   const housekeeping = await explorer.learnHousekeeping();
   const player = new Player(await explorer.prepare(housekeeping, { needsFresh: false }), housekeeping);
   const { steps } = await player.replay(
