@@ -67,7 +67,7 @@ export const scan: Topic = {
 
 /**
  * A counterpart has the same kind and subject, and shares a case. An id of version 0.3 can be computed only from a run, so
- * further scans accept the remaining ids, repeat their cases and report the ids that occur.
+ * a further scan accepts each remaining id, repeats its cases and reports whether it occurs.
  */
 async function findLost(ours: Measurement, baseline: Measurement, setup: ScanSetup): Promise<string[]> {
   const stem = (id: string): string => id.replace(/(-[\da-f]{6,7})+$/, '');
@@ -81,10 +81,11 @@ async function findLost(ours: Measurement, baseline: Measurement, setup: ScanSet
   if (lost.size === 0) return [];
   const file = 'scan-accepted.yaml';
   const test = parse(await readFile(join(setup.folder, setup.file), 'utf8'));
-  await writeFile(join(setup.folder, file), stringify({ ...test, scan: { accepted: [...lost] } }));
   for (const { id, requests } of unmatched)
     for (const name of requests) {
       if (!lost.has(id)) break;
+      // A violation counts only for the first id that covers it.
+      await writeFile(join(setup.folder, file), stringify({ ...test, scan: { accepted: [id] } }));
       // This build may not plan the case.
       const repeated = await freshScan(id, { ...setup, file }, '--only', name).catch((error) =>
         setup.note(String(error)),
