@@ -55,7 +55,7 @@ interface RestoreOptions {
 
 export class Explorer {
   readonly testbed: Testbed;
-  private plan: ServicePlan;
+  plan: ServicePlan;
   private readonly options: BootOptions;
   private readonly firstPlan: ServicePlan;
   private deployment: Deployment;
@@ -214,10 +214,10 @@ export class Explorer {
       deployment.snapshot = deployment.snapshot.previous.snapshot;
     }
     if (!this.isOnPath(deployment.snapshot)) return 'the setup has changed';
-    const { suspendsWorkers, workers } = this.plan;
-    const awaitsJobs = requestsBefore(this.plan)
-      .slice(deployment.snapshot.requests.length)
-      .some(({ waitMs }) => waitMs);
+    const { suspendsWorkers, workers, remembered } = this.plan;
+    const remaining = requestsBefore(this.plan).slice(deployment.snapshot.requests.length);
+    if (remaining.some((request) => remembered?.has(request))) return 'used processes skip a write of the setup';
+    const awaitsJobs = remaining.some(({ waitMs }) => waitMs);
     const suspended = suspendsWorkers && hasJumps && !awaitsJobs ? workers : [];
     if (last === undefined) return this.restore(housekeeping, { suspended });
     const { run, execution } = last;

@@ -10,7 +10,7 @@ import type { Action, ClientRequest, ServicePlan } from './service-plan.ts';
 export function planOfCase(
   base: ServicePlan,
   steps: readonly Step[],
-  { kind, first, second = first, prelude }: ScanCase,
+  { kind, first, second = first, prelude }: Pick<ScanCase, 'kind' | 'first' | 'second' | 'prelude'>,
 ): ServicePlan {
   const earlier = steps.filter((step) => step.number < first.number && !isPlainRead(step));
   const plan: ServicePlan = {
@@ -27,6 +27,13 @@ export function planOfCase(
     minor: [...base.usage.unread, ...base.usage.incidental, ...(base.usage.credentials ?? [])],
   };
   return { ...plan, actions: plan.actions.slice(0, 1), retry: base.retry, isAtomic: true, usage };
+}
+
+/** The recorded request with the step's number runs alone, with its jobs. */
+export function planOfStep(base: ServicePlan, steps: readonly Step[], step: Step): ServicePlan {
+  const first = steps.find(({ number }) => number === step.number) ?? step;
+  const { suspendsWorkers: _, ...plan } = planOfCase(base, steps, { kind: 'race', first, prelude: [] });
+  return { ...plan, actions: plan.actions.slice(0, 1) };
 }
 
 export function withRequests(action: Pick<Action, 'actor'>, requests: readonly ClientRequest[]): Action {

@@ -25,6 +25,8 @@ export interface ServicePlan {
   readonly setup: readonly ClientRequest[];
   /** Continues the setup. The next plan can start without it, on the same processes. */
   readonly prelude?: readonly ClientRequest[];
+  /** The requests of the setup and the prelude that only fresh processes execute completely. */
+  readonly remembered?: ReadonlySet<ClientRequest>;
   /** The variables that requests take from the environment. */
   readonly secrets?: Readonly<Record<string, string | number>>;
   /** A scan adds the files of its recording. */

@@ -10,16 +10,16 @@ import { baseName } from '../oracles/check-inputs.ts';
 import { effectChecks, noteOfEffect, promisesIdempotency } from '../oracles/effects.ts';
 import { subjectsOf } from '../oracles/outcome.ts';
 import { incompleteCode, interleavingRequirements } from '../oracles/requirements.ts';
+import { planOfCase, planOfStep } from '../plans/case-plan.ts';
 import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import type { Step } from '../recording/step.ts';
 import type { Exchange, ServiceRun, ServiceSchedule } from '../schedule.ts';
-import { effectsOf, exchangesOf, isFault, labelOf } from '../schedule.ts';
-import { isOpaque, resourcesOf } from '../search/conflicts.ts';
+import { effectsOf, exchangesOf, isFault } from '../schedule.ts';
 import type { SearchEvent } from '../search/events.ts';
 import type { SearchOptions } from '../search/search.ts';
 import { Search } from '../search/search.ts';
-import { firstUseWrites } from '../search/warm-up.ts';
+import type { Probe, ProcessMemory } from './process-memory.ts';
 
 /** A request is repeated this often in search of a limit, which finds those of up to ten. */
 export const REPEATS_MAX = 12;
@@ -40,9 +40,10 @@ export class Inapplicable extends Error {}
 
 export interface CaseContext extends Pick<SearchOptions, 'faults' | 'idleWork' | 'repeatable' | 'recovery'> {
   readonly housekeeping: Housekeeping;
-  readonly retry: ServicePlan['retry'];
-  /** The requests that write nothing on a process that has handled them before. The cases share this set. */
-  readonly remembered: Set<Step>;
+  readonly steps: readonly Step[];
+  /** The plan without the requests of any case. */
+  readonly base: ServicePlan;
+  readonly memory: ProcessMemory;
   readonly hasBudget: () => boolean;
   readonly isCovered: (schedule: ServiceSchedule) => boolean;
   readonly isKnown: (run: ServiceRun, plan: ServicePlan) => boolean;
@@ -62,9 +63,9 @@ export class CaseSearch {
   private readonly context: CaseContext;
   private quota = 0;
 
-  constructor(subject: ScanCase, plan: ServicePlan, context: CaseContext, restarts: boolean) {
+  constructor(subject: ScanCase, context: CaseContext, restarts: boolean) {
     this.subject = subject;
-    this.plan = plan;
+    this.plan = planOfCase(context.base, context.steps, subject);
     this.context = context;
     this.restarts = restarts;
   }
@@ -72,13 +73,8 @@ export class CaseSearch {
   /** Runs up to `quota` schedules after the serial orders, and returns whether none is left. */
   async visit(explorer: Explorer, quota: number): Promise<boolean> {
     this.quota = quota;
-    this.requireRepeatable();
     if (this.search === undefined) this.search = await this.begin(explorer);
-    else {
-      explorer.switchPlan(this.search.plan);
-      // These processes may not have handled the requests yet, and a new snapshot needs its own serial run.
-      if (!this.restarts) await this.search.runner.attempt(explorer, itemAt(this.search.orders, 0));
-    }
+    else await this.returnTo(explorer, this.search);
     await this.search.explore(explorer);
     return this.search.record.level(1).isExhausted;
   }
@@ -107,7 +103,14 @@ export class CaseSearch {
     ];
   }
 
+  private async returnTo(explorer: Explorer, { plan, runner, orders }: Search): Promise<void> {
+    explorer.switchPlan(plan);
+    // These processes may not have handled the requests yet, and a new snapshot needs its own serial run.
+    if (!this.restarts) await runner.attempt(explorer, itemAt(orders, 0));
+  }
+
   private async begin(explorer: Explorer): Promise<Search> {
+    if (!this.restarts) await this.examineSetup(explorer);
     const search = await this.openSearch(explorer);
     const first = await search.runFirst(explorer);
     if (first.violation !== undefined)
@@ -115,6 +118,7 @@ export class CaseSearch {
     if (first.pending !== undefined) throw new Undecided(incompleteCode(first), `without any race, ${first.pending}`);
     const runs = await search.runSerialOrders(explorer, first);
     if (!runs?.length) throw this.mayBeMemory('its serial order did not repeat');
+    if (!this.restarts) await this.examineRequests(explorer, search, runs);
     this.requireRecordedBehavior(search.plan, runs);
     if (
       search.orders.length === 1 &&
@@ -170,7 +174,7 @@ export class CaseSearch {
     if (!isRetried) context.ignore('the request promises no idempotency, so its client did not retry');
     return this.open(
       explorer,
-      { ...plan, actions, checks, ...(isRetried && { retry: context.retry }) },
+      { ...plan, actions, checks, ...(isRetried && { retry: context.base.retry }) },
       { faults: context.faults, noteOf: (run) => noteOfEffect(run, once) },
     );
   }
@@ -198,10 +202,9 @@ export class CaseSearch {
       isWanted: (schedule) => schedule.deviations.some(isFault) === faults.length > 0 && !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
       onMemory: (cold, warm) => {
-        for (const [actor, step] of Object.entries({ A: subject.first, B: subject.second }))
-          if (step && this.hasLostWrites(actor, cold.events, warm.events)) context.remembered.add(step);
-        this.requireRepeatable();
-        this.onMemory(firstUseWrites(cold, warm));
+        this.needsRestarts = true;
+        for (const { operation, workIn } of requestsOf(subject))
+          context.memory.compare(operation, workIn(cold), workIn(warm));
       },
       onEvent: (event) => {
         if (event.type === 'schedule' && event.candidate) this.quota -= 1;
@@ -213,72 +216,72 @@ export class CaseSearch {
     return search;
   }
 
-  private requireRecordedBehavior({ prelude = [], actions, usage }: ServicePlan, runs: readonly ServiceRun[]): void {
-    const { first, second } = this.subject;
+  /** The explorer must know which requests before the race need fresh processes. */
+  private async examineSetup(explorer: Explorer): Promise<void> {
+    const { steps, memory } = this.context;
+    const { first, prelude } = this.subject;
+    this.requireNoMemory();
+    for (const step of [...steps.filter(({ number }) => number < first.number), ...prelude])
+      await memory.examine(step, this.probeOn(explorer));
+  }
 
-    const run = itemAt(runs, 0);
-    const writtenBy = (work: readonly Exchange[]): string[] =>
-      effectsOf(work)
-        .flatMap(({ writes, target }) => writes ?? target)
-        .map(maskValues);
-    const written = writtenBy(exchangesOf(run.events).filter(({ isSignificant }) => isSignificant));
-    // The prelude may have taken what the first request needs.
-    if (prelude.length === 0) {
-      const expected = writtenBy(first.work).filter(
-        (name) => subjectsOf(first.delta).includes(name) && !usage?.incidental.includes(name),
-      );
-      const missing = expected.filter((name) => !written.includes(name));
-      if (expected.length > 0 && this.hasLostWrites('A', first.work, run.events)) this.context.remembered.add(first);
-      this.requireRepeatable();
-      if (!hasSucceeded(run, 'A') || (written.length === 0 && effectsOf(first.work).length > 0))
-        throw this.mayBeMemory('the request did not behave as it did in the recording');
-      if (missing.length > 0) this.onMemory(missing);
+  private async examineRequests(explorer: Explorer, search: Search, runs: readonly ServiceRun[]): Promise<void> {
+    const { memory } = this.context;
+    for (const [index, { step, workIn }] of requestsOf(this.subject).entries()) {
+      if (index === 0 && !search.plan.prelude?.length) memory.observe(step, workIn(itemAt(runs, 0)));
+      await memory.examine(step, this.probeOn(explorer), runs.map(workIn));
+      this.requireNoMemory();
     }
+    if (explorer.plan !== search.plan) await this.returnTo(explorer, search);
+  }
+
+  private probeOn(explorer: Explorer): Probe {
+    const { base, steps, housekeeping } = this.context;
+    return (step, needsFresh) => {
+      explorer.switchPlan(planOfStep(base, steps, step));
+      return explorer.run(ALONE, housekeeping, { needsFresh, horizonMs: step.request.waitMs ?? 0 });
+    };
+  }
+
+  /** A search on used processes would not exercise a skipped write, and its serial runs would be wrong references. */
+  private requireNoMemory(): void {
+    const { requests, operations } = this.context.memory;
+    if (requestsOf(this.subject).some(({ step, operation }) => requests.has(step.request) || operations.has(operation)))
+      throw this.mayBeMemory('used processes skip a write of the request');
+  }
+
+  private requireRecordedBehavior({ prelude = [], actions }: ServicePlan, runs: readonly ServiceRun[]): void {
+    const { first, second } = this.subject;
+    const run = itemAt(runs, 0);
+    const hasWritten = effectsOf(exchangesOf(run.events)).some(({ isSignificant }) => isSignificant);
+    // The prelude may have taken what the first request needs.
+    if (prelude.length === 0 && (!hasSucceeded(run, 'A') || (!hasWritten && effectsOf(first.work).length > 0)))
+      throw this.mayBeMemory('the request did not behave as it did in the recording');
     if (actions.length > 1 && first !== second && !runs.some((each) => hasSucceeded(each, 'B')))
       throw new Inapplicable('the second request succeeded in no order');
-  }
-
-  /**
-   * A process may write some tables only at their first use, as it does a registry of schemas. The race of a request with
-   * itself covers that conflict for each pair in which the other request sends no further statements to those tables.
-   */
-  private onMemory(tables: readonly string[] | undefined): void {
-    const { subject } = this;
-    const [own = [], other = []] = [subject.first, subject.second ?? subject.first].map(({ work }) =>
-      work
-        .filter((each) => isOpaque(each) || resourcesOf(each).some((name) => tables?.includes(maskValues(name))))
-        .map(labelOf),
-    );
-    const isCovered =
-      tables !== undefined &&
-      subject.kind === 'race' &&
-      !isRaceWithItself(subject) &&
-      (own.every((label) => other.includes(label)) || other.every((label) => own.includes(label))) &&
-      own.length + other.length > 0;
-    this.needsRestarts ||= !this.restarts && !isCovered;
-  }
-
-  /** A search on used processes would not exercise a remembered request, and its serial runs would be wrong references. */
-  private requireRepeatable(): void {
-    const { first, second = first } = this.subject;
-    if (!this.restarts && [first, second].some((step) => this.context.remembered.has(step)))
-      throw this.mayBeMemory('the request wrote nothing on used processes');
-  }
-
-  /** Whether the actor changed more than bookkeeping before, and no longer does. */
-  private hasLostWrites(actor: string, before: ServiceRun['events'], after: ServiceRun['events']): boolean {
-    const hasWritten = (events: ServiceRun['events']): boolean =>
-      effectsOf(exchangesOf(events))
-        .filter((each) => each.actor === actor && each.isSignificant)
-        .flatMap(({ writes, target }) => writes ?? target)
-        .some((name) => !this.plan.usage?.incidental.includes(maskValues(name)));
-    return hasWritten(before) && !hasWritten(after);
   }
 
   private mayBeMemory(problem: string): Undecided {
     this.needsRestarts = !this.restarts;
     return new Undecided('search/diverged', problem);
   }
+}
+
+interface CaseRequest {
+  readonly step: Step;
+  readonly operation: string;
+  /** Includes the work of the workers. */
+  readonly workIn: (run: ServiceRun) => Exchange[];
+}
+
+function requestsOf({ kind, first, second = first, operations }: ScanCase): CaseRequest[] {
+  const names = Object.values(operations).flat();
+  const rivals = kind === 'job' ? [] : ['B', 'A'];
+  return [first, second].slice(0, names.length).map((step, index) => ({
+    step,
+    operation: itemAt(names, index),
+    workIn: ({ events }) => exchangesOf(events).filter(({ actor }) => actor !== rivals[index]),
+  }));
 }
 
 /** False if a trigger, a cascade or a file may connect the request with another. */

@@ -13,7 +13,6 @@ import { WorkersAffected } from '../execution/idle-work.ts';
 import type { Cause } from '../findings/cause.ts';
 import { causeOf } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';
-import { planOfCase } from '../plans/case-plan.ts';
 import { isRaceWithItself, PASS, type ScanCase } from '../plans/cases.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import type { Step } from '../recording/step.ts';
@@ -25,6 +24,7 @@ import { Recovery } from '../search/recovery.ts';
 import { isPassed } from '../search/runner.ts';
 import type { CaseContext } from './case-search.ts';
 import { CaseSearch, Inapplicable, Undecided } from './case-search.ts';
+import { ProcessMemory } from './process-memory.ts';
 import type { ScanEvent, ScanProgress } from './scan-record.ts';
 import { applyScanEvent, emptyProgress, isKnown } from './scan-record.ts';
 
@@ -62,7 +62,7 @@ export class Scan<Details> {
   private readonly options: ScanOptions<Details>;
   private readonly tasks: Task[];
   /** The results of experiments that hold for every case. */
-  private readonly shared = { repeatable: new Set<string>(), remembered: new Set<Step>(), recovery: new Recovery() };
+  private readonly shared: Pick<CaseContext, 'repeatable' | 'memory' | 'recovery'>;
   private readonly running = new Set<Task>();
   private hasFailed = false;
 
@@ -70,6 +70,11 @@ export class Scan<Details> {
     const { cases, resume } = options;
     const planDigest = fingerprint(cases.map(({ first, name }) => [first.number, name]));
     this.options = options;
+    this.shared = {
+      repeatable: new Set(),
+      memory: new ProcessMemory(options.plan.usage?.incidental),
+      recovery: new Recovery(),
+    };
     this.progress =
       resume?.planDigest === planDigest
         ? resume
@@ -175,10 +180,14 @@ export class Scan<Details> {
     const subject = itemAt(options.cases, index);
     // A schedule that passed with a shortcut does not count for the search without it.
     const keyOf = (schedule: ServiceSchedule): string => `${scheduleKey(schedule)} ${mode}`;
-    const base: ServicePlan = { ...options.plan, ...(mode === 'suspended' && { suspendsWorkers: true }) };
+    const base: ServicePlan = {
+      ...options.plan,
+      remembered: this.shared.memory.requests,
+      ...(mode === 'suspended' && { suspendsWorkers: true }),
+    };
     const context: CaseContext = {
       ...options,
-      retry: options.plan.retry,
+      base,
       idleWork: base.suspendsWorkers && options.idleWork,
       ...this.shared,
       hasBudget: this.hasBudget,
@@ -193,7 +202,7 @@ export class Scan<Details> {
     return {
       index,
       pass: subject.pass,
-      search: new CaseSearch(subject, planOfCase(base, options.steps, subject), context, mode === 'restarts'),
+      search: new CaseSearch(subject, context, mode === 'restarts'),
     };
   }
 

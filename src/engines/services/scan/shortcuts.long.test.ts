@@ -122,18 +122,3 @@ test('two testbeds confirm the kill of one operation once', async () => {
   };
   expect(await pollsWith(2)).toBeLessThan(500 + (await pollsWith(1)));
 });
-
-test('a request that used processes ignore races with other requests on fresh ones', async () => {
-  const pay: Program = function* ({ memory }) {
-    if ((yield ['get', 'canceled']) || (yield ['get', 'paid']) || memory.hasPaid) return;
-    memory.hasPaid = 1;
-    yield ['set', 'paid', 1];
-  };
-  function* cancel(): Routine {
-    yield ['push', 'requests'];
-    if (!(yield ['get', 'paid'])) yield ['set', 'canceled', 1];
-  }
-  const { symptoms, undecided } = await (await prepareScan([pay, cancel]))();
-  expect(symptoms).toContainEqual(expect.objectContaining({ kind: 'race', operations: ['POST /p0', 'POST /p1'] }));
-  expect(undecided).toEqual([]);
-});

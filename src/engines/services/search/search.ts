@@ -28,7 +28,7 @@ import type { AttemptOptions, RunnerContext } from './runner.ts';
 import { isPassed, Runner } from './runner.ts';
 import type { SearchCheckpoint } from './search-record.ts';
 import { SearchRecord } from './search-record.ts';
-import { hasFirstUseWork, warmUp } from './warm-up.ts';
+import { hasFirstUseWork, hasOtherWrites, warmUp } from './warm-up.ts';
 
 const COST_MAX = 2;
 const A_DAY = { horizonMs: QUIET_MS_MAX };
@@ -126,7 +126,8 @@ export class Search {
     for (const [index, order] of this.orders.entries()) {
       if (index > 0 && !options.hasBudget(0, this.started)) return undefined;
       let run = index === 0 ? warm : await resolve({ ...order, ...clock });
-      if (isPassed(run) && hasFirstUseWork(run, cold, warm)) run = await resolve(run.schedule);
+      if (isPassed(run) && hasOtherWrites(plan, run, [cold, warm, ...runs])) run = await this.warmUp(explorer, run);
+      else if (isPassed(run) && hasFirstUseWork(run, cold, warm)) run = await resolve(run.schedule);
       emit({ type: 'horizon', ms: run.longestDelayMs });
       emit({ type: 'schedule', run: await this.checkRemembered(explorer, run), cost: 0, index: this.started++ });
       if (record.failure !== undefined) return undefined;

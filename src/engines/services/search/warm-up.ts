@@ -1,9 +1,10 @@
 /** Warms processes up until two runs agree, and decides whether they can then stand in for fresh ones. */
 
-import { maskValues } from '../masks.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import { type Exchange, effectsOf, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
 import { isOpaque } from './conflicts.ts';
+
+type Events = Pick<ServiceRun, 'events'>;
 
 /** A prefork server has several processes to warm up. */
 const RUNS_MAX = 5;
@@ -39,28 +40,31 @@ export function hasFirstUseWork(run: ServiceRun, cold: ServiceRun, warm: Service
   return workOf(run).some((exchange) => firstUse.has(labelOf(exchange)));
 }
 
-/** The statements of the run, and for each action that writes, its requests with their statuses. */
-function signaturesOf({ actions }: ServicePlan, run: ServiceRun): string[] {
-  const work = workOf(run);
-  const writers = actions.filter(({ actor }) => effectsOf(work).some((each) => each.actor === actor));
-  const statusesOf = (actor: string): unknown[] =>
-    run.responses.flatMap((each) => (each.actor === actor ? each.status : []));
-  return [...work.map(labelOf), ...writers.map(({ actor, identity }) => JSON.stringify([identity, statusesOf(actor)]))];
+/** A request that the first serial order refuses may write in another, and its process may remember that. */
+export function hasOtherWrites(plan: ServicePlan, run: ServiceRun, others: readonly ServiceRun[]): boolean {
+  const known = others.flatMap((other) => writersOf(plan, other));
+  return (
+    writersOf(plan, run).some((writer) => !known.includes(writer)) ||
+    others.every((other) => missingEffects(run, other).length > 0)
+  );
+}
+
+function signaturesOf(plan: ServicePlan, run: ServiceRun): string[] {
+  return [...workOf(run).map(labelOf), ...writersOf(plan, run)];
+}
+
+/** For each action that writes, its requests with their statuses and writes. */
+function writersOf({ actions }: ServicePlan, run: ServiceRun): string[] {
+  const effects = effectsOf(workOf(run));
+  return actions.flatMap(({ actor, identity }) => {
+    const writes = effects.filter((each) => each.actor === actor);
+    const statuses = run.responses.flatMap((each) => (each.actor === actor ? each.status : []));
+    return writes.length > 0 ? JSON.stringify([identity, statuses, labelsOf(writes)]) : [];
+  });
 }
 
 function labelsOf(work: readonly Exchange[]): string {
   return work.map(labelOf).sort().join();
-}
-
-/** The tables and keys that only the cold run writes, or undefined if the two runs also differ otherwise. */
-export function firstUseWrites(cold: ServiceRun, warm: ServiceRun): string[] | undefined {
-  const missing = missingEffects(cold, warm);
-  const isOnlyDifference =
-    endOf(cold) === endOf(warm) &&
-    missingEffects(warm, cold).length === 0 &&
-    missing.length > 0 &&
-    missing.every((each) => !each.isStubCall && !isOpaque(each));
-  return isOnlyDifference ? missing.flatMap(({ writes = [] }) => writes.map(maskValues)) : undefined;
 }
 
 function differenceOf(plan: ServicePlan, cold: ServiceRun, warm: ServiceRun): string | undefined {
@@ -69,8 +73,9 @@ function differenceOf(plan: ServicePlan, cold: ServiceRun, warm: ServiceRun): st
   if (added !== undefined) return `only a second run on the same processes sent ${nameOf(added)}`;
   const targets = new Set(exchangesOf(warm.events).map(({ target }) => target));
   const missing =
-    missingEffects(cold, warm).find((exchange) => !isDeclaration(exchange, plan, cold)) ??
-    workOf(cold).find(({ target }) => !targets.has(target));
+    [...missingEffects(cold, warm), ...plan.actions.flatMap(({ actor }) => lostBy(actor, cold, warm))].find(
+      (exchange) => !isDeclaration(exchange, plan, cold),
+    ) ?? workOf(cold).find(({ target }) => !targets.has(target));
   return missing && `a second run on the same processes did not send ${nameOf(missing)}`;
 }
 
@@ -86,8 +91,8 @@ function isDeclaration(exchange: Exchange, { checks }: ServicePlan, run: Service
 }
 
 /** The changes of one run that the other lacks, in any order and by any actor. */
-function missingEffects(run: ServiceRun, other: ServiceRun): Exchange[] {
-  const writesOf = (each: ServiceRun): Exchange[] => effectsOf(workOf(each)).filter(({ isCommit }) => !isCommit);
+function missingEffects(run: Events, other: Events): Exchange[] {
+  const writesOf = (each: Events): Exchange[] => effectsOf(workOf(each)).filter(({ isCommit }) => !isCommit);
   const labels = writesOf(other).map(labelOf);
   return writesOf(run).filter((exchange) => {
     const index = labels.indexOf(labelOf(exchange));
@@ -96,11 +101,19 @@ function missingEffects(run: ServiceRun, other: ServiceRun): Exchange[] {
   });
 }
 
+/** Any process may take a job, but a write within a request must not move to another actor. */
+function lostBy(actor: string, cold: ServiceRun, warm: ServiceRun): Exchange[] {
+  const ownOf = ({ events }: ServiceRun): Exchange[] => exchangesOf(events).filter((each) => each.actor === actor);
+  const roles = ownOf(cold).map(({ role }) => role);
+  const events = ownOf(cold).slice(roles.indexOf('request') + 1, roles.lastIndexOf('response') + 1);
+  return missingEffects({ events }, { events: ownOf(warm) });
+}
+
 function endOf({ responses, violation, pending }: ServiceRun): string {
   return JSON.stringify([responses.map(({ status }) => status), violation?.check, pending]);
 }
 
-function workOf({ events }: ServiceRun): Exchange[] {
+function workOf({ events }: Events): Exchange[] {
   return exchangesOf(events).filter(
     ({ role, isSignificant, isRoutine }) => role === 'round-trip' && isSignificant && !isRoutine,
   );

@@ -9,15 +9,17 @@ import type { ScanEvent } from '../scan/scan-record.ts';
 import type { Program } from './memory-testbed.ts';
 import { deployInMemory, type Service } from './search-in-memory.ts';
 
-interface Options extends Pick<Service, 'workers' | 'testbed'> {
+interface Options extends Pick<Service, 'workers' | 'testbed' | 'plan'> {
   readonly suspends?: boolean;
   readonly hasKills?: boolean;
+  /** Selects cases by name, as a shard or a resumed scan does. */
+  readonly only?: string;
   /** The user of each request. */
   readonly users?: readonly string[];
 }
 
 /** Replays one request for each handler, and returns a function that runs the cases. */
-export async function prepareScan(handlers: Program[], { suspends = true, hasKills = false, users = [], ...service }: Options = {}) {
+export async function prepareScan(handlers: Program[], { suspends = true, hasKills = false, users = [], only = '', ...service }: Options = {}) {
   const deployed = deployInMemory({ ...service, actions: [handlers, handlers] });
   // The keys of this store are not tables.
   Object.assign(deployed.plan.testbed.stores.db!, { isSql: false });
@@ -38,7 +40,9 @@ export async function prepareScan(handlers: Program[], { suspends = true, hasKil
     plan,
     housekeeping,
     steps,
-    cases: planCases(steps, { names: new Map(), usage, faultyStubs: [], hasWorkers: plan.workers.length > 0, hasKills }),
+    cases: planCases(steps, { names: new Map(), usage, faultyStubs: [], hasWorkers: plan.workers.length > 0, hasKills }).filter(
+      ({ name }) => name.includes(only),
+    ),
     idleWork: suspends ? await IdleWork.learn(plan, explorer, housekeeping) : undefined,
     faults: [],
     accepted: [],

@@ -1,0 +1,98 @@
+/** Compares searches that reuse their processes with searches that deploy the service again for each schedule. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import type { Program, Routine } from '../testdata/memory-testbed.ts';
+import { prepareScan } from '../testdata/scan-in-memory.ts';
+import { search } from '../testdata/search-in-memory.ts';
+
+const payWith = ({ hasLog = false, status = 200 }): Program =>
+  function* ({ memory }) {
+    if (hasLog) yield ['push', 'attempts'];
+    if ((yield ['get', 'canceled']) || (yield ['get', 'paid'])) return 200;
+    if (memory.hasPaid) return status;
+    memory.hasPaid = 1;
+    yield ['set', 'paid', 1];
+    return 200;
+  };
+
+function* cancel(): Routine {
+  yield ['push', 'requests'];
+  if (!(yield ['get', 'paid'])) yield ['set', 'canceled', 1];
+}
+
+describe.each([
+  { name: 'ignores the payment', pay: payWith({}) },
+  { name: 'refuses the payment', pay: payWith({ status: 409 }) },
+  { name: 'only logs the payment', pay: payWith({ hasLog: true }) },
+])('a used process $name', ({ pay }) => {
+  test.each([
+    { order: 'first', handlers: [pay, cancel], only: '' },
+    { order: 'second', handlers: [cancel, pay], only: '' },
+    { order: 'first', handlers: [pay, cancel], only: 'and' },
+  ])('a scan of the cases with $only finds its race if it was recorded $order', async ({ handlers, only }) => {
+    const { symptoms, undecided } = await (await prepareScan(handlers, { only }))();
+    expect(symptoms.map(({ operations }) => operations)).toContainEqual(['POST /p0', 'POST /p1']);
+    expect(undecided).toEqual([]);
+  });
+
+  test('a test finds its race although the first serial order has no payment', async () => {
+    const { failure, restartReason } = await search({
+      actions: [cancel, pay],
+      finally: ({ data }) => data.paid === 1 && data.canceled === 1,
+    });
+    expect(failure).toBeDefined();
+    expect(restartReason).toBeDefined();
+  });
+});
+
+test('a write that another state explains needs no deployment', async () => {
+  function* fill(): Routine {
+    yield ['push', 'cart'];
+  }
+  function* verify(): Routine {
+    yield ['set', 'verified', 1];
+  }
+  function* order(): Routine {
+    if ((yield ['get', 'cart']) && (yield ['get', 'verified'])) yield ['push', 'orders'];
+  }
+  const scan = await prepareScan([fill, verify, order]);
+  expect(await scan()).toEqual({ symptoms: [], undecided: [] });
+  expect(scan.testbed.deployments).toBe(1);
+});
+
+const key = fc.constantFrom('a', 'b', 'c');
+const statement = fc.record({ guard: key, isSet: fc.boolean(), target: key, isOnce: fc.boolean() });
+
+test('reused processes change the verdict of no pair', { timeout: 300_000 }, async () => {
+  const services = fc.sample(
+    fc.record({
+      routes: fc.array(fc.array(statement, { minLength: 1, maxLength: 2 }), { minLength: 2, maxLength: 3 }),
+      only: fc.constantFrom('', 'and'),
+    }),
+    { seed: 1, numRuns: process.env.FULL_TESTS === '1' ? 1_500 : 200 },
+  );
+  const verdicts = new Set<boolean>();
+  for (const { routes, only } of services) {
+    const handlers = routes.map(
+      (statements, route): Program =>
+        function* ({ memory }) {
+          for (const [index, { guard, isSet, target, isOnce }] of statements.entries()) {
+            if (Boolean(yield ['get', guard]) !== isSet || memory[`${route} ${index}`]) continue;
+            memory[`${route} ${index}`] = Number(isOnce);
+            yield ['push', target];
+          }
+        },
+    );
+    const violatedCases = async (testbed: object) => {
+      const scan = await prepareScan(handlers, { only, testbed });
+      await scan();
+      return [...new Set(scan.events.flatMap(({ type, index }) => (type === 'violation' ? index : [])))].sort(
+        (a, b) => a - b,
+      );
+    };
+    const expected = await violatedCases({ restore: async () => false });
+    verdicts.add(expected.length > 0);
+    expect(await violatedCases({}), JSON.stringify({ routes, only })).toEqual(expected);
+  }
+  expect(verdicts.size).toBe(2);
+});

@@ -1,0 +1,68 @@
+/**
+ * Finds the writes that a used process skips. A rollback resets the stores but not the processes, which may remember that
+ * they have registered a schema or charged an order. A search on such processes does not exercise those writes.
+ */
+
+import { maskValues } from '../masks.ts';
+import { subtract } from '../oracles/state-difference.ts';
+import type { ClientRequest } from '../plans/service-plan.ts';
+import type { Step } from '../recording/step.ts';
+import { effectsOf, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
+
+type Events = ServiceRun['events'];
+
+/** Runs the request alone, from its recorded state. */
+export type Probe = (step: Step, needsFresh: boolean) => Promise<ServiceRun>;
+
+/** The cases of a scan share one instance, so that they share its experiments. */
+export class ProcessMemory {
+  /** The requests for which a used process skips a recorded write. */
+  readonly requests = new Set<ClientRequest>();
+  /** The operations that lost a write when a case repeated them. The recording may have only their refusal. */
+  readonly operations = new Set<string>();
+  private readonly incidental: readonly string[];
+  /** The writes of each step from its recorded state, by the number of the step. */
+  private readonly onUsed = new Map<number, string[]>();
+  private readonly onFresh = new Map<number, string[]>();
+
+  constructor(incidental: readonly string[] = []) {
+    this.incidental = incidental;
+  }
+
+  compare(operation: string, cold: Events, warm: Events): void {
+    if (subtract(this.writesOf(cold), this.writesOf(warm)).length > 0) this.operations.add(operation);
+  }
+
+  /** A case that has repeated the step from its recorded state saves an experiment. */
+  observe({ number }: Step, warm: Events): void {
+    this.onUsed.set(number, this.writesOf(warm));
+  }
+
+  /**
+   * Adds the step to `requests` if it belongs there. If each of the `runs` lacks a recorded write, the cause may also be
+   * another state or another time. Experiments rule out both, the cheaper one first.
+   */
+  async examine(step: Step, probe: Probe, runs: readonly Events[] = []): Promise<void> {
+    const { onUsed, onFresh, requests } = this;
+    const recorded = this.writesOf(step.work);
+    const lacking = (writes: readonly string[] = []): string[] => subtract(recorded, writes);
+    if (!onUsed.has(step.number)) {
+      if ([[], ...runs].some((events) => lacking(this.writesOf(events)).length === 0)) return;
+      await probe(step, false);
+      this.observe(step, (await probe(step, false)).events);
+    }
+    const missing = lacking(onUsed.get(step.number));
+    if (missing.length > 0 && !onFresh.has(step.number))
+      onFresh.set(step.number, this.writesOf((await probe(step, true)).events));
+    if (subtract(missing, lacking(onFresh.get(step.number))).length > 0) requests.add(step.request);
+  }
+
+  /** The labels of the statements and outside calls that change more than bookkeeping. */
+  private writesOf(events: Events): string[] {
+    const isIncidental = (name: string): boolean => this.incidental.includes(maskValues(name));
+    return effectsOf(exchangesOf(events))
+      .filter(({ role, isSignificant, isCommit }) => role === 'round-trip' && isSignificant && !isCommit)
+      .filter(({ writes = [] }) => writes.length === 0 || !writes.every(isIncidental))
+      .map((each) => maskValues(labelOf(each)));
+  }
+}
