@@ -3,6 +3,7 @@
  * they have registered a schema or charged an order. A search on such processes does not exercise those writes.
  */
 
+import type { ExploredRun } from '../execution/explorer.ts';
 import { maskValues } from '../masks.ts';
 import { subtract } from '../oracles/state-difference.ts';
 import type { ClientRequest } from '../plans/service-plan.ts';
@@ -12,7 +13,7 @@ import { effectsOf, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts
 type Events = ServiceRun['events'];
 
 /** Runs the request alone, from its recorded state. */
-export type Probe = (step: Step, needsFresh: boolean) => Promise<ServiceRun>;
+export type Probe = (step: Step, needsFresh: boolean) => Promise<ExploredRun>;
 
 /** The cases of a scan share one instance, so that they share its experiments. */
 export class ProcessMemory {
@@ -48,7 +49,8 @@ export class ProcessMemory {
     const lacking = (writes: readonly string[] = []): string[] => subtract(recorded, writes);
     if (!onUsed.has(step.number)) {
       if ([[], ...runs].some((events) => lacking(this.writesOf(events)).length === 0)) return;
-      await probe(step, false);
+      const cold = await probe(step, false);
+      if (cold.isFresh) onFresh.set(step.number, this.writesOf(cold.events));
       this.observe(step, (await probe(step, false)).events);
     }
     const missing = lacking(onUsed.get(step.number));

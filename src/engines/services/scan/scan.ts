@@ -28,8 +28,8 @@ import { ProcessMemory } from './process-memory.ts';
 import type { ScanEvent, ScanProgress } from './scan-record.ts';
 import { applyScanEvent, emptyProgress, isKnown } from './scan-record.ts';
 
-/** The passes of the plan come first. Then follow the remaining schedules, and those that each need a restart. */
-const LATE_PASS = { rest: PASS.last + 1, restarts: PASS.last + 2 };
+/** The passes of the plan come first. Then follow the best schedules that need a restart, the rest, and the rest with restarts. */
+const LATE_PASS = { bestRestarts: PASS.last + 1, rest: PASS.last + 2, restarts: PASS.last + 3 };
 /** The schedules of a visit. Most races show in the first two, and no case gets its tenth before `rest`. */
 const QUOTA = { best: 2, further: 7 };
 
@@ -95,12 +95,7 @@ export class Scan<Details> {
       ![...running].map(caseOf).some(({ kind, name }) => kind === 'crash' && name === caseOf(task).name);
     while (this.hasBudget()) {
       const task = tasks
-        .sort(
-          (a, b) =>
-            a.pass - b.pass ||
-            Number(a.search.restarts) - Number(b.search.restarts) ||
-            caseOf(a).first.number - caseOf(b).first.number,
-        )
+        .sort((a, b) => a.pass - b.pass || caseOf(a).first.number - caseOf(b).first.number)
         .find(mayStart);
       if (task === undefined) return;
       tasks.splice(tasks.indexOf(task), 1);
@@ -159,7 +154,7 @@ export class Scan<Details> {
   /** A case that could not begin on used processes has not had its best schedules. A single serial order is the cheapest. */
   private restartPassOf({ index, pass, search }: Task): number {
     if (search.search !== undefined) return LATE_PASS.restarts;
-    return isRaceWithItself(itemAt(this.options.cases, index)) ? pass : PASS.last;
+    return isRaceWithItself(itemAt(this.options.cases, index)) ? pass : LATE_PASS.bestRestarts;
   }
 
   /** The data of an earlier request may lead a late job to tables that the idle workers never read. */
@@ -248,6 +243,6 @@ export class Scan<Details> {
 }
 
 function quotaOf({ pass, search }: Task): number {
-  if (pass > PASS.last) return Infinity;
+  if (pass >= LATE_PASS.rest) return Infinity;
   return pass === PASS.likely || search.restarts ? QUOTA.best : QUOTA.further;
 }
