@@ -25,5 +25,10 @@ export function selectCases(
       expected: `a part of one of ${names.join('; ')}`,
       nextStep: `For example: "only":${JSON.stringify(names[0])}.`,
     });
-  return matching.filter((_, index) => index % shard.count === shard.index - 1);
+  return matching.filter((each) => slotOf(each) % shard.count === shard.index - 1);
+}
+
+/** Each shard plans its own replay. A case that only one of them has must not move the other cases to another shard. */
+function slotOf({ kind, first, second = first }: ScanCase): number {
+  return first.number + (second === first ? 0 : second.number) + Number(kind !== 'race');
 }

@@ -3,11 +3,15 @@ import { usageOf } from '../recording/usage.ts';
 import type { Exchange } from '../schedule.ts';
 import { planCases } from './cases.ts';
 
-/** Each request is a user, a path, the table that it writes, and the variable that it saves. */
+/** Each request is a user, a path, the table that it writes or the tables that it reads (`?a?b`), and the variable that it saves. */
 function pairsOf(...requests: readonly string[]): string[] {
   const steps = requests.map((line, index) => {
     const [authorization = '', path = '', table = '', saved] = line.split(' ');
     const write: Partial<Exchange> = { target: 'store', name: table, hasEffect: true, writes: [table] };
+    const reads = table
+      .split('?')
+      .slice(1)
+      .map((name): Partial<Exchange> => ({ target: 'store', name, isRead: true, reads: [name] }));
     const request = { method: 'POST', path, headers: { authorization }, save: saved ? { [saved]: 'id' } : {} };
     return {
       number: index + 1,
@@ -16,7 +20,7 @@ function pairsOf(...requests: readonly string[]): string[] {
       cookies: [],
       jobs: [],
       delta: { added: [], removed: [] },
-      work: [write as Exchange],
+      work: (reads.length > 0 ? reads : [write]) as Exchange[],
     };
   });
   return planCases(steps, {
@@ -42,6 +46,15 @@ test('only requests on the same table race, and not if one needs the response to
       'ann /orders/$id/cancel orders',
     ),
   ).toEqual(['3|4 after []']);
+});
+
+test.each([
+  { table: 'settings', pairs: ['2|3 after []'] },
+  { table: 'users', pairs: ['1|4 after []', '2|3 after []', '2|4 after []'] },
+])('a further read of $table adds a pair only if a request writes that table', ({ table, pairs }) => {
+  expect(pairsOf('ann /profile users', 'ann /pay orders', 'ann /list ?orders', `ann /list ?orders?${table}`)).toEqual(
+    pairs,
+  );
 });
 
 test('a second user is first brought to the same point', () => {

@@ -79,6 +79,7 @@ class CasePlanner {
   private readonly users: ReadonlyMap<Step, string>;
   private readonly credentials: ReadonlySet<string>;
   private readonly rows: ReadonlyMap<Step, ReadonlySet<string>>;
+  private readonly statements: ReadonlyMap<Step, string>;
   private readonly planned = new Counter();
 
   constructor(steps: readonly Step[], options: CaseOptions) {
@@ -86,6 +87,7 @@ class CasePlanner {
     this.options = options;
     this.requests = steps.filter(({ request, hasFailed }) => 'method' in request && !hasFailed);
     this.rows = changedRows(steps, options.usage.incidental);
+    this.statements = conflictingStatements(steps);
     this.credentials = credentialNames(steps);
     const userOf = ({ request }: Step): string =>
       fieldsOf(request)
@@ -271,8 +273,15 @@ class CasePlanner {
     const columns = changes.flatMap(({ fields }) =>
       fields.filter(({ got }) => asTimeMs(variableText(got) ?? '') === undefined).map(({ name }) => maskValues(name)),
     );
-    return `${this.nameOf(step)} ${statementsOf(step)} ${[...new Set(columns)].sort().join()}`;
+    return `${this.nameOf(step)} ${this.statements.get(step)} ${[...new Set(columns)].sort().join()}`;
   }
+}
+
+/** Each process of a prefork server caches constant data at its own first use, so those reads vary between replays. */
+function conflictingStatements(steps: readonly Step[]): Map<Step, string> {
+  const writes = steps.flatMap(({ work }) => effectsOf(work));
+  const mayConflict = (each: Exchange): boolean => !each.isRead || writes.some((write) => affects(write, each));
+  return new Map(steps.map((step) => [step, statementsOf({ ...step, work: step.work.filter(mayConflict) })]));
 }
 
 function conflicts(first: readonly Exchange[], second: readonly Exchange[]): boolean {
