@@ -59,11 +59,11 @@ export class ProcessMemory {
     if (subtract(missing, lacking(onFresh.get(step.number))).length > 0) requests.add(step.request);
   }
 
-  /** The labels of the statements and outside calls that change more than bookkeeping. */
+  /** The labels of the statements and outside calls that change more than bookkeeping. A scheduler's tick may coincide with any request. */
   private writesOf(events: Events): string[] {
     const isIncidental = (name: string): boolean => this.incidental.includes(maskValues(name));
     return effectsOf(exchangesOf(events))
-      .filter(({ role, isSignificant, isCommit }) => role === 'round-trip' && isSignificant && !isCommit)
+      .filter((each) => each.role === 'round-trip' && each.isSignificant && !each.isRoutine && !each.isCommit)
       .filter(({ writes = [] }) => writes.length === 0 || !writes.every(isIncidental))
       .map((each) => maskValues(labelOf(each)));
   }
