@@ -89,6 +89,20 @@ test.each<[string, (inputs: Parameters<Model>[0]) => Json]>([
   expect((await judge(model, (inputs) => model({ ...inputs, n: 1 }))).mismatch?.kind).toBe('state');
 });
 
+test.each(['$1, $2 $3 $4 $5 GMT', '$1, $2-$3-$4 $5 GMT', '$1 $3 $2 $4 $5 GMT+0000', '$1 $3 $2 $5 $4'])(
+  'a date of the form %s is one time',
+  async (form) => {
+    const expiringAfter =
+      (ms: number): Model =>
+      ({ now }) => ({
+        t: [{ header: `Expires: ${new Date(now + ms).toUTCString().replace(/(.+), (.+) (.+) (.+) (.+) GMT/, form)}` }],
+      });
+    // The raced run reads the clock just before the minute of the serial runs.
+    expect((await judge(expiringAfter(0), expiringAfter(-1_500))).mismatch).toBeUndefined();
+    expect((await judge(expiringAfter(20_000), expiringAfter(50_000))).mismatch?.kind).toBe('state');
+  },
+);
+
 test('a comparison names the field that differs, and those that it left out', async () => {
   const model: Model = ({ run, now, n }) => ({ t: [{ data: { pid: run, n }, sent: now }] });
   expect(await judge(model, (inputs) => model({ ...inputs, n: 1 }))).toMatchObject({
@@ -111,7 +125,7 @@ test('a minute that only a spaced order reaches is a time', async () => {
   const oracle = new SerialOutcomes(PLAN);
   const sampleOf = (schedule: ServiceSchedule, isDrained: boolean, durationMs: number): Sample => {
     const startMs = START_MS + (schedule.shiftMs ?? 0);
-    const data = { t: [{ isDrained, sent: new Date(startMs + durationMs).toUTCString() }] };
+    const data = { t: [{ isDrained, sent: iso(startMs + durationMs).slice(11, 16) }] };
     return { schedule, setup: SETUP, outcome: { ...outcome(data, [OK, OK], startMs), endMs: startMs + durationMs } };
   };
   const run = async (schedule: ServiceSchedule) =>

@@ -10,10 +10,14 @@ import { eraseIds } from './state-difference.ts';
 import { isObject } from './success.ts';
 
 const DATE_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?/;
+/** The form of HTTP, cookies and mail (RFC 5322), and those of JavaScript's `toString` and C's `asctime`. */
+const NAMED_MONTH_TIME =
+  /(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? (?:\d\d?[ -][A-Z][a-z]{2}|[A-Z][a-z]{2} [ \d]?\d)[ -](?:\d{4} \d\d:\d\d:\d\d|\d\d:\d\d:\d\d \d{4})/;
 /** A time, a UUID, a run of Base64, a decimal fraction or a word. The split decides only how much one mask covers. */
 const VALUE = new RegExp(
   `(${[
     DATE_TIME.source,
+    NAMED_MONTH_TIME.source,
     '[\\da-fA-F]{8}(?:-[\\da-fA-F]{4}){3}-[\\da-fA-F]{12}',
     '(?=[\\w+/%-]{0,40}[A-Z])[\\w+/%-]{16,}={0,2}',
     '\\d+\\.\\d+',
@@ -100,6 +104,8 @@ export class Splitter {
 export function asTimeMs(text: string): number | undefined {
   // oxlint-disable-next-line no-restricted-globals -- Parsing a date in UTC reads no clock.
   if (text.search(DATE_TIME) === 0) return Date.parse(`${text.slice(0, 19).replace(' ', 'T')}Z`);
+  // oxlint-disable-next-line no-restricted-globals -- Parsing a date in UTC reads no clock.
+  if (NAMED_MONTH_TIME.exec(text)?.[0] === text) return Date.parse(`${text} UTC`) || undefined;
   const digits = /^(\d{10}(?:\d{3}){0,3})(?:\.\d+)?$/.exec(text)?.[1];
   return digits === undefined ? undefined : Number(text) * 10 ** (13 - digits.length);
 }
