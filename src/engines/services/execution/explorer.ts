@@ -39,7 +39,8 @@ interface Deployment {
   readonly supervisor: Supervisor;
   snapshot: Snapshot;
   readonly isTraced?: boolean;
-  isDiscarded?: true;
+  /** A clause that says why the next run needs fresh processes. */
+  discardReason?: string;
   isUsed?: true;
   last?: { readonly run: ServiceRun; readonly execution: Execution };
 }
@@ -148,8 +149,8 @@ export class Explorer {
   }
 
   /** Makes the next run start fresh processes. */
-  discardProcesses(): void {
-    this.deployment.isDiscarded = true;
+  discardProcesses(reason = 'the setup has changed'): void {
+    this.deployment.discardReason = reason;
   }
 
   /** Keeps a snapshot after the first plan's setup, so that a later plan can start there on the same processes. */
@@ -175,9 +176,9 @@ export class Explorer {
 
   /** Runs the part of the setup that the snapshot lacks. Returns the reason if that needs a new deployment. */
   private async extendSetup(): Promise<string | undefined> {
-    const { supervisor, snapshot, isDiscarded } = this.deployment;
+    const { supervisor, snapshot, discardReason } = this.deployment;
     const { setup } = this.plan;
-    if (isDiscarded) return 'the setup has changed';
+    if (discardReason !== undefined) return discardReason;
     if (snapshot.requests.length >= setup.length) return undefined;
     const session = await continueSetup(supervisor, setup.slice(snapshot.requests.length), snapshot.session);
     if (session === undefined) return 'the setup failed on used processes';
@@ -207,8 +208,8 @@ export class Explorer {
   /** Returns the reason if the next schedule needs a new deployment. */
   private async reset(housekeeping: Housekeeping, hasJumps: boolean): Promise<string | undefined> {
     const { deployment } = this;
-    const { last, isUsed, isDiscarded } = deployment;
-    if (!isUsed || isDiscarded) return undefined;
+    const { last, isUsed, discardReason } = deployment;
+    if (!isUsed || discardReason !== undefined) return undefined;
     while (deployment.snapshot.previous !== undefined && !this.isOnPath(deployment.snapshot)) {
       deployment.snapshot.previous.revert();
       deployment.snapshot = deployment.snapshot.previous.snapshot;

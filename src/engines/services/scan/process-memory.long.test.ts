@@ -60,6 +60,49 @@ test('a write that another state explains needs no deployment', async () => {
   expect(scan.testbed.deployments).toBe(1);
 });
 
+describe('a process writes once, and only after a conflict', () => {
+  /** The repair is harmless in the schedules in which its `total` is not stale. */
+  const auditWith = (reads: string[]): Program =>
+    function* ({ memory }) {
+      yield ['push', 'audits'];
+      const seen: Record<string, unknown> = {};
+      for (const name of reads) seen[name] = yield ['get', name];
+      if (!seen.open || seen.closed || memory.hasRepaired) return;
+      memory.hasRepaired = 1;
+      yield ['set', 'total', Number(seen.total ?? 0)];
+    };
+  const transferWith = (writes: string[]): Program =>
+    function* () {
+      for (const name of writes) yield ['set', name, 1];
+    };
+  const names = ['open', 'total', 'closed'];
+  const rotations = names.map((_, index) => [...names.slice(index), ...names.slice(0, index)]);
+  const permutations = rotations.flatMap((each) => [each, each.toReversed()]);
+  const orders = permutations.flatMap((reads) => permutations.map((writes) => [reads, writes]));
+
+  test.each([
+    {
+      name: 'a test',
+      hasBug: async (actions: Program[], testbed: object) =>
+        (await search({ actions, testbed, finally: ({ data }) => data.total !== 1 })).failure !== undefined,
+    },
+    {
+      name: 'a scan',
+      hasBug: async (actions: Program[], testbed: object) =>
+        (await (await prepareScan(actions, { testbed }))()).symptoms.length > 0,
+    },
+  ])('reused processes do not change the verdict of $name', { timeout: 60_000 }, async ({ hasBug }) => {
+    const verdicts = new Set<boolean>();
+    for (const [reads = [], writes = []] of orders) {
+      const actions = [auditWith(reads), transferWith(writes)];
+      const expected = await hasBug(actions, { restore: async () => false });
+      verdicts.add(expected);
+      expect.soft(await hasBug(actions, {}), JSON.stringify({ reads, writes })).toBe(expected);
+    }
+    expect(verdicts).toContain(true);
+  });
+});
+
 const key = fc.constantFrom('a', 'b', 'c');
 const statement = fc.record({ guard: key, isSet: fc.boolean(), target: key, isOnce: fc.boolean() });
 

@@ -8,7 +8,8 @@ import { maskValues } from '../masks.ts';
 import { subtract } from '../oracles/state-difference.ts';
 import type { ClientRequest } from '../plans/service-plan.ts';
 import type { Step } from '../recording/step.ts';
-import { effectsOf, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
+import { labelOf, type ServiceRun } from '../schedule.ts';
+import { writesOf } from '../search/warm-up.ts';
 
 type Events = ServiceRun['events'];
 
@@ -31,12 +32,12 @@ export class ProcessMemory {
   }
 
   compare(operation: string, cold: Events, warm: Events): void {
-    if (subtract(this.writesOf(cold), this.writesOf(warm)).length > 0) this.operations.add(operation);
+    if (subtract(this.labelsOf(cold), this.labelsOf(warm)).length > 0) this.operations.add(operation);
   }
 
   /** A case that has repeated the step from its recorded state saves an experiment. */
   observe({ number }: Step, warm: Events): void {
-    this.onUsed.set(number, this.writesOf(warm));
+    this.onUsed.set(number, this.labelsOf(warm));
   }
 
   /**
@@ -45,26 +46,21 @@ export class ProcessMemory {
    */
   async examine(step: Step, probe: Probe, runs: readonly Events[] = []): Promise<void> {
     const { onUsed, onFresh, requests } = this;
-    const recorded = this.writesOf(step.work);
+    const recorded = this.labelsOf(step.work);
     const lacking = (writes: readonly string[] = []): string[] => subtract(recorded, writes);
     if (!onUsed.has(step.number)) {
-      if ([[], ...runs].some((events) => lacking(this.writesOf(events)).length === 0)) return;
+      if ([[], ...runs].some((events) => lacking(this.labelsOf(events)).length === 0)) return;
       const cold = await probe(step, false);
-      if (cold.isFresh) onFresh.set(step.number, this.writesOf(cold.events));
+      if (cold.isFresh) onFresh.set(step.number, this.labelsOf(cold.events));
       this.observe(step, (await probe(step, false)).events);
     }
     const missing = lacking(onUsed.get(step.number));
     if (missing.length > 0 && !onFresh.has(step.number))
-      onFresh.set(step.number, this.writesOf((await probe(step, true)).events));
+      onFresh.set(step.number, this.labelsOf((await probe(step, true)).events));
     if (subtract(missing, lacking(onFresh.get(step.number))).length > 0) requests.add(step.request);
   }
 
-  /** The labels of the statements and outside calls that change more than bookkeeping. A scheduler's tick may coincide with any request. */
-  private writesOf(events: Events): string[] {
-    const isIncidental = (name: string): boolean => this.incidental.includes(maskValues(name));
-    return effectsOf(exchangesOf(events))
-      .filter((each) => each.role === 'round-trip' && each.isSignificant && !each.isRoutine && !each.isCommit)
-      .filter(({ writes = [] }) => writes.length === 0 || !writes.every(isIncidental))
-      .map((each) => maskValues(labelOf(each)));
+  private labelsOf(events: Events): string[] {
+    return writesOf({ events }, this.incidental).map((each) => maskValues(labelOf(each)));
   }
 }

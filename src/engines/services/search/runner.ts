@@ -24,6 +24,7 @@ import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
 import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
 import { exchangesOf, hasDiverged, isFault, topologyFaultOf } from '../schedule.ts';
 import type { Emit } from './events.ts';
+import { RareWrites } from './rare-writes.ts';
 import type { Recovery } from './recovery.ts';
 import type { SearchRecord } from './search-record.ts';
 import type { Spare } from './spare.ts';
@@ -55,6 +56,7 @@ export class Runner {
   readonly context: RunnerContext;
   private readonly raceErrors: RaceErrors;
   private readonly topologyErrors: TopologyErrors;
+  private readonly rareWrites: RareWrites;
   private readonly serial: SerialOutcomes;
   /** The latest run of each serial order. */
   private readonly serialRuns = new Map<string, ServiceRun>();
@@ -63,28 +65,18 @@ export class Runner {
     this.context = context;
     this.raceErrors = new RaceErrors(context.plan);
     this.topologyErrors = new TopologyErrors(context.plan);
+    this.rareWrites = new RareWrites(context.plan);
     this.serial = new SerialOutcomes(context.plan);
   }
 
   async attempt(explorer: Explorer, schedule: ServiceSchedule, options: AttemptOptions = {}): Promise<ExploredRun> {
-    const { plan, record, housekeeping, emit } = this.context;
-    const run = await explorer.run(schedule, housekeeping, {
-      // A periodic job may complete a killed request hours later.
-      horizonMs: plan.isAtomic || topologyFaultOf(schedule) === 'stop' ? QUIET_MS_MAX : record.horizonMs,
-      ...options,
-      needsFresh: options.needsFresh === true || schedule.isCold === true || record.restartReason !== undefined,
-    });
-    const obstacle = findEscapeObstacle(run.escapes);
-    if (obstacle !== undefined) {
-      emit({ type: 'obstacle', reason: obstacle, run });
-      throw explorer.testbed.dismissObstacles?.()
-        ? new Obstructed(obstacle.code, obstacle.message)
-        : new Inconclusive(obstacle.code, obstacle.message);
-    }
-    if (!schedule.isExact) this.requireUnaffectedWorkers(explorer, run);
-    if (run.restartReason !== undefined) emit({ type: 'restart', reason: run.restartReason, isPermanent: false });
-    if (schedule.deviations.length === 0) this.learn(run);
-    const judged = schedule.deviations.length === 0 ? run : await this.judge(explorer, run, options);
+    const { plan, emit } = this.context;
+    const run = await this.execute(explorer, schedule, options);
+    const isSerial = schedule.deviations.length === 0;
+    if (isSerial) this.learn(run);
+    const judged = isSerial ? run : await this.judge(explorer, run, options);
+    if (await this.leavesMemory(explorer, run, options))
+      explorer.discardProcesses('used processes skip a write of an earlier schedule');
     if (judged.violation === undefined) return judged;
     markReads(judged, [...this.serialRuns.values()], plan);
     const reason = plan.isStrict ? undefined : (noteOf(judged, plan) ?? this.context.noteOf?.(judged));
@@ -105,6 +97,37 @@ export class Runner {
     return outcome === undefined ? {} : measureResult(outcome, template);
   }
 
+  private async execute(explorer: Explorer, schedule: ServiceSchedule, options: AttemptOptions): Promise<ExploredRun> {
+    const { plan, record, housekeeping, emit } = this.context;
+    const run = await explorer.run(schedule, housekeeping, {
+      // A periodic job may complete a killed request hours later.
+      horizonMs: plan.isAtomic || topologyFaultOf(schedule) === 'stop' ? QUIET_MS_MAX : record.horizonMs,
+      ...options,
+      needsFresh: options.needsFresh === true || schedule.isCold === true || record.restartReason !== undefined,
+    });
+    const obstacle = findEscapeObstacle(run.escapes);
+    if (obstacle !== undefined) {
+      emit({ type: 'obstacle', reason: obstacle, run });
+      throw explorer.testbed.dismissObstacles?.()
+        ? new Obstructed(obstacle.code, obstacle.message)
+        : new Inconclusive(obstacle.code, obstacle.message);
+    }
+    if (!schedule.isExact) this.requireUnaffectedWorkers(explorer, run);
+    if (run.restartReason !== undefined) emit({ type: 'restart', reason: run.restartReason, isPermanent: false });
+    return run;
+  }
+
+  /** Whether the processes may skip a write of this run in a later schedule, or in a later case of a scan. */
+  private async leavesMemory(explorer: Explorer, run: ExploredRun, options: AttemptOptions): Promise<boolean> {
+    const { rareWrites, context } = this;
+    const { schedule, pending } = run;
+    // The next schedule has fresh processes anyway, so a repetition would show nothing.
+    if (pending !== undefined) return false;
+    if (schedule.isCold || context.record.restartReason !== undefined) return rareWrites.unverified(run).length > 0;
+    if (!options.needsFresh) await rareWrites.examine(run, () => this.execute(explorer, schedule, options));
+    return rareWrites.isRemembered(run);
+  }
+
   private requireUnaffectedWorkers(explorer: Explorer, { events, outcome, pending }: ServiceRun): void {
     const { idleWork } = this.context;
     if (idleWork === undefined) return;
@@ -118,6 +141,7 @@ export class Runner {
   private learn(run: ExploredRun): void {
     const { schedule, pending } = run;
     const sample = this.sampleOf(run);
+    this.rareWrites.learn(run);
     if (sample !== undefined && pending === undefined) this.serial.add(sample, hasBackgroundWork(run));
     if (schedule.requestCounts) return;
     this.raceErrors.learn(run);

@@ -1,5 +1,6 @@
 /** Warms processes up until two runs agree, and decides whether they can then stand in for fresh ones. */
 
+import { maskValues } from '../masks.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
 import { type Exchange, effectsOf, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
 import { isOpaque } from './conflicts.ts';
@@ -49,6 +50,14 @@ export function hasOtherWrites(plan: ServicePlan, run: ServiceRun, others: reado
   );
 }
 
+/** The statements and outside calls that change more than the `incidental` data. A scheduler's tick is not among them. */
+export function writesOf(run: Events, incidental: readonly string[] = []): Exchange[] {
+  const isIncidental = (name: string): boolean => incidental.includes(maskValues(name));
+  return effectsOf(workOf(run)).filter(
+    ({ isCommit, writes = [] }) => !isCommit && (writes.length === 0 || !writes.every(isIncidental)),
+  );
+}
+
 function signaturesOf(plan: ServicePlan, run: ServiceRun): string[] {
   return [...workOf(run).map(labelOf), ...writersOf(plan, run)];
 }
@@ -92,7 +101,6 @@ function isDeclaration(exchange: Exchange, { checks }: ServicePlan, run: Service
 
 /** The changes of one run that the other lacks, in any order and by any actor. */
 function missingEffects(run: Events, other: Events): Exchange[] {
-  const writesOf = (each: Events): Exchange[] => effectsOf(workOf(each)).filter(({ isCommit }) => !isCommit);
   const labels = writesOf(other).map(labelOf);
   return writesOf(run).filter((exchange) => {
     const index = labels.indexOf(labelOf(exchange));
