@@ -11,19 +11,14 @@ import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
 import { prepareClients, recorderIn } from './recorders.ts';
 import { runToSuccess } from './run-program.ts';
 
-/** Supports SET (with NX), GET, DEL and INCR. With `isStale`, GET returns the previous value. */
+/** Supports SET (with NX), GET, DEL and INCR. With `isStale`, GET returns the initial value. */
 async function startStore(isStale: boolean) {
-  const values = new Map<string, (string | null)[]>();
+  const values = new Map<string, string | null>();
   const execute = ([command, key = '', value = '', option]: readonly string[]): string => {
-    const versions = values.get(key) ?? [null];
-    const last = versions.at(-1) ?? null;
-    const put = (next: string | null) => values.set(key, [...versions.slice(-1), next]);
-    if (command === 'GET') {
-      const seen = isStale ? versions[0] : last;
-      return seen == null ? '$-1' : `$${seen.length}\r\n${seen}`;
-    }
+    const last = values.get(key) ?? null;
+    if (command === 'GET') return isStale || last === null ? '$-1' : `$${last.length}\r\n${last}`;
     if (command === 'SET' && option === 'NX' && last !== null) return '$-1';
-    put(command === 'SET' ? value : command === 'INCR' ? `${Number(last) + 1}` : null);
+    values.set(key, command === 'SET' ? value : command === 'INCR' ? `${Number(last) + 1}` : null);
     return command === 'SET' ? '+OK' : command === 'INCR' ? `:${Number(last) + 1}` : ':1';
   };
   const server = createServer((socket) => {
