@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fingerprint } from '../../../kernel/canonical-json.ts';
@@ -82,6 +83,8 @@ test.each<[string, (inputs: Parameters<Model>[0]) => Json]>([
   ['text with a token and a time', ({ run, now, n }) => `${n} items at ${iso(now)}, see /r/${token(run)}`],
   ['JSON beside a random field', ({ run, n }) => JSON.stringify({ pid: run, n })],
   ['a map with random keys', ({ run, n }) => ({ [token(run)]: n, [token(-run)]: 0 })],
+  ['text with a list of tokens', ({ run, n }) => [token(run), token(-run)].slice(n - 1).join()],
+  ['a sign beside a token', ({ run, n }) => `${token(run)} ${n === 2 ? '10' : '-1'}`],
   ['a list with a random element', ({ run, n }) => [100 + run, n]],
 ])('a lost update is found in %s, and a correct run passes', async (_, valueFor) => {
   const model: Model = (inputs) => ({ t: [{ value: valueFor(inputs) }] });
@@ -102,6 +105,44 @@ test.each(['$1, $2 $3 $4 $5 GMT', '$1, $2-$3-$4 $5 GMT', '$1 $3 $2 $4 $5 GMT+000
     expect((await judge(expiringAfter(20_000), expiringAfter(50_000))).mismatch?.kind).toBe('state');
   },
 );
+
+const randomBytes = (run: number) => createHash('sha512').update(`${run}`).digest();
+const cryptText = (run: number, length: number) =>
+  randomBytes(run).toString('base64').replaceAll('+', '.').slice(0, length);
+
+/** Counts the seeds, of 100, in which a correct run is suspected and then confirmed. */
+async function countFalsePositives(valueFor: (run: number) => Json, setup: object | undefined) {
+  let [runs, count] = [0, 0];
+  const sampleOf = (schedule: ServiceSchedule): Sample => ({
+    schedule,
+    setup,
+    outcome: outcome({ t: [{ value: valueFor(++runs) }] }, [OK, OK], START_MS + (schedule.shiftMs ?? 0)),
+  });
+  const order = { order: ['A', 'B'], deviations: [] };
+  for (let seed = 0; seed < 100; seed++) {
+    const oracle = new SerialOutcomes(PLAN);
+    const run = async (schedule: ServiceSchedule) => oracle.add(sampleOf(schedule), false);
+    for (let schedule = 0; schedule < 10; schedule++) {
+      const suspect = sampleOf(order);
+      if (!(await oracle.judge(suspect, { run }))?.mismatch) continue;
+      if (!(await oracle.judge(sampleOf(order), { run, suspect: suspect.outcome }))?.mismatch) continue;
+      count++;
+      break;
+    }
+  }
+  return count;
+}
+
+test.each<[string, (run: number) => Json, number]>([
+  ['a bcrypt hash', (run) => `$2b$10$${cryptText(run, 53)}`, 0],
+  ['an MD5-crypt hash', (run) => `$1$${cryptText(run, 8)}$${cryptText(-run, 22)}`, 0],
+  ['a short Base64 id', (run) => randomBytes(run).toString('base64url').slice(0, 10), 0],
+  // One in 256 is expected.
+  ['a coin flip', (run) => randomBytes(run)[0]! % 2, 2],
+])('%s is random, with and without restarts', async (_, valueFor, limit) => {
+  expect(await countFalsePositives(valueFor, SETUP)).toBeLessThanOrEqual(limit);
+  expect(await countFalsePositives(valueFor, undefined)).toBeLessThanOrEqual(limit);
+});
 
 test('a comparison names the field that differs, and those that it left out', async () => {
   const model: Model = ({ run, now, n }) => ({ t: [{ data: { pid: run, n }, sent: now }] });

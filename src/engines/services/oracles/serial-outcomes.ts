@@ -186,7 +186,6 @@ export class SerialOutcomes {
     const mayBeChance = (): boolean =>
       suspect !== undefined &&
       !isSuspectConfirmed &&
-      sample.setup !== undefined &&
       differencesOf(comparison?.mismatch).every(({ fields }) => fields.length > 0);
     for (const schedule of this.experimentsFor(sample, orders, mayBeChance)) {
       if (!isOpen()) break;

@@ -39,7 +39,7 @@ export interface Value {
 export interface Visitor {
   /** Returns the replacement of the value. */
   readonly value: (value: Value) => string;
-  /** Gets the name of each member of an object, or the separators of a text. */
+  /** Gets the name of each member of an object, or the separators of a text. The splitter keeps that text as an example. */
   readonly shape?: (field: string, kind: 'member' | 'text', text: string) => void;
 }
 
@@ -48,6 +48,8 @@ export class Splitter {
   readonly unsplit = new Set<string>();
   /** The objects whose member names are values. */
   readonly maps = new Set<string>();
+  /** For each field and length: one text for each sequence of separators. */
+  private readonly examples = new Map<string, Map<string, string>>();
   private readonly ownNumbers: RegExp;
 
   constructor(stubs: readonly string[]) {
@@ -86,18 +88,47 @@ export class Splitter {
   private mapText(raw: string, field: string, visitor: Visitor): string {
     const text = raw.replace(this.ownNumbers, '?');
     if (this.unsplit.has(field)) return visitor.value({ field, slot: field, text });
-    // The values have the odd indexes.
-    const parts = text.split(VALUE);
-    const separators = parts.filter((_, index) => index % 2 === 0);
-    visitor.shape?.(field, 'text', separators.join('\0'));
+    const parts = this.split(text, field, visitor);
     return parts
       .map((part, index) =>
         index % 2 === 0
           ? part
-          : visitor.value({ field, slot: `${field} ${index >> 1}/${separators.length}`, text: part }),
+          : visitor.value({ field, slot: `${field} ${index >> 1}/${(parts.length + 1) / 2}`, text: part }),
       )
       .join('');
   }
+
+  /** The values have the odd indexes. */
+  private split(text: string, field: string, { shape }: Visitor): string[] {
+    const parts = text.split(VALUE);
+    const separators = separatorsOf(parts);
+    const key = `${field} ${text.length}`;
+    const examples = this.examples.get(key) ?? new Map<string, string>();
+    if (shape !== undefined) {
+      this.examples.set(key, examples.set(separators, text));
+      shape(field, 'text', separators);
+    }
+    if (examples.has(separators)) return parts;
+    // A random value may rarely contain a separator, such as the dot in a password hash.
+    for (const [expected, example] of examples) {
+      const aligned = splitLike(example, text);
+      if (separatorsOf(aligned) === expected) return aligned;
+    }
+    return parts;
+  }
+}
+
+function separatorsOf(parts: readonly string[]): string {
+  return parts.filter((_, index) => index % 2 === 0).join('\0');
+}
+
+/** Splits the text at the offsets of the example's values. */
+function splitLike(example: string, text: string): string[] {
+  let end = 0;
+  return example.split(VALUE).map(({ length }) => {
+    end += length;
+    return text.slice(end - length, end);
+  });
 }
 
 /** The milliseconds since 1970 that the text would stand for if it were a time. A number may have any usual unit. */
