@@ -7,6 +7,11 @@ import { TextDecoder } from 'node:util';
 
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
+/** Decodes a whole file, and converts all line endings to LF. */
+export function decodeText(bytes: Uint8Array): string {
+  return new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll(/\r\n?/g, '\n');
+}
+
 export class FileDecoder {
   #decoder: { readonly write: (chunk: Buffer) => string; readonly end: () => string } | undefined;
   #hasCrLineEndings = false;

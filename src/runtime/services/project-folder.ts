@@ -1,12 +1,13 @@
 /** Reads the files from which `quorate init` drafts a test. It runs none of the project's code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, posix, resolve } from 'node:path';
-import { parseEnv } from 'node:util';
+import { parse as parseEnv } from 'dotenv';
 import { parse as parseYaml } from 'yaml';
 import * as z from 'zod';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { Container, Guess, Project } from '../../kernel/project.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from '../files/find-program.ts';
+import { decodeText } from '../files/text-decoder.ts';
 import { STORE_NAMES, STORES } from './stores/catalog.ts';
 
 const MANIFEST =
@@ -94,7 +95,7 @@ export class ProjectFolder implements Project {
     const file = join(this.directory, path);
     try {
       const bytes = isFile(file) && isAllowed(file, this.scope) ? readFileSync(file) : Buffer.alloc(0);
-      return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes).replaceAll(/\r\n?/g, '\n');
+      return decodeText(bytes);
     } catch {
       this.unreadableFiles.add(path);
       return '';

@@ -139,6 +139,11 @@ test('the value of an example stays text', () => {
   expect(env).toEqual({ A: 'x\nredis: true', B: '$$HOME: #1', C: '007' });
 });
 
+test.each(['.env', '.env.example'])('blank lines and indented comments in %s hide no variable', (name) => {
+  const text = '# stores\n  \nMAIN_URL=postgres://db/shop\n  # direct\nDIRECT_URL=postgres://db/shop\n';
+  expect(draftOf({ ...NODE, [name]: text }).env).toEqual({ MAIN_URL: '$DATABASE_URL', DIRECT_URL: '$DATABASE_URL' });
+});
+
 test('a malformed file is named', () => {
   expect(draftTestFile(new ProjectFolder(projectWith({ ...NODE, 'compose.yaml': 'services: [' })))).toContain(
     '"compose.yaml" could not',

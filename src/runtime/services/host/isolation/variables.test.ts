@@ -1,4 +1,7 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import type { TestbedSpec } from '../../../../kernel/testbed.ts';
 import { STORES } from '../../stores/catalog.ts';
 import { parseAddress } from './addresses.ts';
@@ -31,4 +34,17 @@ test.each([
     source: name && `the variable ${name}`,
     replacement,
   });
+});
+
+test.each(['utf8', 'utf16le'] as const)('a .env file in %s gives each variable with its line', (encoding) => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-env-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, '.env');
+  writeFileSync(path, '\uFEFFA=1\r\n  \r\nB = "x # y"\r\n  # comment\r\nexport C=3 # comment\r\nD: 4', encoding);
+  expect(readVariables({}, [path], folder).map(({ name, value, place }) => `${place} ${name}=${value}`)).toEqual([
+    '.env:1 A=1',
+    '.env:3 B=x # y',
+    '.env:5 C=3',
+    '.env:6 D=4',
+  ]);
 });

@@ -1,7 +1,7 @@
 /** The variables that a service inherits or loads from `.env` files. */
 import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { parseEnv } from 'node:util';
+import { parse as parseEnv } from 'dotenv';
 import { readText } from './paths.ts';
 
 /** The supervisor reports every read of a file whose name has `.env`. */
@@ -23,8 +23,8 @@ export function envFilesIn(directory: string): string[] {
 export function readVariables(env: NodeJS.ProcessEnv, envFiles: Iterable<string>, directory: string): Variable[] {
   const fromFiles = [...envFiles].flatMap((path) => {
     const text = readText(path);
-    const names = text.split('\n').map((line) => /^\s*(?:export\s+)?([^\s=]+)/.exec(line)?.[1]);
-    return Object.entries(parseEnv(text)).map(([name, value = '']) => ({
+    const names = text.split('\n').map((line) => /^\s*(?:export\s+)?([\w.-]+)\s*[=:]/.exec(line)?.[1]);
+    return Object.entries(parseEnv(text)).map(([name, value]) => ({
       name,
       value,
       place: `${relative(directory, path)}:${names.lastIndexOf(name) + 1}`,
