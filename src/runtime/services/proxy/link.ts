@@ -355,7 +355,7 @@ export class Link {
       const request = protocol.readRequest(this.fromClient);
       if (request === undefined) break;
       this.queue.push(request);
-      this.fromClient = this.fromClient.subarray(request.bytes.length);
+      this.fromClient = this.fromClient.subarray(request.length ?? request.bytes.length);
     }
     if (this.fromClient.length > 0) activity.incomplete.add(this);
     else activity.incomplete.delete(this);

@@ -4,6 +4,8 @@ import type { Statement, UnheldError } from '../../../kernel/testbed.ts';
 
 export interface Request {
   readonly bytes: Buffer;
+  /** The number of bytes that the client sent, if the codec has replaced them. */
+  readonly length?: number;
   readonly expectsReply: boolean;
   /** Absent if the request cannot affect other actors, and is forwarded at once. */
   readonly statement?: Statement | undefined;

@@ -20,10 +20,15 @@ const COUNTS_CHANGES = /^(?:SADD|SMOVE|[SLZ]REM\w*|[HX]?DEL|UNLINK|[HM]?SETNX|P?
 /** These commands changed nothing if they return nil or an empty list. */
 const TAKES_ITEMS = /POP|^(?:B?LMOVE|GETDEL|GETEX|XREADGROUP)$/;
 const PUSH = 0x3e;
+const REPLY_ON = writeCommand(['CLIENT', 'REPLY', 'ON']);
+const REPLY_MODES = ['ON', 'OFF', 'SKIP'] as const;
+
+type ReplyMode = (typeof REPLY_MODES)[number];
 
 interface RedisRequest extends Request {
   readonly name?: string;
   readonly args?: readonly string[];
+  readonly replyMode?: ReplyMode;
   /** For `EXEC`: the commands of the transaction. */
   readonly queued?: readonly RedisRequest[];
 }
@@ -46,8 +51,10 @@ class RedisProtocol implements Protocol<RedisRequest> {
   private readonly scripts: Set<string>;
   /** Present between `MULTI` and `EXEC`. */
   private queued: RedisRequest[] | undefined;
-  private usesPubSub = false;
-  private isSubscribed = false;
+  /** The confirmed channels, by the command that subscribed to them. No set is empty. */
+  private readonly subscriptions = new Map<string, Set<string>>();
+  private usesPushes = false;
+  private replyMode: ReplyMode = 'ON';
   /** The number of channels of the current request that the server has confirmed. */
   private confirmed = 0;
 
@@ -64,13 +71,11 @@ class RedisProtocol implements Protocol<RedisRequest> {
     const words = Array.isArray(parsed.value) ? parsed.value.filter((word) => Buffer.isBuffer(word)) : inlineWords(own);
     const [first = '', ...args] = words.map(printable);
     const name = first.toUpperCase();
-    this.usesPubSub ||= name.endsWith('SUBSCRIBE');
-    // The number of confirmations of UNSUBSCRIBE depends on the server's state, so they are not awaited.
-    if (name === '' || UNSUBSCRIBE.test(name)) return { bytes: own, expectsReply: false };
+    if (name === '') return { bytes: own, expectsReply: false };
     const script = name === 'EVAL' ? words[1] : name === 'SCRIPT' ? words[2] : undefined;
     if (script !== undefined) this.scripts.add(createHash('sha1').update(script).digest('hex'));
-    const request = this.requestOf(own, name, args);
-    if (name === 'EXEC' || name === 'DISCARD') this.queued = undefined;
+    const request = emulate(own.length, name, args) ?? this.requestOf(own, name, args);
+    if (['EXEC', 'DISCARD', 'RESET'].includes(name)) this.queued = undefined;
     else if (name === 'MULTI') this.queued ??= [];
     else this.queued?.push(request);
     return request;
@@ -81,15 +86,17 @@ class RedisProtocol implements Protocol<RedisRequest> {
     if (parsed === undefined) return undefined;
     const { value, end: length } = parsed;
     const items = listOf(value);
-    const kind = this.usesPubSub ? textOf(items[0]) : '';
-    if (SUBSCRIBE.test(kind) || UNSUBSCRIBE.test(kind)) {
-      // Only RESP2 sends messages as plain arrays, and it allows no other commands during a subscription.
-      this.isSubscribed = bytes[0] !== PUSH && textOf(items[2]) !== '0';
-      if (kind.toUpperCase() !== request?.name || ++this.confirmed !== request.args?.length) return { length };
-      this.confirmed = 0;
-      return { length, result: { text: 'OK', isError: false, hasEffect: true } };
+    const kind = textOf(items[0]).toUpperCase();
+    const isPush = bytes[0] === PUSH;
+    // Only RESP2 sends messages as plain arrays, and it allows no data commands during a subscription.
+    const isPubSub = isPush || (this.subscriptions.size > 0 && !this.usesPushes);
+    if ((SUBSCRIBE.test(kind) || UNSUBSCRIBE.test(kind)) && (isPubSub || kind === request?.name)) {
+      this.usesPushes = isPush;
+      if (!this.confirm(kind, items[1], request)) return { length };
+      this.advanceReplyMode(undefined);
+      return { length, result: { text: 'OK', isError: false, hasEffect: SUBSCRIBE.test(kind) } };
     }
-    if (bytes[0] === PUSH || (this.isSubscribed && /^[ps]?message$/.test(kind))) return { length };
+    if (isPush || (isPubSub && /^[PS]?MESSAGE$/.test(kind))) return { length };
     const text = describe(value);
     const isQueued = text === 'QUEUED' && request?.statement?.canFail !== true;
     const result = {
@@ -98,7 +105,10 @@ class RedisProtocol implements Protocol<RedisRequest> {
       hasEffect: !isQueued && hasEffect(request, value),
       isEmpty: value === null,
     };
-    return { length, result };
+    const isReset = request?.name === 'RESET' && !result.isError;
+    if (isReset) this.subscriptions.clear();
+    const isSent = this.advanceReplyMode(isReset ? 'ON' : text === 'OK' ? request?.replyMode : undefined);
+    return { length, result, replacement: isSent ? undefined : Buffer.alloc(0) };
   }
 
   batchSize(queue: readonly RedisRequest[]): number {
@@ -110,11 +120,33 @@ class RedisProtocol implements Protocol<RedisRequest> {
     return redisStandby(this.commands);
   }
 
+  /** Records a change of a subscription, and returns whether it is the last one of the request. */
+  private confirm(kind: string, channel: RespValue | undefined, request: RedisRequest | undefined): boolean {
+    const command = kind.replace('UN', '');
+    const channels = this.subscriptions.get(command) ?? new Set();
+    const key = Buffer.isBuffer(channel) ? channel.toString('latin1') : '';
+    if (kind === command) this.subscriptions.set(command, channels.add(key));
+    else if (channels.delete(key) && channels.size === 0) this.subscriptions.delete(command);
+    if (kind !== request?.name) return false;
+    // UNSUBSCRIBE without arguments confirms every channel.
+    const isLast = request.args?.length ? ++this.confirmed === request.args.length : channels.size === 0;
+    if (isLast) this.confirmed = 0;
+    return isLast;
+  }
+
+  /** Returns whether the client gets the reply of a command, which may have requested another mode. */
+  private advanceReplyMode(requested: ReplyMode | undefined): boolean {
+    const isSent = (requested ?? this.replyMode) === 'ON';
+    if (isSent || this.replyMode !== 'OFF') this.replyMode = requested ?? 'ON';
+    return isSent;
+  }
+
   private requestOf(bytes: Buffer, name: string, args: readonly string[]): RedisRequest {
     // A client repeats a call that fails with NOSCRIPT, which must not add a round trip to the first schedule.
     const isCacheMiss = name === 'EVALSHA' && !this.scripts.has(args[0] ?? '');
     if (REPORTED_SESSION_COMMAND.test(name)) return { bytes, expectsReply: true, description: `${name} ${args[0]}` };
     if (SESSION_COMMAND.test(name) || isCacheMiss) return { bytes, expectsReply: true };
+    if (UNSUBSCRIBE.test(name)) return { bytes, expectsReply: true, name, args };
     const { queued } = this;
     const isQueued = queued !== undefined || name === 'MULTI';
     // `EVAL` and `EVALSHA` get one name, because a client chooses between them by what it has sent before.
@@ -149,6 +181,20 @@ class RedisProtocol implements Protocol<RedisRequest> {
     const statements = this.queued?.flatMap(({ statement }) => statement ?? []) ?? [];
     return { isRead: statements.every(({ isRead }) => isRead), isCommit: true, ...joinAccess(statements) };
   }
+}
+
+/**
+ * Replaces the commands that would silence or block the server. After `CLIENT REPLY`, the codec drops the replies itself,
+ * so that it still sees the effect of each command. `WAIT` succeeds at once, as with replicas that have no lag.
+ */
+function emulate(length: number, name: string, args: readonly string[]): RedisRequest | undefined {
+  if (!/^(?:CLIENT|WAIT|WAITAOF)$/.test(name)) return undefined;
+  const command = [name, ...args].join(' ').toUpperCase();
+  const replyMode = REPLY_MODES.find((mode) => command === `CLIENT REPLY ${mode}`);
+  if (replyMode) return { bytes: REPLY_ON, length, expectsReply: true, replyMode };
+  if (!/^(?:WAIT|WAITAOF [01]) \d+ \d+$/.test(command)) return undefined;
+  const counts = name === 'WAIT' ? args[0] : `{${args[0]}, ${args[1]}}`;
+  return { bytes: writeCommand(['EVAL', `return ${counts}`, '0']), length, expectsReply: true };
 }
 
 function inlineWords(line: Buffer): Buffer[] {
