@@ -2,6 +2,7 @@
 import { on } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
+import { Readable } from 'node:stream';
 import { createConnection } from 'mysql2/promise';
 import pg from 'pg';
 import { serialize } from 'pg-protocol';
@@ -22,6 +23,10 @@ let testbed: Testbed;
 let a: Client;
 let b: Client;
 
+/** Each row is a packet, so the sequence number wraps around to that of a command. */
+const infileStreamFactory = () =>
+  Readable.from(Array.from({ length: 300 }, (_, row) => Buffer.from(`${row + 10}\t0\n`)));
+
 const CONNECT = {
   postgres: async (url: string): Promise<Client> => {
     const client = new pg.Client(url).on('error', () => {});
@@ -30,7 +35,10 @@ const CONNECT = {
   },
   mysql: async (uri: string): Promise<Client> => {
     const socket = connect(Number(new URL(uri).port), LOOPBACK);
-    const client = (await createConnection({ uri, stream: socket, multipleStatements: true })).on('error', () => {});
+    const client = (await createConnection({ uri, stream: socket, multipleStatements: true, infileStreamFactory })).on(
+      'error',
+      () => {},
+    );
     return { socket, query: (sql, values) => (values ? client.execute(sql, values) : client.query(sql)) };
   },
 };
@@ -332,5 +340,17 @@ describe('MariaDB', () => {
     await run(a, before);
     expect((await stepOf(a, 'delete from t'))?.canDeferCommit).toBeUndefined();
     await run(a, after);
+  });
+
+  // A lost response closes the connection, so this test is the last.
+  test.each([
+    ['deliver', 302],
+    ['error', 2],
+    ['lose-response', 302],
+  ] as const)('LOAD DATA LOCAL is one round trip with the fate %s', async (fate, count) => {
+    await reset();
+    const { steps } = await run(a, "load data local infile 'rows' into table t", undefined, fate);
+    expect(steps).toMatchObject([{ reply: { hasEffect: count > 2 } }]);
+    expect(await rows()).toContain(`SELECT ${count} `);
   });
 });

@@ -10,9 +10,9 @@ const HEADER_BYTES = 4;
 const SEQUENCE_OFFSET = 3;
 const COM = { quit: 1, query: 3, prepare: 22, execute: 23, sendLongData: 24, close: 25, fetch: 28 };
 const UNANSWERED = [COM.quit, COM.sendLongData, COM.close];
-const PACKET = { ok: 0, eof: 0xfe, error: 0xff };
+const PACKET = { ok: 0, fileRequest: 0xfb, eof: 0xfe, error: 0xff };
 const STATUS = { inTransaction: 1, autocommit: 2, moreResults: 8, cursorExists: 64 };
-const CAPABILITY = { compress: 1 << 5, localFiles: 1 << 7, deprecateEof: 1 << 24 };
+const CAPABILITY = { compress: 1 << 5, deprecateEof: 1 << 24 };
 /** A lock wait timeout undoes only its statement, as this does. */
 const FAILING = query(
   "signal sqlstate 'HY000' set mysql_errno = 1205, message_text = 'Lock wait timeout exceeded (injected by quorate)'",
@@ -27,6 +27,7 @@ type ReplyReader = Generator<undefined, string, Buffer>;
 /** The state that the connections to one server share. */
 interface Shared {
   readonly classifier: SqlClassifier;
+  readonly onError: ((message: string) => void) | undefined;
   /** A hidden COMMIT would reset `ROW_COUNT()`, so no commit is deferred once the service has used it. */
   usesRowCount: boolean;
 }
@@ -34,9 +35,10 @@ interface Shared {
 /** Returns a factory of codecs for one server. `firstColumn` runs a query on it. */
 export async function loadMysqlCodec(
   firstColumn: (sql: string) => Promise<readonly string[]>,
+  onError?: Shared['onError'],
 ): Promise<() => Protocol> {
   const builtIn = await firstColumn(LIST_BUILT_IN_FUNCTIONS).catch(() => []);
-  const shared = { classifier: new SqlClassifier(await loadAnalyzer(builtIn)), usesRowCount: false };
+  const shared = { classifier: new SqlClassifier(await loadAnalyzer(builtIn)), onError, usesRowCount: false };
   return () => new MysqlProtocol(shared);
 }
 
@@ -50,6 +52,8 @@ class MysqlProtocol implements Protocol<SqlRequest> {
   /** Present while a reply is arriving. */
   private reader: ReplyReader | undefined;
   private hasRows = false;
+  /** The server awaits the file of a `LOAD DATA LOCAL`, which ends with an empty packet. */
+  private isUploading = false;
   private readonly prepared = new Map<number, { readonly sql: string; types: readonly number[] }>();
 
   constructor(shared: Shared) {
@@ -64,6 +68,10 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     const packet = packetIn(bytes);
     if (packet === undefined) return undefined;
     const own = bytes.subarray(0, HEADER_BYTES + packet.length);
+    if (this.isUploading) {
+      this.isUploading = packet.length > 0;
+      return { bytes: own, expectsReply: false };
+    }
     const [command = 0] = packet;
     // Only a command has the sequence number 0. Other packets belong to the authentication.
     if (bytes[SEQUENCE_OFFSET] !== 0 || UNANSWERED.includes(command)) return { bytes: own, expectsReply: false };
@@ -90,7 +98,9 @@ class MysqlProtocol implements Protocol<SqlRequest> {
       this.reader.next();
     }
     const text = isError ? `ERROR: ${packet.toString('utf8', 9)}` : this.reader.next(packet).value;
-    if (text === undefined) return { length };
+    if (text === undefined) return { length, isPrompt: this.isUploading };
+    if (isError) this.shared.onError?.(text);
+    this.isUploading = false;
     this.reader = undefined;
     const isDeadlock = isError && packet.readUInt16LE(1) === DEADLOCK;
     // A deadlock rolls the transaction back, and an error packet has no status flags.
@@ -146,7 +156,11 @@ class MysqlProtocol implements Protocol<SqlRequest> {
   }
 
   private *readResult(isBinary: boolean): ReplyReader {
-    const first = yield;
+    let first = yield;
+    if (first[0] === PACKET.fileRequest) {
+      this.isUploading = true;
+      first = yield;
+    }
     if (first[0] === PACKET.ok) {
       const affected = new PacketReader(first.subarray(1)).lengthEncoded();
       this.status = statusField(first).readUInt16LE();
@@ -220,7 +234,7 @@ function packetIn(bytes: Buffer): Buffer | undefined {
 function withdrawCapabilities(greeting: Buffer): void {
   const low = greeting.indexOf(0, 1) + 14;
   const [high, extended] = [low + 5, low + 14];
-  greeting.writeUInt16LE(greeting.readUInt16LE(low) & ~(CAPABILITY.compress | CAPABILITY.localFiles), low);
+  greeting.writeUInt16LE(greeting.readUInt16LE(low) & ~CAPABILITY.compress, low);
   greeting.writeUInt16LE(greeting.readUInt16LE(high) & ~(CAPABILITY.deprecateEof >> 16), high);
   greeting.writeUInt32LE(0, extended);
 }
