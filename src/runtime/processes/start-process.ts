@@ -18,7 +18,7 @@ export interface ProcessSpec {
   /** The number of wrapper processes, such as nsenter, above the main process of the program. */
   readonly wrappers?: number;
   /** The whole standard input. */
-  readonly input?: string;
+  readonly input?: string | Uint8Array;
   /** Receives a socket whose other end is the program's file descriptor 3. */
   readonly onChannel?: (channel: Socket) => void;
 }

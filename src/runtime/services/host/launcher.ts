@@ -3,7 +3,7 @@ import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { attempt, type Failure, FailureError, fail, renderReceived } from '../../../kernel/failure.ts';
 import type { ProgramListener, RunningProgram } from '../../../kernel/programs.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
-import type { Exit, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
+import type { Exit, ServiceCommand, TestbedSpec, Unsupported } from '../../../kernel/testbed.ts';
 import type { ProgramScope } from '../../files/find-program.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
@@ -155,9 +155,14 @@ export class Launcher {
   }
 
   /** Runs a step of the preparation, which must succeed. `what` is the subject of the error message. */
-  async prepare(what: string, spec: IsolatedSpec, nextStep: string): Promise<void> {
+  async prepare(
+    what: string,
+    spec: IsolatedSpec,
+    nextStep: string,
+    findUnsupported?: (output: string) => Unsupported | undefined,
+  ): Promise<void> {
     const exit = await this.activity.limit(what, this.start(what, spec));
-    if (!exit.isSuccess) failOnExit(what, exit, nextStep);
+    if (!exit.isSuccess) throw findUnsupported?.(exit.output) ?? failOnExit(what, exit, nextStep);
   }
 
   close(): void {

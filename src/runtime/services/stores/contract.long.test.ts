@@ -153,6 +153,34 @@ describe.each(SUITES)('%s', (_, suite) => {
   });
 });
 
+test.each(STORE_NAMES.filter((name) => STORES[name].isSql))(
+  '%s applies the up migrations of a folder in order',
+  async (name) => {
+    const project = new StoreProject();
+    onTestFinished(() => project.close());
+    const append = (digit: number): string => `update steps set n = 10 * n + ${digit};`;
+    const drop = 'drop table steps;';
+    const files = {
+      '1_steps.up.sql': 'create table steps (n int); insert into steps values (1) -- no semicolon',
+      '1_steps.down.sql': drop,
+      '2_dbmate.sql': `\uFEFF-- migrate:up\r\n${append(2)}\r\n-- migrate:down\r\n${drop}`,
+      '9_goose.sql': `-- Comment\n\n-- +goose Up\n${append(3)}\n-- +goose Down\n${drop}`,
+      '10_prisma/migration.sql': append(4),
+      '11_diesel/up.sql': append(5),
+      '11_diesel/down.sql': drop,
+      '12_empty.sql': '',
+      'V1__flyway.sql': append(6),
+      'U1__flyway.sql': drop,
+      'V1.1__utf16.sql': Buffer.from(`\uFEFF${append(7)}`, 'utf16le'),
+      'R__repeatable.sql': append(8),
+      'README.md': drop,
+    };
+    for (const [file, text] of Object.entries(files)) project.write(`migrations/${file}`, text);
+    const loaded = await (await project.startRun(name, { file: 'migrations/' })).open();
+    expect((await loaded.tables()).steps?.rows).toEqual([{ n: 12_345_678 }]);
+  },
+);
+
 async function deploy(): Promise<void> {
   client = await contract.connect(urlOf('direct'), environments.direct);
   await run(contract.setup);

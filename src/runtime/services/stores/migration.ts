@@ -13,7 +13,7 @@ import { FileTrace, type Inputs, LOG } from './migration-inputs.ts';
 import { type Database, readSchema, type Store } from './store.ts';
 
 /** Raise it when the content of an image changes. */
-const IMAGE_FORMAT = 3;
+const IMAGE_FORMAT = 4;
 /** The shell changes these by itself. */
 const SHELL_VARIABLES = ['_', 'SHLVL', 'PWD', 'OLDPWD'];
 /** The commands with which a schema file reads other files, variables or the output of programs. */
@@ -83,7 +83,7 @@ async function applySchema(
   isTraced: boolean,
 ): Promise<Inputs | undefined> {
   if ('file' in schema) {
-    for (const file of schemaFiles(launcher.spec.directory, schema.file)) await database?.loadSchema(file);
+    await database?.loadSchema(schemaFiles(launcher.spec.directory, schema.file));
     return launcher.isolation.recorded().length > 0 ? undefined : [];
   }
   const spec = launcher.userProcess(schema.command, variables);
@@ -92,7 +92,7 @@ async function applySchema(
     if (!launcher.isolation.files.isStoreFile(path)) trace.onFile(path, ...access);
   };
   const remedy = `It must set up the empty database at ${schema.urlVariable}, without TLS; env maps other variable names, and sets missing ones.`;
-  await launcher.prepare('The migration', isTraced ? { ...spec, onFile } : spec, remedy);
+  await launcher.prepare('The migration', isTraced ? { ...spec, onFile } : spec, remedy, database?.findUnsupported);
   if (!isTraced || launcher.isolation.recorded().length > 0) return undefined;
   const files = trace.finish(spec.env.TMPDIR ?? '');
   const outputs = launcher.isolation.files.migrationOutputs()?.filter((path) => !LOG.test(path));

@@ -4,7 +4,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import { attempt, fail } from '../../../kernel/failure.ts';
-import type { BrokerMessage, Exit, Revert, Row, Testbed } from '../../../kernel/testbed.ts';
+import type { BrokerMessage, Exit, Revert, Row, Testbed, Unsupported } from '../../../kernel/testbed.ts';
+import { encodingOf } from '../../files/text-decoder.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from '../host/activity.ts';
@@ -82,7 +83,10 @@ export interface StoreTimer {
 }
 
 export interface Database extends Store, Pick<Testbed, 'tables' | 'changes' | 'query' | 'isLocked'> {
-  loadSchema(path: string): Promise<void>;
+  /** Applies the files, in order, to the empty database. */
+  loadSchema(paths: readonly string[]): Promise<void>;
+  /** Recognizes a limitation of the server in the output of a failed migration command. */
+  readonly findUnsupported?: (output: string) => Unsupported | undefined;
   /** Describes the tables of a service's own database. */
   exportTables?(): Promise<ExportedTable[]>;
   /** Makes the tables of other databases readable in `query`, from the first snapshot on. */
@@ -122,6 +126,9 @@ export const OBSTACLES = {
   settings: "a schedule changed the server's settings",
   mismatch: 'the data differed from the snapshot after a reset',
 };
+/** dbmate, goose and sql-migrate keep both directions of a migration in one file. */
+const UP_MARKER = /^(?:\s*--.*\r?\n)*?\s*-- *(?:migrate:|\+goose |\+migrate )up\b/i;
+const DOWN_SECTION = /^-- *(migrate:|\+goose |\+migrate )down\b[\s\S]*?(?=^-- *\1up\b|(?![\s\S]))/gim;
 const CLOCK_PROBE_MS = 600_000;
 const CONNECT_INTERVAL_MS = 5;
 
@@ -144,9 +151,16 @@ export function installedProgram(
   });
 }
 
-/** Decompresses the file if it is in gzip format. */
+/** Returns the file without gzip compression, a byte order mark and down migrations. UTF-16 becomes UTF-8. */
 export function readSchema(path: string): Buffer {
-  const bytes = readFileSync(path);
+  const raw = decompress(readFileSync(path));
+  const hasMark = /^(?:fffe|feff|efbbbf)/.test(raw.toString('hex', 0, 3));
+  const bytes = hasMark ? Buffer.from(new TextDecoder(encodingOf(raw)).decode(raw)) : raw;
+  const text = bytes.toString('latin1');
+  return UP_MARKER.test(text) ? Buffer.from(text.replace(DOWN_SECTION, ''), 'latin1') : bytes;
+}
+
+function decompress(bytes: Buffer): Buffer {
   try {
     return gunzipSync(bytes);
   } catch {

@@ -9,7 +9,15 @@ import { rowDifference } from '../row-difference.ts';
 import { isVerificationDue, OBSTACLES } from '../store.ts';
 import { type BinlogEvent, readBinlog } from './binlog.ts';
 import { ChangeSet, type Copies } from './changes.ts';
-import { describeSchema, isApplication, quote, type Run, type Schema, type TableDescription } from './schema.ts';
+import {
+  allColumns,
+  describeSchema,
+  isApplication,
+  quote,
+  type Run,
+  type Schema,
+  type TableDescription,
+} from './schema.ts';
 
 const MIGRATED_DATABASE = 'quorate_migrated';
 /** The checksum of a large table can cost as much as a hundred resets. */
@@ -148,13 +156,21 @@ export class Rewinder {
     for (const [id, { label, type, traits }] of new Map([...migrated.schema, ...this.current])) {
       if (type === 'SEQUENCE') continue;
       const condition = this.current.has(id) ? changed.get(id)?.condition : 'true';
-      const read = async (source: string | undefined): Promise<string[]> =>
+      const read = async (schema: Schema, source: string | undefined): Promise<string[]> =>
         source && condition
-          ? (await this.run(`select * from ${source} where ${condition}`)).map((row) => JSON.stringify(row))
+          ? (
+              await this.run(`select ${allColumns(schema.get(id)?.columns ?? [])} from ${source} where ${condition}`)
+            ).map((row) => JSON.stringify(row))
           : [];
       tables.push([
         label,
-        { ...traits, ...rowDifference(await read(migrated.copies.get(id)), await read(this.current.get(id)?.quoted)) },
+        {
+          ...traits,
+          ...rowDifference(
+            await read(migrated.schema, migrated.copies.get(id)),
+            await read(this.current, this.current.get(id)?.quoted),
+          ),
+        },
       ]);
     }
     return Object.fromEntries(tables);

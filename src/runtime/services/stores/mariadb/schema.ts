@@ -108,6 +108,14 @@ export function isApplication(column: string): string {
   return `${column} not in ('mysql', 'sys', 'information_schema', 'performance_schema', 'quorate', 'quorate_migrated')`;
 }
 
+/** Unlike `*`, the list includes invisible columns. */
+export function allColumns(columns: readonly Column[]): string {
+  return columns
+    .toSorted((a, b) => a.position - b.position)
+    .map(({ name }) => quote(name))
+    .join(', ');
+}
+
 export function quote(identifier: string): string {
   return `\`${identifier.replaceAll('`', '``')}\``;
 }

@@ -19,17 +19,17 @@ import {
   OBSTACLES,
   programVersion,
   readSchema,
-  SCHEMA_REMEDY,
   type StoreContext,
   tracked,
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
+import { adaptScripts, unsupportedCollation, unsupportedStatement } from './dump.ts';
 import { exportTables } from './export-tables.ts';
 import { mysqlLogin, resolveDatabase } from './login.ts';
 import { loadMysqlCodec } from './protocol.ts';
 import { type Baseline, copyMigratedTables, Rewinder, readMigrated } from './rewind.ts';
-import { NAME, quote, type Run } from './schema.ts';
+import { allColumns, NAME, quote, type Run } from './schema.ts';
 
 const INSTALLATION = {
   product: 'MariaDB 10.5 or newer',
@@ -65,6 +65,8 @@ const SESSION = `set sql_log_bin = 0, autocommit = 1, foreign_key_checks = 0, sq
 const GLOBALS = `select variable_name as name, global_value as value, variable_type rlike 'INT|DOUBLE' as isNumber
   from information_schema.system_variables where global_value_origin = 'SQL'`;
 const GLOBALS_FILE = 'globals.sql';
+const SCHEMA_REMEDY =
+  'The test runs MariaDB in place of MySQL, so the statement must be valid in an empty MariaDB database.';
 
 export async function startMariaDb(context: StoreContext): Promise<Database> {
   return new MariaDb(context, await freePort());
@@ -72,6 +74,7 @@ export async function startMariaDb(context: StoreContext): Promise<Database> {
 
 class MariaDb implements Database {
   readonly name = 'mysql';
+  readonly findUnsupported = unsupportedCollation;
   readonly port: number;
   readonly version: string;
   private readonly context: StoreContext;
@@ -104,7 +107,13 @@ class MariaDb implements Database {
   }
 
   loadCodec(): Promise<() => Protocol> {
-    return loadMysqlCodec(async (sql) => (await this.run<{ name: string }>(sql)).map(({ name }) => name));
+    return loadMysqlCodec(
+      async (sql) => (await this.run<{ name: string }>(sql)).map(({ name }) => name),
+      (error) => {
+        const unsupported = unsupportedCollation(error);
+        if (unsupported) this.context.activity.abort(unsupported.code, unsupported.message);
+      },
+    );
   }
 
   login(): Login {
@@ -126,21 +135,29 @@ class MariaDb implements Database {
     await this.start([`--init-file=${script}`]);
   }
 
-  loadSchema(path: string): Promise<void> {
-    return this.runClient(
-      'mariadb',
-      [NAME],
-      readSchema(resolve(this.context.launcher.spec.directory, path)).toString(),
-    );
+  async loadSchema(paths: readonly string[]): Promise<void> {
+    const { launcher } = this.context;
+    const { directory, env } = launcher.spec;
+    const texts = paths.map((path) => readSchema(resolve(directory, path)).toString('latin1'));
+    const { setup, scripts } = adaptScripts(texts, Object.values(env).map(String));
+    if (setup !== undefined) await this.run(setup);
+    for (const [index, path] of paths.entries()) {
+      const script = scripts[index] ?? '';
+      const spec = { ...this.clientProgram('mariadb', [NAME]), input: Buffer.from(script, 'latin1') };
+      await launcher.prepare(`The schema ${path}`, spec, SCHEMA_REMEDY, (output) =>
+        unsupportedStatement(path, script, output),
+      );
+    }
   }
 
   async dumpText(): Promise<string> {
-    await this.runClient('mariadb-dump', [
+    const dump = this.clientProgram('mariadb-dump', [
       '--all-databases',
       '--ignore-database=mysql',
       '--routines',
       '--result-file=dump.sql',
     ]);
+    await this.context.launcher.prepare('mariadb-dump', dump, 'Check the installation of MariaDB.');
     return join(this.folder, 'dump.sql');
   }
 
@@ -165,7 +182,9 @@ class MariaDb implements Database {
     rmSync(join(this.server.data, 'ib_logfile0'), { force: true });
     this.server.load(image);
     await this.start(BINLOG);
-    await this.run(`${readFileSync(join(image, GLOBALS_FILE), 'utf8')} create database quorate`);
+    await this.run(
+      `${readFileSync(join(image, GLOBALS_FILE), 'utf8')} set collation_server = default; create database quorate`,
+    );
     this.migrated ??= await readMigrated(this.run);
     this.loaded = new Rewinder(this.run, join(this.server.data, 'binlog.000001'), this.migrated);
   }
@@ -195,11 +214,14 @@ class MariaDb implements Database {
 
   async tables(names?: readonly string[]): Promise<Record<string, Table>> {
     const tables: [string, Table][] = [];
-    for (const { label, quoted, type, traits } of (await this.rewinder.schema()).values()) {
+    for (const { label, quoted, type, traits, columns } of (await this.rewinder.schema()).values()) {
       if (type === 'SEQUENCE' || names?.includes(label) === false) continue;
       tables.push([
         label,
-        { ...traits, rows: JSON.parse(JSON.stringify(await this.run(`select * from ${quoted}`))) as Row[] },
+        {
+          ...traits,
+          rows: JSON.parse(JSON.stringify(await this.run(`select ${allColumns(columns)} from ${quoted}`))) as Row[],
+        },
       ]);
     }
     return Object.fromEntries(tables);
@@ -273,7 +295,7 @@ class MariaDb implements Database {
     return this.server.stop(signal);
   }
 
-  private runClient(name: string, args: readonly string[], input = ''): Promise<void> {
+  private clientProgram(name: string, args: readonly string[]): ReturnType<typeof withArguments> {
     const { folder, port, server } = this;
     const login = [
       '--no-defaults',
@@ -283,10 +305,9 @@ class MariaDb implements Database {
       '--skip-ssl',
       '--default-character-set=utf8mb4',
     ];
-    const spec = withArguments(installedProgram(this.context, INSTALLATION, [name], folder), [...login, ...args], {
+    return withArguments(installedProgram(this.context, INSTALLATION, [name], folder), [...login, ...args], {
       MYSQL_PWD: server.password,
     });
-    return this.context.launcher.prepare('The schema', { ...spec, input }, SCHEMA_REMEDY);
   }
 
   private readonly run: Run = async <Result>(sql: string) => {

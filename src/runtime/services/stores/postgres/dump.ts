@@ -1,22 +1,27 @@
 /**
  * Adapts the output of pg_dump and pg_dumpall to an empty cluster, which lacks the roles, databases, tablespaces and
- * locales of the original, and may be older. Every statement keeps its line number.
+ * locales of the original, and may be older. Other scripts only get their missing roles. Every statement keeps its line number.
  */
+import { Unsupported } from '../../../../kernel/testbed.ts';
 import { DATABASE } from './cluster.ts';
 import { ADMIN, USER } from './roles.ts';
+import { literal } from './sql.ts';
 
 const DUMP = /^-- PostgreSQL database (?:cluster )?dump|^SELECT pg_catalog\.set_config\('search_path', '', false\)/m;
-const NAME = String.raw`(?:(?:"[^"]*")+|[\w$]+)`;
-const NAMES = `${NAME}(?:, ${NAME})*`;
+const NAME = String.raw`(?:(?:"[^"]*")+|[\w$\x80-\xff]+)`;
+const NAMES = String.raw`${NAME}(?:\s*,\s*${NAME})*`;
 const ROLE_LISTS = [
-  `^ALTER .* OWNER TO (${NAME});$`,
-  `^GRANT .* TO (${NAMES})`,
-  `^REVOKE .* FROM (${NAMES})`,
-  `^ALTER DEFAULT PRIVILEGES FOR ROLE (${NAME}) .* (?:TO|FROM) (${NAMES})`,
-  String.raw`^CREATE POLICY ${NAME} ON ${NAME}(?:\.${NAME})?(?: AS \w+)?(?: FOR \w+)? TO (${NAMES})`,
+  String.raw`^ALTER .* OWNER TO (${NAME})\s*;?$`,
+  `^(?:ALTER DEFAULT PRIVILEGES (?:.* )?)?(?:GRANT .* TO|REVOKE .* FROM) (${NAMES})`,
+  `^ALTER DEFAULT PRIVILEGES FOR (?:ROLE|USER) (${NAMES})`,
+  `^GRANT (${NAMES}) TO `,
+  `^CREATE SCHEMA (?:.* )?AUTHORIZATION (${NAME})`,
+  String.raw`^(?:CREATE|ALTER) POLICY ${NAME} ON ${NAME}(?:\.${NAME})?(?: AS \w+)?(?: FOR \w+)? TO (${NAMES})`,
   `^(?:CREATE USER MAPPING FOR|(?:CREATE|ALTER) ROLE|SET SESSION AUTHORIZATION) (${NAME}|'[^']*')`,
-].map((source) => new RegExp(source, 's'));
-const BUILT_IN_ROLE = /^(?:PUBLIC|DEFAULT|CURRENT_USER|"?pg_.*)$/;
+].map((source) => new RegExp(source.replaceAll(' ', String.raw`\s+`), 'is'));
+const BUILT_IN_ROLE = /^(?:"?PUBLIC"?|DEFAULT|ALL|GROUP|CURRENT_ROLE|(?:CURRENT_|SESSION_)?USER|"?pg_.*)$/i;
+const CREATE_SCHEMA = new RegExp(`^CREATE SCHEMA (${NAME})`, 'i');
+const CREATE_RELATION = new RegExp(String.raw`^CREATE (?:\w+ )?(?:TABLE|SEQUENCE|VIEW) (${NAME})\.`);
 const CREATE_DATABASE = new RegExp(`^CREATE DATABASE (${NAME})`);
 const DATABASE_REFERENCE = new RegExp(
   `^((?:ALTER|(?:COMMENT|GRANT [A-Z, ]+|REVOKE [A-Z, ]+) ON|ALTER ROLE ${NAME} IN) DATABASE) ${NAME}`,
@@ -30,26 +35,51 @@ const OPTIONAL = /^(?:DROP |ALTER TABLE .* DROP |SELECT pg_catalog\.lo_unlink|SE
 const TOLERATED =
   'undefined_object or undefined_table or undefined_function or invalid_schema_name or duplicate_schema';
 
-/** Returns undefined if the text is not a dump. */
-export function adaptDump(text: string): string | undefined {
-  if (!DUMP.test(text)) return undefined;
+export function isDump(text: string): boolean {
+  return DUMP.test(text);
+}
+
+/** A script may create roles in any way, so a missing one is created only before the statement that needs it. */
+export function adaptScript(text: string): string {
   const parts = [...splitScript(text)];
+  if (isDump(text)) return adaptDump(parts);
+  return parts
+    .map((part) => (/^CREATE\s+ROLE\b/i.test(part) ? part : rolesOf(part).map(ensureRole).join('') + part))
+    .join('');
+}
+
+/** Returns undefined if the script itself may be wrong. The original server has accepted every statement of a whole dump. */
+export function unsupportedDump(file: string, text: string, output: string): Unsupported | undefined {
+  const [, line, error] = /:(\d+): ERROR: +(.*)/.exec(output) ?? [];
+  if (error === undefined || !/^-- PostgreSQL database (?:cluster )?dump complete/m.test(text)) return undefined;
+  return new Unsupported(
+    `The dump ${file} needs something that the test's PostgreSQL lacks (line ${line}: ${error})`,
+    error.endsWith('does not exist')
+      ? 'pg_dump omits dependencies with -t, -n or --data-only, so dump the whole schema, or create them in an earlier file of a schema folder'
+      : 'install the version and the extensions of the original server',
+  );
+}
+
+function adaptDump(parts: readonly string[]): string {
   // The database of pg_dump --create becomes the one in DATABASE_URL.
   const created = parts
     .flatMap((part) => CREATE_DATABASE.exec(part)?.[1] ?? [])
     .filter((name) => !/^"?(?:postgres|template1)"?$/.test(name));
   const renamed = created.length === 1 ? created[0]?.replaceAll('"', '') : undefined;
-  const roles = [...new Set(parts.flatMap(rolesOf))].map((role) =>
-    tolerate(`CREATE ROLE ${role} LOGIN;`, 'duplicate_object'),
-  );
+  const roles = [...new Set(parts.flatMap(rolesOf))].map(ensureRole);
+  // pg_dump -t omits the schemas of its tables.
+  const schemas = new Set(parts.flatMap((part) => CREATE_RELATION.exec(part)?.[1] ?? []));
+  for (const part of parts) schemas.delete(CREATE_SCHEMA.exec(part)?.[1] ?? '');
+  const missing = [...schemas].map((name) => tolerate(`CREATE SCHEMA ${name};`, 'duplicate_schema or reserved_name'));
   const adapted = parts.map((part) => adaptStatement(renamed === undefined ? part : renameDatabase(part, renamed)));
-  return roles.join('') + adapted.join('');
+  return [...roles, ...missing, ...adapted].join('');
 }
 
 /** Yields statements, psql commands, comments and white space. A COPY includes its data. */
 function* splitScript(text: string): Generator<string> {
-  const between = /\s+|--.*|\\.*/y;
-  const token = /;|--.*|\bE'(?:[^'\\]|\\[\s\S])*'|'[^']*'|"[^"]*"|(?<![\w$])(\$(?:[A-Za-z_]\w*)?\$)[\s\S]*?\1|$/g;
+  const between = /\s+|--.*|\/\*[\s\S]*?\*\/|\\.*/y;
+  const token =
+    /;|--.*|\/\*[\s\S]*?\*\/|\b[Ee]'(?:[^'\\]|\\[\s\S])*'|'[^']*'|"[^"]*"|(?<![\w$])(\$(?:[A-Za-z_]\w*)?\$)[\s\S]*?\1|$/g;
   const endOfData = /^\\\.$|(?![\s\S])/gm;
   const endOf = (pattern: RegExp, start: number): number => {
     pattern.lastIndex = start;
@@ -61,16 +91,24 @@ function* splitScript(text: string): Generator<string> {
       token.lastIndex = start;
       while ((token.exec(text)?.[0].length ?? 0) > 1);
       end = token.lastIndex;
-      if (/^COPY .* FROM stdin;$/s.test(text.slice(start, end))) end = endOf(endOfData, end);
     }
+    if (/^\\?COPY\s.*\sFROM\s+stdin\b/is.test(text.slice(start, end))) end = endOf(endOfData, end);
     yield text.slice(start, end);
   }
 }
 
 function rolesOf(statement: string): string[] {
-  return ROLE_LISTS.flatMap((pattern) => pattern.exec(statement)?.slice(1) ?? [])
+  const code = statement.replaceAll(/("[^"]*"|'[^']*')|--.*|\/\*[\s\S]*?\*\//g, (_, quoted?: string) => quoted ?? ' ');
+  return ROLE_LISTS.flatMap((pattern) => pattern.exec(code)?.slice(1) ?? [])
     .flatMap((list) => list.replace(/^'(.*)'$/, '"$1"').match(new RegExp(NAME, 'g')) ?? [])
     .filter((role) => !BUILT_IN_ROLE.test(role));
+}
+
+function ensureRole(role: string): string {
+  return tolerate(
+    `IF pg_catalog.to_regrole(${literal(role)}) IS NULL THEN CREATE ROLE ${role} LOGIN; END IF;`,
+    'insufficient_privilege',
+  );
 }
 
 function renameDatabase(statement: string, name: string): string {

@@ -22,6 +22,13 @@ const DUMPS = {
   'folder/toc.dat': 'pg_dump -Fd my-shop -f folder; ls',
   'cluster.sql': "pg_dumpall --clean --exclude-database=app --exclude-database='quorate*' -f",
 };
+const PARTIAL_DUMPS = {
+  'table.sql': 'pg_dump -t sales.orders my-shop -f',
+  'table.dump': 'pg_dump -Fc --clean --quote-all-identifiers -t sales.orders my-shop -f',
+  'namespace.sql': 'pg_dump --schema-only -n sales my-shop -f',
+  'excerpt.sql': "pg_dump --schema-only my-shop | grep -vE '^(--|SET|SELECT|.(un)?restrict)' >",
+};
+const ALL_DUMPS = { ...DUMPS, ...PARTIAL_DUMPS, 'data.sql': 'pg_dump --data-only my-shop -f' };
 
 let project: StoreProject;
 
@@ -32,9 +39,9 @@ beforeAll(() => {
 
 describe('dumps', () => {
   beforeAll(async () => {
-    project.writablePaths.push('folder', ...Object.keys(DUMPS));
+    project.writablePaths.push('folder', ...Object.keys(ALL_DUMPS));
     const testbed = await project.open('postgres', ORIGINAL);
-    const script = Object.entries(DUMPS).map(([file, command]) => `${command} ${file}`);
+    const script = Object.entries(ALL_DUMPS).map(([file, command]) => `${command} ${file}`);
     expect(await testbed.runCheck(['sh', '-ec', script.join('\n')], NO_OBSERVATIONS)).toMatchObject({
       isSuccess: true,
     });
@@ -48,6 +55,39 @@ describe('dumps', () => {
       { note: TEXT, body: TEXT, tableowner: 'Shop Owner', granted: true },
     ]);
   });
+
+  test.each(Object.keys(PARTIAL_DUMPS))('the partial dump %s loads with its roles', async (file) => {
+    const testbed = await (await project.startRun('postgres', { file })).open();
+    const sql = `select tableowner, roles, has_table_privilege('reader', 'sales.orders', 'select') as granted
+      from pg_tables natural join pg_policies`;
+    expect(await testbed.query(sql, NO_OBSERVATIONS)).toEqual([
+      { tableowner: 'Shop Owner', roles: ['auditor'], granted: true },
+    ]);
+  });
+
+  test('a dump without its dependencies is unsupported', async () => {
+    await expect((await project.startRun('postgres', { file: 'data.sql' })).open()).rejects.toMatchObject({
+      code: 'service/unsupported',
+      message: expect.stringContaining('schema "sales" does not exist'),
+    });
+  });
+});
+
+test('a script gets only the roles that it uses and does not create', async () => {
+  const testbed = await project.open(
+    'postgres',
+    `create table t (note text); create role r_own nologin; do $$ begin execute 'create role r_' || 'dynamic'; end $$;
+    copy t from stdin;\ngrant all on t to r_data;\n\\.
+    /* it's unused; grant all on t to r_comment; */
+    grant select on t
+      to r_own,r_dynamic, R_Web, public -- not to r_other
+    ;
+    alter default privileges grant select on tables to r_default; set role r_own; grant select on t to r_web`,
+  );
+  const sql = "select json_object_agg(rolname, rolcanlogin) as logins, (table t) from pg_roles where rolname ~* '^r_'";
+  expect(await testbed.query(sql, NO_OBSERVATIONS)).toEqual([
+    { logins: { r_own: false, r_dynamic: false, r_web: true, r_default: true }, note: 'grant all on t to r_data;' },
+  ]);
 });
 
 test('row-level security applies to the service but not to checks, in a UTF-8 locale', async () => {

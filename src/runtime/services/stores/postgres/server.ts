@@ -23,7 +23,7 @@ import {
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { Cluster, DATABASE } from './cluster.ts';
-import { adaptDump } from './dump.ts';
+import { adaptScript, isDump, unsupportedDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { postgresLogin } from './login.ts';
 import { loadPostgresCodec } from './protocol.ts';
@@ -107,7 +107,11 @@ class Postgres implements Database {
     await cluster.admin(`create database ${DATABASE} owner ${USER}`);
   }
 
-  async loadSchema(path: string): Promise<void> {
+  async loadSchema(paths: readonly string[]): Promise<void> {
+    for (const path of paths) await this.loadFile(path);
+  }
+
+  private async loadFile(path: string): Promise<void> {
     const { host, spec, isolation } = this.context.launcher;
     const copy = join(isolation.files.addStoreFolder(host.folder('schema')), basename(path));
     let text = readSchema(resolve(spec.directory, path)).toString('latin1');
@@ -116,17 +120,16 @@ class Postgres implements Database {
       await this.runClient('pg_restore', ['-f', copy, '--', basename(path) === 'toc.dat' ? dirname(path) : path]);
       text = readFileSync(copy, 'latin1');
     }
-    const adapted = adaptDump(text) ?? (path.endsWith('.gz') ? text : undefined);
-    if (adapted !== undefined) writeFileSync(copy, adapted, 'latin1');
-    await this.runClient('psql', [
-      '-Xq',
-      '-o',
-      '/dev/null',
-      '-v',
-      'ON_ERROR_STOP=1',
-      '-f',
-      adapted === undefined ? path : copy,
-    ]);
+    const adapted = Buffer.from(adaptScript(text), 'latin1');
+    // psql resolves these includes from the folder of the file.
+    const hasIncludes = /^[ \t]*\\(?:ir|include_relative)\s/m.test(text) && /\.sql$/i.test(path) && !isDump(text);
+    const isInPlace = hasIncludes || adapted.equals(readFileSync(resolve(spec.directory, path)));
+    if (!isInPlace) writeFileSync(copy, adapted);
+    await this.runClient(
+      'psql',
+      ['-Xq', '-o', '/dev/null', '-v', 'ON_ERROR_STOP=1', '-f', isInPlace ? path : copy],
+      (output) => unsupportedDump(path, text, output),
+    );
   }
 
   async dumpText(): Promise<string> {
@@ -233,10 +236,19 @@ class Postgres implements Database {
   }
 
   /** The client runs as the caller, who can read the project. */
-  private runClient(name: string, args: readonly string[]): Promise<void> {
+  private runClient(
+    name: string,
+    args: readonly string[],
+    findUnsupported?: Database['findUnsupported'],
+  ): Promise<void> {
     const { launcher } = this.context;
     const { command, env } = withArguments(this.cluster.program(name), args, this.variables(this.port));
-    return launcher.prepare('The schema', { command, env, directory: launcher.spec.directory }, SCHEMA_REMEDY);
+    return launcher.prepare(
+      'The schema',
+      { command, env, directory: launcher.spec.directory },
+      SCHEMA_REMEDY,
+      findUnsupported,
+    );
   }
 
   private run(sql: string): Promise<string[]> {

@@ -88,13 +88,19 @@ class Sqlite implements Database, CodecContext {
       replaceDatabase(copy, readCommitted(realpathSync(path)));
   }
 
-  async loadSchema(file: string): Promise<void> {
+  async loadSchema(paths: readonly string[]): Promise<void> {
+    withDatabase(this.files.copy, EMPTY_VERSION.content, (database) => {
+      for (const path of paths) this.loadFile(path, (sql) => database.exec(sql));
+    });
+  }
+
+  private loadFile(file: string, execute: (sql: string) => void): void {
     // The output of .schema includes this internal table, which no statement may create.
     const sql = readSchema(resolve(this.context.launcher.spec.directory, file))
       .toString()
       .replace(/^CREATE TABLE sqlite_sequence\(name,seq\);/m, '');
     try {
-      withDatabase(this.files.copy, EMPTY_VERSION.content, (database) => database.exec(sql));
+      execute(sql);
     } catch (error) {
       fail('input/invalid', {
         message: `${file} did not load into SQLite`,

@@ -45,7 +45,7 @@ export class StoreProject {
   readonly writablePaths: string[] = [];
   private stop = (): void => {};
 
-  write(name: string, text: string): void {
+  write(name: string, text: string | Buffer): void {
     mkdirSync(dirname(join(this.directory, name)), { recursive: true });
     writeFileSync(join(this.directory, name), text);
   }
