@@ -38,6 +38,8 @@ test.each([
   'python3 -m app.main',
   '.venv/bin/python app/main.py',
   '.venv/bin/python -m uvicorn app.main:app',
+  'python3 -B app/main.py',
+  '.venv/bin/python -u -OO -m uvicorn',
   'go run .',
   'php -S 127.0.0.1:80 -t app',
 ])('%s runs code of the project', (command) => {
@@ -51,6 +53,8 @@ test.each([
   'npx uninstalled',
   'npx --package other prisma',
   'python3 -m uvicorn',
+  'python3 -B -m uvicorn',
+  'python3 -Bc app/main.py',
   '.venv/bin/python -c 1',
   '.venv/bin/python -m timeit',
   'plain/bin/python app/main.py',

@@ -12,6 +12,9 @@ import { readText } from './isolation/paths.ts';
 const INTERPRETER = /^(?:node|bun|python[\d.]*|ruby|php|perl|java|sh|bash)$/;
 const PACKAGE_MANAGER = /^(?:npm|pnpm|yarn|bun)$/;
 const VIRTUAL_ENV_PYTHON = /\/bin\/python[\d.]*$/;
+const PYTHON = /(?:^|\/)python[\d.]*$/;
+/** These flags take no value, and do not select the code that runs. */
+const PYTHON_FLAGS = /^-[BOu]+$/;
 
 export const COMMAND_PATH = 'a command of the test file';
 
@@ -23,6 +26,8 @@ export function isProjectCommand(
   const has = (name: string, isPresent = isFile): boolean =>
     /^[\w./]/.test(name) && isPresent(resolve(directory, name)) && isAllowed(resolve(directory, name), scope);
   const [first = '', second = ''] = args;
+  if (PYTHON.test(program) && PYTHON_FLAGS.test(first))
+    return isProjectCommand([program, ...args.slice(1)], directory, scope);
   const hasModule = (folder: string): boolean =>
     first === '-m' &&
     /^\w+(?:\.\w+)*$/.test(second) &&
