@@ -94,5 +94,5 @@ c8bd43fd:
   - change: 'answers test_implementation.*scenario.steps[].body{}: was object, is any'
     because: the requests of a workload file may contain any JSON. Those of the released workloads are unchanged.
 d08a1168: []
-
 8ace0ccf: []
+77d62f9c: []

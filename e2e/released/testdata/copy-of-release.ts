@@ -18,12 +18,13 @@ export function copyOfRelease<Report>(release: Release, variables: Record<string
   });
   afterEach(() => rmSync(root, { recursive: true }));
 
-  async function quorate(folder: string, command: string): Promise<Report> {
+  async function run(folder: string, command: string, overrides: Record<string, string> = {}) {
     const args = [join(await builtProgram(), 'quorate.mjs'), ...command.split(' '), '--json'];
-    const env = { ...process.env, ...variables, QUORATE_STATE_DIR: pathOf('state') };
-    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: pathOf(folder), env, encoding: 'utf8' });
+    const env = { ...process.env, ...variables, ...overrides, QUORATE_STATE_DIR: pathOf('state') };
+    const { stdout, stderr, status } = spawnSync(process.execPath, args, { cwd: pathOf(folder), env, encoding: 'utf8' });
     expect(stdout, stderr).not.toBe('');
-    return JSON.parse(stdout);
+    return { report: JSON.parse(stdout) as Report, status };
   }
-  return { pathOf, quorate };
+  const quorate = async (folder: string, command: string): Promise<Report> => (await run(folder, command)).report;
+  return { pathOf, quorate, run };
 }

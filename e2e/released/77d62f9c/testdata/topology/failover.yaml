@@ -1,0 +1,6 @@
+service: node server.cjs
+redis: true
+faults: [failover]
+failover_seconds: 9
+actions:
+  - { post: /visits }

@@ -1,0 +1,6 @@
+service: node server.cjs
+stubs: [mail]
+faults: [stop]
+stop_seconds: 5
+actions:
+  - { post: /signup }

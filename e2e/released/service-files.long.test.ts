@@ -1,0 +1,60 @@
+/**
+ * The recordings, folders of findings, accepted ids, upgrade files and topology scenarios of 77d62f9c keep their meaning.
+ * Each command is compared with the result that the release's build returned for it. Counts of runs and prose may change.
+ */
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { expect, test } from 'vitest';
+import { missingPaths, pathsOf } from './fields.ts';
+import { copyOfRelease } from './testdata/copy-of-release.ts';
+
+interface Report {
+  readonly verdict: string;
+  readonly basis?: string;
+  readonly findings?: { kind: string }[];
+  readonly replay?: { scenario?: object };
+  readonly tests?: { file: string; verdict: string }[];
+  readonly scan?: { findings: { id: string; kind: string }[]; accepted: string[]; coverage: object };
+  readonly upgrade?: { safe_order: string[]; rollback: string };
+}
+
+const { pathOf, run } = copyOfRelease<Report>('77d62f9c');
+
+test.for<[result: string, command: string, exitCode: number, variables?: Record<string, string>]>([
+  ['scan/recording', 'scan quorate-recording.har --threads 1', 1],
+  ['scan/scenario', 'test --scenario quorate-findings/error-receipts-1e0c611.scenario.yaml', 1],
+  ['scan/folder', 'test quorate-findings --threads 1', 1],
+  ['scan/fixed', 'test quorate-findings --threads 1', 0, { FIX: 'correct' }],
+  // This fix removes the race, so only the saved serial results reject it.
+  ['scan/wrong-fix', 'test quorate-findings/race-accounts-ae1d462.yaml --threads 1', 1, { FIX: 'wrong' }],
+  ['scan/one-route', 'scan refunds.yaml --file one-route.yaml --threads 1', 1],
+  ['scan/all-routes', 'scan --file all-routes.yaml --threads 1', 0],
+  ['upgrade/rolling', 'test', 1],
+  ['upgrade/downtime', 'test downtime.yaml', 0],
+  ['upgrade/scan', 'scan requests.yaml --file environment.yaml --upgrade-from deployed', 1],
+  ['topology/lag', 'test --scenario lag.scenario.yaml', 1],
+  ['topology/stop', 'test --scenario stop.scenario.yaml', 1],
+  ['topology/failover', 'test --scenario failover.scenario.yaml', 1],
+])('%s: quorate %s', async ([result, command, exitCode, variables]) => {
+  const released: Report = JSON.parse(readFileSync(pathOf(`${result}.json`), 'utf8'));
+  const { report, status } = await run(dirname(result), command, variables);
+  expect(contractOf(report), JSON.stringify(report)).toMatchObject(contractOf(released));
+  expect(missingPaths(pathsOf(released), pathsOf(report))).toEqual([]);
+  expect(status).toBe(exitCode);
+});
+
+function contractOf({ verdict, basis, findings, replay, tests, scan, upgrade }: Report): object {
+  return {
+    verdict,
+    ...(basis && { basis }),
+    ...(findings && { kinds: findings.map(({ kind }) => kind) }),
+    ...(replay?.scenario && { scenario: replay.scenario }),
+    ...(tests && { tests: tests.map((each) => [each.file, each.verdict]) }),
+    ...(scan && {
+      findings: scan.findings.map(({ id, kind }) => [id, kind]),
+      accepted: scan.accepted,
+      coverage: scan.coverage,
+    }),
+    ...(upgrade && { safeOrder: upgrade.safe_order, rollback: upgrade.rollback }),
+  };
+}
