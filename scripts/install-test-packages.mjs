@@ -11,7 +11,8 @@ const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
 function isInstalled(workspace) {
   return Object.entries(readJson(`${workspace}/package.json`).devDependencies).every(([name, version]) => {
     const manifest = [workspace, '.'].map((folder) => `${folder}/node_modules/${name}/package.json`).find(existsSync);
-    return manifest !== undefined && readJson(manifest).version === version;
+    // An alias has the form npm:NAME@VERSION.
+    return manifest !== undefined && readJson(manifest).version === version.split('@').at(-1);
   });
 }
 
