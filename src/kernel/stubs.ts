@@ -14,6 +14,8 @@ export interface StubOptions {
   readonly webhook?: WebhookEndpoint | undefined;
   /** The objects that the Stripe account has before the test. */
   readonly objects?: readonly (Readonly<Record<string, Json>> & { readonly id: string })[] | undefined;
+  /** The default API version of the Stripe account. */
+  readonly apiVersion?: string | undefined;
   /** False if the search tries only the first outcome of each call. */
   readonly outcomes?: boolean | undefined;
 }
@@ -31,6 +33,8 @@ export interface WebhookEndpoint {
   readonly path: string;
   /** The subscribed event types, in which `*` matches any text. By default, all. */
   readonly events?: readonly string[] | undefined;
+  /** The API version of Stripe's events. */
+  readonly apiVersion?: string | undefined;
   readonly signature: 'stripe' | 'standard' | 'hmac';
   readonly secret?: string | undefined;
   readonly headers?: Readonly<Record<string, string>> | undefined;

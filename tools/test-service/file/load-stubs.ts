@@ -18,7 +18,7 @@ const HOST = /^(?:(?:http|smtp)(s?):\/\/)?((?:\*\.)?[\w-]+(?:\.[\w-]+)*)(?::([1-
 const WEBHOOK_TARGET = /^([\w-]+)?(\/.*)$/;
 /** The settings that have an effect on each kind of stub, besides `type` and `host`. */
 const SETTINGS = {
-  'the Stripe stub': ['routes', 'module', 'webhook', 'outcomes', 'objects'],
+  'the Stripe stub': ['routes', 'module', 'webhook', 'outcomes', 'objects', 'api_version'],
   'an SMTP stub': ['auth'],
   'a stub with a module': ['routes', 'module', 'webhook', 'outcomes'],
   'a stub without a module': ['routes', 'run'],
@@ -99,6 +99,7 @@ function optionsOf(name: string, settings: StubSettings, file: ServiceFile): Stu
     module,
     run,
     objects,
+    apiVersion: settings.api_version,
     outcomes,
     auth,
   };
@@ -127,7 +128,9 @@ function endpointOf(
   file: ServiceFile,
 ): WebhookEndpoint {
   const field = `stubs.${stub}.webhook`;
-  const { to, ...settings } = typeof webhook === 'string' ? { to: webhook } : webhook;
+  const { to, api_version: apiVersion, ...settings } = typeof webhook === 'string' ? { to: webhook } : webhook;
+  if (apiVersion !== undefined && type !== 'stripe')
+    reject(field, 'only the Stripe stub has api_version', apiVersion, 'a webhook without api_version');
   const { signature = type === 'stripe' ? 'stripe' : 'standard', header, prefix, algorithm, encoding } = settings;
   if (signature !== 'hmac' && (header ?? prefix ?? algorithm ?? encoding) !== undefined)
     reject(field, 'header, prefix, algorithm and encoding describe a plain HMAC', signature, 'signature: hmac');
@@ -142,5 +145,5 @@ function endpointOf(
     );
   // `env` overrides the stub's variables, so the service verifies with that value.
   const own = { ...file.env, ...file.services[service ?? '']?.env }[webhookSecretVariable(stub)];
-  return { ...(own && !own.includes('$') && { secret: own }), ...settings, signature, service, path };
+  return { ...(own && !own.includes('$') && { secret: own }), ...settings, apiVersion, signature, service, path };
 }

@@ -5,10 +5,14 @@ import type { Json } from '../../../src/kernel/canonical-json.ts';
 const text = z.string().trim().min(1);
 const headerName = z.string().regex(/^[\w-]+$/);
 const headerText = z.string().regex(/^[\x20-\x7e]*$/);
+const apiVersion = z.string().regex(/^\d{4}-\d\d-\d\d(\.[a-z]+)?$/, 'expected a version such as 2025-03-31.basil');
 
 const webhook = z.strictObject({
   to: text.describe('/PATH, or SERVICE/PATH.'),
   events: z.array(text).min(1).optional().describe('The subscribed types, e.g. [payment_intent.*]; default all.'),
+  api_version: apiVersion
+    .optional()
+    .describe("The API version of Stripe's events; default that of the stub, or else of the latest call."),
   signature: z
     .enum(['stripe', 'standard', 'hmac'])
     .optional()
@@ -40,6 +44,7 @@ export const stubSettings = z.strictObject({
     .array(z.object({ id: text }).catchall(z.json() as unknown as z.ZodType<Json, Json>))
     .optional()
     .describe('Existing Stripe objects, e.g. [{ id: price_1, unit_amount: 500, currency: usd }].'),
+  api_version: apiVersion.optional().describe("The Stripe account's default API version, e.g. 2025-03-31.basil."),
   auth: z
     .boolean()
     .optional()

@@ -152,7 +152,8 @@ export class StubSet {
     return this.all.flatMap(({ options }) => options.hosts.map(({ host }) => host));
   }
 
-  private async loadModule({ name, options: { type, module, objects } }: Stub): Promise<StubModule | undefined> {
+  private async loadModule({ name, options }: Stub): Promise<StubModule | undefined> {
+    const { type, module, objects, apiVersion, webhook } = options;
     const { spec, host } = this.host.launcher;
     const factories: (() => StubHandler)[] = [];
     if (module !== undefined) {
@@ -161,7 +162,7 @@ export class StubSet {
     }
     if (type === 'stripe') {
       const { createStripe } = await import('./stripe/stripe.ts');
-      factories.push(() => createStripe(objects));
+      factories.push(() => createStripe(objects, { account: apiVersion, webhook: webhook?.apiVersion }));
     }
     return factories.length === 0 ? undefined : new StubModule(name, () => factories.map((create) => create()));
   }

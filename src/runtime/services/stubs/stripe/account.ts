@@ -9,24 +9,42 @@ import {
   type InvoiceLine,
   type Kind,
   type LineItem,
+  listOf,
   type NewFields,
   type Objects,
 } from './objects.ts';
 import { ApiError, type Fields, fieldsOf, textOf, update } from './params.ts';
+import { type ApiVersion, renderFor } from './versions.ts';
 
 /** Handlers by `METHOD /path`. `id` is the segment that matches `:id`. */
 export type Endpoints = Readonly<Record<string, (account: Account, params: Fields, id: string) => object>>;
+
+/** The API versions that the test file sets. */
+export interface PinnedVersions {
+  readonly account?: string | undefined;
+  readonly webhook?: string | undefined;
+}
+
+/** The line items of a checkout session, and the parameters and API version of its creation. */
+interface Cart {
+  readonly items: LineItem[];
+  readonly params: Fields;
+  readonly version: ApiVersion;
+}
 
 /** The state of a subscription that the API does not show. */
 interface Billing {
   /** The lines that its next invoice includes. */
   readonly pendingLines: InvoiceLine[];
+  /** By item id, the amount per period at which the rest of the current period was billed. */
+  readonly debits: Map<string, number>;
   /** The number of period ends and payment retries so far. */
   cycles: number;
   /** The end of the trial for which the reminder was sent. */
   remindedOf?: number;
 }
 
+const KINDS_WITHOUT_LIVEMODE: readonly Kind[] = ['balance_transaction', 'refund', 'subscription_item'];
 const SEED_EXAMPLES: Partial<Record<Kind, string>> = {
   price: ', unit_amount: 1000, currency: usd',
   subscription: ', customer: cus_1, items: [{ price: price_1 }]',
@@ -34,19 +52,28 @@ const SEED_EXAMPLES: Partial<Record<Kind, string>> = {
 
 export class Account {
   readonly objects = new Map<string, Fields>();
-  /** The line items and creation parameters of each checkout session. */
-  readonly carts = new Map<string, { readonly items: LineItem[]; readonly params: Fields }>();
+  readonly carts = new Map<string, Cart>();
   /** By the id of a payment intent: updates its invoice or session after each attempt. */
   readonly onPayment = new Map<string, () => void>();
   context: StubContext;
-  /** The SDKs for Go and Java reject an event of another version than their own. */
-  apiVersion: string | null = null;
+  /** The version of the current call. */
+  apiVersion: ApiVersion;
+  /** The latest `Stripe-Version` header. */
+  latestVersion: ApiVersion = null;
   idempotencyKey: string | null = null;
   private readonly billing = new Map<string, Billing>();
   private readonly muted = new Set<object>();
+  private readonly versions: PinnedVersions;
 
-  constructor(context: StubContext) {
+  constructor(context: StubContext, versions: PinnedVersions) {
     this.context = context;
+    this.versions = versions;
+    this.apiVersion = versions.account ?? null;
+  }
+
+  /** By default, events follow the calls, because the SDKs for Go and Java reject an event of another version. */
+  private get eventVersion(): ApiVersion {
+    return this.versions.webhook ?? this.versions.account ?? this.latestVersion;
   }
 
   get now(): number {
@@ -57,10 +84,8 @@ export class Account {
   create<Name extends Kind>(kind: Name, fields: NewFields<Name>, params: Fields = {}): Objects[Name] {
     const id = fields.id ?? this.context.id(kind === 'checkout.session' ? 'cs_test' : ID_PREFIXES[kind]);
     const defaults = update(structuredClone(DEFAULTS[kind]), params);
-    this.objects.set(
-      id,
-      fieldsOf({ id, object: kind, ...fields, created: this.now, livemode: false, ...defaults, ...fields }),
-    );
+    const mode = !KINDS_WITHOUT_LIVEMODE.includes(kind) && { livemode: false };
+    this.objects.set(id, fieldsOf({ id, object: kind, ...fields, created: this.now, ...mode, ...defaults, ...fields }));
     return this.objects.get(id) as unknown as Objects[Name];
   }
 
@@ -95,29 +120,48 @@ export class Account {
   }
 
   billingOf(subscription: string): Billing {
-    const billing = this.billing.get(subscription) ?? { pendingLines: [], cycles: 0 };
+    const billing = this.billing.get(subscription) ?? { pendingLines: [], debits: new Map(), cycles: 0 };
     this.billing.set(subscription, billing);
     return billing;
+  }
+
+  refundsOf(id: string): object {
+    const refunds = this.all('refund').filter(({ charge }) => charge === id);
+    return listOf(refunds, `/v1/charges/${id}/refunds`);
+  }
+
+  render(object: unknown, version: ApiVersion): Fields {
+    return fieldsOf(renderFor(version, fieldsOf(object), (id) => this.refundsOf(id)));
   }
 
   /** Returns `object`. The event has a copy of its current state. */
   emit<Subject extends object>(type: string, object: Subject, previous?: Fields): Subject {
     if (this.muted.has(object)) return object;
+    this.publish(type, {
+      object: this.render(object, this.eventVersion),
+      ...(previous && { previous_attributes: previous }),
+    });
+    return object;
+  }
+
+  /** Sends an event with exactly this data, and returns its object. */
+  publish(type: string, data: { readonly object: Fields }): Fields {
     const event = this.create('event', {
       type,
-      data: { object: structuredClone(object), ...(previous && { previous_attributes: previous }) },
-      api_version: this.apiVersion,
+      data,
+      api_version: this.eventVersion,
       request: { id: null, idempotency_key: this.idempotencyKey },
     });
     this.context.webhook({ type, json: fieldsOf(event) });
-    return object;
+    return data.object;
   }
 
   /** Emits one event with `previous_attributes`, if `mutate` changes the object. */
   change<Subject extends object>(type: string, object: Subject, mutate: () => void): Subject {
-    const before = Object.entries(structuredClone(fieldsOf(object)));
+    const before = Object.entries(this.render(object, this.eventVersion));
     this.withoutEvents(object, mutate);
-    const changed = before.filter(([name, value]) => !isDeepStrictEqual(value, fieldsOf(object)[name]));
+    const after = this.render(object, this.eventVersion);
+    const changed = before.filter(([name, value]) => !isDeepStrictEqual(value, after[name]));
     return changed.length === 0 ? object : this.emit(type, object, Object.fromEntries(changed));
   }
 

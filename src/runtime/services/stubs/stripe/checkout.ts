@@ -20,7 +20,8 @@ import {
 import { attach } from './payment-methods.ts';
 import { attemptPayment, cancelIntent, createIntent, customerPayment, payIntent } from './payments.ts';
 import { amountOf, DAY_SECONDS, priceOf } from './products.ts';
-import { billPeriod, createSubscription, totalOf, trialEndOf } from './subscriptions.ts';
+import { billingModeOf, billPeriod, createSubscription, totalOf, trialEndOf } from './subscriptions.ts';
+import { isAtLeast } from './versions.ts';
 
 /** Before this version, Checkout creates an incomplete subscription, which the payment activates. */
 const FIRST_VERSION_THAT_PAYS_FIRST = '2025-03-31';
@@ -45,6 +46,8 @@ function createSession(account: Account, params: Fields): Session {
   rejectUnsupported(params, ['discounts', 'shipping_options'], 'a checkout session');
   if (params.customer) account.get('customer', params.customer);
   const items = itemsOf(required(params, 'line_items')).map((item) => lineItem(account, item));
+  // An invalid mode fails this call, and not the customer's payment.
+  billingModeOf(fieldsOf(params.subscription_data), account.apiVersion);
   const hasTrial = trialEndOf(account, fieldsOf(params.subscription_data), items) !== null;
   const total = totalOf(items.filter(({ price }) => !(hasTrial && price.recurring)));
   const session = account.create(
@@ -63,9 +66,9 @@ function createSession(account: Account, params: Fields): Session {
   );
   if (textOf(session.ui_mode).startsWith('hosted')) session.url = `https://checkout.stripe.com/c/pay/${session.id}`;
   else session.client_secret = `${session.id}_secret_test`;
-  fieldsOf(session).return_url = params.return_url ?? null;
+  if (params.return_url) session.return_url = textOf(params.return_url);
   session.payment_method_types = session.allowed_payment_method_types ?? session.payment_method_types;
-  account.carts.set(session.id, { items, params });
+  account.carts.set(session.id, { items, params, version: account.apiVersion });
   account.context.after(1_000 * (session.expires_at - account.now), () => {
     if (session.status === 'open') expire(account, session);
   });
@@ -128,7 +131,7 @@ function paySession(account: Account, session: Session, entered: Fields): Sessio
   session.url = null;
   session.customer_details = { ...details, tax_exempt: 'none', tax_ids: [] };
   session.collected_information = nulls('business_name individual_name shipping_details');
-  // The API version decides which of these two fields Stripe sends.
+  // Older API versions have the address in the session itself.
   for (const each of [session, session.collected_information])
     fieldsOf(each).shipping_details = entered.shipping ?? null;
   return account.emit('checkout.session.completed', session);
@@ -174,19 +177,20 @@ function paySubscription(account: Account, session: Session, entered: Fields): v
     throw cardError(DECLINED);
   }
   const method = payment && update(attach(account, payment.method.id, customer), entered);
+  const { params, version = null } = account.carts.get(id) ?? {};
   const data = {
-    ...fieldsOf(account.carts.get(id)?.params.subscription_data),
+    ...fieldsOf(params?.subscription_data),
     customer,
     default_payment_method: method?.id ?? null,
   };
   const recurring = items.filter(({ price }) => price.recurring);
   // Without a recurring price, the validation names the price that should be one.
-  const subscription = createSubscription(account, data, recurring.length > 0 ? recurring : items);
+  const subscription = createSubscription(account, data, recurring.length > 0 ? recurring : items, version);
   for (const item of items)
     if (!item.price.recurring) account.billingOf(subscription.id).pendingLines.push(invoiceLine(account, item));
   const collect = (): void =>
     collectAutomatically(account, account.get('invoice', session.invoice), method && { method, outcome: 'approved' });
-  const paysFirst = (account.apiVersion ?? '') >= FIRST_VERSION_THAT_PAYS_FIRST;
+  const paysFirst = isAtLeast(version, FIRST_VERSION_THAT_PAYS_FIRST);
   account.withoutEvents(subscription, () => {
     session.invoice = billPeriod(account, subscription, 'subscription_create').id;
     if (paysFirst) collect();

@@ -12,7 +12,7 @@ type WireValue<Value> = Value extends Stripe.Decimal
     ? { [Name in keyof Value]: Wire<Value[Name]> }
     : Value;
 
-// The added fields belong to older API versions. A webhook endpoint can have another version than the SDK, so objects have both forms.
+// The added fields belong to older API versions. versions.ts omits them for the newer ones.
 export type Customer = Wire<Stripe.Customer>;
 export type Price = Wire<Stripe.Price>;
 export type Plan = Wire<Stripe.Plan>;
@@ -32,6 +32,11 @@ export type InvoiceLine = Wire<Stripe.InvoiceLineItem> & {
   price: Price;
   plan: Plan | null;
   proration: boolean;
+  proration_details: null;
+  amount_excluding_tax: number;
+  unit_amount_excluding_tax: string | null;
+  tax_amounts: [];
+  tax_rates: [];
   type: 'subscription' | 'invoiceitem';
 };
 export type Invoice = Wire<Stripe.Invoice> & {
@@ -40,6 +45,8 @@ export type Invoice = Wire<Stripe.Invoice> & {
   payment_intent: string | null;
   charge: string | null;
   paid: boolean;
+  paid_out_of_band: boolean;
+  total_tax_amounts: [];
 };
 export type List<Item> = Stripe.ApiList<Item> & { total_count: number };
 
@@ -52,7 +59,7 @@ export interface Objects {
   balance_transaction: Wire<Stripe.BalanceTransaction>;
   'checkout.session': Session;
   price: Price;
-  product: Wire<Stripe.Product>;
+  product: Wire<Stripe.Product> & { features: object[] };
   subscription: Subscription;
   subscription_item: SubscriptionItem;
   invoice: Invoice;
@@ -163,7 +170,7 @@ export const DEFAULTS = {
     ...nulls('integration_identifier invoice locale managed_payments origin_context payment_intent payment_link'),
     ...nulls('payment_method_configuration_details payment_method_options permissions recovered_from'),
     ...nulls('saved_payment_method_options setup_intent shipping_address_collection shipping_cost submit_type'),
-    ...nulls('subscription success_url url wallet_options'),
+    ...nulls('shipping_details subscription success_url url wallet_options'),
   },
   price: {
     metadata: {},
@@ -175,6 +182,7 @@ export const DEFAULTS = {
   product: {
     metadata: {},
     active: true,
+    features: [],
     images: [],
     marketing_features: [],
     type: 'service',
@@ -198,7 +206,7 @@ export const DEFAULTS = {
     ...nulls('canceled_at customer_account days_until_due default_payment_method default_source description ended_at'),
     ...nulls('latest_invoice managed_payments next_pending_invoice_item_invoice on_behalf_of pause_collection'),
     ...nulls('pending_invoice_item_interval pending_setup_intent pending_update plan quantity schedule test_clock'),
-    ...nulls('transfer_data trial_end trial_start'),
+    ...nulls('discount transfer_data trial_end trial_start'),
   },
   subscription_item: { ...nulls('billing_thresholds current_trial'), discounts: [], tax_rates: [], metadata: {} },
   invoice: {
@@ -215,13 +223,16 @@ export const DEFAULTS = {
     discounts: [],
     issuer: { type: 'self' },
     paid: false,
+    paid_out_of_band: false,
     payment_settings: nulls('default_mandate payment_method_options payment_method_types'),
     post_payment_credit_notes_amount: 0,
     pre_payment_credit_notes_amount: 0,
     status_transitions: nulls('finalized_at marked_uncollectible_at paid_at voided_at'),
     total_discount_amounts: [],
     total_pretax_credit_amounts: [],
+    total_tax_amounts: [],
     total_taxes: [],
+    ...nulls('application_fee_amount discount quote rendering_options tax transfer_data'),
     ...nulls('account_country account_name account_tax_ids application automatically_finalizes_at charge'),
     ...nulls('custom_fields customer_account customer_address customer_phone customer_shipping customer_tax_exempt'),
     ...nulls('default_payment_method default_source description due_date effective_at ending_balance footer'),

@@ -19,7 +19,6 @@ export interface Payment {
   readonly outcome: Outcome;
 }
 
-const FIRST_VERSION_WITHOUT_CHARGES = '2022-11-15';
 export const UNCONFIRMED: readonly string[] = ['requires_payment_method', 'requires_confirmation', 'requires_action'];
 /** A real debit takes days. This one settles before the quiet minute that ends a passing schedule. */
 const SETTLEMENT_MS = 30_000;
@@ -74,7 +73,7 @@ export function createIntent(account: Account, params: Fields): Intent {
     },
     params,
   );
-  if ((account.apiVersion ?? '') < FIRST_VERSION_WITHOUT_CHARGES) intent.charges = listOf([], '/v1/charges');
+  intent.charges = listOf([], '/v1/charges');
   intent.payment_method_types = intent.allowed_payment_method_types ?? intent.payment_method_types;
   intent.client_secret = `${intent.id}_secret_test`;
   return account.emit('payment_intent.created', intent);

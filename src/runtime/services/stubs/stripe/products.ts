@@ -76,7 +76,7 @@ export function recurrenceOf(params: Fields): Pick<Price, 'type' | 'recurring'> 
     recurring: {
       interval,
       interval_count: count,
-      meter: null,
+      ...nulls('aggregate_usage meter'),
       trial_period_days: fields.trial_period_days ? integer(fields, 'trial_period_days') : null,
       usage_type: fields.usage_type === 'metered' ? 'metered' : 'licensed',
     },

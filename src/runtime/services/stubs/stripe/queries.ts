@@ -46,11 +46,7 @@ const FILTERS: Readonly<Record<string, Filter>> = {
 const INCLUDABLE: Readonly<Record<string, (account: Account, id: string) => object | null>> = {
   'checkout.session line_items': lineItemsOf,
   'customer subscriptions': (account, id) => listOf(subscriptionsOf(account, id), `/v1/customers/${id}/subscriptions`),
-  'charge refunds': (account, id) =>
-    listOf(
-      account.all('refund').filter(({ charge }) => charge === id),
-      `/v1/charges/${id}/refunds`,
-    ),
+  'charge refunds': (account, id) => account.refundsOf(id),
   'invoice payments': (account, id) => listOf(paymentsOf(account, id), '/v1/invoice_payments'),
   'invoice confirmation_secret': (account, id) => {
     const intent = account.find('payment_intent', account.get('invoice', id).payment_intent);

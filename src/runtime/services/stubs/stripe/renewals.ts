@@ -11,7 +11,7 @@ import { attach } from './payment-methods.ts';
 import { DAY_SECONDS } from './products.ts';
 import { billPeriod, cancelSubscription, startPeriod } from './subscriptions.ts';
 
-const TRIAL_REMINDER_SECONDS = 3 * DAY_SECONDS;
+export const TRIAL_REMINDER_SECONDS = 3 * DAY_SECONDS;
 
 interface Task {
   readonly due: number;
@@ -69,13 +69,9 @@ function nextTask(account: Account): Task | undefined {
 function tasksOf(account: Account, subscription: Subscription): Task[] {
   const { id, status, current_period_end: end } = subscription;
   const billing = account.billingOf(id);
-  const remind = (): void => {
-    billing.remindedOf = end;
-    account.emit('customer.subscription.trial_will_end', subscription);
-  };
   return [
     ...(status === 'trialing' && billing.remindedOf !== end
-      ? [{ due: end - TRIAL_REMINDER_SECONDS, run: remind }]
+      ? [{ due: end - TRIAL_REMINDER_SECONDS, run: () => remindOfTrialEnd(account, subscription) }]
       : []),
     ...invoicesOf(account, subscription).flatMap((invoice) =>
       invoice.next_payment_attempt === null
@@ -84,6 +80,12 @@ function tasksOf(account: Account, subscription: Subscription): Task[] {
     ),
     { due: end, run: () => endPeriod(account, subscription) },
   ];
+}
+
+export function remindOfTrialEnd(account: Account, subscription: Subscription): void {
+  if (subscription.status === 'trialing')
+    account.billingOf(subscription.id).remindedOf = subscription.current_period_end;
+  account.emit('customer.subscription.trial_will_end', subscription);
 }
 
 function retry(account: Account, subscription: Subscription, invoice: Invoice): void {

@@ -43,6 +43,7 @@ function complete(account: Account, seed: Seed): object {
   };
   if (kind === 'product') return { ...createProduct(account, { id, name: id }), ...seed };
   if (kind === 'payment_method') return { ...paymentMethod(account, id, textOf(seed.type ?? 'card')), ...seed };
+  if (kind === 'invoice') return { ...common, ...subscriptionLinks(seed), ...seed };
   if (kind === 'price') {
     const product = seed.product ?? createProduct(account, { id: `prod_${id}`, name: id }).id;
     return {
@@ -62,4 +63,16 @@ function complete(account: Account, seed: Seed): object {
     readItems(account, seed),
   );
   return { ...subscription, status: seed.status ?? (subscription.trial_end === null ? 'active' : 'trialing') };
+}
+
+/** A listed invoice names its subscription in the form of one API version, and gets that of the other too. */
+function subscriptionLinks(invoice: Seed): Fields {
+  const given = fieldsOf(invoice.subscription_details ?? fieldsOf(invoice.parent).subscription_details);
+  const subscription = invoice.subscription ?? given.subscription ?? null;
+  const details = subscription && { metadata: {}, ...given, subscription };
+  return {
+    subscription,
+    subscription_details: details,
+    parent: details && { type: 'subscription_details', subscription_details: details, quote_details: null },
+  };
 }

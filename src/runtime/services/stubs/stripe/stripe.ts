@@ -1,8 +1,9 @@
 /** The built-in Stripe stub: routes each call to its endpoint. */
 import qs from 'qs';
 import type { Json } from '../../../../kernel/canonical-json.ts';
+import type { CannedResponse } from '../../../../kernel/testbed.ts';
 import type { StubHandler, StubRequest } from '../stub-module.ts';
-import { Account, type Endpoints } from './account.ts';
+import { Account, type Endpoints, type PinnedVersions } from './account.ts';
 import { CHARGE_ENDPOINTS } from './charges.ts';
 import { CHECKOUT_ENDPOINTS } from './checkout.ts';
 import { CUSTOMER_ENDPOINTS } from './customers.ts';
@@ -28,7 +29,8 @@ const ENDPOINTS: Endpoints = {
   ...PRODUCT_ENDPOINTS,
   ...SUBSCRIPTION_ENDPOINTS,
   ...SUBSCRIPTION_UPDATE_ENDPOINTS,
-  'POST /test/events': (account, params) => account.emit(textOf(required(params, 'type')), fieldsOf(params.object)),
+  'POST /test/events': (account, params) =>
+    account.publish(textOf(required(params, 'type')), { object: fieldsOf(params.object) }),
 };
 /** The excluded words are endpoints that the stub lacks, not ids. */
 const ID = '(?!(?:search|upcoming|create_preview)\\b)([^/]+)';
@@ -37,32 +39,43 @@ const ROUTES = Object.entries(ENDPOINTS).map(([route, handle]) => ({
   handle,
 }));
 
-export function createStripe(seeds: readonly Seed[] = []): StubHandler {
+export function createStripe(seeds: readonly Seed[] = [], versions: PinnedVersions = {}): StubHandler {
   let account: Account | undefined;
   return (request, context) => {
-    const { method, path, headers } = request;
-    const call = `${method} ${path}`;
+    const requested = request.headers['stripe-version'] || undefined;
+    if (requested !== undefined && !/^\d{4}-\d\d-\d\d\b/.test(requested))
+      return { ...new ApiError(null, `Invalid Stripe API version: ${requested}`).response, idempotent: false };
     if (account === undefined) {
-      account = new Account(context);
+      account = new Account(context, versions);
       addSeeds(account, seeds);
     }
     account.context = context;
-    account.apiVersion = headers['stripe-version'] ?? account.apiVersion;
-    account.idempotencyKey = headers['idempotency-key'] ?? null;
-    const { expand: paths, ...params } = paramsOf(request);
-    try {
-      if (call === 'POST /test/renew') return renew(account, params);
-      const { pattern, handle } = ROUTES.find((route) => route.pattern.test(call)) ?? unsupported(call);
-      let json: Json = fieldsOf(handle(account, params, pattern.exec(call)?.[1] ?? ''));
-      for (const each of Object.values(fieldsOf(paths))) json = expand(account, json, textOf(each).split('.'));
-      return { json };
-    } catch (error) {
-      if (error instanceof ApiError) return error.response;
-      throw error;
-    } finally {
-      account.idempotencyKey = null;
-    }
+    account.latestVersion = requested ?? account.latestVersion;
+    account.apiVersion = requested ?? versions.account ?? null;
+    const response = dispatch(account, request);
+    return response.json === undefined
+      ? response
+      : { ...response, json: account.render(response.json, account.apiVersion) };
   };
+}
+
+function dispatch(account: Account, request: StubRequest): CannedResponse {
+  const { method, path, headers } = request;
+  const call = `${method} ${path}`;
+  account.idempotencyKey = headers['idempotency-key'] ?? null;
+  const { expand: paths, ...params } = paramsOf(request);
+  try {
+    if (call === 'POST /test/renew') return renew(account, params);
+    const { pattern, handle } = ROUTES.find((route) => route.pattern.test(call)) ?? unsupported(call);
+    let json: Json = fieldsOf(handle(account, params, pattern.exec(call)?.[1] ?? ''));
+    for (const each of Object.values(fieldsOf(paths))) json = expand(account, json, textOf(each).split('.'));
+    return { json };
+  } catch (error) {
+    if (error instanceof ApiError) return error.response;
+    throw error;
+  } finally {
+    account.idempotencyKey = null;
+  }
 }
 
 function paramsOf({ query, headers, body, text }: StubRequest): Fields {

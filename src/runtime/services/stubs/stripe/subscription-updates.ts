@@ -7,11 +7,13 @@ import type { InvoiceLine, Subscription, SubscriptionItem } from './objects.ts';
 import { ApiError, type Fields, fieldsOf, integer, isTrue, itemsOf, textOf, unsupported, update } from './params.ts';
 import type { Payment } from './payments.ts';
 import { amountOf, priceOf } from './products.ts';
+import { remindOfTrialEnd, TRIAL_REMINDER_SECONDS } from './renewals.ts';
 import {
   billPeriod,
   hasEnded,
   type Item,
   intervalOf,
+  recordDebits,
   scheduleCancellation,
   setItems,
   startPeriod,
@@ -47,7 +49,8 @@ function updateSubscription(account: Account, subscription: Subscription, params
   const change = readChange(account, subscription, params);
   const payment = requiredPayment(account, subscription, change, params);
   const { pendingLines } = account.billingOf(subscription.id);
-  return account.change('customer.subscription.updated', subscription, () => {
+  const trialEnd = subscription.status === 'trialing' ? subscription.trial_end : null;
+  account.change('customer.subscription.updated', subscription, () => {
     const before = structuredClone(subscription.items.data);
     setItems(account, update(subscription, params), change.items);
     pendingLines.push(...prorate(account, before, change.startsPeriod ? [] : subscription.items.data, change.share));
@@ -61,6 +64,10 @@ function updateSubscription(account: Account, subscription: Subscription, params
     if (params.payment_behavior !== 'default_incomplete') collectAutomatically(account, invoice, payment);
     else if (!invoice.paid) subscription.status = 'past_due';
   });
+  const newEnd = change.trialEnd ?? account.now;
+  if (trialEnd !== null && newEnd < Math.min(trialEnd, account.now + TRIAL_REMINDER_SECONDS))
+    remindOfTrialEnd(account, subscription);
+  return subscription;
 }
 
 /** Validates the whole request, so that an error leaves the subscription unchanged. */
@@ -124,9 +131,14 @@ function requiredPayment(
   if (!change.isInvoiced || !['error_if_incomplete', 'pending_if_incomplete'].includes(behavior)) return undefined;
   const { items, share, startsPeriod, trialEnd } = change;
   const pending = account.billingOf(subscription.id).pendingLines.reduce((sum, { amount }) => sum + amount, 0);
-  const added = trialEnd === null ? totalOf(items) * (startsPeriod ? 1 : share) : 0;
-  if (added - share * totalOf(subscription.items.data) + pending + account.customer(subscription.customer).balance <= 0)
-    return undefined;
+  const before = subscription.items.data;
+  const credited = difference(before, startsPeriod ? [] : items).reduce(
+    (sum, item) => sum + creditOf(account, item),
+    0,
+  );
+  const added =
+    trialEnd === null ? totalOf(difference(items, startsPeriod ? [] : before)) * (startsPeriod ? 1 : share) : 0;
+  if (added - share * credited + pending + account.customer(subscription.customer).balance <= 0) return undefined;
   const payment = savedPayment(account, subscription, textOf(params.default_payment_method));
   if (payment?.outcome === 'approved') return payment;
   if (behavior === 'pending_if_incomplete') unsupported('a pending update');
@@ -140,15 +152,34 @@ function prorate(
   after: readonly SubscriptionItem[],
   share: number,
 ): InvoiceLine[] {
-  const linesOf = (items: typeof before, others: typeof before, sign: number): InvoiceLine[] =>
-    items
-      .filter((item) => !others.some(({ price, quantity }) => price.id === item.price.id && quantity === item.quantity))
-      .map((item) => invoiceLine(account, item, sign * Math.round(share * amountOf(item)), true));
-  return share === 0 ? [] : [...linesOf(before, after, -1), ...linesOf(after, before, 1)];
+  if (share === 0) return [];
+  const added = difference(after, before);
+  const lines = [
+    ...difference(before, after).map((item) =>
+      invoiceLine(account, item, -Math.round(share * creditOf(account, item)), true),
+    ),
+    ...added.map((item) => invoiceLine(account, item, Math.round(share * amountOf(item)), true)),
+  ];
+  recordDebits(account, added);
+  return lines;
+}
+
+function difference<Each extends Item>(items: readonly Each[], others: readonly Item[]): Each[] {
+  return items.filter(
+    (item) => !others.some(({ price, quantity }) => price.id === item.price.id && quantity === item.quantity),
+  );
+}
+
+/** The credit for a whole period: the amount that was billed in flexible mode, and the current price in classic mode. */
+function creditOf(account: Account, item: SubscriptionItem): number {
+  const isFlexible = account.find('subscription', item.subscription)?.billing_mode.type === 'flexible';
+  return isFlexible ? (account.billingOf(item.subscription).debits.get(item.id) ?? 0) : amountOf(item);
 }
 
 function restartPeriod({ now }: Account, subscription: Subscription, trialEnd: number | null): void {
   if (trialEnd !== null || subscription.status === 'trialing') {
+    if (subscription.status !== 'trialing' && subscription.billing_mode.type === 'flexible')
+      subscription.trial_start = now;
     subscription.status = trialEnd === null ? 'active' : 'trialing';
     subscription.trial_start ??= now;
     subscription.trial_end = trialEnd ?? now;

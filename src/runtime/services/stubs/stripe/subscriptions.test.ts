@@ -91,7 +91,6 @@ test('renewals keep the day of the anchor, and need no timer', async () => {
   expect(account.takeEvents('invoice.paid').at(-1)?.data.object).toMatchObject({
     billing_reason: 'subscription_cycle',
     amount_paid: 10_000,
-    subscription: id,
     parent: { subscription_details: { subscription: id } },
     lines: {
       data: [{ period: { end: Date.UTC(2031, 3, 30) / 1_000 }, pricing: { price_details: { price: 'price_base' } } }],
@@ -225,6 +224,41 @@ test('a trial can end early, and deleting the customer cancels the subscription 
     'A canceled subscription',
   );
   expect(await charged()).toEqual([10_000]);
+});
+
+test.each([
+  ['now', 1],
+  [Date.UTC(2031, 1, 2) / 1_000, 1],
+  [Date.UTC(2031, 1, 5) / 1_000, 0],
+] as const)('a trial that is shortened to %s has one reminder, and %i at once', async (trial_end, immediate) => {
+  const { id } = await subscribe({ trial_period_days: 7 });
+  await stripe.subscriptions.update(id, { trial_end });
+  await stripe.subscriptions.update(id, { trial_end });
+  expect(account.takeTypes('customer.subscription.trial_will_end')).toHaveLength(immediate);
+  await account.renew(id);
+  expect(account.takeTypes('customer.subscription.trial_will_end')).toHaveLength(1 - immediate);
+});
+
+test.each([
+  ['classic', 5_000],
+  ['flexible', 10_000],
+] as const)('in %s mode, the renewal after the reversal of an unbilled upgrade costs %i', async (type, amount) => {
+  const { id, items } = await subscribe({ billing_mode: { type } });
+  account.advance(14 * DAY_MS);
+  await stripe.subscriptionItems.update(items.data[0]!.id, { price: 'price_plus', proration_behavior: 'none' });
+  await stripe.subscriptionItems.update(items.data[0]!.id, { price: 'price_base' });
+  await account.renew(id);
+  expect(await charged()).toEqual([10_000, amount]);
+});
+
+test.each([
+  ['classic', Date.UTC(2031, 0, 31)],
+  ['flexible', Date.UTC(2031, 1, 7)],
+] as const)('in %s mode, a second trial has the start %i', async (type, startMs) => {
+  const { id } = await subscribe({ billing_mode: { type }, trial_period_days: 7 });
+  await account.renew(id);
+  const { trial_start } = await stripe.subscriptions.update(id, { trial_end: Date.UTC(2031, 5) / 1_000 });
+  expect(trial_start).toBe(startMs / 1_000);
 });
 
 test('a listed subscription has no events until it renews', async () => {

@@ -11,7 +11,7 @@ import {
   stopCollection,
   voidInvoice,
 } from './invoices.ts';
-import { type Invoice, listOf, type Price, type Subscription } from './objects.ts';
+import { type Invoice, listOf, type Price, type Subscription, type SubscriptionItem } from './objects.ts';
 import {
   ApiError,
   type Fields,
@@ -26,6 +26,7 @@ import {
   update,
 } from './params.ts';
 import { amountOf, DAY_SECONDS, periodEnd, planOf, priceOf } from './products.ts';
+import { type ApiVersion, isAtLeast } from './versions.ts';
 
 export interface Item {
   /** Present for an item that the subscription already has. */
@@ -35,6 +36,7 @@ export interface Item {
   readonly params?: Fields;
 }
 
+const FIRST_VERSION_WITH_FLEXIBLE_DEFAULT = '2025-09-30';
 const INCOMPLETE_LIFETIME_MS = 23 * 3_600_000;
 const UNSUPPORTED_PARAMS = [
   'add_invoice_items',
@@ -95,7 +97,12 @@ export function readItems(account: Account, params: Fields): Item[] {
 }
 
 /** The new subscription has no invoice and no event yet. */
-export function createSubscription(account: Account, params: Fields, items: readonly Item[]): Subscription {
+export function createSubscription(
+  account: Account,
+  params: Fields,
+  items: readonly Item[],
+  version = account.apiVersion,
+): Subscription {
   rejectUnsupported(params, ['billing_cycle_anchor'], 'a new subscription');
   validateSubscription(params, items);
   const { now } = account;
@@ -112,6 +119,7 @@ export function createSubscription(account: Account, params: Fields, items: read
       current_period_end: now,
       start_date: now,
       billing_cycle_anchor: trialEnd ?? now,
+      billing_mode: billingModeOf(params, version),
       trial_start: trialEnd && now,
       trial_end: trialEnd,
       items: listOf([], `/v1/subscription_items?subscription=${id}`),
@@ -120,8 +128,17 @@ export function createSubscription(account: Account, params: Fields, items: read
   );
   setItems(account, subscription, items);
   startPeriod(subscription, now);
+  recordDebits(account, subscription.items.data);
   scheduleCancellation(account, subscription, params);
   return subscription;
+}
+
+export function billingModeOf({ billing_mode: mode }: Fields, version: ApiVersion): Subscription['billing_mode'] {
+  const fallback = isAtLeast(version, FIRST_VERSION_WITH_FLEXIBLE_DEFAULT) ? 'flexible' : 'classic';
+  const { type = textOf(mode) || fallback, flexible } = fieldsOf(mode);
+  if (type === 'classic') return { type, flexible: null };
+  if (type === 'flexible') return { type, flexible: { proration_discounts: 'included', ...fieldsOf(flexible) } };
+  throw new ApiError('parameter_invalid', 'Invalid billing_mode[type]: must be classic or flexible.');
 }
 
 export function validateSubscription(params: Fields, items: readonly Item[]): void {
@@ -200,8 +217,14 @@ export function billPeriod(
   const lines = subscription.items.data.map((item) =>
     invoiceLine(account, item, subscription.status === 'trialing' ? 0 : amountOf(item)),
   );
+  recordDebits(account, subscription.items.data);
   const pending = account.billingOf(subscription.id).pendingLines.splice(0);
   return issueInvoice(account, subscription, { lines: [...pending, ...lines], reason, since });
+}
+
+export function recordDebits(account: Account, items: readonly SubscriptionItem[]): void {
+  for (const item of items)
+    account.billingOf(item.subscription).debits.set(item.id, (item.quantity ?? 1) * (item.price.unit_amount ?? 0));
 }
 
 export function scheduleCancellation(account: Account, subscription: Subscription, params: Fields): void {

@@ -8,6 +8,7 @@ import { TEST_SECRET } from '../../signatures.ts';
 import { Stub } from '../../stub.ts';
 import { StubLog } from '../../stub-log.ts';
 import { StubModule } from '../../stub-module.ts';
+import type { PinnedVersions } from '../account.ts';
 import type { Seed } from '../seeds.ts';
 import { createStripe } from '../stripe.ts';
 
@@ -39,8 +40,8 @@ export class TestAccount {
     }),
   });
 
-  constructor(seeds: readonly Seed[] = []) {
-    this.stub.module = new StubModule('stripe', () => [createStripe(seeds)]);
+  constructor(seeds: readonly Seed[] = [], versions: PinnedVersions = {}) {
+    this.stub.module = new StubModule('stripe', () => [createStripe(seeds, versions)]);
   }
 
   send(request: HttpRequest): Promise<StubResponse> {
