@@ -115,8 +115,29 @@ test.each([
   [{ a: { host: '*.example' }, b: { host: 'b.example' } }, 'listed twice'],
   [{ stripe: { webhook: 'orders/events' } }, 'no endpoint of a service'],
   [{ stripe: { webhook: { to: '/events', header: 'X' } } }, 'plain HMAC'],
+  [{ stripe: { api_version: 'basil' } }, 'a version such as'],
+  [{ a: { module: 'a.ts', webhook: { to: '/', api_version: '2024-06-20' } } }, 'only the Stripe stub'],
 ])('%j is rejected', (stubs, message) => {
   expect(() => load(stubs)).toThrow(message);
+});
+
+test.each([
+  [{ api_version: '2025-03-31.basil', webhook: '/' }, 'violated'],
+  [{ api_version: '2025-03-31.basil', webhook: { to: '/', api_version: '2024-06-20' } }, 'holds'],
+])("with the API versions of %j, a check of an event's removed field gives %s", async (stripe, verdict) => {
+  const document = {
+    service: 'node endpoint.cjs',
+    stubs: { stripe },
+    actions: [{ stub: 'stripe', post: '/v1/payment_intents', json: { amount: 5, currency: 'usd' }, times: 2 }],
+    never: { removed: 'removed.mjs' },
+    faults: [],
+  };
+  const files = {
+    'endpoint.cjs': "require('node:http').createServer((_, out) => out.end()).listen(process.env.PORT, '127.0.0.1');",
+    'removed.mjs': "export default ({ events }) => events.filter(({ body }) => !('invoice' in body.data.object));",
+  };
+  const result = await run(document, { depth: 'quick' }, files);
+  expect(result.verdict, result.summary).toBe(verdict);
 });
 
 test('renew is a request to the Stripe stub', () => {
