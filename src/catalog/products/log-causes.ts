@@ -1,12 +1,12 @@
 /** Explanations of log messages that several products share. */
-import { type Explanation, namesLeader } from '../../engines/logs/event.ts';
+import type { Explanation } from '../../engines/logs/event.ts';
 import type { RowConstants } from '../../engines/logs/log-format.ts';
 
 /** An operator may take any time to correct a failed start, and a corrected one must not hide a later incident. */
 export const PREVENTS_STARTUP = {
   isFinding: true,
   preventsStartup: true,
-  isResolvedBy: (event) => event.details.kind === 'ready' || namesLeader(event),
+  resolvedBy: 'ready',
   retryMs: Number.POSITIVE_INFINITY,
 } as const satisfies Partial<Explanation>;
 

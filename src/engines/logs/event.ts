@@ -131,8 +131,8 @@ export interface Explanation {
   readonly preventsStartup?: true;
   /** Restates the message, without advice. It follows the node names in the finding. */
   readonly cause: string;
-  /** Matches a later event of the same node that shows a successful retry, after which the message is not a cause. */
-  readonly isResolvedBy?: (event: LogEvent) => boolean;
+  /** A later event of the same node that shows a successful retry, after which the message is not a cause. */
+  readonly resolvedBy?: Resolution;
   /** The time allowed for that retry, if the product waits longer than `ONE_INCIDENT_MS`. */
   readonly retryMs?: number;
   /** Set if the message has several causes, so that its finding is only `possible`. */
@@ -140,6 +140,28 @@ export interface Explanation {
   /** For an ambiguous message whose obvious remedy can lose data: the evidence to check first. */
   readonly safetyCheck?: string;
 }
+
+type Resolution =
+  | 'process_started'
+  | 'member_synced'
+  | 'follows_leader'
+  | 'leader_elected'
+  | 'ready'
+  | 'became_secondary'
+  | 'bootstrapped'
+  | 'replicating';
+
+/** Explanations refer to these predicates by id, because cached events must be serializable. */
+export const RESOLUTIONS: Readonly<Record<Resolution, (event: LogEvent) => boolean>> = {
+  process_started: ({ type }) => type === 'process_started',
+  member_synced: ({ details }) => details.kind === 'state_transfer' || details.kind === 'member_synced',
+  follows_leader: ({ type, details }) => type === 'became_follower' && details.peer !== undefined,
+  leader_elected: namesLeader,
+  ready: (event) => event.details.kind === 'ready' || namesLeader(event),
+  became_secondary: ({ details }) => details.kind === 'own_state' && details.reason === 'SECONDARY',
+  bootstrapped: (event) => namesLeader(event) || event.details.kind === 'cluster_bootstrap',
+  replicating: isReplicating,
+};
 
 /** Requires every field, so that the compiler reports a literal that omits a new one. */
 export type AllDetails = { -readonly [name in keyof Required<EventDetails>]: EventDetails[name] };
@@ -200,7 +222,7 @@ export function isFatal({ type, details }: Pick<LogEvent, 'type' | 'details'>): 
 }
 
 /** Checks for a replica that has started to replicate, not one that is still connecting. */
-export function isReplicating({ type, details }: Pick<LogEvent, 'type' | 'details'>): boolean {
+function isReplicating({ type, details }: Pick<LogEvent, 'type' | 'details'>): boolean {
   if (type === 'resync') return details.kind === 'partial_resync';
   return type === 'replica_connected' && details.kind !== 'replication_connecting';
 }

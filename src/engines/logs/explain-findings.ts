@@ -6,7 +6,7 @@ import { groupBy } from '../../kernel/group-by.ts';
 import { indexByTimestamp, largest } from './analysis/time-index.ts';
 import { type Finding, type Situation, spanOf } from './detectors/finding.ts';
 import { formatDuration, formatNodes } from './detectors/wording.ts';
-import { type Explanation, lastRepeatMs, namesLeader } from './event.ts';
+import { type Explanation, lastRepeatMs, namesLeader, RESOLUTIONS } from './event.ts';
 import { isShort } from './excerpt-concern.ts';
 import { isEvent } from './key-lines.ts';
 import { ONE_INCIDENT_MS } from './thresholds.ts';
@@ -67,10 +67,10 @@ function ownFindings(situation: Situation): readonly Finding[] {
 function areResolved(failures: readonly IncidentEvent[], { events, meter }: Situation): boolean {
   const keyOf = ({ node, details }: IncidentEvent): string => `${node} ${details.group}`;
   const byExplanation = groupBy(failures, ({ details }) => details.explanation as Explanation);
-  return [...byExplanation].every(([{ isResolvedBy, retryMs = ONE_INCIDENT_MS }, same]) => {
-    if (isResolvedBy === undefined) return false;
+  return [...byExplanation].every(([{ resolvedBy, retryMs = ONE_INCIDENT_MS }, same]) => {
+    if (resolvedBy === undefined) return false;
     meter(events.length);
-    const successes = indexByTimestamp(events.filter(isResolvedBy), keyOf, meter);
+    const successes = indexByTimestamp(events.filter(RESOLUTIONS[resolvedBy]), keyOf, meter);
     return same.every((failure) => {
       const span = { fromMs: lastRepeatMs(failure), untilMs: failure.timeMs + retryMs };
       // Lines without a timestamp share one time, so their order decides.

@@ -6,7 +6,7 @@ export const WAITING_TO_JOIN: Explanation = {
   cause: 'had not finished starting, and appeared unable to reach the other nodes',
   isAmbiguous: true,
   // CockroachDB logs its startup summary only after it has joined.
-  isResolvedBy: ({ type }) => type === 'process_started',
+  resolvedBy: 'process_started',
 };
 
 export const MAX_OFFSET: Explanation = {

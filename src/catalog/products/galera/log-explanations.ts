@@ -26,7 +26,7 @@ export const NO_DONOR: Explanation = {
   isFinding: 'in_excerpt',
   cause: 'reported that no donor was available for a state transfer',
   isAmbiguous: true,
-  isResolvedBy: ({ details }) => details.kind === 'state_transfer' || details.kind === 'member_synced',
+  resolvedBy: 'member_synced',
 };
 
 export const WRITE_CONFLICT: Explanation = {

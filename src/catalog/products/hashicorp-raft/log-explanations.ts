@@ -1,12 +1,12 @@
 /** Causes of specific messages of hashicorp/raft, Consul, Nomad and Vault. */
-import { type Explanation, namesLeader } from '../../../engines/logs/event.ts';
+import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const NOT_A_VOTER: Explanation = {
   mode: 'membership_mistake',
   cause: 'did not start an election, because it is not a voter in its Raft configuration',
   isAmbiguous: true,
-  isResolvedBy: ({ type, details }) => type === 'became_follower' && details.peer !== undefined,
+  resolvedBy: 'follows_leader',
 };
 
 export const CONFLICTING_ADDRESS: Explanation = {
@@ -46,7 +46,7 @@ export const NO_PEERS: Explanation = {
   mode: 'quorum_loss',
   cause: 'did not start an election, because it has no Raft peers: it has not bootstrapped or joined a cluster yet',
   isAmbiguous: true,
-  isResolvedBy: namesLeader,
+  resolvedBy: 'leader_elected',
 };
 
 export const REJOIN_AGE: Explanation = {

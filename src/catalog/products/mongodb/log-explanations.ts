@@ -7,7 +7,7 @@ export const NOT_IN_CONFIG: Explanation = {
   isFinding: true,
   cause: 'did not find itself in its replica set configuration',
   isAmbiguous: true,
-  isResolvedBy: ({ details }) => details.kind === 'own_state' && details.reason === 'SECONDARY',
+  resolvedBy: 'became_secondary',
 };
 
 export const SET_IDS: Explanation = {

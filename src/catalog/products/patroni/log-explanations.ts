@@ -1,12 +1,12 @@
 /** Causes of specific messages of Patroni. */
-import { type Explanation, namesLeader } from '../../../engines/logs/event.ts';
+import type { Explanation } from '../../../engines/logs/event.ts';
 
 export const NO_LEADER: Explanation = {
   mode: 'no_failover',
   replaces: 'quorum_loss',
   cause: 'found that no member held the leader lock',
   isAmbiguous: true,
-  isResolvedBy: (event) => namesLeader(event) || event.details.kind === 'cluster_bootstrap',
+  resolvedBy: 'bootstrapped',
 };
 
 export const LAGGING: Explanation = {

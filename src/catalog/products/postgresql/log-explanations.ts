@@ -1,5 +1,5 @@
 /** Causes of specific messages of PostgreSQL. */
-import { type Explanation, isReplicating } from '../../../engines/logs/event.ts';
+import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const DEADLOCK: Explanation = {
@@ -37,7 +37,7 @@ export const SLOT_MISSING: Explanation = {
   mode: 'replica_lost',
   cause: 'reported that a requested replication slot does not exist',
   isAmbiguous: true,
-  isResolvedBy: isReplicating,
+  resolvedBy: 'replicating',
 };
 
 export const UNREPLICATED_COMMIT: Explanation = {
@@ -117,7 +117,7 @@ export const RECOVERY_CONFLICT: Explanation = {
 
 export const UPSTREAM_BEHIND: Explanation = {
   mode: 'data_divergence',
-  isResolvedBy: isReplicating,
+  resolvedBy: 'replicating',
   cause: 'could not replicate, because its upstream server is on an older timeline',
   isAmbiguous: true,
   safetyCheck: 'which server is the current primary, and whether this one was promoted',

@@ -1,8 +1,8 @@
 /** Causes of specific messages of Redis Sentinel. */
-import { type Explanation, namesLeader } from '../../../engines/logs/event.ts';
+import type { Explanation } from '../../../engines/logs/event.ts';
 
 /** Sentinel retries after twice failover-timeout, which is 6 minutes by default. */
-const RETRIED = { isResolvedBy: namesLeader, retryMs: 600_000 } as const;
+const RETRIED = { resolvedBy: 'leader_elected', retryMs: 600_000 } as const;
 
 export const NOT_ELECTED: Explanation = {
   mode: 'no_failover',

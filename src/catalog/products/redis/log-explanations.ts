@@ -1,5 +1,5 @@
 /** Causes of specific messages of Redis. */
-import { type Explanation, isReplicating } from '../../../engines/logs/event.ts';
+import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const MASTER_AUTH: Explanation = {
@@ -16,7 +16,7 @@ export const MASTER_UNREACHABLE: Explanation = {
   mode: 'replica_lost',
   cause: 'could not connect to its master',
   isAmbiguous: true,
-  isResolvedBy: isReplicating,
+  resolvedBy: 'replicating',
 };
 
 export const SYNC_TIMEOUT: Explanation = {
@@ -41,7 +41,7 @@ export const MASTER_NOT_READY: Explanation = {
   mode: 'replica_lost',
   cause: 'could not sync, because its master is loading its data or is itself a disconnected replica',
   isAmbiguous: true,
-  isResolvedBy: isReplicating,
+  resolvedBy: 'replicating',
 };
 
 export const SNAPSHOT_UNREADABLE: Explanation = {
