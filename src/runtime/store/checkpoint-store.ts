@@ -60,7 +60,8 @@ export function createMemoryCheckpointStore(bytesMax = CHECKPOINT_BYTES_MAX): Ch
     load: async (id) => stored.get(id),
     slot: (key) => ({
       read: async () => slots.get(key),
-      write: async (value) => void slots.set(key, structuredClone(value)),
+      // JSON, as in a file, so that tests detect values that do not survive serialization.
+      write: async (value) => void slots.set(key, JSON.parse(JSON.stringify(value))),
       remove: async () => void slots.delete(key),
     }),
   };
