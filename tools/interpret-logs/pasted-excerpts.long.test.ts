@@ -5,6 +5,7 @@ import { stepBudget } from '../../src/kernel/budget.ts';
 import { createTextFiles } from '../../src/runtime/files/text-files.ts';
 import { handleInterpretLogs } from './handler.ts';
 import { logRequestSchema } from './schema.ts';
+import { sampleMessage } from './testdata/sample-message.ts';
 
 function interpret(...messages: readonly string[]) {
   return interpretAt(messages.map((message, index) => [index, message]));
@@ -307,18 +308,9 @@ const EXPLAINED_ROWS = LOG_FORMATS.flatMap(({ rows }) =>
   rows.flatMap(([, pattern, { explanation } = {}]) => (explanation === undefined ? [] : [{ pattern, explanation }])),
 );
 
-/** Some rows match any connection error, and their explanation applies only to errors about credentials. */
-const AUTH_REASON = 'bad certificate';
-
 test('every explanation is the first finding for its message', () => {
   const missed = EXPLAINED_ROWS.filter(({ pattern, explanation: { mode, cause } }) => {
-    const line = pattern
-      .replaceAll(/\{(?:reason|error)\}/g, mode === 'auth_failure' ? AUTH_REASON : 'x')
-      .replaceAll(/\{(?:durationMs|offsetMs)\}/g, '9000ms')
-      .replaceAll('{durationMs:s}', '9')
-      .replaceAll(/\{(?:port|term|have|need)(?::\w+)?\}/g, '7')
-      .replaceAll(/\{\w+\}/g, 'b')
-      .replaceAll('…', ' x ');
+    const line = sampleMessage(pattern, mode);
     return !interpret(...Array.from({ length: 6 }, () => `WARN ${line}`)).first?.root_cause.includes(cause);
   });
   expect(missed.map(({ pattern }) => pattern)).toEqual([]);

@@ -55,7 +55,11 @@ async function answerByCalls(
 }
 
 /** Replaces the names of files in the question by their paths. */
-function withPaths(input: DirectCall['input'], files: readonly string[], directory: string): DirectCall['input'] {
+export function withPaths(
+  input: DirectCall['input'],
+  files: readonly string[],
+  directory: string,
+): DirectCall['input'] {
   const locate = (value: unknown): unknown => (files.includes(String(value)) ? join(directory, String(value)) : value);
   const { file, path, paths, program } = input;
   return {
@@ -67,7 +71,7 @@ function withPaths(input: DirectCall['input'], files: readonly string[], directo
   };
 }
 
-function expectsFailure({ finds }: DirectCall): boolean {
+export function expectsFailure({ finds }: DirectCall): boolean {
   const selectors = Object.values(finds).flatMap((selector) =>
     typeof selector === 'string' ? [selector] : Object.values(selector),
   );

@@ -32,6 +32,8 @@ export interface Capabilities {
 
 export interface CallToolOptions {
   readonly signal?: AbortSignal;
+  /** In ms; the clients default to one minute. */
+  readonly timeout?: number;
   readonly onprogress?: (report: {
     progress: number;
     total?: number | undefined;
