@@ -1,6 +1,6 @@
 /**
  * Runs the built server in an MCP Apps host based on the extension's reference bridge, and operates the diagrams by
- * keyboard. Saves the screenshots of `docs/reference/diagrams.md`.
+ * keyboard. With `UPDATE_SCREENSHOTS=1`, it saves the screenshots of `docs/reference/diagrams.md`.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,7 +36,7 @@ export function diagramChecks(context: CheckContext): readonly Check[] {
         }),
     },
     {
-      name: 'diagrams: every tool with a diagram renders it, and its screenshot is saved for the docs',
+      name: 'diagrams: every tool with a diagram renders it',
       run: () =>
         withHost(context, async ({ diagramTools, call, open }) => {
           const tokens: number[] = [];
@@ -45,9 +45,10 @@ export function diagramChecks(context: CheckContext): readonly Check[] {
             tokens.push(view.tokens);
             const page = await open({ ...view, theme: 'light' });
             expectThat(page.errors.length === 0, `${name}: ${page.errors.join('\n')}`);
+            if (process.env.UPDATE_SCREENSHOTS !== '1') continue;
             writeFileSync(join(context.root, SCREENSHOTS, `${name.replaceAll('_', '-')}.png`), await page.screenshot());
           }
-          return `${diagramTools.length} screenshots in ${SCREENSHOTS}, at most ${Math.max(...tokens)} tokens for the model`;
+          return `${diagramTools.length} diagrams, at most ${Math.max(...tokens)} tokens for the model`;
         }),
     },
     ...largePageChecks(context),

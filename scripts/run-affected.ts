@@ -1,7 +1,6 @@
 /**
  * `tsx scripts/run-affected.ts JOB [--all] [--fail-fast] [FILTER…]`: runs the tests of a CI job that have no recorded
- * pass for their current inputs, and records the results. `list` prints those tests, and `save` writes the passes
- * into the repository.
+ * pass for their current inputs, and records the results. `list` prints those tests.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { availableParallelism, homedir } from 'node:os';
@@ -9,7 +8,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { startVitest } from 'vitest/node';
 import { generateModules } from './codegen/generated-modules.ts';
-import { Results } from './selection/results.ts';
+import { hasPassedEveryTest, Results } from './selection/results.ts';
 import { ALWAYS_RUN } from './selection/rules.ts';
 import { IS_FULL_SIZE } from './testdata/test-size.ts';
 
@@ -23,7 +22,7 @@ const { values: flags, positionals } = parseArgs({
 });
 const [job, ...filters] = positionals;
 
-// A test must fail without its server, because a skipped test would be recorded as a pass.
+// Tests that need a server fail instead of skipping when it is missing.
 process.env.CI = 'true';
 await generateModules();
 const results = new Results('.', CACHE);
@@ -33,8 +32,7 @@ if (job === 'long' || job === 'realtime') await runProject(job);
 else if (job === 'e2e') runEndToEnd();
 else if (job === 'smoke') runSmoke();
 else if (job === 'list') print(entries.filter(isSelected).join('\n'));
-else if (job === 'save') results.save(entries);
-else throw new Error(`unknown job ${job}; expected long, realtime, e2e, smoke, list or save`);
+else throw new Error(`unknown job ${job}; expected long, realtime, e2e, smoke or list`);
 
 function isSelected(entry: string): boolean {
   if (filters.length > 0 && !filters.some((filter) => entry.includes(filter))) return false;
@@ -61,7 +59,7 @@ async function runProject(project: string): Promise<void> {
   for (const { relativeModuleId } of failed) results.record(relativeModuleId, 'failed');
   // A canceled file can look passed, and an unhandled error may come from any file.
   if ((flags['fail-fast'] && failed.length > 0) || vitest.state.getUnhandledErrors().length > 0) return;
-  const passed = modules.filter((module) => ['passed', 'skipped'].includes(module.state()));
+  const passed = modules.filter(hasPassedEveryTest);
   recordPasses(passed.map(({ relativeModuleId }) => relativeModuleId));
 }
 
@@ -72,7 +70,7 @@ function runEndToEnd(): void {
 
 /** The smoke test always runs on the oldest Node version. It clones HEAD, so it proves nothing about uncommitted changes. */
 function runSmoke(): void {
-  const isCommitted = execFileSync('git', ['status', '--porcelain', '--', ':!.ci/passed.txt']).length === 0;
+  const isCommitted = execFileSync('git', ['status', '--porcelain']).length === 0;
   if (!isSelected(SMOKE)) runScript(SMOKE, ['smoke', '20']);
   else if (runScript(SMOKE, ['smoke']) && isCommitted) recordPasses([SMOKE]);
 }

@@ -17,8 +17,9 @@ permissions:
 jobs:
   # Static checks, the fast tests, and the other tests whose inputs have changed. Some of them need Linux.
   full:
-    runs-on: ubuntu-latest
-    timeout-minutes: ${{ inputs.all && 180 || 60 }}
+    runs-on: ubuntu-24.04
+    # A run without cached results can take 45 minutes.
+    timeout-minutes: ${{ inputs.all && 180 || 90 }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -36,6 +37,11 @@ jobs:
           path: ~/.cache/quorate-ci/results
           key: test-results-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: test-results-
+      # Ubuntu 24.04 restricts user namespaces, and the tests of network faults would skip without them.
+      - name: Enable user namespaces
+        run: |
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+          unshare --user --map-root-user --net --pid --fork --mount-proc true
       - if: ${{ !inputs.all }}
         run: .ci/run
       - if: ${{ inputs.all }}

@@ -31,7 +31,7 @@ test.each([
   ['src/a/testdata/deep/input.txt', 'a'],
   ['examples/one/node.py', 'a'],
   ['tools/test-service/tool.ts', 'computed scan'],
-  ['tools/test-service/handler.ts', 'scan'],
+  ['tools/test-service/handler.ts', 'computed scan'],
   ['package-lock.json', 'a named computed scan'],
   ['src/unexplained.bin', 'a named computed scan'],
   ['src/a/types.ts', ''],

@@ -5,16 +5,7 @@
 import { posix } from 'node:path';
 import { importsOf, resolveImport } from '../imports.ts';
 import { pathsNamedIn } from './references.ts';
-import {
-  GENERATOR,
-  IMPLICIT_INPUTS,
-  REGISTRY,
-  SERVICE_ENTRY_POINTS,
-  SERVICE_TESTS,
-  SHARED_INPUTS,
-  TOOL_CALLER,
-  UNTESTED,
-} from './rules.ts';
+import { GENERATOR, IMPLICIT_INPUTS, REGISTRY, SHARED_INPUTS, TOOL_CALLER, UNTESTED } from './rules.ts';
 
 /** The content of each file, by its path from the root of the repository. */
 export type Tree = ReadonlyMap<string, Buffer | string>;
@@ -46,13 +37,10 @@ export class InputGraph {
   /** The sorted inputs of a test file or a script, including itself. */
   inputsOf(entry: string): string[] {
     const inputs = new Set([entry]);
-    const unused = SERVICE_TESTS.test(entry) ? [] : SERVICE_ENTRY_POINTS;
     const follow = (): void => {
       for (const file of inputs)
-        for (const next of file === GENERATOR ? [] : this.expand(this.edges.get(file) ?? [])) {
-          const isUnused = (isProduct(file) && unused.includes(next)) || (file === TOOL_CALLER && next === REGISTRY);
-          if (!isUnused) inputs.add(next);
-        }
+        for (const next of file === GENERATOR ? [] : this.expand(this.edges.get(file) ?? []))
+          if (file !== TOOL_CALLER || next !== REGISTRY) inputs.add(next);
     };
     follow();
     if (inputs.has(TOOL_CALLER)) {

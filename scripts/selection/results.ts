@@ -1,15 +1,15 @@
 /**
  * Records the result of a test under the hash of its inputs. A pass therefore applies to any commit with the same
- * inputs, whatever its history. Local results take precedence over the committed passes.
+ * inputs, whatever its history. Results stay outside the repository, where a commit cannot edit them.
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { TestModule } from 'vitest/node';
 import { IS_FULL_SIZE } from '../testdata/test-size.ts';
 import { InputGraph, type Tree } from './inputs.ts';
 
-const COMMITTED_PASSES = '.ci/passed.txt';
 const ENVIRONMENT = [process.platform, process.arch, process.versions.node.split('.')[0], IS_FULL_SIZE].join();
 
 const hash = (content: Buffer | string): string => createHash('sha256').update(content).digest('hex').slice(0, 24);
@@ -19,8 +19,6 @@ export class Results {
   readonly files: readonly string[];
   private readonly graph: InputGraph;
   private readonly cache: string;
-  private readonly committedPath: string;
-  private readonly committed: ReadonlySet<string>;
   private readonly hashes: ReadonlyMap<string, string>;
 
   constructor(root: string, cache: string) {
@@ -29,8 +27,6 @@ export class Results {
     this.graph = new InputGraph(tree);
     this.hashes = new Map([...tree].map(([path, content]) => [path, hash(content)]));
     this.cache = cache;
-    this.committedPath = join(root, COMMITTED_PASSES);
-    this.committed = new Set(readIfPresent(this.committedPath)?.split('\n'));
   }
 
   keyOf(entry: string): string {
@@ -39,24 +35,21 @@ export class Results {
   }
 
   hasPassed(entry: string): boolean {
-    const key = this.keyOf(entry);
-    const local = readIfPresent(join(this.cache, key));
-    return local === undefined ? this.committed.has(`${key} ${entry}`) : local === 'passed';
+    const path = join(this.cache, this.keyOf(entry));
+    return existsSync(path) && readFileSync(path, 'utf8') === 'passed';
   }
 
   record(entry: string, result: 'passed' | 'failed'): void {
     mkdirSync(this.cache, { recursive: true });
     writeFileSync(join(this.cache, this.keyOf(entry)), result);
   }
+}
 
-  /** Writes the passes that still apply into the repository, for other machines. */
-  save(entries: readonly string[]): void {
-    const lines = entries
-      .filter((entry) => this.hasPassed(entry))
-      .sort()
-      .map((entry) => `${this.keyOf(entry)} ${entry}\n`);
-    writeFileSync(this.committedPath, lines.join(''));
-  }
+/** A skipped test might fail once its prerequisite is installed, so its file has not passed. */
+export function hasPassedEveryTest(module: TestModule): boolean {
+  return (
+    module.state() === 'passed' && [...module.children.allTests()].every((test) => test.result().state === 'passed')
+  );
 }
 
 /** Includes uncommitted files and the generated modules. */
@@ -64,13 +57,5 @@ function readTree(root: string): Tree {
   const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', '--exclude=!*.generated.ts'];
   const paths = execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 2 ** 26 }).split('\0');
   const isFile = (path: string): boolean => statSync(join(root, path), { throwIfNoEntry: false })?.isFile() === true;
-  return new Map(
-    paths
-      .filter((path) => path !== COMMITTED_PASSES && isFile(path))
-      .map((path) => [path, readFileSync(join(root, path))]),
-  );
-}
-
-function readIfPresent(path: string): string | undefined {
-  return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+  return new Map(paths.filter(isFile).map((path) => [path, readFileSync(join(root, path))]));
 }

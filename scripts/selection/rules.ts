@@ -34,15 +34,5 @@ export const GENERATOR = 'scripts/codegen/generated-modules.ts';
 export const TOOL_CALLER = 'tools/testdata/tool-caller.ts';
 export const REGISTRY = 'tools/index.ts';
 
-/** The program imports these modules, but calls them only to test a service. */
-export const SERVICE_ENTRY_POINTS = [
-  'tools/test-service/handler.ts',
-  'tools/test-service/service-test.ts',
-  'src/runtime/services/open-testbeds.ts',
-];
-
-/** The tests that run a service have the word in their path. The end-to-end tests and the examples include services. */
-export const SERVICE_TESTS = /service|^e2e\/|example-commands/;
-
 /** The released calls run even if they have a recorded pass. */
 export const ALWAYS_RUN = /^e2e\/released\/(?:released|fields)\./;
