@@ -152,3 +152,15 @@ test('the crash of a Kafka follower warns of a longer delay', async () => {
   const { summary } = await resultOf({ ...SHORT, system: 'kafka', scenario: 'one-node-down' });
   expect(summary).toContain('for much longer');
 });
+
+test.each([
+  [{ system: 'cassandra' }, /^[^.]*stale reads[^.]*R \+ W = 2[^.]*covers only[^.]*replicas converge/],
+  [{ protocol: 'dynamo', settings: { read_quorum: 1 } }, /^[^.]*stale[^.]*replicas converge/],
+  [{ protocol: 'zab', settings: { reads: 'local' } }, /^[^.]*stale[^.]*covers only/],
+  [{ protocol: 'dynamo', settings: { sloppy_quorum: false } }, /^(?!.*stale)/],
+  [{ system: 'etcd' }, /^(?!.*stale)/],
+])('the first sentence for %j says whether reads can be stale', async (request, expected) => {
+  const { verdict, summary } = await resultOf({ ...SHORT, scenario: 'none', ...request });
+  expect(verdict).toBe('holds');
+  expect(summary).toMatch(expected);
+});

@@ -4,18 +4,17 @@ import { settingsOf } from '../../src/catalog/products/catalog.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import { splitSettings } from '../../src/catalog/products/settings.ts';
 import type { NodeSelector } from '../../src/engines/protocols/kit/fault.ts';
-import type { SettingValues } from '../../src/engines/protocols/settings.ts';
-import { productFact } from '../design/review/products.ts';
 import { type Findings, NO_GAPS, type ProductGaps } from './findings.ts';
 import { crashesMajority, onlyCrashes, outageGaps } from './outage-gaps.ts';
 import { partitionGaps } from './partition-gaps.ts';
 import { describeProductFailover, toleratedOutage } from './product-timings.ts';
 import type { SimulationToolRequest } from './schema.ts';
+import { staleReads } from './stale-reads.ts';
 import { requestedFaults } from './verdict.ts';
 
 export function productGaps(findings: Findings, input: SimulationToolRequest): ProductGaps {
   const { product, prepared, metrics } = findings;
-  if (product === undefined) return NO_GAPS;
+  if (product === undefined) return staleReads(findings);
   const { modeled: settings } = splitSettings(product, input.settings);
   const model = product.simulation?.(settingsOf(product, settings), prepared.request.nodes);
   if (model === undefined) return NO_GAPS;
@@ -47,27 +46,16 @@ export function productGaps(findings: Findings, input: SimulationToolRequest): P
   return {
     unmodeled,
     mayNotFailOver,
-    conditions: hasFailover ? (tolerated.conditions ?? []) : [],
+    conditions: [...(hasVerdict ? (reads.conditions ?? []) : []), ...(hasFailover ? (tolerated.conditions ?? []) : [])],
     notes: [
       ...outage.notes,
-      ...(hasVerdict ? [...partition.notes, ...silentFollower(findings, model), ...reads.notes] : []),
+      ...(hasVerdict ? [...partition.notes, ...silentFollower(findings, model)] : []),
       ...(model.differs === undefined || model.unmodeled !== undefined
         ? []
         : [`The simulation differs from ${title}: ${model.differs}.`]),
       ...(hasFailover ? [describeProductFailover(input.system ?? product.id, product)] : []),
     ],
   };
-}
-
-/** The runs check linearizability only for protocols that claim it, so they cannot find these stale reads. */
-function staleReads({ prepared, product, example }: Findings, settings: SettingValues): ProductGaps {
-  const { nodes, scenario, workload } = prepared.request;
-  if (product === undefined || example !== undefined || workload.readFraction === 0) return NO_GAPS;
-  const problem = { problem_type: 'replication', system: product.id, settings } as const;
-  const fact = productFact('linearizable', '', problem, nodes);
-  if (fact === undefined || fact.holds) return NO_GAPS;
-  const sentence = `With these settings, ${product.title} is not linearizable, which the verdict does not cover: ${fact.because}.`;
-  return scenario === 'stale-reads' ? { unmodeled: [sentence], notes: [] } : { unmodeled: [], notes: [sentence] };
 }
 
 function clockFault({ prepared }: Findings, { clockSkew }: SimulationModel): string[] {

@@ -37,6 +37,8 @@ export interface ProtocolDefinition<Config, State extends NodeState<Config>, Mes
   readonly workload: Workload<Config>;
   /** The model that the client history is checked against under this config. */
   history(config: Config): HistoryModel;
+  /** Whether a read may miss an acknowledged write without violating a property. */
+  allowsStaleReads?(config: Config): boolean;
   /**
    * Lists the fields of states, messages and durable states that hold node indices, for symmetry reduction. Undefined
    * unless all nodes are interchangeable under this config.

@@ -58,6 +58,7 @@ export const crdtGossipDefinition = defineProtocol<CrdtConfig, CrdtState, CrdtMe
   clients: { contacts: ({ nodes }) => nodeRange(nodes), choice: 'own' },
   workload: workload(),
   history: () => 'none',
+  allowsStaleReads: () => true,
 });
 
 function workload(): Workload<CrdtConfig> {

@@ -46,6 +46,8 @@ export const dynamoDefinition = defineProtocol<DynamoConfig, DynamoState, Dynamo
   // Not linearizable even with strict quorums and blocking repair, because writes are ordered by clocks, not by real
   // time.
   history: () => 'none',
+  allowsStaleReads: ({ isSloppy, readQuorum, writeQuorum, replicas }) =>
+    isSloppy || readQuorum + writeQuorum <= replicas,
   messagesPerOperation: ({ nodes, replicas }) => ({
     count: 2 * replicas * (1 - 1 / nodes),
     formula:

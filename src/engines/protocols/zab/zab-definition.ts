@@ -40,5 +40,6 @@ export const zabDefinition = defineProtocol<ZabConfig, ZabState, ZabMessage, Zab
   workload: registerWorkload,
   // ZooKeeper guarantees only sequential consistency for reads that involve no quorum.
   history: ({ reads }) => (reads === 'log' ? 'linearizable' : 'none'),
+  allowsStaleReads: ({ reads }) => reads !== 'log',
   messagesPerOperation: ({ nodes }) => ({ count: 3 * (nodes - 1), formula: '3(n - 1)' }),
 });

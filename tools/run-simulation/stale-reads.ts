@@ -1,0 +1,29 @@
+/**
+ * Limits the verdict of a configuration that allows stale reads. The runs check linearizability only for protocols that
+ * claim it, so they do not report these reads as a violation.
+ */
+import type { SettingValues } from '../../src/engines/protocols/settings.ts';
+import { productFact } from '../design/review/products.ts';
+import { type Findings, NO_GAPS, type ProductGaps } from './findings.ts';
+
+export function staleReads(findings: Findings, settings: SettingValues = {}): ProductGaps {
+  const { prepared, product, example } = findings;
+  const { nodes, scenario, workload } = prepared.request;
+  if (example !== undefined || workload.readFraction === 0) return NO_GAPS;
+  const canBeStale = nodes > 1 && prepared.definition.allowsStaleReads?.(prepared.config) === true;
+  const fact =
+    product && productFact('linearizable', '', { problem_type: 'replication', system: product.id, settings }, nodes);
+  if (fact === undefined && canBeStale && !findings.isUndecided)
+    return { ...NO_GAPS, conditions: [`With these settings, reads can be stale; ${describeCoverage(findings)}.`] };
+  if (fact === undefined || fact.holds) return NO_GAPS;
+  const { title, because } = fact;
+  const notLinearizable = `With these settings, ${title} is not linearizable, which the verdict does not cover: ${because}.`;
+  if (scenario === 'stale-reads') return { ...NO_GAPS, unmodeled: [notLinearizable] };
+  const stale = `With these settings, ${title} allows stale reads and is not linearizable (${because}); ${describeCoverage(findings)}.`;
+  return { ...NO_GAPS, conditions: [canBeStale ? stale : notLinearizable] };
+}
+
+function describeCoverage({ invariants }: Findings): string {
+  const names = invariants.filter(({ kind }) => kind !== 'sometimes').map(({ name }) => name);
+  return `the verdict covers only these properties of the simulated protocol: ${names.join(', ')}`;
+}
