@@ -207,3 +207,13 @@ test('the quorums of Cassandra count the replicas of a key, not the nodes', asyn
   });
   expect(summary).toContain('does not exceed N = 3');
 });
+
+test('an outage or a refusal states the assumption that Patroni shares its nodes with the DCS', async () => {
+  const { resultOf, failureOf } = toolCaller('solve_problem');
+  const problem = { problem_type: 'replication', system: 'patroni', nodes: 3 };
+  const assumption = 'each node also runs a DCS member';
+  const outage = { ...problem, down: ['n1', 'n2'] };
+  expect((await resultOf(outage)).summary).toContain(assumption);
+  expect((await resultOf({ ...outage, settings: { dcs: 'external' } })).summary).not.toContain(assumption);
+  expect((await failureOf({ ...problem, failure_tolerance: 2 })).nextStep).toContain(assumption);
+});

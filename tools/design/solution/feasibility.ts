@@ -15,8 +15,10 @@ export function designRequirements(problem: DistributedProblem): Requirements {
   const { nodes = Infinity, failures, consistency, faultModel } = requirements;
   const lacksMajority = consistency === 'linearizable' && faultModel === 'crash' && nodes <= 2 * failures;
   if (problem.system === undefined || !lacksMajority) return requirements;
-  const survived = analyzeDeployment({ ...problem, nodes })?.failuresSurvived ?? 0;
-  return survived < failures ? requirements : requirementsOf({ ...problem, failure_tolerance: undefined });
+  const { failuresSurvived = 0, scope } = analyzeDeployment({ ...problem, nodes }) ?? {};
+  return failuresSurvived < failures
+    ? { ...requirements, productScope: scope }
+    : requirementsOf({ ...problem, failure_tolerance: undefined });
 }
 
 /**
@@ -33,7 +35,7 @@ export function checkFeasible(candidate: Candidate, requirements: Requirements):
 
 function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requirements): never {
   const { replicasPerFailure } = candidate;
-  const { failures, faultModel } = requirements;
+  const { failures, faultModel, productScope } = requirements;
   const needed = replicasPerFailure * failures + 1;
   const maxFailures = Math.floor((nodes - 1) / replicasPerFailure);
   const kind = faultModel === 'byzantine' ? 'Byzantine failure' : 'failure';
@@ -48,12 +50,13 @@ function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requ
     faultModel === 'crash' && requirements.type === 'replication' && nodes > failures
       ? ' These nodes are also enough for the data if a witness, an external store or an operator decides the failover, as with a primary and a standby.'
       : '';
+  const scope = productScope === undefined ? '' : `${productScope} `;
   return fail('solution/infeasible', {
     message: `${plural(nodes, 'node')} cannot survive ${plural(failures, kind)}: ${theoremOf(candidate, requirements)}`,
     path: 'nodes',
     received: `nodes ${nodes}, failure_tolerance ${failures}`,
     expected: `at least ${plural(needed, 'node')} for ${plural(failures, 'failure')}`,
-    nextStep: `Use ${needed} nodes, or set failure_tolerance to ${maxFailures}, which ${plural(nodes, 'node')} can survive.${thirdSiteHint}${weakerHint}${witnessHint}`,
+    nextStep: `${scope}Use ${needed} nodes, or set failure_tolerance to ${maxFailures}, which ${plural(nodes, 'node')} can survive.${thirdSiteHint}${weakerHint}${witnessHint}`,
   });
 }
 

@@ -21,6 +21,8 @@ export interface Requirements {
   readonly nodeAvailability: number;
   /** Missing arguments with their defaults: `latency_ms 1`. */
   readonly defaults: readonly string[];
+  /** The assumption under which the named product does not survive the required failures. */
+  readonly productScope?: string | undefined;
 }
 
 const FAILURES_DEFAULT = 1;

@@ -38,8 +38,8 @@ export function summaryOf(
     ...describeUnmetConsistency(problem, requirements, group),
     ...describeTolerance(title, problem, group, situation),
     ...sentences,
-    // The assumptions have both caveats; an outage already has its explanation.
-    problem.down === undefined ? scope || mainCaveatOf(system, settings, group.nodes) : '',
+    // The scope decides the result of an outage too. The general caveat would only repeat its explanation.
+    scope || (problem.down === undefined ? mainCaveatOf(system, settings, group.nodes) : ''),
   ].filter((sentence) => sentence !== '');
 }
 
