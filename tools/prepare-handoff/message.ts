@@ -1,14 +1,17 @@
 /** Renders a handoff as Markdown that a person or any agent can answer without knowing the handoff format. */
 import type { Handoff } from '../../src/runtime/schemas/handoff.ts';
+import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import type { StartingSpecification } from '../../src/runtime/schemas/starting-specification.ts';
 
-export function handoffMessage({
-  question,
-  reason,
-  inputs,
-  evidence,
-  assumptions,
-  expected_output_schema: reply,
-}: Handoff): string {
+interface Design {
+  readonly problem: DistributedProblem;
+  readonly solution: { readonly summary: string };
+}
+
+export function handoffMessage(
+  { question, reason, inputs, evidence, assumptions, expected_output_schema: reply, specification }: Handoff,
+  design?: Design,
+): string {
   const findings = evidence.map(({ claim, reproduce }) =>
     reproduce === undefined ? claim : `${claim} (reproduce: ${reproduce})`,
   );
@@ -18,8 +21,27 @@ export function handoffMessage({
     ...section('Given', inputs),
     ...section('Established', findings),
     ...section('Assumed, not verified', assumptions),
+    ...(design === undefined
+      ? []
+      : [`Problem: \`${JSON.stringify(design.problem)}\``, `Design: ${design.solution.summary}`]),
+    ...(specification === undefined ? [] : specificationSection(specification, design?.problem.system)),
     `Please reply with: ${reply.required.join(', ').replaceAll('_', '-')}.`,
   ].join('\n\n');
+}
+
+function specificationSection(
+  { specification, invariants, properties, check_deadlock: checksDeadlock }: StartingSpecification,
+  system: string | undefined,
+): string[] {
+  return [
+    system === undefined ? 'The core of the design in TLA+:' : `A generic design in TLA+, not a model of ${system}:`,
+    ['```tla', specification.trimEnd(), '```'].join('\n'),
+    ...section('Properties to check', [
+      ...invariants.map((name) => `invariant ${name}`),
+      ...properties.map((name) => `temporal property ${name}`),
+      ...(checksDeadlock ? ['no deadlock'] : []),
+    ]),
+  ];
 }
 
 function section(title: string, items: readonly string[]): string[] {

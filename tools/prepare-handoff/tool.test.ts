@@ -127,3 +127,12 @@ test('includes the same specification that solve_problem returns for the problem
   expect(solution.specification).toEqual(specification);
   expect(await toolCaller('review_solution').resultOf({ problem, solution })).toMatchObject({ valid: true });
 });
+
+test('the message has the problem, its design and the specification', async () => {
+  const problem = { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 };
+  const { resultOf } = toolCaller<{ handoff: Handoff; message: string }>('prepare_handoff');
+  const { handoff, message } = await resultOf({ reason: 'A review.', conversation: [QUESTION], problem });
+  const { specification, invariants } = handoff.specification!;
+  for (const part of [JSON.stringify(problem), 'Raft on 5 nodes', specification, `- invariant ${invariants[0]}`])
+    expect(message).toContain(part);
+});

@@ -52,13 +52,13 @@ export const prepareHandoff = defineTool({
     },
   ],
   run: ({ problem, ...request }, { budget, progress }) => {
-    const specification =
-      problem && startingSpecification(problem, solve(problem, { budget, progress, isBrief: true }).solution);
+    const solved = problem && { problem, ...solve(problem, { budget, progress, isBrief: true }) };
+    const specification = solved && startingSpecification(solved.problem, solved.solution);
     const handoff = { ...prepare(request), ...defined({ specification }) };
     return {
       summary: `For ${handoff.to}: ${handoff.question}`.slice(0, 300),
       handoff,
-      message: handoffMessage(handoff),
+      message: handoffMessage(handoff, solved),
     };
   },
   ignored: ignoredInHandoff,
