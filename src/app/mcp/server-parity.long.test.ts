@@ -67,6 +67,8 @@ test.each(LOG_FORMATS)('each log message of $id', async ({ id, rows }) => {
     const message = sampleMessage(pattern, explanation?.mode);
     writeCaseFile(path, [1, 2, 3].map((second) => `2026-01-01T00:00:0${second}Z WARN ${message}\n`).join(''));
     await compareCalls('interpret_logs', { paths: [path] });
+    // A query reads the cached line index.
+    if (index === 0) await compareCalls('interpret_logs', { paths: [path], query: { match: 'WARN' } });
   }
 });
 
