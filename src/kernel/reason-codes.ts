@@ -5,7 +5,7 @@
 export const REASON_CODES = {
   'search/stopped': {
     cause: 'The budget, the time limit of the call or an interrupt stopped the test or scan.',
-    fix: 'Run it again to [resume](ci.md#resume-a-search), or raise `--seconds` and `--schedules`.',
+    fix: 'Run it again to [resume](ci.md#resume-a-search), or raise `--seconds` and `--schedules`. Over MCP, the [limit of a call](ci.md#resume-a-search) also applies.',
   },
   'search/unconfirmed': {
     cause: 'A violation did not repeat on fresh processes.',

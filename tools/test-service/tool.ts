@@ -9,9 +9,9 @@ export const testService = defineTool({
   name: 'test_service',
   title: 'Test a service for races and faults',
   description:
-    'Runs an unchanged web service or worker on private databases and API stubs, searches race conditions, lost responses and crashes, ' +
-    'and returns the conflicting statements. May take minutes; repeat a stopped call to resume.',
-  useWhen: 'a payment or webhook handler, idempotency key, outbox, job queue, cache or lock was written or changed',
+    'Runs an unchanged web service or worker on private databases and API stubs, searches race conditions, lost responses, crashes and rolling upgrades, ' +
+    'and returns conflicting statements. Start with try; repeat a stopped call to resume.',
+  useWhen: 'a payment or webhook handler, idempotency key, outbox, job queue, cache, lock or migration changed',
   notFor: 'cluster nodes (test_implementation)',
   input: serviceRequestSchema,
   output: serviceResultSchema,

@@ -4,7 +4,9 @@
  */
 export const INSTRUCTIONS = `\
 Quorate tests code: it runs an unchanged web service, worker or cluster node under races, lost responses and crashes (in a shell: \
-quorate test). Test such code after you write or change it. Quorate also computes how distributed systems behave: quorums, consensus, replication, consistency, partitioning, transactions, \
+quorate init --try, then quorate test). It also tests rolling upgrades, migrations and rollbacks (--upgrade-from REVISION). \
+Test such code after you write or change it. If a test needs longer than a call may take, run it in a shell. \
+Quorate also computes how distributed systems behave: quorums, consensus, replication, consistency, partitioning, transactions, \
 retries, incidents and recovery.
 
 Call a tool for anything you cannot work out reliably yourself: a search, a simulation, a probability, a check of every schedule, a \
