@@ -51,6 +51,8 @@ function describeTolerance(
 ): string[] {
   const failures = situation?.failuresSurvived;
   if (failures === undefined) return [];
+  // An outage, the sites and an assumption fill the summary, and the configuration has the tolerance.
+  if (situation?.scope !== undefined && situation.sentences.length > 1 && failures >= required) return [];
   // A model without a layout has one majority quorum over all nodes.
   const layout = situation?.layout ?? (type === 'partitioning' ? 'one replica group, not sharded' : '');
   const outcome =
