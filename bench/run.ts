@@ -1,5 +1,5 @@
 /**
- * npm run bench [-- TOPIC…] [--json] [--readme]
+ * npm run bench [-- TOPIC…] [--json]
  * npm run bench -- model-checking [--rows=ROW,ROW…]
  * npm run bench -- specifications [--models=FOLDER]
  * npm run bench -- known-bugs [--rows=BUG,BUG…] [--seeds=COUNT]
@@ -14,11 +14,9 @@
  * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]
  *   [--baseline=OTHER/dist/quorate.mjs] [--cache=cold,warm] [--seconds=SECONDS]
  *
- * `--readme` records the targets and measurements in bench/README.md.
  * Exits with 1 if a topic could not be measured or missed a target.
  */
 
-import { readFile, writeFile } from 'node:fs/promises';
 import { cpus, loadavg } from 'node:os';
 import { applications } from './applications.ts';
 import { audit } from './audit.ts';
@@ -70,9 +68,7 @@ const TOPICS: readonly Topic[] = [
   logs,
   startUp,
 ];
-const OPTIONS = ['--json', '--readme'];
-const MEASURED = '## Last measured\n';
-const README = new URL('README.md', import.meta.url);
+const OPTIONS = ['--json'];
 
 interface Outcome {
   readonly topic: string;
@@ -104,7 +100,6 @@ async function main(parameters: readonly string[]): Promise<number> {
   }
   if (json) write(process.stdout, JSON.stringify({ machine: machine(), outcomes }, null, 2));
   else write(process.stdout, machine());
-  if (parameters.includes('--readme')) await updateReadme(outcomes);
   return outcomes.every(metTargets) ? 0 : 1;
 }
 
@@ -156,26 +151,6 @@ function render({ topic, compares, comparison, error }: Outcome): string {
     ...Object.entries(context).map(([key, value]) => `  ${key}: ${value}`),
     '',
   ].join('\n');
-}
-
-/** Replaces the rows of the measured topics in the README table. */
-async function updateReadme(outcomes: readonly Outcome[]): Promise<void> {
-  const day = new Date().toISOString().slice(0, 10);
-  const [text = '', table = ''] = (await readFile(README, 'utf8')).split(MEASURED);
-  const kept = table.split('\n').filter((line) => !outcomes.some(({ topic }) => line.startsWith(`| ${topic} |`)));
-  const measured = outcomes.flatMap(({ topic, comparison }) =>
-    (comparison?.checks ?? []).map(
-      ({ claim, measured, holds }) => `| ${topic} | ${claim} | ${holds ? '' : 'missed: '}${measured} | ${day} |`,
-    ),
-  );
-  const rows = [...kept, ...measured].filter((line) => TOPICS.some(({ name }) => line.startsWith(`| ${name} |`)));
-  const topicIndex = (row: string): number => TOPICS.findIndex(({ name }) => row.startsWith(`| ${name} |`));
-  rows.sort((a, b) => topicIndex(a) - topicIndex(b));
-  const lines = ['| topic | target | measured | date |', '|---|---|---|---|', ...rows];
-  await writeFile(
-    README,
-    `${text}${MEASURED}\nEach row has its own date and background load. The latest run used ${machine()}.\n\n${lines.join('\n')}\n`,
-  );
 }
 
 function formatMs(ms: number): string {
