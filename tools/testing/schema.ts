@@ -20,6 +20,7 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { copied, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
+import { costSchema } from './cost-schema.ts';
 import { DRIFT_MAX, OFFSET_MS_MAX, SCENARIO_LANGUAGE, stepSchema, traceQuerySchema } from './step-schema.ts';
 import { upgradeResultSchema } from './upgrade-schema.ts';
 
@@ -463,6 +464,7 @@ export const testResultSchema = z.object({
     })
     .optional()
     .describe('The plan and the progress of the search of a service.'),
+  cost: costSchema.optional().describe('The work that this call spent on a service.'),
   upgrade: upgradeResultSchema.optional().describe('The result of the upgrade of a service.'),
   steps: z.array(z.string()).optional().describe("The scenario's steps in words, each with what came of it."),
   conflict: z

@@ -140,6 +140,7 @@ export class Scheduler implements ClientContext {
       ...message,
     };
     this.events.push(exchange);
+    this.supervisor.journal.exchanges.push(exchange);
     this.lastExchanges.set(point.actor, exchange);
     progress.onRelease(exchange, onDone !== undefined);
     this.prefer([point.actor]);

@@ -1,6 +1,8 @@
 /** Starts the replicas and workers of a testbed, and tracks which of them are listening or have exited. */
+
 import type { Exit, Testbed } from '../../../kernel/testbed.ts';
 import type { ServicePlan } from '../plans/service-plan.ts';
+import { Journal } from './ledger.ts';
 
 export class Supervisor {
   /** The replicas that do not listen yet. */
@@ -10,8 +12,10 @@ export class Supervisor {
   startupMs = 0;
   plan: ServicePlan;
   readonly testbed: Testbed;
+  readonly journal: Journal;
 
-  constructor(plan: ServicePlan, testbed: Testbed) {
+  constructor(plan: ServicePlan, testbed: Testbed, journal = new Journal()) {
+    this.journal = journal;
     this.plan = plan;
     this.testbed = testbed;
     for (const actor of plan.processes.keys()) this.start(actor);
@@ -33,6 +37,7 @@ export class Supervisor {
     const command = this.plan.processes.get(actor);
     if (command === undefined) return;
     if (!this.plan.workers.includes(actor)) this.starting.add(actor);
+    this.journal.starts += 1;
     this.testbed.start(actor, command, (exit) => this.exits.set(actor, exit));
   }
 }

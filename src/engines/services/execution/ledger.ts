@@ -1,0 +1,56 @@
+/** Accounts for every run and process start. Its counts repeat on a busy machine, and its times do not. */
+import type { Exchange } from '../schedule.ts';
+
+export const PURPOSES = [
+  'startup',
+  'idle',
+  'replay',
+  'serial',
+  'schedule',
+  'repetition',
+  'comparison',
+  'confirmation',
+  'reduction',
+] as const;
+export type Purpose = (typeof PURPOSES)[number];
+
+export interface LedgerEvent {
+  /** A preparation resets the stores, starts processes and sends the setup. */
+  readonly type: 'preparation' | 'run';
+  readonly purpose: Purpose;
+  readonly starts: number;
+  readonly roundTrips: number;
+  readonly ms: number;
+}
+
+/** The activity of one testbed since its current preparation or run began. */
+export class Journal {
+  starts = 0;
+  exchanges: Exchange[] = [];
+}
+
+export class Ledger {
+  readonly events: LedgerEvent[] = [];
+  private readonly nowMs: () => number;
+
+  constructor(nowMs: () => number) {
+    this.nowMs = nowMs;
+  }
+
+  /** Work that fails or is interrupted counts too. */
+  async measure<Result>(
+    type: LedgerEvent['type'],
+    purpose: Purpose,
+    journal: Journal,
+    work: () => Promise<Result>,
+  ): Promise<Result> {
+    const startMs = this.nowMs();
+    Object.assign(journal, new Journal());
+    try {
+      return await work();
+    } finally {
+      const roundTrips = journal.exchanges.filter(({ role }) => role === 'round-trip').length;
+      this.events.push({ type, purpose, starts: journal.starts, roundTrips, ms: this.nowMs() - startMs });
+    }
+  }
+}
