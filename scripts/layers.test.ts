@@ -10,12 +10,22 @@ import { importsOf, resolveImport } from './imports.ts';
 /** From top to bottom. A file may import from its own layer and from lower rows, but not across its row. */
 const LAYERS = [['src/app'], ['tools'], ['src/catalog'], ['src/engines', 'src/runtime', 'src/render'], ['src/kernel']];
 
+const SERVICES = 'src/engines/services';
+const SERVICE_LAYERS = [
+  ['draft', 'scan', 'upgrade'],
+  ['plans'],
+  ['search', 'findings'],
+  ['recording'],
+  ['execution'],
+  ['oracles'],
+  ['model'],
+].map((row) => row.map((folder) => `${SERVICES}/${folder}`));
+
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 
 type Sources = Readonly<Record<string, string>>;
 
-const layerOf = (path: string) => LAYERS.flat().find((layer) => path.startsWith(`${layer}/`));
-const rowOf = (path: string) => LAYERS.findIndex((row) => row.includes(layerOf(path) ?? ''));
+const layerOf = (path: string, layers = LAYERS) => layers.flat().find((layer) => path.startsWith(`${layer}/`));
 
 /** The engine, tool or other direct child of a layer that contains the file. */
 const folderOf = (path: string) => path.match(new RegExp(`^${layerOf(path)}/[^/]+`))?.[0] ?? path;
@@ -29,9 +39,12 @@ function edgesOf(sources: Sources): (readonly [from: string, to: string])[] {
   );
 }
 
-function layerViolations(sources: Sources): string[] {
-  const misplaced = Object.keys(sources).filter((path) => layerOf(path) === undefined);
-  const upward = edgesOf(sources).filter(([from, to]) => layerOf(from) !== layerOf(to) && rowOf(to) <= rowOf(from));
+function layerViolations(sources: Sources, layers = LAYERS, root = ''): string[] {
+  const rowOf = (path: string) => layers.findIndex((row) => row.includes(layerOf(path, layers) ?? ''));
+  const misplaced = Object.keys(sources).filter((path) => path.startsWith(root) && rowOf(path) < 0);
+  const upward = edgesOf(sources)
+    .filter((edge) => edge.every((path) => path.startsWith(root)))
+    .filter(([from, to]) => layerOf(from, layers) !== layerOf(to, layers) && rowOf(to) <= rowOf(from));
   return [...misplaced.map((path) => `${path} is in no layer`), ...upward.map(([from, to]) => `${from} imports ${to}`)];
 }
 
@@ -66,6 +79,7 @@ test('the source has no upward imports and no cycles between folders', () => {
   const sources = productSources();
   expect(Object.keys(sources)).toContain('tools/index.ts');
   expect(layerViolations(sources)).toEqual([]);
+  expect(layerViolations(sources, SERVICE_LAYERS, SERVICES)).toEqual([]);
   expect(folderCycles(sources)).toEqual([]);
 });
 
@@ -77,6 +91,11 @@ test.each([
   ['src/app/a.ts', "export { b } from '../../scripts/b.ts';", 'scripts/b.ts'],
 ])('rejects an upward or sideways import in %s: %s', (from, text, to) => {
   expect(layerViolations({ [from]: text })).toEqual([`${from} imports ${to}`]);
+});
+
+test('rejects an upward import within the service engine', () => {
+  const sources = { [`${SERVICES}/oracles/a.ts`]: "import type { B } from '../execution/b.ts';" };
+  expect(layerViolations(sources, SERVICE_LAYERS, SERVICES)).toHaveLength(1);
 });
 
 test('rejects a file outside the layers', () => {

@@ -9,7 +9,7 @@ import { SIMULATED_FAULTS } from '../../src/engines/harness/drivers/simulated/fa
 import { type FaultTable, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { chooseTarget, describeFault, FAULT_KINDS, FAULTS } from '../../src/engines/harness/faults/kinds.ts';
 import { expectedOf } from '../../src/engines/protocols/settings.ts';
-import { SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
+import { SERVICE_FAULTS } from '../../src/engines/services/model/deviations.ts';
 import { TROUBLESHOOTING_PAGE } from '../../src/kernel/coded-verdict.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
 import { REASON_CODES } from '../../src/kernel/reason-codes.ts';

@@ -1,6 +1,6 @@
 /** Runs a search or scenario until it ends, or until its budget, an interrupt or the deadline of the call stops it. */
 
-import type { ServicePlan } from '../../src/engines/services/plans/service-plan.ts';
+import type { ServicePlan } from '../../src/engines/services/model/service-plan.ts';
 import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
 import type { TestOptions } from '../../src/engines/services/search/search-service.ts';
 import { searchService } from '../../src/engines/services/search/search-service.ts';

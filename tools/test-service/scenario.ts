@@ -1,8 +1,8 @@
 /** Translates between the schedules of a service test and the steps of a scenario. */
 
 import type { Action } from '../../src/engines/harness/scenario.ts';
-import { actorsOf, isWebhook, type ServicePlan } from '../../src/engines/services/plans/service-plan.ts';
-import type { Deviation, DeviationKind, ServiceSchedule } from '../../src/engines/services/schedule.ts';
+import type { Deviation, DeviationKind, ServiceSchedule } from '../../src/engines/services/model/schedule.ts';
+import { actorsOf, isWebhook, type ServicePlan } from '../../src/engines/services/model/service-plan.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { Scenario } from '../testing/schema.ts';

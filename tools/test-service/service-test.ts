@@ -3,10 +3,15 @@
 import { parseDocument } from 'yaml';
 import { handlerOf, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { FAULT_KINDS, type FaultKind } from '../../src/engines/harness/faults/kinds.ts';
-import { deviationsOf, SERVICE_FAULTS } from '../../src/engines/services/deviations.ts';
+import { deviationsOf, SERVICE_FAULTS } from '../../src/engines/services/model/deviations.ts';
+import {
+  type DeviationKind,
+  hasDiverged,
+  isFault,
+  isTopologyFault,
+} from '../../src/engines/services/model/schedule.ts';
+import type { ServicePlan } from '../../src/engines/services/model/service-plan.ts';
 import { describeUndefinedVariables } from '../../src/engines/services/oracles/undefined-variables.ts';
-import type { ServicePlan } from '../../src/engines/services/plans/service-plan.ts';
-import { type DeviationKind, hasDiverged, isFault, isTopologyFault } from '../../src/engines/services/schedule.ts';
 import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
 import { fingerprint } from '../../src/kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';

@@ -1,7 +1,7 @@
 /** Reads the actions and requests of a service's test file. */
 
-import type { Action, ClientRequest, SaveSource } from '../../../src/engines/services/plans/service-plan.ts';
-import { METHODS } from '../../../src/engines/services/plans/service-plan.ts';
+import type { Action, ClientRequest, SaveSource } from '../../../src/engines/services/model/service-plan.ts';
+import { METHODS } from '../../../src/engines/services/model/service-plan.ts';
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { messageOf } from './load-message.ts';

@@ -1,5 +1,5 @@
 /** Reads an action that publishes a message to a broker. */
-import type { ClientRequest } from '../../../src/engines/services/plans/service-plan.ts';
+import type { ClientRequest } from '../../../src/engines/services/model/service-plan.ts';
 import { STORE_NAMES, STORES } from '../../../src/runtime/services/stores/catalog.ts';
 import { reject } from './reject-field.ts';
 import type { FileRequest, ServiceFile } from './service-file-schema.ts';

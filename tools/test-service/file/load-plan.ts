@@ -1,7 +1,7 @@
 /** Turns a service's test file into a plan, and rejects combinations of fields that could not work. */
 
+import type { Action, Check, ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
-import type { Action, Check, ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import type { TestbedServices } from '../../../src/kernel/testbed.ts';
 import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../src/runtime/services/stores/catalog.ts';
 import { isolationOf } from '../isolation.ts';

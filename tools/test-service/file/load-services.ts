@@ -1,5 +1,5 @@
 /** Reads the processes of a test file: the replicas of its services, and its workers. */
-import { type Action, WEBHOOK_REPLICA } from '../../../src/engines/services/plans/service-plan.ts';
+import { type Action, WEBHOOK_REPLICA } from '../../../src/engines/services/model/service-plan.ts';
 import { replicaName, storeName, viewName } from '../../../src/kernel/service-names.ts';
 import type { WebhookEndpoint } from '../../../src/kernel/stubs.ts';
 import type { ServiceCommand, ServiceSpec, TestbedSpec } from '../../../src/kernel/testbed.ts';

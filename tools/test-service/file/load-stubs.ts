@@ -1,6 +1,6 @@
 /** Reads the stubs of a service's test file. A stub with only routes is a plain one, whatever its name. */
 
-import { METHODS } from '../../../src/engines/services/plans/service-plan.ts';
+import { METHODS } from '../../../src/engines/services/model/service-plan.ts';
 import { isPlainObject } from '../../../src/kernel/javascript-values.ts';
 import {
   type FixedHost,

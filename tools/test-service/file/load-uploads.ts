@@ -1,7 +1,7 @@
 /** Reads the uploads of a request: `multipart` and `body_file`. */
 import * as z from 'zod';
-import type { ClientRequest, FormPart, Uploads } from '../../../src/engines/services/plans/service-plan.ts';
-import { uploadsOf } from '../../../src/engines/services/plans/service-plan.ts';
+import type { ClientRequest, FormPart, Uploads } from '../../../src/engines/services/model/service-plan.ts';
+import { uploadsOf } from '../../../src/engines/services/model/service-plan.ts';
 import type { TestbedServices } from '../../../src/kernel/testbed.ts';
 
 const details = {

@@ -1,7 +1,7 @@
 /** The schema of a service's test file. */
 
 import * as z from 'zod';
-import { TOPOLOGY_MS } from '../../../src/engines/services/plans/service-plan.ts';
+import { TOPOLOGY_MS } from '../../../src/engines/services/model/service-plan.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
 import { STORE_NAMES, STORES, type StoreName } from '../../../src/runtime/services/stores/catalog.ts';
 import { SECONDS_MAX, testRequestSchema } from '../../testing/schema.ts';

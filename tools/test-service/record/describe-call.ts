@@ -1,7 +1,8 @@
 /** Shows a stub call to the person who records, so that they can follow a link or type a code. */
-import { visibleText } from '../../../src/engines/services/execution/html.ts';
+
 import { textOf } from '../../../src/engines/services/execution/save.ts';
-import { isObject } from '../../../src/engines/services/oracles/success.ts';
+import { visibleText } from '../../../src/engines/services/model/html.ts';
+import { isObject } from '../../../src/engines/services/model/success.ts';
 import type { Row } from '../../../src/kernel/testbed.ts';
 
 const LINK = /https?:\/\/[^\s"'<>]*[^\s"'<>.,;:!?)\]]/g;

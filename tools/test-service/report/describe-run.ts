@@ -1,8 +1,7 @@
 /** Describes the run of a service schedule: its cause in one clause, its steps, and its sequence diagram. */
 
-import { losesResponse } from '../../../src/engines/services/deviations.ts';
-import { maskTimesAndTokens } from '../../../src/engines/services/masks.ts';
-import { isWebhook } from '../../../src/engines/services/plans/service-plan.ts';
+import { losesResponse } from '../../../src/engines/services/model/deviations.ts';
+import { maskTimesAndTokens } from '../../../src/engines/services/model/masks.ts';
 import {
   type DeviationKind,
   type Exchange,
@@ -12,7 +11,8 @@ import {
   type ServiceEvent,
   type ServiceRun,
   senderOf,
-} from '../../../src/engines/services/schedule.ts';
+} from '../../../src/engines/services/model/schedule.ts';
+import { isWebhook } from '../../../src/engines/services/model/service-plan.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { parseReplicaName } from '../../../src/kernel/service-names.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';

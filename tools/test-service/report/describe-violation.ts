@@ -1,15 +1,15 @@
 /** The title and the rows of a violation. */
 
-import type { NoteReason } from '../../../src/engines/services/oracles/notes.ts';
-import { CALLS, RESPONSES } from '../../../src/engines/services/oracles/outcome.ts';
+import { CALLS, RESPONSES } from '../../../src/engines/services/model/outcome.ts';
+import type { TopologyFault } from '../../../src/engines/services/model/schedule.ts';
 import type {
   Difference,
   FieldDifference,
   Mismatch,
   RaceError,
   Violation,
-} from '../../../src/engines/services/oracles/violation.ts';
-import type { TopologyFault } from '../../../src/engines/services/schedule.ts';
+} from '../../../src/engines/services/model/violation.ts';
+import type { NoteReason } from '../../../src/engines/services/oracles/notes.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
 import { variableText } from '../../../src/kernel/expand-variables.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';

@@ -1,9 +1,9 @@
 /** Explains the reported run: its conflict, its key steps and its page. */
 
 import { type Conflict, checkedResources, findConflict } from '../../../src/engines/services/findings/conflict.ts';
+import type { Exchange, RowChanges, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
+import type { Check } from '../../../src/engines/services/model/service-plan.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
-import type { Check } from '../../../src/engines/services/plans/service-plan.ts';
-import type { Exchange, RowChanges, ServiceRun } from '../../../src/engines/services/schedule.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { Row } from '../../../src/kernel/testbed.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';

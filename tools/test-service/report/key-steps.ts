@@ -1,7 +1,7 @@
 /** Selects the steps that explain a run. */
 import type { Conflict } from '../../../src/engines/services/findings/conflict.ts';
-import { isWebhook } from '../../../src/engines/services/plans/service-plan.ts';
-import type { Exchange, ServiceEvent } from '../../../src/engines/services/schedule.ts';
+import type { Exchange, ServiceEvent } from '../../../src/engines/services/model/schedule.ts';
+import { isWebhook } from '../../../src/engines/services/model/service-plan.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import { actorOf, type Step } from './describe-run.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the exception that a process logged in a run in which it failed. */
-import { exchangesOf, type ServiceRun } from '../../../src/engines/services/schedule.ts';
+import { exchangesOf, type ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 
 const LENGTH_MAX = 180;

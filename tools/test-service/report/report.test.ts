@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Exchange, ServiceRun } from '../../../src/engines/services/schedule.ts';
+import type { Exchange, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
 import {
   attempt,

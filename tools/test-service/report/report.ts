@@ -1,9 +1,9 @@
 /** Builds the result of a service test. */
 
 import { QUIET_MS } from '../../../src/engines/services/execution/completion.ts';
-import type { Check } from '../../../src/engines/services/plans/service-plan.ts';
-import { TOPOLOGY_MS } from '../../../src/engines/services/plans/service-plan.ts';
-import { exchangesOf, isTopologyFault, type ServiceRun } from '../../../src/engines/services/schedule.ts';
+import { exchangesOf, isTopologyFault, type ServiceRun } from '../../../src/engines/services/model/schedule.ts';
+import type { Check } from '../../../src/engines/services/model/service-plan.ts';
+import { TOPOLOGY_MS } from '../../../src/engines/services/model/service-plan.ts';
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { shellQuote } from '../../../src/kernel/shell-words.ts';

@@ -1,21 +1,21 @@
 /** The verdict of a service test. */
 
-import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
-import {
-  incompleteCode,
-  serviceRequirements,
-  unusedServiceInput,
-} from '../../../src/engines/services/oracles/requirements.ts';
-import { topologyNotes, topologyRequirements } from '../../../src/engines/services/oracles/topology-coverage.ts';
-import { coverageNotes, replicaRequirements } from '../../../src/engines/services/oracles/vacuity.ts';
-import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import {
   type DeviationKind,
   isFault,
   isTopologyFault,
   type ServiceRun,
-} from '../../../src/engines/services/schedule.ts';
+} from '../../../src/engines/services/model/schedule.ts';
+import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
+import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
+import { topologyNotes, topologyRequirements } from '../../../src/engines/services/oracles/topology-coverage.ts';
+import { coverageNotes, replicaRequirements } from '../../../src/engines/services/oracles/vacuity.ts';
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
+import {
+  incompleteCode,
+  serviceRequirements,
+  unusedServiceInput,
+} from '../../../src/engines/services/search/requirements.ts';
 import type { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
 import {
   type CodedRequirement,

@@ -1,6 +1,6 @@
 /** Finds out whether the recording is a HAR file, a list of requests or a command, and reads it. */
 
-import type { ClientRequest, ServicePlan, Uploads } from '../../../src/engines/services/plans/service-plan.ts';
+import type { ClientRequest, ServicePlan, Uploads } from '../../../src/engines/services/model/service-plan.ts';
 import { HarReader } from '../../../src/engines/services/recording/har.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';

@@ -1,6 +1,7 @@
 /** Replays a recording, says what it covers, and derives its cases. */
+
+import type { ClientRequest } from '../../../src/engines/services/model/service-plan.ts';
 import { planCases } from '../../../src/engines/services/plans/cases.ts';
-import type { ClientRequest } from '../../../src/engines/services/plans/service-plan.ts';
 import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
 import type { Player } from '../../../src/engines/services/recording/replay.ts';
 import { usageOf } from '../../../src/engines/services/recording/usage.ts';

@@ -1,6 +1,6 @@
 /** Records the requests that a command sends to `$SERVICE_URL`. */
 
-import type { Uploads } from '../../../src/engines/services/plans/service-plan.ts';
+import type { Uploads } from '../../../src/engines/services/model/service-plan.ts';
 import { isStream, NO_RESPONSE, Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { Player } from '../../../src/engines/services/recording/replay.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';

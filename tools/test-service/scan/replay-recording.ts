@@ -1,5 +1,5 @@
 /** Replays a recording, after running the command that produces it. */
-import type { ClientRequest, Uploads } from '../../../src/engines/services/plans/service-plan.ts';
+import type { ClientRequest, Uploads } from '../../../src/engines/services/model/service-plan.ts';
 import type { Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { Player, Replay } from '../../../src/engines/services/recording/replay.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';

@@ -1,9 +1,9 @@
 /** Builds the result of a scan. */
 
 import { covers, findingId } from '../../../src/engines/services/findings/finding-id.ts';
+import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
 import { singleStepNotes } from '../../../src/engines/services/oracles/vacuity.ts';
-import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
 import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
 import type { Finding, Occurrence, ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';

@@ -1,9 +1,9 @@
 /** Prepares a scan from the environment of a test file and a recording, and runs it. */
 
-import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import { isTopologyFault } from '../../../src/engines/services/model/schedule.ts';
+import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
-import { isTopologyFault } from '../../../src/engines/services/schedule.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';

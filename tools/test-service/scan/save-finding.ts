@@ -1,18 +1,18 @@
 /** Describes a finding, and saves it in the folder of the findings as an ordinary test with its scenario. */
 import { stringify } from 'yaml';
-import { Counter } from '../../../src/engines/services/counter.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
-import { MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
-import { noteOf } from '../../../src/engines/services/oracles/notes.ts';
-import { subjectOf } from '../../../src/engines/services/oracles/outcome.ts';
-import { differencesOf } from '../../../src/engines/services/oracles/violation.ts';
+import { Counter } from '../../../src/engines/services/model/counter.ts';
+import { subjectOf } from '../../../src/engines/services/model/outcome.ts';
 import {
   type ClientRequest,
   FINDINGS_FOLDER,
   type Uploads,
   uploadsOf,
-} from '../../../src/engines/services/plans/service-plan.ts';
+} from '../../../src/engines/services/model/service-plan.ts';
+import { differencesOf } from '../../../src/engines/services/model/violation.ts';
+import { MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
+import { noteOf } from '../../../src/engines/services/oracles/notes.ts';
 import type { OpaqueValue } from '../../../src/engines/services/recording/secrets.ts';
 import { basicCredentials, type OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { variablesOf } from '../../../src/engines/services/recording/step.ts';

@@ -1,10 +1,11 @@
 /** The sentences about directions, rollouts and their differences. */
+
+import type { UpgradePlan } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { routeOf } from '../../../src/engines/services/recording/step.ts';
 import type { Incompatibility } from '../../../src/engines/services/upgrade/agreement.ts';
 import type { Subject } from '../../../src/engines/services/upgrade/facts.ts';
 import type { RolloutRun } from '../../../src/engines/services/upgrade/rollout-run.ts';
 import type { Direction } from '../../../src/engines/services/upgrade/rollouts.ts';
-import type { UpgradePlan } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
 import type { Trial } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';

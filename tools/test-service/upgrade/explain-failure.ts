@@ -1,8 +1,9 @@
 /** Selects the steps that explain a failed rollout: its first symptom, and the statement of another version that caused it. */
-import { type Exchange, exchangesOf, type ServiceEvent } from '../../../src/engines/services/schedule.ts';
-import { resourcesOf } from '../../../src/engines/services/search/conflicts.ts';
+
+import { resourcesOf } from '../../../src/engines/services/model/conflicts.ts';
+import { type Exchange, exchangesOf, type ServiceEvent } from '../../../src/engines/services/model/schedule.ts';
+import { MIGRATION } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { touches, writesOf } from '../../../src/engines/services/upgrade/races.ts';
-import { MIGRATION } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
 import type { Trial } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeEvent, type Step, stepsOf } from '../report/describe-run.ts';

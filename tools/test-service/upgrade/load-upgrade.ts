@@ -1,6 +1,6 @@
 /** Reads the key `upgrade` of a test file, and prepares the old version. */
-import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
-import type { Order, UpgradePlan } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
+import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
+import type { Order, UpgradePlan } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import type { OldVersion, ServiceCommand, TestbedServices } from '../../../src/kernel/testbed.ts';
 import type { ServiceFile } from '../file/service-file-schema.ts';

@@ -1,10 +1,10 @@
 /** The conditions under which an upgrade without a violation may say `holds`, and the limits of that verdict. */
 
-import { resourcesOf } from '../../../src/engines/services/search/conflicts.ts';
+import { resourcesOf } from '../../../src/engines/services/model/conflicts.ts';
+import { VERSIONS, type Version } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { httpStatusOf, isServerError } from '../../../src/engines/services/upgrade/agreement.ts';
 import { touches } from '../../../src/engines/services/upgrade/races.ts';
 import { boundariesOf, runsOf, workOf } from '../../../src/engines/services/upgrade/references.ts';
-import { VERSIONS, type Version } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { formatList } from '../../../src/kernel/format.ts';

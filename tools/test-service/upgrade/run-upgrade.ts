@@ -1,13 +1,14 @@
 /** Runs an upgrade test, with the actions of the test file or with the requests of a recording. */
+
 import { Explorer } from '../../../src/engines/services/execution/explorer.ts';
-import { withRequests } from '../../../src/engines/services/plans/case-plan.ts';
-import type { ServicePlan } from '../../../src/engines/services/plans/service-plan.ts';
+import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
+import { withRequests } from '../../../src/engines/services/model/service-plan.ts';
+import { planUpgrade, testbedOf, type UpgradePlan } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { Player } from '../../../src/engines/services/recording/replay.ts';
 import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { UpgradeCheck } from '../../../src/engines/services/upgrade/check-upgrade.ts';
 import { runReference } from '../../../src/engines/services/upgrade/references.ts';
 import { RolloutRunner } from '../../../src/engines/services/upgrade/rollout-runner.ts';
-import { planUpgrade, testbedOf, type UpgradePlan } from '../../../src/engines/services/upgrade/upgrade-plan.ts';
 import { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { FailureError } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';

@@ -2,7 +2,7 @@
 import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
-import { FINDINGS_FOLDER } from '../../../engines/services/plans/service-plan.ts';
+import { FINDINGS_FOLDER } from '../../../engines/services/model/service-plan.ts';
 import { isDirectory, isFile } from '../../../runtime/files/find-program.ts';
 
 const YAML_NAME = /\.ya?ml$/i;

@@ -13,11 +13,11 @@ import {
   TLS_REMEDY,
 } from '../execution/boot.ts';
 import { IDLE_JUMPS_MS } from '../execution/housekeeping.ts';
-import { readableBody } from '../execution/html.ts';
 import { Scheduler } from '../execution/scheduler.ts';
 import { Supervisor } from '../execution/supervisor.ts';
+import { readableBody } from '../model/html.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
 
 const REDIRECTS_MAX = 3;
 const BODY_LENGTH_MAX = 500;

@@ -5,7 +5,7 @@
  */
 import { parseReplicaName } from '../../../kernel/service-names.ts';
 import type { RoundTrip } from '../../../kernel/testbed.ts';
-import type { Exchange } from '../schedule.ts';
+import type { Exchange } from '../model/schedule.ts';
 
 export class Attribution {
   /** The messages delivered in the current step that no round trip has continued yet, with their recipients. */

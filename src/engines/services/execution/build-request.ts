@@ -3,7 +3,7 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { expandVariables, variableText } from '../../../kernel/expand-variables.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { BrokerMessage, HttpRequest } from '../../../kernel/testbed.ts';
-import type { HttpAction, PublishAction, Uploads } from '../plans/service-plan.ts';
+import type { HttpAction, PublishAction, Uploads } from '../model/service-plan.ts';
 import { type CookieJar, cookieHeader } from './cookies.ts';
 import { describeMultipart, encodeMultipart, MULTIPART_TYPE } from './multipart.ts';
 

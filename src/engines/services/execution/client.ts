@@ -3,13 +3,13 @@ import { invariant, itemAt } from '../../../kernel/invariant.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import { joinShellWords } from '../../../kernel/shell-words.ts';
 import type { CallRow, HttpResponse, ResponseRow, RoundTrip, Testbed } from '../../../kernel/testbed.ts';
-import type { AttemptRow } from '../oracles/client-views.ts';
-import { graphqlField, isSuccess } from '../oracles/success.ts';
-import type { ClientRequest, HttpAction, PublishAction, SaveSource, ServicePlan } from '../plans/service-plan.ts';
-import type { Message } from '../schedule.ts';
+import type { AttemptRow } from '../model/client-views.ts';
+import { readableBody } from '../model/html.ts';
+import type { Message } from '../model/schedule.ts';
+import type { ClientRequest, HttpAction, PublishAction, SaveSource, ServicePlan } from '../model/service-plan.ts';
+import { graphqlField, isSuccess } from '../model/success.ts';
 import { buildMessage, buildRequest, fillJson, fillText, type Session } from './build-request.ts';
 import { encodeCookie, storeCookies } from './cookies.ts';
-import { readableBody } from './html.ts';
 import { MINUTE_MS } from './progress.ts';
 import { describeSource, readFromCalls, readFromResponse } from './save.ts';
 

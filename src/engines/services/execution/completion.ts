@@ -1,11 +1,11 @@
 /** Evaluates the checks during a run, and decides when and how the run ends. */
 import { formatList } from '../../../kernel/format.ts';
-import { maskTimesAndTokens } from '../masks.ts';
-import type { StoredData } from '../oracles/outcome.ts';
+import { maskTimesAndTokens } from '../model/masks.ts';
+import type { StoredData } from '../model/outcome.ts';
+import type { ServiceRun } from '../model/schedule.ts';
+import type { Violation } from '../model/violation.ts';
 import { readStoredData } from '../oracles/read-outcome.ts';
 import { findViolation } from '../oracles/run-checks.ts';
-import type { Violation } from '../oracles/violation.ts';
-import type { ServiceRun } from '../schedule.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import type { Restarts } from './restarts.ts';
 import type { Scheduler } from './scheduler.ts';

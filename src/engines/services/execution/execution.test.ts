@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Escape } from '../../../kernel/testbed.ts';
+import type { Deviation } from '../model/schedule.ts';
 import { escapeRequirements } from '../oracles/escapes.ts';
-import type { Deviation } from '../schedule.ts';
 import { MemoryTestbed, type Program, type Step } from '../testdata/memory-testbed.ts';
 import {
   enqueue,

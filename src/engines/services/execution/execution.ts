@@ -4,11 +4,7 @@ import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { intern, memoizeByText } from '../../../kernel/text-cache.ts';
-import { ChangeRecorder } from '../oracles/data-changes.ts';
-import type { StoredData } from '../oracles/outcome.ts';
-import { outcomeOf } from '../oracles/read-outcome.ts';
-import { readConsumed } from '../oracles/store-views.ts';
-import { isWebhook } from '../plans/service-plan.ts';
+import type { StoredData } from '../model/outcome.ts';
 import {
   type Deviation,
   type Exchange,
@@ -19,8 +15,11 @@ import {
   type ServiceRun,
   type ServiceSchedule,
   senderOf,
-} from '../schedule.ts';
-import { choose, type Decision, type Offer } from '../search/strategy.ts';
+} from '../model/schedule.ts';
+import { isWebhook } from '../model/service-plan.ts';
+import { readConsumed } from '../model/store-views.ts';
+import { ChangeRecorder } from '../oracles/data-changes.ts';
+import { outcomeOf } from '../oracles/read-outcome.ts';
 import type { Session } from './build-request.ts';
 import { Client } from './client.ts';
 import { Completion, type End, QUIET_MS } from './completion.ts';
@@ -30,6 +29,7 @@ import { BUDGETS, Pacing } from './pacing.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { Restarts } from './restarts.ts';
 import { type Arrival, Scheduler } from './scheduler.ts';
+import { choose, type Decision, type Offer } from './strategy.ts';
 import type { Supervisor } from './supervisor.ts';
 
 const STEPS_MAX = { work: 10_000, all: 200_000 };

@@ -1,14 +1,14 @@
 /** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
 import { FailureError, fail } from '../../../kernel/failure.ts';
 import type { Revert, Testbed } from '../../../kernel/testbed.ts';
-import { isOutage } from '../deviations.ts';
-import type { StoredData } from '../oracles/outcome.ts';
+import { isOutage } from '../model/deviations.ts';
+import type { StoredData } from '../model/outcome.ts';
+import { type Exchange, exchangesOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import type { ClientRequest, ServicePlan } from '../model/service-plan.ts';
+import { storeViews } from '../model/store-views.ts';
 import { readStoredData } from '../oracles/read-outcome.ts';
 import { findViolation } from '../oracles/run-checks.ts';
 import { subtract } from '../oracles/state-difference.ts';
-import { storeViews } from '../oracles/store-views.ts';
-import type { ClientRequest, ServicePlan } from '../plans/service-plan.ts';
-import { type Exchange, exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import { awaitStartup, type BootOptions, continueSetup, runIdlePeriod, runSetup } from './boot.ts';
 import type { Session } from './build-request.ts';
 import { Execution, type RunOptions } from './execution.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { maskTimesAndTokens, maskValues } from '../masks.ts';
-import type { Exchange } from '../schedule.ts';
+import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
+import type { Exchange } from '../model/schedule.ts';
 import { statement } from '../testdata/runs.ts';
 import { Housekeeping } from './housekeeping.ts';
 import { Progress } from './progress.ts';

@@ -1,7 +1,7 @@
 /** The heartbeats and empty polls of the actors, learned from a period in which no action runs. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import { maskTimesAndTokens, maskValues } from '../masks.ts';
-import { type Exchange, labelOf, type Message, senderOf } from '../schedule.ts';
+import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
+import { type Exchange, labelOf, type Message, senderOf } from '../model/schedule.ts';
 
 /** A hold waits this long for the next poll of a worker. A longer stall is the fault `pause`. */
 export const POLL_WAIT_MS = 5_000;

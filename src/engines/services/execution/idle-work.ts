@@ -5,14 +5,14 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { RoundTrip } from '../../../kernel/testbed.ts';
-import { maskValues } from '../masks.ts';
+import { isOpaque, resourcesOf } from '../model/conflicts.ts';
+import { maskValues } from '../model/masks.ts';
+import type { Delta } from '../model/outcome.ts';
+import { subjectsOf } from '../model/outcome.ts';
+import type { Exchange } from '../model/schedule.ts';
+import { effectsOf, exchangesOf } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import type { Delta } from '../oracles/outcome.ts';
-import { subjectsOf } from '../oracles/outcome.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { Exchange } from '../schedule.ts';
-import { effectsOf, exchangesOf } from '../schedule.ts';
-import { isOpaque, resourcesOf } from '../search/conflicts.ts';
 import type { Explorer } from './explorer.ts';
 import type { Housekeeping } from './housekeeping.ts';
 import { QUIET_MS_MAX } from './progress.ts';

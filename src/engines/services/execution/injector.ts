@@ -1,12 +1,12 @@
 /** Applies the deviations of a schedule, and keeps the state of those that last: holds, pauses and outages. */
 
 import type { Fate } from '../../../kernel/testbed.ts';
-import { isWebhookRequest } from '../deviations.ts';
-import { type Choice, type Deviation, type Exchange, isFault, isTopologyFault } from '../schedule.ts';
-import type { Offer } from '../search/strategy.ts';
+import { isWebhookRequest } from '../model/deviations.ts';
+import { type Choice, type Deviation, type Exchange, isFault, isTopologyFault } from '../model/schedule.ts';
 import { MINUTE_MS } from './progress.ts';
 import type { Restarts } from './restarts.ts';
 import type { Arrival, Scheduler } from './scheduler.ts';
+import type { Offer } from './strategy.ts';
 import { TopologyFaults } from './topology-faults.ts';
 
 /** A sender that has timed out has moved on once it is quiet for this long. */

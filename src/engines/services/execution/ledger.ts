@@ -1,5 +1,5 @@
 /** Accounts for every run and process start. Its counts repeat on a busy machine, and its times do not. */
-import type { Exchange } from '../schedule.ts';
+import type { Exchange } from '../model/schedule.ts';
 
 export const PURPOSES = [
   'startup',

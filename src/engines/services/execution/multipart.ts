@@ -1,5 +1,5 @@
 /** Encodes a `multipart/form-data` body (RFC 7578). */
-import type { FormPart } from '../plans/service-plan.ts';
+import type { FormPart } from '../model/service-plan.ts';
 
 const BOUNDARY = 'quorate-7f3b9c1e5a4d42e8b6c0';
 

@@ -3,7 +3,7 @@
  * progress. After those, the clock stops at whole seconds and minutes, so that cron jobs on its thread still run on time.
  */
 import type { Deadline } from '../../../kernel/testbed.ts';
-import { Counter } from '../counter.ts';
+import { Counter } from '../model/counter.ts';
 import { MINUTE_MS } from './progress.ts';
 
 export interface Budget {

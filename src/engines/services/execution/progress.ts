@@ -3,9 +3,9 @@
  * this reply to this statement before, apart from times and random tokens. While there is no progress, the clock jumps by
  * growing steps.
  */
-import { Counter } from '../counter.ts';
-import { maskTimes, maskTimesAndTokens, maskValues } from '../masks.ts';
-import { type Exchange, labelOf, type Message } from '../schedule.ts';
+import { Counter } from '../model/counter.ts';
+import { maskTimes, maskTimesAndTokens, maskValues } from '../model/masks.ts';
+import { type Exchange, labelOf, type Message } from '../model/schedule.ts';
 import type { Housekeeping } from './housekeeping.ts';
 
 export const MINUTE_MS = 60_000;

@@ -3,8 +3,8 @@
  * a callee belong to the caller's actor, so a call costs the search no context switch.
  */
 import { replicaName } from '../../../kernel/service-names.ts';
-import { isHttpAction, type ServicePlan } from '../plans/service-plan.ts';
-import type { Exchange, Message } from '../schedule.ts';
+import type { Exchange, Message } from '../model/schedule.ts';
+import { isHttpAction, type ServicePlan } from '../model/service-plan.ts';
 
 export class Routing {
   /** The actors that use the replicas of the first of them. */

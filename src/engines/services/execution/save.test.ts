@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { readableBody } from '../model/html.ts';
 import { describeUndefinedVariables } from '../oracles/undefined-variables.ts';
 import { action, planWith } from '../testdata/runs.ts';
 import { cookieHeader, storeCookies } from './cookies.ts';
-import { readableBody } from './html.ts';
 import { readFromCalls, readFromResponse } from './save.ts';
 
 const PAGE = {

@@ -3,10 +3,10 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { CallRow, HttpResponse, Row } from '../../../kernel/testbed.ts';
-import type { SaveSource } from '../plans/service-plan.ts';
+import { formValue } from '../model/html.ts';
+import type { SaveSource } from '../model/service-plan.ts';
 import { fillText, type Session } from './build-request.ts';
 import { decodeCookie } from './cookies.ts';
-import { formValue } from './html.ts';
 
 export function readFromResponse(
   source: SaveSource,

@@ -2,8 +2,7 @@
 
 import { parseReplicaName } from '../../../kernel/service-names.ts';
 import type { Fate, OnReply, ResponseRow, RoundTrip, Testbed } from '../../../kernel/testbed.ts';
-import { maskValues } from '../masks.ts';
-import { actorsOf, type ServicePlan } from '../plans/service-plan.ts';
+import { maskValues } from '../model/masks.ts';
 import {
   type Choice,
   type DeviationKind,
@@ -13,7 +12,8 @@ import {
   type Message,
   type ServiceEvent,
   type ServiceSchedule,
-} from '../schedule.ts';
+} from '../model/schedule.ts';
+import { actorsOf, type ServicePlan } from '../model/service-plan.ts';
 import { Attribution } from './attribution.ts';
 import type { ClientContext, Point, Sender } from './client.ts';
 import { Housekeeping } from './housekeeping.ts';

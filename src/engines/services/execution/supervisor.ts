@@ -1,7 +1,7 @@
 /** Starts the replicas and workers of a testbed, and tracks which of them are listening or have exited. */
 
 import type { Exit, Testbed } from '../../../kernel/testbed.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { Journal } from './ledger.ts';
 
 export class Supervisor {

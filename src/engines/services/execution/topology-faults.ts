@@ -1,7 +1,7 @@
 /** Injects replica lag, SIGTERM and failovers, and ends them on time. */
 import type { TestbedTopology } from '../../../kernel/testbed.ts';
-import { TOPOLOGY_MS } from '../plans/service-plan.ts';
-import { exchangesOf, type TopologyFault } from '../schedule.ts';
+import { exchangesOf, type TopologyFault } from '../model/schedule.ts';
+import { TOPOLOGY_MS } from '../model/service-plan.ts';
 import type { End } from './completion.ts';
 import type { Restarts } from './restarts.ts';
 import type { Arrival, Scheduler } from './scheduler.ts';

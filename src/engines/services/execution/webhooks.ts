@@ -4,10 +4,10 @@
  */
 import { type Webhook, webhookSecretVariable } from '../../../kernel/stubs.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
-import { Counter } from '../counter.ts';
-import { WEBHOOK_REPLICA, webhookActor } from '../plans/service-plan.ts';
+import { Counter } from '../model/counter.ts';
+import { readableBody } from '../model/html.ts';
+import { WEBHOOK_REPLICA, webhookActor } from '../model/service-plan.ts';
 import type { ClientContext, Point, Sender } from './client.ts';
-import { readableBody } from './html.ts';
 import { MINUTE_MS } from './progress.ts';
 import type { Routing } from './routing.ts';
 

@@ -1,14 +1,14 @@
 /** Classifies a violation of a scan by its consequence and its cause. */
 
 import { invariant } from '../../../kernel/invariant.ts';
-import { maskValues } from '../masks.ts';
+import { maskValues } from '../model/masks.ts';
+import { CALLS, RESPONSES, subjectOf } from '../model/outcome.ts';
+import type { ServiceRun } from '../model/schedule.ts';
+import { exchangesOf, labelOf } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import type { Anomaly, Difference, Violation } from '../model/violation.ts';
+import { differencesOf, errorsOf } from '../model/violation.ts';
 import { isMinorDifference, isTimestampField, noteOf } from '../oracles/notes.ts';
-import { CALLS, RESPONSES, subjectOf } from '../oracles/outcome.ts';
-import type { Anomaly, Difference, Violation } from '../oracles/violation.ts';
-import { differencesOf, errorsOf } from '../oracles/violation.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { ServiceRun } from '../schedule.ts';
-import { exchangesOf, labelOf } from '../schedule.ts';
 import { checkedResources, findConflict } from './conflict.ts';
 
 /** From the most severe to the least. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Row } from '../../../kernel/testbed.ts';
-import type { Exchange, ServiceEvent } from '../schedule.ts';
+import type { Exchange, ServiceEvent } from '../model/schedule.ts';
 import { deviation, runWith, sqlCheck, statement } from '../testdata/runs.ts';
 import { checkedResources, findConflict } from './conflict.ts';
 

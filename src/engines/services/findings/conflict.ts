@@ -2,12 +2,12 @@
  * Finds the two statements whose conflict best explains a violation. Statements name tables and not rows, so the pair is
  * the most plausible one, and the anomaly is named only if the trace has its whole pattern.
  */
-import { maskTimesAndTokens, maskValues } from '../masks.ts';
+import { isQuery, resourcesOf } from '../model/conflicts.ts';
+import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
+import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../model/schedule.ts';
+import type { Check } from '../model/service-plan.ts';
+import { differencesOf, errorsOf } from '../model/violation.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import { differencesOf, errorsOf } from '../oracles/violation.ts';
-import type { Check } from '../plans/service-plan.ts';
-import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
-import { resourcesOf } from '../search/conflicts.ts';
 
 /** The search for a stale read is quadratic, so it covers this many statements on each side of the first deviation. */
 const WINDOW = 600;
@@ -79,10 +79,6 @@ export function checkedResources({ violation, events }: ServiceRun, checks: read
 /** The writes that followed a stale read of one of the `checked` tables. */
 export function staleWrites(run: ServiceRun, checked: ReadonlySet<string>): Exchange[] {
   return [...staleReads(stepsOf(run))].flatMap(({ resource, next }) => (checked.has(resource) ? next.exchange : []));
-}
-
-export function isQuery({ isRead, template }: Exchange): boolean {
-  return isRead || /\bselect\b/i.test(template);
 }
 
 function stepsOf({ events }: ServiceRun): Step[] {

@@ -5,12 +5,12 @@
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { slugify } from '../../../kernel/slugify.ts';
-import { maskValues } from '../masks.ts';
-import { differencesOf } from '../oracles/violation.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
+import { maskValues } from '../model/masks.ts';
+import type { ServiceRun } from '../model/schedule.ts';
+import { exchangesOf } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import { differencesOf } from '../model/violation.ts';
 import { routeOf } from '../recording/step.ts';
-import type { ServiceRun } from '../schedule.ts';
-import { exchangesOf } from '../schedule.ts';
 import type { FindingKind, Symptom } from './cause.ts';
 import { checkedResources, staleWrites } from './conflict.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the relations and literals that the text of a SQL check mentions. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { isMisspelling } from '../../../kernel/closest-name.ts';
-import type { Check } from '../plans/service-plan.ts';
+import type { Check } from '../model/service-plan.ts';
 
 const LITERAL_OR_COMMENT = /(->>?\s*)?'((?:[^']|'')*)'|--.*/g;
 const NEAR_LENGTH_MIN = 4;

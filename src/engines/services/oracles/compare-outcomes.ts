@@ -2,10 +2,10 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import type { Answer, Item, Outcome } from '../model/outcome.ts';
+import type { Difference, Mismatch } from '../model/violation.ts';
 import { baseName } from './check-inputs.ts';
-import type { Answer, Item, Outcome } from './outcome.ts';
 import { contentOf, eraseIds, flatten, itemDifference, stateDifference, subtract } from './state-difference.ts';
-import type { Difference, Mismatch } from './violation.ts';
 
 /** `isMinor` marks the differences that should not decide which serial run is the closest. */
 export function compareOutcomes(

@@ -1,9 +1,9 @@
 /** Accumulates what the runs of a test exercised. */
 
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { maskValues } from '../masks.ts';
-import { isWebhook, type ServicePlan } from '../plans/service-plan.ts';
-import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
+import { maskValues } from '../model/masks.ts';
+import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../model/schedule.ts';
+import { isWebhook, type ServicePlan } from '../model/service-plan.ts';
 import { baseName, isNearMatch, literalsOf, textsOf } from './check-inputs.ts';
 import { changesBetween, type DataSample } from './data-changes.ts';
 import { isRejectedWrite } from './topology-errors.ts';

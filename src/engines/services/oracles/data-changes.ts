@@ -2,10 +2,10 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Row, TestbedData } from '../../../kernel/testbed.ts';
-import { type Exchange, exchangesOf, type RowChanges, type ServiceEvent } from '../schedule.ts';
-import { isDurable } from '../search/conflicts.ts';
+import { isDurable } from '../model/conflicts.ts';
+import { type Exchange, exchangesOf, type RowChanges, type ServiceEvent } from '../model/schedule.ts';
+import { readEntries } from '../model/store-views.ts';
 import { subtract } from './state-difference.ts';
-import { readEntries } from './store-views.ts';
 
 /** The difference of each table and view from the migrated state. */
 export type DataSample = ReadonlyMap<string, { readonly rows: readonly Row[]; readonly removed: readonly Row[] }>;

@@ -1,11 +1,11 @@
 /** Checks that each outside call of a request takes effect as often after a fault as without one. */
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { CallRow } from '../../../kernel/testbed.ts';
-import { maskValues } from '../masks.ts';
-import type { Action, Check } from '../plans/service-plan.ts';
-import type { ServiceRun } from '../schedule.ts';
+import { maskValues } from '../model/masks.ts';
+import type { ServiceRun } from '../model/schedule.ts';
+import type { Action, Check } from '../model/service-plan.ts';
+import { isObject } from '../model/success.ts';
 import type { NoteReason } from './notes.ts';
-import { isObject } from './success.ts';
 
 const IDEMPOTENT_METHODS = ['PUT', 'DELETE'];
 const IDEMPOTENCY_KEY = /idempotency.?key/i;

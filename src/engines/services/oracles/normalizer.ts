@@ -1,7 +1,7 @@
 /** Rewrites outcomes so that equivalent ones are equal up to a renaming of their ids. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Item, Outcome } from './outcome.ts';
+import type { Item, Outcome } from '../model/outcome.ts';
 import { markId, subtract } from './state-difference.ts';
 import type { Value } from './values.ts';
 import { asTimeMs } from './values.ts';

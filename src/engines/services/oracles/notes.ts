@@ -1,10 +1,10 @@
 /** Decides which anomalies are probably harmless. Such a note is listed, and fails only a strict test or scan. */
 
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { ServiceRun } from '../schedule.ts';
+import { CALLS, subjectOf } from '../model/outcome.ts';
+import type { ServiceRun } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import type { Difference, FieldDifference } from '../model/violation.ts';
 import { isPastTime } from './normalizer.ts';
-import { CALLS, subjectOf } from './outcome.ts';
-import type { Difference, FieldDifference } from './violation.ts';
 
 export type NoteReason =
   | 'response'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ServicePlan } from '../plans/service-plan.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import { errorsOf } from '../model/violation.ts';
 import { action, attempt, deviation, planWith, runWith, statement } from '../testdata/runs.ts';
 import { RaceErrors } from './race-errors.ts';
-import { errorsOf } from './violation.ts';
 
 const events = [
   deviation('switch'),

@@ -1,8 +1,8 @@
 /** Finds the deadlocks and 5xx responses that only concurrency causes. A successful retry would otherwise hide them. */
 
-import { programOf, type ServicePlan } from '../plans/service-plan.ts';
-import { exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
-import type { RaceError, Violation } from './violation.ts';
+import { exchangesOf, isFault, type ServiceRun } from '../model/schedule.ts';
+import { programOf, type ServicePlan } from '../model/service-plan.ts';
+import type { RaceError, Violation } from '../model/violation.ts';
 
 export class RaceErrors {
   private readonly plan: ServicePlan;

@@ -1,17 +1,17 @@
 /** Derives the outcome of a run from its events, and from the data before and after it. */
 
 import type { ResponseRow, TestbedData } from '../../../kernel/testbed.ts';
-import { visibleText } from '../execution/html.ts';
-import { maskValues } from '../masks.ts';
-import type { Action, ServicePlan } from '../plans/service-plan.ts';
-import type { Exchange, ServiceRun } from '../schedule.ts';
-import { effectsOf, exchangesOf, labelOf } from '../schedule.ts';
-import type { Answer, Delta, Item, Outcome, StoredData } from './outcome.ts';
-import { CALLS, RESPONSES } from './outcome.ts';
+import { visibleText } from '../model/html.ts';
+import { maskValues } from '../model/masks.ts';
+import type { Answer, Delta, Item, Outcome, StoredData } from '../model/outcome.ts';
+import { CALLS, RESPONSES } from '../model/outcome.ts';
+import type { Exchange, ServiceRun } from '../model/schedule.ts';
+import { effectsOf, exchangesOf, labelOf } from '../model/schedule.ts';
+import type { Action, ServicePlan } from '../model/service-plan.ts';
+import type { Entry } from '../model/store-views.ts';
+import { readEntries } from '../model/store-views.ts';
+import { isObject } from '../model/success.ts';
 import { subtract } from './state-difference.ts';
-import type { Entry } from './store-views.ts';
-import { readEntries } from './store-views.ts';
-import { isObject } from './success.ts';
 
 export async function readStoredData(testbed: TestbedData): Promise<StoredData> {
   return { tables: await testbed.changes(), entries: await readEntries(testbed) };

@@ -5,17 +5,17 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import { maskTimesAndTokens } from '../masks.ts';
-import type { SerialResult, ServicePlan } from '../plans/service-plan.ts';
-import type { ServiceRun, ServiceSchedule } from '../schedule.ts';
+import { maskTimesAndTokens } from '../model/masks.ts';
+import type { Outcome } from '../model/outcome.ts';
+import { RESPONSES, subjectOf } from '../model/outcome.ts';
+import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
+import type { SerialResult, ServicePlan } from '../model/service-plan.ts';
+import type { Mismatch } from '../model/violation.ts';
+import { differencesOf } from '../model/violation.ts';
 import { successesOf } from './compare-outcomes.ts';
 import { isRelativeTime, MASKED } from './normalizer.ts';
-import type { Outcome } from './outcome.ts';
-import { RESPONSES, subjectOf } from './outcome.ts';
 import { eraseIds, flatten, itemDifference, subtract } from './state-difference.ts';
 import { asTimeMs } from './values.ts';
-import type { Mismatch } from './violation.ts';
-import { differencesOf } from './violation.ts';
 
 /** Stands for the change in the number of a table's rows. */
 export const ROW_COUNT = '(rows)';

@@ -2,7 +2,7 @@ import assert from 'node:assert';
 import { expect, test } from 'vitest';
 import type { Row, Testbed } from '../../../kernel/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
-import type { Check } from '../plans/service-plan.ts';
+import type { Check } from '../model/service-plan.ts';
 import { attempt, planWith, sqlCheck, statement } from '../testdata/runs.ts';
 import { ChangeRecorder } from './data-changes.ts';
 import { findViolation } from './run-checks.ts';

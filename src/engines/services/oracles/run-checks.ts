@@ -2,12 +2,12 @@
 import { fail } from '../../../kernel/failure.ts';
 import type { Observations, Row, ServiceCommand, TestbedData } from '../../../kernel/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
-import type { Check } from '../plans/service-plan.ts';
+import type { ClientViews } from '../model/client-views.ts';
+import type { Check } from '../model/service-plan.ts';
+import { storeViews } from '../model/store-views.ts';
+import type { CheckViolation } from '../model/violation.ts';
 import { readsView } from './check-inputs.ts';
-import type { ClientViews } from './client-views.ts';
 import { withLazyTables } from './lazy-tables.ts';
-import { storeViews } from './store-views.ts';
-import type { CheckViolation } from './violation.ts';
 
 const ROWS_MAX = 10;
 const ITERATIONS_MAX = 100_000_000;

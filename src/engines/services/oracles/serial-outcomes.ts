@@ -5,21 +5,21 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { ServiceSchedule } from '../schedule.ts';
-import { isFault, topologyFaultOf } from '../schedule.ts';
-import { serialOrders } from '../search/branching.ts';
+import type { Answer, Item, Outcome } from '../model/outcome.ts';
+import { CALLS, responseShape, subjectOf, subjectsOf } from '../model/outcome.ts';
+import type { ServiceSchedule } from '../model/schedule.ts';
+import { isFault, topologyFaultOf } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import { serialOrders } from '../model/service-plan.ts';
+import type { Difference, Mismatch } from '../model/violation.ts';
+import { differencesOf } from '../model/violation.ts';
 import { closestState, compareOutcomes, successesOf } from './compare-outcomes.ts';
 import type { InexactFields } from './normalizer.ts';
 import { Normalizer } from './normalizer.ts';
 import { isMinorDifference } from './notes.ts';
-import type { Answer, Item, Outcome } from './outcome.ts';
-import { CALLS, responseShape, subjectOf, subjectsOf } from './outcome.ts';
 import { contentOf, eraseIds, subtract } from './state-difference.ts';
 import type { Repetition } from './variation.ts';
 import { Variation } from './variation.ts';
-import type { Difference, Mismatch } from './violation.ts';
-import { differencesOf } from './violation.ts';
 
 /** The shift of the clock, beyond the duration of the runs. */
 const SHIFT_MS = 5_000;

@@ -7,9 +7,9 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Row } from '../../../kernel/testbed.ts';
-import type { Delta, Item } from './outcome.ts';
-import { subjectOf } from './outcome.ts';
-import type { Difference, FieldDifference } from './violation.ts';
+import type { Delta, Item } from '../model/outcome.ts';
+import { subjectOf } from '../model/outcome.ts';
+import type { Difference, FieldDifference } from '../model/violation.ts';
 
 const ROUNDS = 3;
 /** Matching rows is quadratic, so further rows of one source are listed without a partner. */

@@ -1,6 +1,6 @@
 /** The conditions for `holds` under replica lag, SIGTERM and failovers. */
 import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import type { Coverage } from './coverage.ts';
 
 export function topologyRequirements({ testbed, checks }: ServicePlan, coverage: Coverage): CodedRequirement[] {

@@ -1,5 +1,6 @@
 /** Finds the failures that replica lag, a graceful shutdown or a failover causes, and that no serial order has. */
-import { programOf, type ServicePlan, TOPOLOGY_MS } from '../plans/service-plan.ts';
+
+import type { AttemptRow } from '../model/client-views.ts';
 import {
   type Exchange,
   exchangesOf,
@@ -7,9 +8,9 @@ import {
   senderOf,
   type TopologyFault,
   topologyFaultOf,
-} from '../schedule.ts';
-import type { AttemptRow } from './client-views.ts';
-import type { Violation } from './violation.ts';
+} from '../model/schedule.ts';
+import { programOf, type ServicePlan, TOPOLOGY_MS } from '../model/service-plan.ts';
+import type { Violation } from '../model/violation.ts';
 
 export class TopologyErrors {
   private readonly plan: ServicePlan;

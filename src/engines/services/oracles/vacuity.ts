@@ -3,7 +3,7 @@
 import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import { type Check, programOf, type ServicePlan } from '../plans/service-plan.ts';
+import { type Check, programOf, type ServicePlan } from '../model/service-plan.ts';
 import { literalsOf, readsView, tablesOf } from './check-inputs.ts';
 import { ANY_TABLE, type Coverage } from './coverage.ts';
 

@@ -4,10 +4,10 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { Row } from '../../../kernel/testbed.ts';
-import type { Item } from './outcome.ts';
-import { RESPONSES } from './outcome.ts';
+import type { Item } from '../model/outcome.ts';
+import { RESPONSES } from '../model/outcome.ts';
+import { isObject } from '../model/success.ts';
 import { eraseIds } from './state-difference.ts';
-import { isObject } from './success.ts';
 
 const DATE_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?/;
 /** The form of HTTP, cookies and mail (RFC 5322), and those of JavaScript's `toString` and C's `asctime`. */

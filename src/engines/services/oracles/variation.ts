@@ -4,7 +4,7 @@
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Item, Outcome } from './outcome.ts';
+import type { Item, Outcome } from '../model/outcome.ts';
 import { subtract } from './state-difference.ts';
 import type { Value, Visitor } from './values.ts';
 import { asTimeMs, Splitter } from './values.ts';

@@ -1,10 +1,10 @@
 /** Turns a case of a scan into the plan of a test. */
 
-import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import type { Action, ServicePlan } from '../model/service-plan.ts';
+import { withRequests } from '../model/service-plan.ts';
 import type { Step } from '../recording/step.ts';
 import { isGet, isWriting } from '../recording/step.ts';
 import type { ScanCase } from './cases.ts';
-import type { Action, ClientRequest, ServicePlan } from './service-plan.ts';
 
 /** `base` has the environment and the setup of the test file, with replicas for the actors A and B. */
 export function planOfCase(
@@ -34,10 +34,6 @@ export function planOfStep(base: ServicePlan, steps: readonly Step[], step: Step
   const first = steps.find(({ number }) => number === step.number) ?? step;
   const { suspendsWorkers: _, ...plan } = planOfCase(base, steps, { kind: 'race', first, prelude: [] });
   return { ...plan, actions: plan.actions.slice(0, 1) };
-}
-
-export function withRequests(action: Pick<Action, 'actor'>, requests: readonly ClientRequest[]): Action {
-  return { ...action, requests, identity: canonicalJson(requests) };
 }
 
 function isPlainRead(step: Step): boolean {

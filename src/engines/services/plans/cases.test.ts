@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Exchange } from '../model/schedule.ts';
 import { usageOf } from '../recording/usage.ts';
-import type { Exchange } from '../schedule.ts';
 import { planCases } from './cases.ts';
 
 /** Each request is a user, a path, the table that it writes or the tables that it reads (`?a?b`), and the variable that it saves. */

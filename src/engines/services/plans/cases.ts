@@ -5,9 +5,13 @@
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
-import { Counter } from '../counter.ts';
-import { maskValues } from '../masks.ts';
-import { subjectOf, subjectsOf } from '../oracles/outcome.ts';
+import { affects, isDurable, isOpaque, resourcesOf } from '../model/conflicts.ts';
+import { Counter } from '../model/counter.ts';
+import { maskValues } from '../model/masks.ts';
+import { subjectOf, subjectsOf } from '../model/outcome.ts';
+import type { Exchange } from '../model/schedule.ts';
+import { effectsOf, labelOf } from '../model/schedule.ts';
+import type { ClientRequest, DataUsage } from '../model/service-plan.ts';
 import { itemDifference } from '../oracles/state-difference.ts';
 import { asTimeMs } from '../oracles/values.ts';
 import { CSRF_NAME } from '../recording/correlator.ts';
@@ -16,11 +20,7 @@ import type { Field } from '../recording/request-fields.ts';
 import { fieldsOf, rewriteTexts } from '../recording/request-fields.ts';
 import { credentialNames, isGet, isWriting, routeOf, type Step, variablesOf } from '../recording/step.ts';
 import { hasMainEffect } from '../recording/usage.ts';
-import type { Exchange } from '../schedule.ts';
-import { effectsOf, labelOf } from '../schedule.ts';
-import { affects, isDurable, isOpaque, resourcesOf } from '../search/conflicts.ts';
 import { changedRows } from './changed-rows.ts';
-import type { ClientRequest, DataUsage } from './service-plan.ts';
 
 /** The likely bugs come first, and cases that need a restart or conflict only on bookkeeping come last. */
 export const PASS = { likely: 0, other: 1, last: 2 };

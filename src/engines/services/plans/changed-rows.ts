@@ -1,6 +1,6 @@
 /** Follows each row through the updates of a recording, without knowing its key. */
 
-import { subjectOf } from '../oracles/outcome.ts';
+import { subjectOf } from '../model/outcome.ts';
 import { itemDifference } from '../oracles/state-difference.ts';
 import type { Step } from '../recording/step.ts';
 

@@ -5,10 +5,10 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
-import { Counter } from '../counter.ts';
 import { decodeCookie, parseCookies } from '../execution/cookies.ts';
-import { maskValues } from '../masks.ts';
-import type { HttpAction, SaveSource } from '../plans/service-plan.ts';
+import { Counter } from '../model/counter.ts';
+import { maskValues } from '../model/masks.ts';
+import type { HttpAction, SaveSource } from '../model/service-plan.ts';
 import { type Field, rewriteFields } from './request-fields.ts';
 import { type ResponseValue, readValue, valuesOf } from './response-values.ts';
 import { routeOf } from './step.ts';

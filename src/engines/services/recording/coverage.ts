@@ -1,6 +1,6 @@
 /** Compares a replayed recording with the tables and the documented operations of its service. */
-import { subjectsOf } from '../oracles/outcome.ts';
-import { effectsOf } from '../schedule.ts';
+import { subjectsOf } from '../model/outcome.ts';
+import { effectsOf } from '../model/schedule.ts';
 import type { Operation } from './openapi.ts';
 import type { Step } from './step.ts';
 

@@ -3,8 +3,8 @@ import * as z from 'zod';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
-import { isObject } from '../oracles/success.ts';
-import type { Uploads } from '../plans/service-plan.ts';
+import type { Uploads } from '../model/service-plan.ts';
+import { isObject } from '../model/success.ts';
 import { type RecordedExchange, Recording, whyHarmless } from './recording.ts';
 
 const LOCAL_HOST = /^(?:127\.|0\.0\.0\.0$|\[::1\]$)|(?:^|\.)localhost$/;

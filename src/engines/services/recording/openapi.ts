@@ -2,7 +2,7 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { Row } from '../../../kernel/testbed.ts';
-import { isObject } from '../oracles/success.ts';
+import { isObject } from '../model/success.ts';
 
 const WRITING_METHODS = ['post', 'put', 'patch', 'delete'];
 const TEMPLATE = /\{[^{}]*\}/;

@@ -6,8 +6,8 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { SecretDetector } from '../../../kernel/secret-detector.ts';
-import { maskValues } from '../masks.ts';
-import { labelOf } from '../schedule.ts';
+import { maskValues } from '../model/masks.ts';
+import { labelOf } from '../model/schedule.ts';
 import { fieldsOf } from './request-fields.ts';
 import type { Step } from './step.ts';
 import { isArgument, isWriting, routeOf } from './step.ts';

@@ -2,7 +2,7 @@
 
 import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
 import { cookieHeader, parseCookies } from '../execution/cookies.ts';
-import { METHODS, type Uploads } from '../plans/service-plan.ts';
+import { METHODS, type Uploads } from '../model/service-plan.ts';
 import type { Entry } from './replay.ts';
 import { toAction } from './request-fields.ts';
 import { routeOf } from './step.ts';

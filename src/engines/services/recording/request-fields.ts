@@ -3,8 +3,8 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpRequest } from '../../../kernel/testbed.ts';
 import { parseCookies } from '../execution/cookies.ts';
-import { isObject } from '../oracles/success.ts';
-import type { ClientRequest, HttpAction, Uploads } from '../plans/service-plan.ts';
+import type { ClientRequest, HttpAction, Uploads } from '../model/service-plan.ts';
+import { isObject } from '../model/success.ts';
 import { extractUploads } from './uploads.ts';
 
 /** These describe the recorded connection or the cache of its client. */

@@ -3,8 +3,8 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
 import { readFromResponse } from '../execution/save.ts';
-import { maskValues } from '../masks.ts';
-import type { SaveSource } from '../plans/service-plan.ts';
+import { maskValues } from '../model/masks.ts';
+import type { SaveSource } from '../model/service-plan.ts';
 
 const LIMITS = { members: 200, depth: 10, sources: 100 };
 const VALUE_HEADER = /token|auth|etag|session|[cx]srf|nonce|-id$/;

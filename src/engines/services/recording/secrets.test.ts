@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SecretDetector } from '../../../kernel/secret-detector.ts';
-import type { ClientRequest, HttpAction } from '../plans/service-plan.ts';
+import type { ClientRequest, HttpAction } from '../model/service-plan.ts';
 import { action } from '../testdata/runs.ts';
 import { OpaqueValues } from './secrets.ts';
 

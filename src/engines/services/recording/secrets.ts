@@ -3,7 +3,7 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { isCardNumber, type SecretDetector } from '../../../kernel/secret-detector.ts';
-import type { ClientRequest } from '../plans/service-plan.ts';
+import type { ClientRequest } from '../model/service-plan.ts';
 import type { Field } from './request-fields.ts';
 import { fieldsOf, rewriteTexts } from './request-fields.ts';
 

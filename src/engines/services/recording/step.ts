@@ -1,11 +1,12 @@
 /** A request of the recording after its replay, with the tables, keys and stubs that it accessed. */
+
 import { expandVariables } from '../../../kernel/expand-variables.ts';
-import { isQuery } from '../findings/conflict.ts';
-import { maskValues } from '../masks.ts';
-import type { Delta } from '../oracles/outcome.ts';
-import { graphqlField } from '../oracles/success.ts';
-import type { ClientRequest } from '../plans/service-plan.ts';
-import { type Exchange, effectsOf } from '../schedule.ts';
+import { isQuery } from '../model/conflicts.ts';
+import { maskValues } from '../model/masks.ts';
+import type { Delta } from '../model/outcome.ts';
+import { type Exchange, effectsOf } from '../model/schedule.ts';
+import type { ClientRequest } from '../model/service-plan.ts';
+import { graphqlField } from '../model/success.ts';
 import { fieldsOf } from './request-fields.ts';
 
 const CREDENTIAL = /sess|sid$|auth|token|jwt|user|api.?key/i;

@@ -2,8 +2,8 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { CallRow, Row } from '../../../kernel/testbed.ts';
 import { readFromCalls, textOf } from '../execution/save.ts';
-import { maskValues } from '../masks.ts';
-import type { SaveSource } from '../plans/service-plan.ts';
+import { maskValues } from '../model/masks.ts';
+import type { SaveSource } from '../model/service-plan.ts';
 import type { Field } from './request-fields.ts';
 
 const CONTEXT_LENGTHS = [8, 16, 32, 64, 128];

@@ -3,7 +3,7 @@ import { getMultipartBoundary, type MultipartPart, parseMultipart } from '@remix
 import { defined } from '../../../kernel/defined.ts';
 import { murmurHash3 } from '../../../kernel/fingerprint.ts';
 import type { HttpRequest } from '../../../kernel/testbed.ts';
-import { FINDINGS_FOLDER, type FormPart, type HttpAction, type Uploads } from '../plans/service-plan.ts';
+import { FINDINGS_FOLDER, type FormPart, type HttpAction, type Uploads } from '../model/service-plan.ts';
 
 /** A longer text would fill the saved test. */
 const INLINE_BYTES_MAX = 100_000;

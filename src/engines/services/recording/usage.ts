@@ -1,13 +1,13 @@
 /** Tells bookkeeping from other data by how the recording uses it. */
 
 import { decodeCookie } from '../execution/cookies.ts';
-import { isQuery } from '../findings/conflict.ts';
-import { maskValues } from '../masks.ts';
+import { isQuery } from '../model/conflicts.ts';
+import { maskValues } from '../model/masks.ts';
+import type { Item } from '../model/outcome.ts';
+import { subjectOf, subjectsOf } from '../model/outcome.ts';
+import { effectsOf } from '../model/schedule.ts';
+import type { DataUsage } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import type { Item } from '../oracles/outcome.ts';
-import { subjectOf, subjectsOf } from '../oracles/outcome.ts';
-import type { DataUsage } from '../plans/service-plan.ts';
-import { effectsOf } from '../schedule.ts';
 import type { Step } from './step.ts';
 import { isGet } from './step.ts';
 

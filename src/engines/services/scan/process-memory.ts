@@ -4,11 +4,11 @@
  */
 
 import type { ExploredRun } from '../execution/explorer.ts';
-import { maskValues } from '../masks.ts';
+import { maskValues } from '../model/masks.ts';
+import { labelOf, type ServiceRun } from '../model/schedule.ts';
+import type { ClientRequest } from '../model/service-plan.ts';
 import { subtract } from '../oracles/state-difference.ts';
-import type { ClientRequest } from '../plans/service-plan.ts';
 import type { Step } from '../recording/step.ts';
-import { labelOf, type ServiceRun } from '../schedule.ts';
 import { writesOf } from '../search/warm-up.ts';
 
 type Events = ServiceRun['events'];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Cause } from '../findings/cause.ts';
 import { findingId } from '../findings/finding-id.ts';
-import { serialOrders } from '../search/branching.ts';
+import { serialOrders } from '../model/service-plan.ts';
 import { applyScanEvent, emptyProgress, isKnown } from './scan-record.ts';
 
 const CAUSES = (

@@ -4,9 +4,9 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
 import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
+import type { Violation } from '../model/violation.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';
 import type { NoteReason } from '../oracles/notes.ts';
-import type { Violation } from '../oracles/violation.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 
 export interface Finding<Details> extends Pick<Cause, 'subject' | 'rank' | 'read'> {

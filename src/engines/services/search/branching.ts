@@ -6,11 +6,11 @@
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { intern } from '../../../kernel/text-cache.ts';
-import { Counter } from '../counter.ts';
-import { APPLIES_TO, isWebhookRequest } from '../deviations.ts';
 import { type Housekeeping, POLL_WAIT_MS } from '../execution/housekeeping.ts';
-import { maskTimesAndTokens } from '../masks.ts';
-import { type Action, isHttpAction, isWebhook, type ServicePlan } from '../plans/service-plan.ts';
+import { affects, isDurable } from '../model/conflicts.ts';
+import { Counter } from '../model/counter.ts';
+import { APPLIES_TO, isWebhookRequest } from '../model/deviations.ts';
+import { maskTimesAndTokens } from '../model/masks.ts';
 import {
   type Deviation,
   type DeviationKind,
@@ -19,8 +19,8 @@ import {
   isFault,
   labelOf,
   type ServiceRun,
-} from '../schedule.ts';
-import { affects, isDurable } from './conflicts.ts';
+} from '../model/schedule.ts';
+import { isHttpAction, isWebhook, type ServicePlan } from '../model/service-plan.ts';
 
 /** The limit of a name in a scenario. */
 const LABEL_LENGTH_MAX = 200;
@@ -38,19 +38,6 @@ export interface Space {
 }
 
 type Variant = Pick<Deviation, 'kind' | 'first' | 'pauseMs' | 'outcome' | 'splitAfter' | 'isOptional'>;
-
-/** The permutations of the actions, without those that only swap two of the same class. */
-export function serialOrders(actions: readonly Action[], classOf: (action: Action) => string): string[][] {
-  if (actions.length === 0) return [[]];
-  return actions
-    .filter((action) => actions.find((each) => classOf(each) === classOf(action)) === action)
-    .flatMap((first) =>
-      serialOrders(
-        actions.filter((each) => each !== first),
-        classOf,
-      ).map((rest) => [first.actor, ...rest]),
-    );
-}
 
 /** A schedule has at most one fault. */
 export function branchesOf(run: ServiceRun, space: Space, costMax: number): Branch[] {

@@ -5,10 +5,10 @@
 
 import type { ExploredRun, Explorer } from '../execution/explorer.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
-import { differencesOf } from '../oracles/violation.ts';
-import { canShareReplica } from '../plans/service-plan.ts';
-import type { Deviation, ServiceRun } from '../schedule.ts';
-import { exchangesOf, hasDiverged, isFault } from '../schedule.ts';
+import type { Deviation, ServiceRun } from '../model/schedule.ts';
+import { exchangesOf, hasDiverged, isFault } from '../model/schedule.ts';
+import { canShareReplica } from '../model/service-plan.ts';
+import { differencesOf } from '../model/violation.ts';
 import { Recovery } from './recovery.ts';
 import type { AttemptOptions } from './runner.ts';
 import { isPassed, type Runner } from './runner.ts';

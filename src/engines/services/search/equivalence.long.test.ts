@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { createPrng } from '../../../kernel/prng.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { Deviation, Exchange, ServiceRun } from '../schedule.ts';
+import type { Deviation, Exchange, ServiceRun } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { Equivalence } from './equivalence.ts';
 
 /** A key is a table and a row. `set` writes the sum of the values that its request has read, plus one. */

@@ -9,12 +9,12 @@
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import { maskTimesAndTokens } from '../masks.ts';
+import { isOpaque, resourcesOf } from '../model/conflicts.ts';
+import { maskTimesAndTokens } from '../model/masks.ts';
+import type { Exchange, ServiceRun, ServiceSchedule } from '../model/schedule.ts';
+import { exchangesOf, labelOf } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { Exchange, ServiceRun, ServiceSchedule } from '../schedule.ts';
-import { exchangesOf, labelOf } from '../schedule.ts';
-import { isOpaque, resourcesOf } from './conflicts.ts';
 
 /** One run at the commit of a transaction with this many writes may save several others. */
 const LONG_TRANSACTION_WRITES = 3;

@@ -1,11 +1,11 @@
 /** The events of a search. Its record, and with it the verdict, the checkpoint and every report, derive from them. */
 
 import type { Reason } from '../../../kernel/reason-codes.ts';
+import type { DeviationKind, ServiceRun } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import type { DataSample } from '../oracles/data-changes.ts';
 import type { NoteReason } from '../oracles/notes.ts';
 import type { Comparison } from '../oracles/serial-outcomes.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { DeviationKind, ServiceRun } from '../schedule.ts';
 import type { Candidate } from './frontier.ts';
 
 export type SearchEvent =

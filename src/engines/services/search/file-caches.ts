@@ -3,8 +3,8 @@
  * unchanged, and once with these files deleted before each actor's turn. Both runs must send the same messages.
  */
 import type { Explorer } from '../execution/explorer.ts';
-import { maskTimesAndTokens } from '../masks.ts';
-import { exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+import { maskTimesAndTokens } from '../model/masks.ts';
+import { exchangesOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import { isPassed, type RunnerContext } from './runner.ts';
 
 export async function identifyFileCaches(

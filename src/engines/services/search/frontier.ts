@@ -1,6 +1,6 @@
 /** The schedules that a search has yet to run. Their order does not depend on the order in which runs finish. */
 import { fingerprint } from '../../../kernel/canonical-json.ts';
-import type { ServiceSchedule } from '../schedule.ts';
+import type { ServiceSchedule } from '../model/schedule.ts';
 
 /** `cold` schedules need fresh processes, and those `beyond` the bound have two deviations. */
 export const STAGE = { likely: 0, rest: 1, cold: 2, beyond: 3 } as const;

@@ -4,13 +4,20 @@
  * depend on reads of tables that nobody writes.
  */
 import { groupBy } from '../../../kernel/group-by.ts';
-import { Counter } from '../counter.ts';
-import { isOutage } from '../deviations.ts';
-import { maskValues } from '../masks.ts';
-import { isWebhook, programOf, type ServicePlan } from '../plans/service-plan.ts';
-import { type DeviationKind, type Exchange, exchangesOf, isFault, labelOf, type ServiceRun } from '../schedule.ts';
+import { isDurable, isOpaque, resourcesOf } from '../model/conflicts.ts';
+import { Counter } from '../model/counter.ts';
+import { isOutage } from '../model/deviations.ts';
+import { maskValues } from '../model/masks.ts';
+import {
+  type DeviationKind,
+  type Exchange,
+  exchangesOf,
+  isFault,
+  labelOf,
+  type ServiceRun,
+} from '../model/schedule.ts';
+import { isWebhook, programOf, type ServicePlan } from '../model/service-plan.ts';
 import type { Branch } from './branching.ts';
-import { isDurable, isOpaque, resourcesOf } from './conflicts.ts';
 
 /** A lower tier gets a larger share of the first schedules. */
 type Tier = 1 | 2 | 4 | 8;

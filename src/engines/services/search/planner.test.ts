@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { DeviationKind, Exchange } from '../schedule.ts';
+import type { DeviationKind, Exchange } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { FAULTS } from '../testdata/programs.ts';
 import { action, attempt, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
 import { Frontier, STAGE } from './frontier.ts';

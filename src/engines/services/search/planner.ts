@@ -1,7 +1,7 @@
 /** Turns the branches of a finished run into candidates, each with its stage and rank. */
 
-import { programOf } from '../plans/service-plan.ts';
-import { exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
+import { exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
+import { programOf } from '../model/service-plan.ts';
 import { type Branch, branchesOf, type Space } from './branching.ts';
 import { type Candidate, childPath, STAGE } from './frontier.ts';
 import { Likelihood } from './likelihood.ts';

@@ -5,9 +5,9 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { ExploredRun } from '../execution/explorer.ts';
-import { maskValues } from '../masks.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import { isFault, labelOf, type ServiceRun } from '../schedule.ts';
+import { maskValues } from '../model/masks.ts';
+import { isFault, labelOf, type ServiceRun } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { writesOf } from './warm-up.ts';
 
 export class RareWrites {

@@ -6,9 +6,9 @@
 
 import type { RunOptions } from '../execution/execution.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from '../execution/progress.ts';
-import type { Exchange, ServiceRun } from '../schedule.ts';
-import { effectsOf, exchangesOf, labelOf } from '../schedule.ts';
-import { affects } from './conflicts.ts';
+import { affects } from '../model/conflicts.ts';
+import type { Exchange, ServiceRun } from '../model/schedule.ts';
+import { effectsOf, exchangesOf, labelOf } from '../model/schedule.ts';
 
 export class Recovery {
   /** One statement of each kind that followed the requests, after a kill and after other violations. */

@@ -1,14 +1,14 @@
 /** Folds the events of a search into its findings so far, and what its runs exercised. */
 
 import type { Reason } from '../../../kernel/reason-codes.ts';
-import { Counter } from '../counter.ts';
+import { Counter } from '../model/counter.ts';
+import { type DeviationKind, hasDiverged, type ServiceRun } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import type { Violation } from '../model/violation.ts';
 import { Coverage, type CoverageState } from '../oracles/coverage.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';
 import type { NoteReason } from '../oracles/notes.ts';
 import type { Comparison } from '../oracles/serial-outcomes.ts';
-import type { Violation } from '../oracles/violation.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import { type DeviationKind, hasDiverged, type ServiceRun } from '../schedule.ts';
 import type { SearchEvent } from './events.ts';
 import { type Candidate, Frontier, STAGE, type Stage, scheduleKey } from './frontier.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type DeviationKind, exchangesOf } from '../schedule.ts';
+import { type DeviationKind, exchangesOf } from '../model/schedule.ts';
 import type { Program, State, Step } from '../testdata/memory-testbed.ts';
 import {
   calledTwice,

@@ -1,9 +1,9 @@
 /** Warms processes up until two runs agree, and decides whether they can then stand in for fresh ones. */
 
-import { maskValues } from '../masks.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import { type Exchange, effectsOf, exchangesOf, labelOf, type ServiceRun } from '../schedule.ts';
-import { isOpaque } from './conflicts.ts';
+import { isOpaque } from '../model/conflicts.ts';
+import { maskValues } from '../model/masks.ts';
+import { type Exchange, effectsOf, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 
 type Events = Pick<ServiceRun, 'events'>;
 

@@ -1,5 +1,5 @@
 /** Small programs and checks for searches on a `MemoryTestbed`. */
-import type { DeviationKind } from '../schedule.ts';
+import type { DeviationKind } from '../model/schedule.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 import type { Program, Routine, State, Step } from './memory-testbed.ts';
 

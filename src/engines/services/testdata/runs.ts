@@ -1,7 +1,7 @@
 /** Builds plans and runs for the tests of functions that only read them. */
-import type { AttemptRow } from '../oracles/client-views.ts';
-import type { Deviation, Exchange, ServiceEvent, ServiceRun } from '../schedule.ts';
-import type { Action, Check, ClientRequest, HttpAction, ServicePlan } from '../plans/service-plan.ts';
+import type { AttemptRow } from '../model/client-views.ts';
+import type { Deviation, Exchange, ServiceEvent, ServiceRun } from '../model/schedule.ts';
+import type { Action, Check, ClientRequest, HttpAction, ServicePlan } from '../model/service-plan.ts';
 
 const VIEW = { columns: {}, shown: ['key'], entry: { key: 'key', value: 'json', ttl: 'ttl_ms' } };
 

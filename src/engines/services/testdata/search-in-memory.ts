@@ -2,7 +2,7 @@
 import type { Testbed, Testbeds } from '../../../kernel/testbed.ts';
 import { searchService, type TestOptions } from '../search/search-service.ts';
 import type { SearchRecord } from '../search/search-record.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { type Data, MemoryTestbed, type Program, type State } from './memory-testbed.ts';
 
 export interface Service {

@@ -2,7 +2,7 @@
  * The oracle of an upgrade: whatever the all-old and the all-new runs agree on must hold in every mixed run. Random values
  * and intended changes differ between those references, so they need no mask.
  */
-import type { ServicePlan } from '../plans/service-plan.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { type Fact, factsOf } from './facts.ts';
 import type { Abort, CheckResult, RolloutRun, SentRequest } from './rollout-run.ts';
 

@@ -1,7 +1,8 @@
 /** Runs the planned rollouts of an upgrade through its oracle: those of its order, of a rollback, and of other orders. */
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import { Housekeeping } from '../execution/housekeeping.ts';
-import { hasDiverged } from '../schedule.ts';
+import { hasDiverged } from '../model/schedule.ts';
+import { MIGRATION, type Order } from '../model/upgrade-plan.ts';
 import { preemptionsOf, racingRequests } from './races.ts';
 import { boundariesOf, skipsStore, workOf } from './references.ts';
 import type { MixOptions, RolloutRunner } from './rollout-runner.ts';
@@ -13,7 +14,6 @@ import {
   type Rollout,
   RolloutPlanner,
 } from './rollouts.ts';
-import { MIGRATION, type Order } from './upgrade-plan.ts';
 import { type Assessment, statusOf, type Trial, type UpgradeRecord } from './upgrade-record.ts';
 
 const ORDERS = (['first', 'last', 'offline'] as const).flatMap((migration) =>

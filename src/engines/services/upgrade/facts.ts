@@ -2,10 +2,10 @@
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Row } from '../../../kernel/testbed.ts';
-import { visibleText } from '../execution/html.ts';
-import { maskValues } from '../masks.ts';
-import { isObject } from '../oracles/success.ts';
-import { exchangesOf } from '../schedule.ts';
+import { visibleText } from '../model/html.ts';
+import { maskValues } from '../model/masks.ts';
+import { exchangesOf } from '../model/schedule.ts';
+import { isObject } from '../model/success.ts';
 import type { RolloutRun, SentRequest } from './rollout-run.ts';
 
 /** Each process has its own port. */

@@ -4,8 +4,8 @@ import type { Testbed } from '../../../kernel/testbed.ts';
 import { awaitStartup, type BootOptions, logOf } from '../execution/boot.ts';
 import { Scheduler } from '../execution/scheduler.ts';
 import { Supervisor } from '../execution/supervisor.ts';
-import type { Action, ServicePlan } from '../plans/service-plan.ts';
-import type { ServiceEvent } from '../schedule.ts';
+import type { ServiceEvent } from '../model/schedule.ts';
+import type { Action, ServicePlan } from '../model/service-plan.ts';
 import type { Abort } from './rollout-run.ts';
 
 /** Ends a rollout. */

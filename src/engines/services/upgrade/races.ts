@@ -1,9 +1,10 @@
 /** Selects the requests that race with the migration, and the preemptions of each race. */
-import { Counter } from '../counter.ts';
-import { type Exchange, exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+
+import { isOpaque, resourcesOf } from '../model/conflicts.ts';
+import { Counter } from '../model/counter.ts';
+import { type Exchange, exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import { MIGRATION, type UpgradePlan } from '../model/upgrade-plan.ts';
 import { branchesOf, type Space } from '../search/branching.ts';
-import { isOpaque, resourcesOf } from '../search/conflicts.ts';
-import { MIGRATION, type UpgradePlan } from './upgrade-plan.ts';
 
 /** The first iterations of a loop, such as a backfill, stand for the others. */
 const ITERATIONS_MAX = 2;

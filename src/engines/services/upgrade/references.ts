@@ -1,11 +1,11 @@
 /** Runs each version alone on its own schema, and derives from those runs what the mixed runs need. */
 import { itemAt } from '../../../kernel/invariant.ts';
 import { Housekeeping } from '../execution/housekeeping.ts';
-import { type Exchange, exchangesOf, type ServiceEvent } from '../schedule.ts';
+import { type Exchange, exchangesOf, type ServiceEvent } from '../model/schedule.ts';
+import type { UpgradePlan, Version } from '../model/upgrade-plan.ts';
 import type { RolloutRun } from './rollout-run.ts';
 import type { RolloutRunner } from './rollout-runner.ts';
 import { type Boundary, referenceRollouts } from './rollouts.ts';
-import type { UpgradePlan, Version } from './upgrade-plan.ts';
 
 export interface Reference {
   readonly first: RolloutRun;

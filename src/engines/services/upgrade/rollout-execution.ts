@@ -1,4 +1,5 @@
 /** Executes the steps of one rollout. Unlike the client of an action, its traffic continues after a failed request. */
+
 import { FailureError } from '../../../kernel/failure.ts';
 import { invariant, itemAt } from '../../../kernel/invariant.ts';
 import type { Testbed } from '../../../kernel/testbed.ts';
@@ -9,9 +10,7 @@ import { Execution } from '../execution/execution.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
 import { Scheduler } from '../execution/scheduler.ts';
-import type { AttemptRow } from '../oracles/client-views.ts';
-import { findViolation } from '../oracles/run-checks.ts';
-import { withRequests } from '../plans/case-plan.ts';
+import type { AttemptRow } from '../model/client-views.ts';
 import {
   type Exchange,
   effectsOf,
@@ -19,11 +18,13 @@ import {
   type ServiceEvent,
   type ServiceRun,
   type ServiceSchedule,
-} from '../schedule.ts';
+} from '../model/schedule.ts';
+import { withRequests } from '../model/service-plan.ts';
+import { MIGRATION, type UpgradePlan, type UserRequest, type Version } from '../model/upgrade-plan.ts';
+import { findViolation } from '../oracles/run-checks.ts';
 import { Aborted, type Fleet } from './fleet.ts';
 import type { CheckResult, SentRequest } from './rollout-run.ts';
 import type { RolloutStep } from './rollouts.ts';
-import { MIGRATION, type UpgradePlan, type UserRequest, type Version } from './upgrade-plan.ts';
 
 /** The virtual time in which workers can process the jobs of a request. */
 const JOB_WAIT_MS = 10_000;

@@ -1,8 +1,8 @@
 /** The record of one rollout. */
 import type { CallRow, ResponseRow, Row } from '../../../kernel/testbed.ts';
-import type { Exchange, ServiceEvent, ServiceRun } from '../schedule.ts';
+import type { Exchange, ServiceEvent, ServiceRun } from '../model/schedule.ts';
+import type { Version } from '../model/upgrade-plan.ts';
 import type { Rollout } from './rollouts.ts';
-import type { Version } from './upgrade-plan.ts';
 
 export interface SentRequest {
   readonly version: Version;

@@ -3,17 +3,17 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import { Inconclusive, type Row, type Testbed } from '../../../kernel/testbed.ts';
 import { type BootOptions, runIdlePeriod } from '../execution/boot.ts';
 import { Housekeeping, IDLE_JUMPS_MS } from '../execution/housekeeping.ts';
-import { maskTimesAndTokens } from '../masks.ts';
+import { maskTimesAndTokens } from '../model/masks.ts';
+import type { StoredData } from '../model/outcome.ts';
+import type { Exchange } from '../model/schedule.ts';
+import { readEntries } from '../model/store-views.ts';
+import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
-import type { StoredData } from '../oracles/outcome.ts';
 import { deltaOf, readStoredData } from '../oracles/read-outcome.ts';
-import { readEntries } from '../oracles/store-views.ts';
-import type { Exchange } from '../schedule.ts';
 import { Aborted, Fleet } from './fleet.ts';
 import { type History, RolloutExecution } from './rollout-execution.ts';
 import type { RolloutRun } from './rollout-run.ts';
 import type { Rollout } from './rollouts.ts';
-import type { UpgradePlan } from './upgrade-plan.ts';
 
 /** These change the minutes and the seconds of every time, and every duration between two requests. */
 const SHIFT_MS = { start: 67_000, request: 1_100 };

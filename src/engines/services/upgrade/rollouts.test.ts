@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { type Rollout, RolloutPlanner } from './rollouts.ts';
-import type { UpgradePlan } from './upgrade-plan.ts';
 
 /** The initial of the version that serves each request. */
 function versionsOf({ steps }: Rollout): string {

@@ -1,6 +1,6 @@
 /** The planner of an upgrade. A rollout sends the whole traffic, and deploys versions between its requests. */
-import type { ServiceSchedule } from '../schedule.ts';
-import type { Order, UpgradePlan, Version } from './upgrade-plan.ts';
+import type { ServiceSchedule } from '../model/schedule.ts';
+import type { Order, UpgradePlan, Version } from '../model/upgrade-plan.ts';
 
 export const DIRECTIONS = [
   'old-data',

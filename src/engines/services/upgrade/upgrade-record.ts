@@ -1,12 +1,12 @@
 /** The results of an upgrade test, from which its verdict and its report derive. */
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
-import { type Exchange, labelOf } from '../schedule.ts';
+import { type Exchange, labelOf } from '../model/schedule.ts';
+import { MIGRATION, type Order, type UpgradePlan } from '../model/upgrade-plan.ts';
 import { Agreement, type Incompatibility } from './agreement.ts';
 import { writesOf } from './races.ts';
 import { type References, runsOf, workOf } from './references.ts';
 import type { RolloutRun } from './rollout-run.ts';
 import type { Direction, Rollout } from './rollouts.ts';
-import { MIGRATION, type Order, type UpgradePlan } from './upgrade-plan.ts';
 
 const SCHEMA_CHANGE = /^\s*(?:alter|create|drop)\b/im;
 

@@ -2,7 +2,7 @@
 
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Row, Table, TableChanges } from '../../../kernel/testbed.ts';
-import { maskValues } from '../masks.ts';
+import { maskValues } from './masks.ts';
 import type { Entry } from './store-views.ts';
 import { isObject } from './success.ts';
 

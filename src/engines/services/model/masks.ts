@@ -1,5 +1,5 @@
 /** Removes the parts of statements and data that differ between two runs of one schedule. */
-import { memoizeByText } from '../../kernel/text-cache.ts';
+import { memoizeByText } from '../../../kernel/text-cache.ts';
 
 const WORD = /[\w-]+/g;
 const TIME = /\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|\b\d{9,}(?:\.\d+)?/g;

@@ -1,13 +1,13 @@
 /** Compares the reads of a failing run with a serial run, so that the report can blame the one that made the difference. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import { maskValues } from '../masks.ts';
-import { subjectOf } from '../oracles/outcome.ts';
-import { differencesOf } from '../oracles/violation.ts';
-import type { ServicePlan } from '../plans/service-plan.ts';
-import type { Exchange, ServiceRun } from '../schedule.ts';
-import { exchangesOf, labelOf } from '../schedule.ts';
-import { isQuery } from './conflict.ts';
+import { isQuery } from '../model/conflicts.ts';
+import { maskValues } from '../model/masks.ts';
+import { subjectOf } from '../model/outcome.ts';
+import type { Exchange, ServiceRun } from '../model/schedule.ts';
+import { exchangesOf, labelOf } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import { differencesOf } from '../model/violation.ts';
 
 const CUT_LENGTH_MIN = 300;
 

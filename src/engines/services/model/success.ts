@@ -2,7 +2,7 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpResponse, Row } from '../../../kernel/testbed.ts';
-import type { HttpAction } from '../plans/service-plan.ts';
+import type { HttpAction } from './service-plan.ts';
 
 const RESULT_FIELDS = ['data', 'errors', 'extensions'];
 const STRINGS_AND_COMMENTS = /"(?:[^"\\]|\\.)*"|#.*/g;

@@ -166,3 +166,20 @@ export function programOf({ actions, processes }: ServicePlan, actor: string): s
   if (isWebhook(actor)) return actor.replace(/\d+$/, '');
   return canonicalJson(actions.find((action) => action.actor === actor)?.requests ?? processes.get(actor) ?? actor);
 }
+
+/** The permutations of the actions, without those that only swap two of the same class. */
+export function serialOrders(actions: readonly Action[], classOf: (action: Action) => string): string[][] {
+  if (actions.length === 0) return [[]];
+  return actions
+    .filter((action) => actions.find((each) => classOf(each) === classOf(action)) === action)
+    .flatMap((first) =>
+      serialOrders(
+        actions.filter((each) => each !== first),
+        classOf,
+      ).map((rest) => [first.actor, ...rest]),
+    );
+}
+
+export function withRequests(action: Pick<Action, 'actor'>, requests: readonly ClientRequest[]): Action {
+  return { ...action, requests, identity: canonicalJson(requests) };
+}

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import type { Program, Step } from '../testdata/memory-testbed.ts';
+import { succeeds } from '../testdata/programs.ts';
+import { search } from '../testdata/search-in-memory.ts';
 import { deviationsOf } from './deviations.ts';
-import type { Program, Step } from './testdata/memory-testbed.ts';
-import { succeeds } from './testdata/programs.ts';
-import { search } from './testdata/search-in-memory.ts';
 
 test.each<[string, Step]>([
   ['store', ['set', 'order', 1]],

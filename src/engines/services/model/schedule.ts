@@ -3,13 +3,13 @@
  * the default, in which an actor continues until it ends or blocks. Deviations name their point by actor and statement,
  * so a schedule survives unrelated changes to the service.
  */
-import type { ReasonCode } from '../../kernel/reason-codes.ts';
-import { SECRET_MASK } from '../../kernel/secret-mask.ts';
-import { replicaName } from '../../kernel/service-names.ts';
-import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError } from '../../kernel/testbed.ts';
-import type { AttemptRow } from './oracles/client-views.ts';
-import type { Outcome } from './oracles/outcome.ts';
-import type { Violation } from './oracles/violation.ts';
+import type { ReasonCode } from '../../../kernel/reason-codes.ts';
+import { SECRET_MASK } from '../../../kernel/secret-mask.ts';
+import { replicaName } from '../../../kernel/service-names.ts';
+import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError } from '../../../kernel/testbed.ts';
+import type { AttemptRow } from './client-views.ts';
+import type { Outcome } from './outcome.ts';
+import type { Violation } from './violation.ts';
 
 /**
  * A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first.

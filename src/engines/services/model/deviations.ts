@@ -1,9 +1,9 @@
 /** The ways in which a schedule can deviate from the default, and the faults that enable them. */
 
-import { type FaultTable, handlerOf, NEEDS_SIMULATED_DISK } from '../harness/faults/fault-table.ts';
-import type { FaultKind } from '../harness/faults/kinds.ts';
-import { isWebhook } from './plans/service-plan.ts';
+import { type FaultTable, handlerOf, NEEDS_SIMULATED_DISK } from '../../harness/faults/fault-table.ts';
+import type { FaultKind } from '../../harness/faults/kinds.ts';
 import type { Deviation, DeviationKind, Message } from './schedule.ts';
+import { isWebhook } from './service-plan.ts';
 
 const isRoundTrip = ({ role }: Message): boolean => role === 'round-trip';
 const isRemote = (message: Message): boolean => isRoundTrip(message) && !message.isLocal;

@@ -1,6 +1,6 @@
 /** The plan of an upgrade test: each process in two versions, and the requests as one sequence. */
 import type { OldVersion, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
-import type { ClientRequest, ServicePlan } from '../plans/service-plan.ts';
+import type { ClientRequest, ServicePlan } from './service-plan.ts';
 
 /** A version is also the name of the actor that serves its requests. */
 export const VERSIONS = ['old', 'new'] as const;

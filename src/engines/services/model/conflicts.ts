@@ -1,6 +1,6 @@
 /** Decides from the tables and keys of two statements whether their order can matter. */
 import type { Statement } from '../../../kernel/testbed.ts';
-import type { Exchange } from '../schedule.ts';
+import type { Exchange } from './schedule.ts';
 
 type Access = Pick<Statement, 'reads' | 'writes'>;
 
@@ -23,4 +23,8 @@ export function affects(exchange: Exchange, statement: Access & { readonly targe
   return (
     isOpaque(exchange) || isOpaque(statement) || resourcesOf(statement).some((name) => exchange.writes?.includes(name))
   );
+}
+
+export function isQuery({ isRead, template }: Exchange): boolean {
+  return isRead || /\bselect\b/i.test(template);
 }

@@ -3,8 +3,8 @@
  * ends or blocks, and its points keep their order. The choice also lists its alternatives, from which branching.ts
  * derives further schedules.
  */
-import { APPLIES_TO } from '../deviations.ts';
-import { type Choice, type Deviation, isMatch, type Message } from '../schedule.ts';
+import { APPLIES_TO } from '../model/deviations.ts';
+import { type Choice, type Deviation, isMatch, type Message } from '../model/schedule.ts';
 
 export interface Offer<Point> {
   readonly point: Point;

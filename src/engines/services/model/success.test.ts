@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { HttpAction } from '../plans/service-plan.ts';
+import type { HttpAction } from './service-plan.ts';
 import { graphqlField, isSuccess } from './success.ts';
 
 const request = (fields: Partial<HttpAction>): HttpAction => ({ method: 'POST', path: '/', headers: {}, ...fields });

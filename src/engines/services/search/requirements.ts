@@ -5,13 +5,12 @@ import { formatList, plural } from '../../../kernel/format.ts';
 import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
 import { parseStoreName, sqlName } from '../../../kernel/service-names.ts';
 import { TLS_REMEDY } from '../execution/boot.ts';
-import { actorsOf, type ServicePlan, WEBHOOK_REPLICA } from '../plans/service-plan.ts';
-import { exchangesOf, type ServiceRun } from '../schedule.ts';
-import type { Comparisons, SearchRecord } from '../search/search-record.ts';
-import { readsView } from './check-inputs.ts';
-
-import { addressVariables, storeViews } from './store-views.ts';
-import { STANDBY_REMEDY, standbyWorkers, vacuityRequirements } from './vacuity.ts';
+import { exchangesOf, type ServiceRun } from '../model/schedule.ts';
+import { actorsOf, type ServicePlan, WEBHOOK_REPLICA } from '../model/service-plan.ts';
+import { addressVariables, storeViews } from '../model/store-views.ts';
+import { readsView } from '../oracles/check-inputs.ts';
+import { STANDBY_REMEDY, standbyWorkers, vacuityRequirements } from '../oracles/vacuity.ts';
+import type { Comparisons, SearchRecord } from './search-record.ts';
 
 const RESPONSE_LENGTH_MAX = 200;
 const FIELDS_MAX = 12;

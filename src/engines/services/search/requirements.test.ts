@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import type { Row } from '../../../kernel/testbed.ts';
 import { describeUnused } from '../../../kernel/verdict.ts';
-import type { Check, ServicePlan } from '../plans/service-plan.ts';
-import type { Exchange, ServiceRun } from '../schedule.ts';
-import { SearchRecord } from '../search/search-record.ts';
+import type { Exchange, ServiceRun } from '../model/schedule.ts';
+import type { Check, ServicePlan } from '../model/service-plan.ts';
+import { isNearMatch, tablesOf } from '../oracles/check-inputs.ts';
+import { Coverage } from '../oracles/coverage.ts';
+import type { DataSample } from '../oracles/data-changes.ts';
+import { coverageNotes } from '../oracles/vacuity.ts';
 import { action, attempt, deviation, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
-import { isNearMatch, tablesOf } from './check-inputs.ts';
-import { Coverage } from './coverage.ts';
-import type { DataSample } from './data-changes.ts';
 import { findObstacle, serviceRequirements, unusedServiceInput } from './requirements.ts';
-import { coverageNotes } from './vacuity.ts';
+import { SearchRecord } from './search-record.ts';
 
 const READS = [statement('A', 'select', 'orders'), statement('B', 'select', 'orders')];
 const PASSED = runWith([deviation('switch'), ...READS], { attempts: [attempt('A', 200), attempt('B', 422)] });
