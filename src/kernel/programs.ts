@@ -57,8 +57,8 @@ export interface ProgramListener {
   readonly line: (text: string) => void;
   /** Called for each line of standard error. */
   readonly log: (text: string) => void;
-  /** Called once, for example with `exit code 1` or `cannot be started: no such file`. */
-  readonly ended: (reason: string) => void;
+  /** Called once, for example with `exit code 1` or `cannot be started: no such file`. A signal has the code 128 plus its number. */
+  readonly ended: (reason: string, code?: number) => void;
 }
 
 export interface RunningProgram {

@@ -281,6 +281,8 @@ export interface BrokerMessage {
 export interface Exit {
   /** For example `exit code 1`. */
   readonly reason: string;
+  /** As in a shell, a signal gives 128 plus its number. Undefined if the program did not start. */
+  readonly code: number | undefined;
   readonly isSuccess: boolean;
   readonly stdout: string;
   /** Standard output and standard error. */
@@ -508,7 +510,7 @@ export interface TestbedServices {
   openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
-  projectState(testFile: string, outputPaths: readonly string[]): ProjectState;
+  projectState(testFile: string, outputPaths: readonly string[], old?: OldVersion): ProjectState;
 }
 
 export interface ProjectState {

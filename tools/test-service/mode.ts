@@ -24,6 +24,7 @@ export const SERVICE_MODE: TestMode = {
     'runs',
     'trace',
     'strict',
+    'reference',
     'update_serial',
     'upgrade_from',
   ],

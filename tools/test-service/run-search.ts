@@ -1,9 +1,11 @@
 /** Runs a search or scenario until it ends, or until its budget, an interrupt or the deadline of the call stops it. */
 
+import type { ExecutorOptions } from '../../src/engines/services/execution/deployment.ts';
+import { Ledger } from '../../src/engines/services/execution/ledger.ts';
 import type { ServicePlan } from '../../src/engines/services/model/service-plan.ts';
 import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
-import type { TestOptions } from '../../src/engines/services/search/search-service.ts';
-import { searchService } from '../../src/engines/services/search/search-service.ts';
+import { searchService, type TestOptions } from '../../src/engines/services/search/search-service.ts';
+import type { Programs } from '../../src/kernel/programs.ts';
 import type { IsolatedTestbeds } from '../../src/kernel/testbed.ts';
 import type { TestContext } from '../testing/context.ts';
 import type { TestRequest } from '../testing/schema.ts';
@@ -20,10 +22,11 @@ const REPORT_RESERVE_MS = 1_500;
 const SAVE_INTERVAL_MS = 5_000;
 
 export type SearchSettings = Pick<TestOptions, 'onSerialResults' | 'faults' | 'depth' | 'shard' | 'scenario' | 'runs'> &
-  Pick<TestRequest, 'seconds' | 'schedules' | 'threads'>;
+  Pick<TestRequest, 'seconds' | 'schedules' | 'threads' | 'reference'>;
 
 interface SearchOutcome extends Pick<ServiceResult, 'record' | 'stoppedBy'> {
   readonly notes: readonly string[];
+  readonly ledger: Ledger;
 }
 
 export async function runSearch(
@@ -36,6 +39,7 @@ export async function runSearch(
   const { programs } = context;
   const progress = new SearchProgress({ ...context, notice: options.scenario ? undefined : context.notice });
   const startMs = programs.nowMs();
+  const execution = executorOptions(programs, options.reference);
   let savedMs = startMs;
   let latest: SearchRecord | undefined;
   let stoppedBy: ServiceResult['stoppedBy'];
@@ -60,7 +64,7 @@ export async function runSearch(
         // The schedules of earlier calls count, so that a number of schedules gives a repeatable result.
         return started + (latest?.resumed ?? 0) < (schedules ?? Infinity) && programs.nowMs() - startMs < 1_000 * limit;
       },
-      sleep: (ms) => new Promise((resolve) => programs.after(ms, resolve)),
+      ...execution,
       onProgress: (current) => {
         latest = current;
         // The time of a confirmation would distort the estimate.
@@ -73,6 +77,7 @@ export async function runSearch(
     return {
       record,
       stoppedBy,
+      ledger: execution.ledger,
       notes: [
         saved?.describeStart(record.planDigest) ?? '',
         isFinished ? '' : await save(),
@@ -83,6 +88,14 @@ export async function runSearch(
     progress.close();
     stopListening();
   }
+}
+
+export function executorOptions(programs: Pick<Programs, 'nowMs' | 'after'>, isReference?: boolean): ExecutorOptions {
+  return {
+    isReference,
+    ledger: new Ledger(() => programs.nowMs()),
+    sleep: (ms) => new Promise((resolve) => programs.after(ms, resolve)),
+  };
 }
 
 function deadlineNote({ programs }: TestContext): string {

@@ -30,6 +30,7 @@ export const serviceRequestSchema = z.strictObject({
   only: z.string().min(1).optional().describe('Scans only matching routes.'),
   upgrade_from: shape.upgrade_from,
   strict: shape.strict,
+  reference: shape.reference,
   update_serial: shape.update_serial,
   depth: shape.depth.describe("Default: the file's, or quick (likely schedules)."),
   seconds: shape.seconds.describe('Search budget.'),

@@ -20,8 +20,7 @@ import { invariant } from '../../src/kernel/invariant.ts';
 import type { TestFile } from '../../src/kernel/server-services.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import { checkDocument } from '../../src/runtime/registry/check-input.ts';
-import type { TestContext } from '../testing/context.ts';
-import { requireServers } from '../testing/context.ts';
+import { requireServers, type TestContext } from '../testing/context.ts';
 import { rejectUnsupportedFaults, requestedFaults } from '../testing/driver-support.ts';
 import type { TestReport, TestRequest } from '../testing/schema.ts';
 import { hasArgument, rejectArguments } from '../testing/test-mode.ts';
@@ -33,6 +32,7 @@ import { serviceFileSchema } from './file/service-file-schema.ts';
 import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
 import { withMailLogin } from './mail-login.ts';
 import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
+import { withCost } from './report/cost.ts';
 import { reportService } from './report/report.ts';
 import { runSearch, type SearchSettings } from './run-search.ts';
 import { SavedSearch } from './saved-search.ts';
@@ -82,13 +82,24 @@ async function runTestFile(source: ResolvedFile, request: TestRequest, context: 
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
   const deviations = searchedFaults(plan, { ...request, faults }, file.finding !== undefined);
   const onSerialResults = request.update_serial ? serialUpdater(source.own, plan, context, notes) : undefined;
-  const settings = { faults: deviations, onSerialResults, depth, shard, scenario, runs, seconds, schedules, threads };
+  const settings = {
+    faults: deviations,
+    onSerialResults,
+    depth,
+    shard,
+    scenario,
+    runs,
+    seconds,
+    schedules,
+    threads,
+    reference: request.reference,
+  };
   const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
   const testbeds = await programs.testbeds
     .openTestbeds(plan.testbed)
     .catch((error: unknown) => rethrowWithField(error, file));
   try {
-    const { record, stoppedBy, notes: searchNotes } = await runSearch(plan, testbeds, settings, saved, context);
+    const { record, stoppedBy, ledger, notes: searchNotes } = await runSearch(plan, testbeds, settings, saved, context);
     if (
       !isSearch &&
       file.finding &&
@@ -109,7 +120,11 @@ async function runTestFile(source: ResolvedFile, request: TestRequest, context: 
       required: isSearch ? named.map((kind) => deviationsOf([kind])) : [],
     };
     const report = { ...reportService(result, request), ...searchField(record, settings, request) };
-    return withNotes(report, [...searchNotes, ...notes, ...isolationNotes(testbeds)]);
+    return withNotes(withCost(report, ledger, report.reason_codes?.includes('search/stopped') === true), [
+      ...searchNotes,
+      ...notes,
+      ...isolationNotes(testbeds),
+    ]);
   } catch (error) {
     throw explainError(error, testbeds);
   } finally {
@@ -163,11 +178,20 @@ export function parseShard(text: string): SearchSettings['shard'] {
 async function openSavedSearch(
   { directory, name, document, environment }: ResolvedFile,
   { depth, shard, faults }: SearchSettings,
-  { restart }: TestRequest,
+  { restart, reference }: TestRequest,
   { programs: { testbeds }, checkpoints, outputPaths = [] }: TestContext,
 ): Promise<SavedSearch | undefined> {
   if (checkpoints === undefined || testbeds === undefined) return undefined;
-  const slot = checkpoints.slot(JSON.stringify(['service search 1', directory, name.split('/').at(-1), depth, shard]));
+  const slot = checkpoints.slot(
+    JSON.stringify([
+      'service search 1',
+      directory,
+      name.split('/').at(-1),
+      depth,
+      shard,
+      ...(reference ? ['reference'] : []),
+    ]),
+  );
   return SavedSearch.open(slot, restart !== true, (earlierOutputs) => ({
     ...testbeds.projectState(environment, [...earlierOutputs, ...outputPaths]),
     file: fingerprint(JSON.stringify(document)),

@@ -105,21 +105,22 @@ test('a confined call rejects a folder outside its directory', async () => {
   await expect(callerIn(project, true).resultOf({ file: 'quorate.yaml' })).rejects.toThrow('program/not_allowed');
 });
 
-test.runIf(IS_FULL_SIZE)('the migrations of several services are reused only together', async () => {
-  const seed = 'create table run as select hex(randomblob(4)) as id;';
-  const services = { one: { run: IDLE, sqlite: 'one.sql' }, two: { run: IDLE, sqlite: 'two.sql' } };
-  const project = projectWith(
-    { ...CHAIN, services, never: { shown: 'id.mjs' } },
-    { 'one.sql': seed, 'two.sql': `${seed};`, 'id.mjs': "export default ({ tables }) => tables['one.run']" },
-  );
-  vi.stubEnv('QUORATE_MIGRATION_CACHE', 'on');
-  onTestFinished(() => void vi.unstubAllEnvs());
-  const readId = () =>
-    callerIn(project)
-      .resultOf({ file: 'quorate.yaml' })
-      .catch(({ message }: Error) => /"id":"(\w+)/.exec(message)![1]);
-  const first = await readId();
-  expect(await readId()).toBe(first);
-  appendFileSync(`${project}/two.sql`, ';');
-  expect(await readId()).not.toBe(first);
-});
+if (IS_FULL_SIZE)
+  test('the migrations of several services are reused only together', async () => {
+    const seed = 'create table run as select hex(randomblob(4)) as id;';
+    const services = { one: { run: IDLE, sqlite: 'one.sql' }, two: { run: IDLE, sqlite: 'two.sql' } };
+    const project = projectWith(
+      { ...CHAIN, services, never: { shown: 'id.mjs' } },
+      { 'one.sql': seed, 'two.sql': `${seed};`, 'id.mjs': "export default ({ tables }) => tables['one.run']" },
+    );
+    vi.stubEnv('QUORATE_MIGRATION_CACHE', 'on');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const readId = () =>
+      callerIn(project)
+        .resultOf({ file: 'quorate.yaml' })
+        .catch(({ message }: Error) => /"id":"(\w+)/.exec(message)![1]);
+    const first = await readId();
+    expect(await readId()).toBe(first);
+    appendFileSync(`${project}/two.sql`, ';');
+    expect(await readId()).not.toBe(first);
+  });

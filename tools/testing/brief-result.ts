@@ -53,7 +53,11 @@ export function briefTestResult({
       steps === undefined
         ? faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected }))
         : [],
-    upgrade: upgrade && { safe_order: upgrade.safe_order, rollback: upgrade.rollback },
+    upgrade: upgrade && {
+      findings: upgrade.findings.map(({ id, test_file }) => ({ id, test_file })),
+      safe_order: upgrade.safe_order,
+      rollback: upgrade.rollback,
+    },
     conflict,
     steps,
     rows,

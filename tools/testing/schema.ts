@@ -6,7 +6,6 @@ import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults/kinds
 import type { Latency } from '../../src/engines/harness/network.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
 import { workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
-import { ANOMALIES } from '../../src/engines/services/findings/conflict.ts';
 import { TROUBLESHOOTING_PAGE } from '../../src/kernel/coded-verdict.ts';
 import { DISK_MODELS } from '../../src/kernel/disk-model/file-history.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
@@ -21,6 +20,7 @@ import {
 import { copied, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
 import { costSchema } from './cost-schema.ts';
+import { findingSchema } from './finding-schema.ts';
 import { DRIFT_MAX, OFFSET_MS_MAX, SCENARIO_LANGUAGE, stepSchema, traceQuerySchema } from './step-schema.ts';
 import { upgradeResultSchema } from './upgrade-schema.ts';
 
@@ -337,6 +337,9 @@ export const testRequestSchema = setup.extend({
     z.boolean().optional().describe('true to start over instead of resuming the stopped search of a service.'),
   ),
   strict: terse(z.boolean().optional().describe('true to fail a service for anomalies that are probably harmless.')),
+  reference: unlisted(
+    z.boolean().optional().describe('true to test a service without shortcuts and pruning, which is much slower.'),
+  ),
   update_serial: terse(
     z.boolean().optional().describe('true to rewrite the serial results that a saved finding remembers.'),
   ),
@@ -364,12 +367,6 @@ export const testRequestSchema = setup.extend({
 
 const count = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
 const measurement = z.number().min(0);
-
-const conflictStatement = z.object({
-  step: count.describe('Its number in `steps`.'),
-  text: z.string().describe('The statement and its reply.'),
-  source: z.string().optional().describe('The file and line that sent it.'),
-});
 
 export const testResultSchema = z.object({
   summary: summaryField,
@@ -467,16 +464,8 @@ export const testResultSchema = z.object({
   cost: costSchema.optional().describe('The work that this call spent on a service.'),
   upgrade: upgradeResultSchema.optional().describe('The result of the upgrade of a service.'),
   steps: z.array(z.string()).optional().describe("The scenario's steps in words, each with what came of it."),
-  conflict: z
-    .object({
-      anomaly: z.enum(ANOMALIES).optional().describe('Present if the steps show its whole pattern.'),
-      text: z.string().describe('The conflict in one sentence.'),
-      statements: z.array(conflictStatement).describe('The two statements.'),
-      write: conflictStatement.optional().describe('The write that followed a stale read.'),
-    })
-    .optional()
-    .describe("The conflict that best explains a service's violation."),
-  exception: z.string().optional().describe('An exception that the service logged.'),
+  conflict: findingSchema.shape.conflict,
+  exception: findingSchema.shape.exception,
   rows: z.array(z.string()).optional().describe('The offending rows of the check that a service violated.'),
   sequence_diagram: z.string().optional().describe("A service's steps as a Mermaid sequence diagram."),
   scenario: scenarioSchema

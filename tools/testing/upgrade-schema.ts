@@ -1,11 +1,26 @@
 /** The field `upgrade` of a test's result. */
+
 import * as z from 'zod';
-import { DIRECTIONS } from '../../src/engines/services/upgrade/rollouts.ts';
+import { UNSAFE_UPGRADE } from '../../src/engines/services/findings/upgrade-symptom.ts';
+import { DIRECTIONS } from '../../src/engines/services/plans/rollouts.ts';
 import { VERDICT_STATUSES } from '../../src/kernel/verdict.ts';
+import { findingSchema } from './finding-schema.ts';
 
 const status = z.enum(VERDICT_STATUSES);
 
+const finding = findingSchema.omit({ scenario_file: true }).extend({
+  id: z.string().describe('List it under upgrade.accepted in the test file to accept the finding.'),
+  kind: z.enum([UNSAFE_UPGRADE]).describe('The class of the finding.'),
+  requests: z.array(z.string()).describe('The direction that has it.'),
+  rows: z.array(z.string()).describe('The further differences.'),
+  test_file: z.string().optional().describe('The test that a scan has saved.'),
+});
+
+export type UpgradeFinding = z.output<typeof finding>;
+
 export const upgradeResultSchema = z.object({
+  findings: z.array(finding).describe('The new findings of the deployment.'),
+  accepted: z.array(z.string()).describe('The accepted findings that occurred.'),
   depth: z.enum(['quick', 'full']).describe('Whether the migration raced only at the statements on common tables.'),
   directions: z
     .array(

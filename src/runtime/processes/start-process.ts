@@ -1,6 +1,7 @@
 /** Starts one program in its own process group, reads its output by line, and signals it. */
 import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
+import { constants } from 'node:os';
 import type { ProgramListener, RunningProgram } from '../../kernel/programs.ts';
 import { descendantsOf, oldestDescendant, sendSignal } from './servers/process-tree.ts';
 
@@ -43,7 +44,10 @@ export function startProcess(
     hasEnded = true;
     if (pid !== undefined) notifyWatchdog('ended', pid);
     onEnd();
-    listener.ended(reason);
+    listener.ended(
+      reason,
+      child.signalCode ? 128 + constants.signals[child.signalCode] : pid && (child.exitCode ?? undefined),
+    );
   };
   child.on('error', ({ message }) => ended(`cannot be started: ${message}`));
   child.on('exit', () => {

@@ -256,7 +256,7 @@ function createTestbedServices(host: Host): TestbedServices {
     prepareOldVersion: async (request) =>
       (await import('../services/upgrade/old-version.ts')).prepareOldVersion(request, host),
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
-    projectState: (testFile, outputs) => projectState(resolve(host.scope.directory, testFile), outputs),
+    projectState: (testFile, outputs, old) => projectState(resolve(host.scope.directory, testFile), outputs, old?.root),
     loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),
   };
 }

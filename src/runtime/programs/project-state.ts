@@ -15,8 +15,8 @@ import { stateDirectory } from '../store/state-directory.ts';
 const SESSION_VARIABLE =
   /^(?:_|SHLVL|(?:OLD)?PWD|COLUMNS|LINES|WINDOWID|STY|GPG_TTY|TMUX(?:_PANE)?|TERM|(?:TERM|SSH|XDG_SESSION|VSCODE|GNOME_TERMINAL)_\w+)$/;
 
-/** `testFile` may be the folder of a quorate.yaml. */
-export function projectState(testFile: string, outputPaths: readonly string[]): ProjectState {
+/** `testFile` may be the folder of a quorate.yaml. `oldRoot` has the other version of an upgrade. */
+export function projectState(testFile: string, outputPaths: readonly string[], oldRoot?: string): ProjectState {
   const startMs = Date.now() + 1;
   const outputs = new Set([
     ...outputPaths.map((path) => resolve(path)),
@@ -27,7 +27,11 @@ export function projectState(testFile: string, outputPaths: readonly string[]): 
   const variables = Object.entries(programEnvironment(process.env)).filter(([name]) => !SESSION_VARIABLE.test(name));
   return {
     version: packageJson.version,
-    code: () => codeFingerprint(root, (path) => outputs.has(path) || isOutputName(basename(path)), startMs),
+    code: () => {
+      const isOutput = (path: string): boolean => outputs.has(path) || isOutputName(basename(path));
+      const parts = [root, oldRoot ?? []].flat().map((folder) => codeFingerprint(folder, isOutput, startMs));
+      return parts.includes(undefined) ? undefined : parts.join() + (oldRoot ?? '');
+    },
     environment: fingerprint(Object.fromEntries(variables)),
     outputs: [...outputs],
   };

@@ -166,9 +166,8 @@ export class ProcessTestbed implements Testbed {
   }
 
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
-    const launcher = this.spec.upgrade?.oldActors.includes(actor)
-      ? this.launcher.forOldVersion()
-      : this.launcher.forService(this.endpoints.of(actor).service);
+    const version = this.spec.upgrade?.oldActors.includes(actor) ? this.launcher.forOldVersion() : this.launcher;
+    const launcher = version.forService(this.endpoints.of(actor).service);
     const spec = launcher.userProcess(command, {
       ...Object.fromEntries(Object.entries(saved).map(([name, value]) => [name, variableText(value) ?? ''])),
       LD_PRELOAD: [this.preload, process.env.LD_PRELOAD].filter(Boolean).join(':'),

@@ -100,6 +100,7 @@ const upgrade = z.strictObject({
     .array(z.enum(['stop', 'migrate', 'workers', 'service']))
     .optional()
     .describe('The order of the deployment; default [migrate, service].'),
+  accepted: z.array(text).optional().describe('The ids of findings that do not fail the upgrade.'),
   untested_tables: z
     .array(text)
     .optional()

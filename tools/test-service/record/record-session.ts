@@ -1,5 +1,5 @@
 /** Runs the private copy of a service for a person's browser, and reports each request. */
-import { Explorer } from '../../../src/engines/services/execution/explorer.ts';
+
 import { findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
 import { isStream, NO_RESPONSE, type RecordedExchange } from '../../../src/engines/services/recording/recording.ts';
 import { Player } from '../../../src/engines/services/recording/replay.ts';
@@ -14,6 +14,7 @@ import { rethrowWithField } from '../file/refused-command.ts';
 import { EXAMPLE } from '../file/reject-field.ts';
 import { serverNames, serviceFileSchema } from '../file/service-file-schema.ts';
 import { explainError, isolationNotes, maskSecrets } from '../isolation.ts';
+import { executorOptions } from '../run-search.ts';
 import {
   coverageOf,
   describeGaps,
@@ -23,6 +24,7 @@ import {
   type OperationSource,
   writeOf,
 } from '../scan/coverage.ts';
+import { openForReplay } from '../scan/replay-recording.ts';
 import { loadEnvironment } from '../scan/run-scan.ts';
 import { describeCall } from './describe-call.ts';
 
@@ -62,11 +64,9 @@ export class RecordSession {
     const readOperations = await loadOpenApi(file, directory, services);
     const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
     try {
-      const testbed = await testbeds.open();
-      const sleep = (ms: number): Promise<void> => new Promise((resolve) => programs.after(ms, resolve));
-      const explorer = await Explorer.open({ ...plan, retry: { attempts: 1, statuses: [] } }, testbed, sleep);
-      const housekeeping = await explorer.learnHousekeeping();
-      const player = new Player(await explorer.prepare(housekeeping, { needsFresh: false }), housekeeping);
+      const executor = await openForReplay(plan, testbeds, executorOptions(programs));
+      const { testbed } = executor;
+      const player = await executor.playOnce(async (start) => new Player(start));
       const operations = await readOperations?.(player);
       return new RecordSession({ testbeds, testbed, player, operations, services: serverNames(file) }, listener);
     } catch (error) {

@@ -3,8 +3,7 @@ import type { Ledger, LedgerEvent, Purpose } from '../../../src/engines/services
 import { PURPOSES } from '../../../src/engines/services/execution/ledger.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
-import type { Verdict } from '../../../src/kernel/verdict.ts';
-import { withNotes } from '../../../src/kernel/verdict.ts';
+import { type Verdict, withNotes } from '../../../src/kernel/verdict.ts';
 import type { Cost } from '../../testing/cost-schema.ts';
 
 const LARGEST_MAX = 3;

@@ -17,7 +17,9 @@ import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 const DIFFERENCES_MAX = 10;
 const VALUE_LENGTH_MAX = 60;
 
-const TITLES: Readonly<Record<Mismatch['kind'] | 'hang' | 'stale-connection' | TopologyFault, string>> = {
+const TITLES: Readonly<
+  Record<Mismatch['kind'] | 'hang' | 'incompatible' | 'stale-connection' | TopologyFault, string>
+> = {
   state: 'The final state matches no serial order',
   refusal: 'The final state matches no serial order of the requests that succeeded',
   partial: 'The request took effect only in part',
@@ -26,6 +28,7 @@ const TITLES: Readonly<Record<Mismatch['kind'] | 'hang' | 'stale-connection' | T
   leak: 'A response has the data of another request',
   response: 'A response matches no serial order',
   regression: 'The serial result changed',
+  incompatible: 'The versions are incompatible',
   hang: 'A request hangs',
   lag: 'Replica lag makes a request fail',
   stop: 'A shutdown makes a request in flight fail',
@@ -63,6 +66,7 @@ export function rowsOf(violation: Violation | undefined): readonly string[] {
     ];
   if (violation.kind === 'hang') return violation.actors.map((actor) => `${actor} got no response within a day`);
   if (violation.kind === 'error') return [...new Set(violation.errors.map(describeError))];
+  if (violation.kind === 'incompatible') return [];
   return violation.differences.slice(0, DIFFERENCES_MAX).map((each) => describeDifference(each, violation.kind));
 }
 

@@ -123,5 +123,5 @@ function rankOf(event: ServiceEvent, checked: ReadonlySet<string>): number {
 }
 
 function isError(exchange: Exchange): boolean {
-  return exchange.isError === true || (exchange.role === 'response' && /^(?:5|connection error)/.test(exchange.text));
+  return exchange.isError === true || exchange.status === 'disconnected' || Number(exchange.status) >= 500;
 }

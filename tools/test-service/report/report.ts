@@ -2,8 +2,7 @@
 
 import { QUIET_MS } from '../../../src/engines/services/execution/completion.ts';
 import { exchangesOf, isTopologyFault, type ServiceRun } from '../../../src/engines/services/model/schedule.ts';
-import type { Check } from '../../../src/engines/services/model/service-plan.ts';
-import { TOPOLOGY_MS } from '../../../src/engines/services/model/service-plan.ts';
+import { type Check, TOPOLOGY_MS } from '../../../src/engines/services/model/service-plan.ts';
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { shellQuote } from '../../../src/kernel/shell-words.ts';
@@ -123,7 +122,7 @@ function methodOf({ plan, record, isSearch }: ServiceResult): Pick<TestReport, '
           plan.checks.length === 0
             ? `Every interleaving ends as a serial order does${topology.length > 0 ? `, and the service tolerates ${topology.join(' and ')}` : ''}.`
             : `These checks pass: ${plan.checks.map(({ name }) => name).join('; ')}.`,
-        method: `real processes and stores, with one round trip released at a time and ${isSearch && record.restartReason === undefined ? 'the data reset' : 'new processes'} for each schedule`,
+        method: `real processes and stores, with one round trip released at a time and ${isSearch ? 'the data reset' : 'new processes'} for each schedule`,
         result:
           record.failure === undefined
             ? `no violation in ${plural(record.schedules, 'schedule')}`

@@ -8,14 +8,8 @@ import {
 } from '../../../src/engines/services/model/schedule.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
-import { topologyNotes, topologyRequirements } from '../../../src/engines/services/oracles/topology-coverage.ts';
-import { coverageNotes, replicaRequirements } from '../../../src/engines/services/oracles/vacuity.ts';
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
-import {
-  incompleteCode,
-  serviceRequirements,
-  unusedServiceInput,
-} from '../../../src/engines/services/search/requirements.ts';
+import { incompleteCode } from '../../../src/engines/services/search/incomplete.ts';
 import type { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
 import {
   type CodedRequirement,
@@ -29,6 +23,9 @@ import { violated, withNotes } from '../../../src/kernel/verdict.ts';
 import { describeCause, describeIncomplete } from './describe-run.ts';
 import { describeNote, rowsOf, titleOf } from './describe-violation.ts';
 import { describeRace } from './explain-run.ts';
+import { serviceRequirements, unusedServiceInput } from './requirements.ts';
+import { topologyNotes, topologyRequirements } from './topology-coverage.ts';
+import { coverageNotes, replicaRequirements } from './vacuity.ts';
 
 export interface ServiceResult {
   readonly plan: ServicePlan;
@@ -204,7 +201,6 @@ function notesOf(record: SearchRecord): string[] {
     artifacts,
     realTimePrograms,
     shown,
-    restartReason,
     restarts,
   } = record;
   const exit = shown?.events.find((event) => event.kind === 'exit' || event.kind === 'sigterm');
@@ -216,9 +212,8 @@ function notesOf(record: SearchRecord): string[] {
     second?.firstIncomplete
       ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
       : '',
-    restartReason ? `Each schedule restarted the processes, because ${restartReason}.` : '',
     ...[...restarts].map(
-      ([reason, count]) => `The processes restarted for ${plural(count, 'schedule')}, because ${reason}.`,
+      ([reason, count]) => `The processes restarted for ${plural(count, 'run')}, because ${reason}.`,
     ),
     record.missedPolls > 0
       ? `In ${plural(record.missedPolls, 'schedule')}, the heartbeat or empty poll that was to get the fault did not recur.`

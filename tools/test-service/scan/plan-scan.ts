@@ -1,12 +1,11 @@
 /** Replays a recording, says what it covers, and derives its cases. */
 
+import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ClientRequest } from '../../../src/engines/services/model/service-plan.ts';
-import { planCases } from '../../../src/engines/services/plans/cases.ts';
+import { digestOf, planCases } from '../../../src/engines/services/plans/cases.ts';
 import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
-import type { Player } from '../../../src/engines/services/recording/replay.ts';
 import { usageOf } from '../../../src/engines/services/recording/usage.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
-import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import type { IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
 import { coverageOf, describeGaps, describeWrite } from './coverage.ts';
@@ -16,7 +15,7 @@ import type { ScanResult } from './report.ts';
 export interface PlanContext {
   readonly testbeds: IsolatedTestbeds;
   readonly detector: SecretDetector;
-  readonly openPlayer: (needsFresh?: boolean) => Promise<Player>;
+  readonly executor: Executor;
   /** Is called before the replay, whose messages may quote the requests. */
   readonly onRequests: (requests: readonly ClientRequest[]) => void;
   readonly notice: (line: string) => void;
@@ -29,9 +28,14 @@ export interface ScanPlan extends Pick<ScanOptions<never>, 'plan' | 'cases'> {
 export async function planScan(
   input: RecordingInput,
   { plan, faults }: Pick<ScanOptions<never>, 'plan' | 'faults'>,
-  { testbeds, detector, openPlayer, onRequests, notice }: PlanContext,
+  { testbeds, detector, executor, onRequests, notice }: PlanContext,
 ): Promise<ScanPlan> {
-  const { steps, failures, silent, ignored, player } = await replayRecording(input, testbeds, openPlayer, onRequests);
+  const { steps, failures, silent, ignored, tables, operations } = await replayRecording(
+    input,
+    testbeds,
+    executor,
+    onRequests,
+  );
   const [names, usage] = [nameOperations(steps, detector), usageOf(steps)];
   const cases = planCases(steps, {
     names,
@@ -49,14 +53,9 @@ export async function planScan(
         `${step.number}. ${names.get(step)}: it changed nothing; if that is right, give it its status or expect`,
     ),
   ];
-  const coverage = coverageOf(
-    steps,
-    (step) => names.get(step) ?? '',
-    player.tables(),
-    await input.operations?.(player),
-  );
+  const coverage = coverageOf(steps, (step) => names.get(step) ?? '', tables, operations);
   for (const line of [...coverage.writes.map(describeWrite), ...describeGaps(coverage)]) notice(line);
-  const planDigest = fingerprint(cases.map(({ first, name }) => [first.number, name]));
+  const planDigest = digestOf(cases);
   return {
     plan: { ...plan, usage },
     cases,

@@ -1,7 +1,11 @@
 /** Replays a recording, after running the command that produces it. */
-import type { ClientRequest, Uploads } from '../../../src/engines/services/model/service-plan.ts';
+
+import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment.ts';
+import { Executor } from '../../../src/engines/services/execution/executor.ts';
+import type { ClientRequest, ServicePlan, Uploads } from '../../../src/engines/services/model/service-plan.ts';
+import type { Operation } from '../../../src/engines/services/recording/openapi.ts';
 import type { Recording } from '../../../src/engines/services/recording/recording.ts';
-import type { Player, Replay } from '../../../src/engines/services/recording/replay.ts';
+import { Player, type Replay } from '../../../src/engines/services/recording/replay.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';
 import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/testbed.ts';
 import type { OperationSource } from './coverage.ts';
@@ -14,16 +18,33 @@ export interface RecordingInput {
   readonly operations: OperationSource | undefined;
 }
 
+export function openForReplay(
+  plan: ServicePlan,
+  testbeds: IsolatedTestbeds,
+  options: ExecutorOptions,
+): Promise<Executor> {
+  return Executor.open({ ...plan, retry: { attempts: 1, statuses: [] } }, testbeds, {
+    ...options,
+    acceptsProvisional: true,
+  });
+}
+
 /** `onRequests` is called before the replay, whose messages may quote them. */
 export async function replayRecording(
-  { recording: input, uploads }: RecordingInput,
+  { recording: input, uploads, operations }: RecordingInput,
   testbeds: IsolatedTestbeds,
-  openPlayer: (needsFresh?: boolean) => Promise<Player>,
+  executor: Executor,
   onRequests: (requests: readonly ClientRequest[]) => void,
-): Promise<Replay & { readonly ignored: readonly string[]; readonly player: Player }> {
+): Promise<
+  Replay & {
+    readonly ignored: readonly string[];
+    readonly tables: string[];
+    readonly operations: readonly Operation[] | undefined;
+  }
+> {
   const { recording, writers } =
     'command' in input
-      ? await recordCommand(input.command, testbeds, await openPlayer(), uploads)
+      ? await executor.playOnce((start) => recordCommand(input.command, testbeds, new Player(start), uploads))
       : { recording: input, writers: [] };
   const entries = recording.replayable();
   onRequests(entries.map((entry) => ('request' in entry ? entry.request : { ...entry.action, save: {} })));
@@ -33,16 +54,12 @@ export async function replayRecording(
       .filter((step) => writers.includes(step.number) && !isWriting(step) && !step.hasFailed)
       .map(({ number }) => `${number}. The request wrote only when it was recorded`),
   ];
-  let player = await openPlayer();
-  let replay = await player.replay(entries);
-  // The processes may remember the command's own run, as a rate limiter or a cache does.
-  if ('command' in input && failuresOf(replay).length > 0) {
-    player = await openPlayer(true);
-    replay = await player.replay(entries);
-  }
+  const replay = await executor.play(async (start) => {
+    const player = new Player(start);
+    return { ...(await player.replay(entries)), tables: player.tables(), operations: await operations?.(player) };
+  });
   return {
     ...replay,
-    player,
     failures: [...recording.unused, ...failuresOf(replay)],
     ignored: recording.describeIgnored(),
   };

@@ -3,7 +3,6 @@
 import { covers, findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
-import { singleStepNotes } from '../../../src/engines/services/oracles/vacuity.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
 import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
 import type { Finding, Occurrence, ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
@@ -23,6 +22,7 @@ import type { Escape } from '../../../src/kernel/testbed.ts';
 import { describeUnused, violated, withNotes } from '../../../src/kernel/verdict.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeNote } from '../report/describe-violation.ts';
+import { singleStepNotes } from '../report/vacuity.ts';
 import type { SavedFinding } from './save-finding.ts';
 import type { ScanCoverage, ScanDetails } from './schema.ts';
 import type { Selection } from './select-cases.ts';
@@ -49,7 +49,7 @@ export interface ScanResult extends Selection {
 }
 
 export type ScanReport = CodedVerdict &
-  Pick<TestReport, 'evidence' | 'assumptions' | 'references' | 'next_steps'> & { scan: ScanDetails };
+  Pick<TestReport, 'evidence' | 'assumptions' | 'references' | 'next_steps' | 'cost'> & { scan: ScanDetails };
 
 export function reportScan(result: ScanResult, accepted: readonly string[], escapes: readonly Escape[]): ScanReport {
   const scan = detailsOf(result, accepted);
@@ -113,6 +113,7 @@ function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails
       ...progress.inexact.random.toSorted(),
       ...progress.inexact.time.toSorted().map((field) => `${field} (time)`),
     ],
+    cases: { planned: progress.cases.length, finished: progress.finished.length },
     not_reached: [...new Set(progress.cases.filter((_, index) => !progress.finished.includes(index)))],
     not_replayed: result.notReplayed,
     undecided: progress.undecided,

@@ -1,10 +1,10 @@
 /** Prepares a scan from the environment of a test file and a recording, and runs it. */
 
+import { UNSAFE_UPGRADE } from '../../../src/engines/services/findings/upgrade-symptom.ts';
 import { isTopologyFault } from '../../../src/engines/services/model/schedule.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
-import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
@@ -19,15 +19,15 @@ import { rethrowWithField } from '../file/refused-command.ts';
 import { EXAMPLE } from '../file/reject-field.ts';
 import { type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
 import { explainError, isolationNotes } from '../isolation.ts';
-import { TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
+import { executorOptions, TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
 import { SavedSearch } from '../saved-search.ts';
 import type { ServiceRequest } from '../schema.ts';
 import { faultDeviations, parseShard } from '../service-test.ts';
 import { loadOpenApi } from './coverage.ts';
 import { loadRecording, USAGE } from './load-recording.ts';
-import type { RecordingInput } from './replay-recording.ts';
 import type { ScanReport } from './report.ts';
 import type { SavedFinding } from './save-finding.ts';
+import { environmentAndSetup, fingerprintInput, TEST_KEYS } from './scan-input.ts';
 import { ScanSession } from './scan-session.ts';
 
 const SECONDS_DEFAULT = 240;
@@ -39,12 +39,12 @@ const ARGUMENTS = [
   'faults',
   'restart',
   'strict',
+  'reference',
   'only',
   'shard',
   'threads',
   'response_format',
 ];
-const TEST_KEYS = ['actions', 'never', 'finally', 'finding'];
 
 export async function runScan(
   source: ResolvedFile,
@@ -75,20 +75,17 @@ export async function runScan(
       source.directory,
       source.name.split('/').at(-1),
       argument,
-      ...[only, shard, strict].filter(Boolean),
+      ...[only, shard, strict, request.reference && 'reference'].filter(Boolean),
     ]),
   );
   const saved =
     slot &&
     (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, (earlierOutputs) => ({
       ...services.projectState(source.environment, [...earlierOutputs, ...outputPaths]),
-      file: fingerprint([source.document, ...partsOf(recording)].map((each) => fingerprint(JSON.stringify(each)))),
+      file: fingerprintInput(source.document, recording),
       faults: faults.join(),
     })));
   const keys = Object.entries(source.document as object);
-  const document = Object.fromEntries(
-    keys.filter(([key]) => ![...TEST_KEYS, 'scan', 'description', 'seconds'].includes(key)),
-  );
   const unused = [
     ...providedArguments.filter((name) => !ARGUMENTS.includes(name)),
     ...keys.flatMap(([key]) => (TEST_KEYS.includes(key) ? key : [])),
@@ -106,12 +103,13 @@ export async function runScan(
     only,
     shard,
     saved,
-    accepted: file.scan?.accepted ?? [],
+    execution: executorOptions(programs, request.reference),
+    accepted: file.scan?.accepted.filter((id) => !id.startsWith(UNSAFE_UPGRADE)) ?? [],
   };
   const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
   try {
     const session = new ScanSession(
-      { ...settings, source: { ...source, document }, writeFile: servers.writeFile.bind(servers) },
+      { ...settings, source: environmentAndSetup(source), writeFile: servers.writeFile.bind(servers) },
       testbeds,
       context,
     );
@@ -139,11 +137,6 @@ export async function loadEnvironment(
     hasFaults && Object.keys(file.stubs).length > 0 ? { placeholder: 'select 1' } : {};
   const plan = await loadPlan({ ...file, actions, never, finally: {} }, directory, services);
   return { ...plan, checks: [], testbed: { ...plan.testbed, scopesObstacles: true } };
-}
-
-/** One text of a whole recording could exceed the memory. */
-function partsOf(recording: RecordingInput['recording']): unknown[] {
-  return recording instanceof Recording ? [recording.unused, ...recording.entries] : [recording];
 }
 
 function failWithoutRequests(recording: Recording): never {

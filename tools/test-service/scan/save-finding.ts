@@ -1,4 +1,5 @@
 /** Describes a finding, and saves it in the folder of the findings as an ordinary test with its scenario. */
+
 import { stringify } from 'yaml';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
@@ -14,12 +15,12 @@ import { differencesOf } from '../../../src/engines/services/model/violation.ts'
 import { MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
 import { noteOf } from '../../../src/engines/services/oracles/notes.ts';
 import type { OpaqueValue } from '../../../src/engines/services/recording/secrets.ts';
-import { basicCredentials, type OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
+import { basicCredentials, OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { variablesOf } from '../../../src/engines/services/recording/step.ts';
-import type { Reduction } from '../../../src/engines/services/scan/reduce.ts';
-import { portable } from '../../../src/engines/services/scan/reduce.ts';
+import { portable, type Reduction } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence } from '../../../src/engines/services/scan/scan.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
+import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import type { ServerServices } from '../../../src/kernel/server-services.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
@@ -45,8 +46,14 @@ export interface Destination {
   readonly writeFile: ServerServices['writeFile'];
 }
 
-type SavedTest = Pick<ScanFinding, 'secrets' | 'kept' | 'reduced' | 'test_file' | 'scenario_file'>;
+export type SavedTest = Pick<ScanFinding, 'secrets' | 'kept' | 'reduced' | 'test_file' | 'scenario_file'>;
 export type SavedFinding = Omit<ScanFinding, 'id' | 'kind' | 'requests'>;
+
+/** A value that the test file has in plain text is not opaque. */
+export function opaqueValuesOf({ document }: ResolvedFile, detector: SecretDetector): OpaqueValues {
+  const testFile = JSON.stringify(document);
+  return new OpaqueValues(detector, (text) => testFile.includes(`:${JSON.stringify(text)}`));
+}
 
 export function describeFinding(
   { plan, needsTwoReplicas, ...evidence }: Evidence,
@@ -61,14 +68,33 @@ export function describeFinding(
   };
 }
 
-/** A test that is not completely reduced takes every opaque value from the environment. */
-export function saveTest(
+export function saveFinding(
   { symptom, subject }: Cause,
   evidence: Evidence & Partial<Reduction>,
   destination: Destination,
 ): SavedTest {
-  const { source, values, placeholders } = destination;
   const { plan, run, isComplete: reduced = false } = evidence;
+  return saveTest(
+    { id: findingId(symptom.kind, subject, [symptom]), plan, reduced },
+    destination,
+    (mask, isSecret) => ({
+      description: describeViolation(maskDeep(run, mask), plan.checks),
+      oracle: oracleOf(evidence, isSecret),
+      scenario: toScenario(maskDeep(portable(run.schedule), mask)),
+    }),
+  );
+}
+
+/** A test that is not completely reduced takes every opaque value from the environment. */
+export function saveTest(
+  { id, plan, reduced }: Pick<ScanFinding, 'id' | 'reduced'> & Pick<Evidence, 'plan'>,
+  destination: Destination,
+  describe: (
+    mask: Mask,
+    isSecret: (text: string) => boolean,
+  ) => { description: string; oracle: object; scenario?: object },
+): SavedTest {
+  const { source, values, placeholders } = destination;
   const {
     setup: ownSetup = [],
     secrets: ownSecrets = [],
@@ -96,9 +122,9 @@ export function saveTest(
     ...ownSecrets,
     ...hidden.map(({ name, field }) => (field.type === 'number' ? { number: name } : name)),
   ].filter((secret) => used.has(nameOf(secret)));
-  const isSecret = (text: string): boolean => references.has(text) || mask(text) !== text;
+  const { description, oracle, scenario } = describe(mask, (text) => references.has(text) || mask(text) !== text);
   const test = {
-    description: describeViolation(maskDeep(run, mask), plan.checks),
+    description,
     ...environmentOf(source),
     ...settings,
     ...(secrets.length > 0 && { secrets }),
@@ -106,7 +132,7 @@ export function saveTest(
     retry: plan.retry,
     setup: [...ownSetup, ...setup.map(written)],
     actions: plan.actions.map(({ requests: all }) => (all.length === 1 ? written(itemAt(all, 0)) : all.map(written))),
-    ...oracleOf(evidence, isSecret),
+    ...oracle,
   };
   const uploads = requests.flatMap(uploadsOf).filter((path) => path.startsWith(`${FINDINGS_FOLDER}/`));
   const kept = [
@@ -116,9 +142,9 @@ export function saveTest(
     ...uploads.map((path) => `upload ${path}`),
     ...recorded.filter(({ text }) => !references.has(text)).map(({ field }) => `${field.place} ${field.name}`),
   ];
-  const files = writeFiles(findingId(symptom.kind, subject, [symptom]), destination, {
+  const files = writeFiles(id, destination, {
     test,
-    scenario: toScenario(maskDeep(portable(run.schedule), mask)),
+    scenario,
     uploads: new Map([...(plan.uploads ?? [])].filter(([path]) => uploads.includes(path))),
   });
   return { secrets: secrets.map(nameOf), kept: [...new Set(kept)], reduced, ...files };
@@ -138,7 +164,11 @@ function environmentOf({ environment, document, own }: Destination['source']): o
 function writeFiles(
   id: string,
   { source: { name, directory, environment, own }, writeFile }: Destination,
-  { test, scenario, uploads }: { readonly test: object; readonly scenario: object; readonly uploads: Uploads },
+  {
+    test,
+    scenario,
+    uploads,
+  }: { readonly test: object; readonly scenario: object | undefined; readonly uploads: Uploads },
 ): Pick<SavedTest, 'test_file' | 'scenario_file'> {
   const named = environment.endsWith(name.replace(/^(?:.*\/)?/s, '/'))
     ? name.replace(/[^/]*$/, '')
@@ -152,7 +182,7 @@ function writeFiles(
   try {
     for (const [path, content] of uploads) writeFile(directory, path, content);
     const file = write('.yaml', test);
-    return { test_file: file, scenario_file: write('.scenario.yaml', { file, ...scenario }) };
+    return { test_file: file, ...(scenario && { scenario_file: write('.scenario.yaml', { file, ...scenario }) }) };
   } catch {
     // A read-only folder must not hide the finding.
     return {};

@@ -1,36 +1,29 @@
 /** Replays a recording, scans it and reduces its findings, until the budget, an interrupt or the call's deadline stops it. */
 
-import { Explorer } from '../../../src/engines/services/execution/explorer.ts';
-import type { Housekeeping } from '../../../src/engines/services/execution/housekeeping.ts';
-import { IdleWork } from '../../../src/engines/services/execution/idle-work.ts';
+import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment.ts';
+import { type Executor, openAdditional } from '../../../src/engines/services/execution/executor.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
-import { Player } from '../../../src/engines/services/recording/replay.ts';
-import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
+import { type OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
-import type { Evidence, ScanOptions } from '../../../src/engines/services/scan/scan.ts';
-import { Scan } from '../../../src/engines/services/scan/scan.ts';
+import { type Evidence, Scan, type ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import { addUndecided, type ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
-import { openAdditional } from '../../../src/engines/services/search/search-service.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
-import type { IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
-import { Inconclusive } from '../../../src/kernel/testbed.ts';
+import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import type { TestContext } from '../../testing/context.ts';
+import { withCost } from '../report/cost.ts';
 import { onStop } from '../run-search.ts';
 import type { SavedSearch } from '../saved-search.ts';
 import { planScan } from './plan-scan.ts';
-import type { RecordingInput } from './replay-recording.ts';
-import type { ScanReport, ScanResult } from './report.ts';
-import { reportScan } from './report.ts';
-import type { Destination, SavedFinding } from './save-finding.ts';
-import { describeFinding, saveTest } from './save-finding.ts';
-import type { Selection } from './select-cases.ts';
-import { selectCases } from './select-cases.ts';
+import { openForReplay, type RecordingInput } from './replay-recording.ts';
+import { reportScan, type ScanReport, type ScanResult } from './report.ts';
+import { type Destination, describeFinding, opaqueValuesOf, type SavedFinding, saveFinding } from './save-finding.ts';
+import { type Selection, selectCases } from './select-cases.ts';
 
 const SAVE_INTERVAL_MS = 20_000;
 /** A shorter scan ends before another testbed could help. */
@@ -45,6 +38,7 @@ interface Settings
   readonly seconds: number;
   readonly schedules: number;
   readonly threads: number;
+  readonly execution: ExecutorOptions;
   readonly saved: SavedSearch<ScanProgress<SavedFinding>> | undefined;
 }
 
@@ -64,20 +58,19 @@ export class ScanSession {
 
   constructor(settings: Settings, testbeds: IsolatedTestbeds, context: TestContext) {
     const { plan, source, only, shard } = settings;
-    const testFile = JSON.stringify(source.document);
     this.settings = settings;
     this.testbeds = testbeds;
     this.context = context;
     this.result = { plan, only, shard, steps: [], notReplayed: [], ignored: [] };
     this.detector = new SecretDetector(plan.testbed.secretNames);
-    this.values = new OpaqueValues(this.detector, (text) => testFile.includes(`:${JSON.stringify(text)}`));
+    this.values = opaqueValuesOf(source, this.detector);
     this.startMs = context.programs.nowMs();
     this.savedMs = this.startMs;
   }
 
   async run(input: RecordingInput): Promise<ScanReport> {
     const { result, testbeds } = this;
-    const { saved, accepted } = this.settings;
+    const { saved, accepted, execution } = this.settings;
     const earlier = saved?.resume?.finished.length;
     const stopListening = onStop(this.context, (reason) => {
       result.obstacle = {
@@ -109,43 +102,46 @@ export class ScanSession {
       ...maskDeep({ notReplayed, ignored, obstacle, coverage }, this.mask),
       progress: this.maskedProgress(),
     };
-    return withNotes(reportScan(masked, accepted, testbeds.escapes()), [
-      // The summary of a violation would not say why a request failed.
-      obstacle === undefined && result.progress?.findings.length
-        ? this.mask(findEscapeObstacle(testbeds.escapes())?.message ?? '')
-        : '',
-      start ?? '',
-      obstacle === undefined ? '' : await this.save(),
-    ]);
+    return withNotes(
+      withCost(reportScan(masked, accepted, testbeds.escapes()), execution.ledger, obstacle?.code === 'search/stopped'),
+      [
+        // The summary of a violation would not say why a request failed.
+        obstacle === undefined && result.progress?.findings.length
+          ? this.mask(findEscapeObstacle(testbeds.escapes())?.message ?? '')
+          : '',
+        start ?? '',
+        obstacle === undefined ? '' : await this.save(),
+      ],
+    );
   }
 
   private async scan(input: RecordingInput): Promise<void> {
     const { settings, testbeds, context, result } = this;
     context.progress(0, 1_000, 'starting the service and replaying the recording');
-    const explorer = await this.openExplorer();
-    const explorers: Promise<Explorer | undefined>[] = [Promise.resolve(explorer)];
+    const executor = await openForReplay(settings.plan, testbeds, settings.execution);
+    const executors: Promise<Executor | undefined>[] = [Promise.resolve(executor)];
     const openTestbedsFor = (cases: number): void => {
-      while (explorers.length < Math.min(settings.threads, testbeds.cores, cases / CASES_PER_TESTBED))
-        explorers.push(openAdditional(async () => explorer.openAnother(await testbeds.open())));
+      while (executors.length < Math.min(settings.threads, testbeds.cores, cases / CASES_PER_TESTBED))
+        executors.push(openAdditional(async () => executor.openAnother(await testbeds.open())));
     };
     // The other testbeds start during the replay. A recording has about one case per request, or more.
     if (input.recording instanceof Recording && settings.only === undefined)
       openTestbedsFor(input.recording.entries.length);
-    const housekeeping = await explorer.learnHousekeeping();
-    const { plan, cases } = await this.plan(input, explorer, housekeeping);
+    const { plan, cases } = await this.plan(input, executor);
     context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
     const scan: Scan<SavedFinding> = new Scan({
       ...settings,
       plan,
       cases,
-      housekeeping,
-      idleWork: await IdleWork.learn(plan, explorer, housekeeping),
       steps: result.steps,
       resume: settings.saved?.resume,
       hasBudget: () => this.hasBudget(),
       onEvent: ({ index }) => this.onProgress(scan.progress, index),
       describe: (cause, evidence, name) => {
-        const details = { ...describeFinding(evidence, this.mask), ...saveTest(cause, evidence, this.destination()) };
+        const details = {
+          ...describeFinding(evidence, this.mask),
+          ...saveFinding(cause, evidence, this.destination()),
+        };
         context.notice?.(this.mask(`Found ${idOf(cause)} in ${name}.`));
         this.unreduced.push({ cause, evidence, details });
         return details;
@@ -154,8 +150,8 @@ export class ScanSession {
     result.progress = scan.progress;
 
     openTestbedsFor(cases.length - scan.progress.finished.length);
-    const reducer = new Reducer({ setup: settings.plan.setup, housekeeping, values: this.values });
-    await onEach(explorers, async (each) => {
+    const reducer = new Reducer({ setup: settings.plan.setup, values: this.values });
+    await onEach(executors, async (each) => {
       await scan.work(each);
       await this.reduceTests(each, reducer);
     });
@@ -166,26 +162,12 @@ export class ScanSession {
       );
   }
 
-  private async openExplorer(): Promise<Explorer> {
-    const sleep = (ms: number): Promise<void> => new Promise((resolve) => this.context.programs.after(ms, resolve));
-    return Explorer.open(
-      { ...this.settings.plan, retry: { attempts: 1, statuses: [] } },
-      await this.testbeds.open(),
-      sleep,
-    );
-  }
-
-  private async plan(
-    input: RecordingInput,
-    explorer: Explorer,
-    housekeeping: Housekeeping,
-  ): Promise<Pick<ScanOptions<never>, 'plan' | 'cases'>> {
+  private async plan(input: RecordingInput, executor: Executor): Promise<Pick<ScanOptions<never>, 'plan' | 'cases'>> {
     const { settings, testbeds, context, detector } = this;
     const { plan, cases, replay } = await planScan(input, settings, {
       testbeds,
       detector,
-      openPlayer: async (needsFresh = false) =>
-        new Player(await explorer.prepare(housekeeping, { needsFresh }), housekeeping),
+      executor,
       onRequests: (requests) => {
         const secrets = this.values.find(requests).filter(({ isSecret }) => isSecret);
         this.mask = createSecretMask([...testbeds.secrets(), ...secrets.map(plainText)]);
@@ -193,14 +175,14 @@ export class ScanSession {
       notice: (line) => context.notice?.(this.mask(line)),
     });
     Object.assign(this.result, replay);
-    if (cases.length > 0) explorer.testbed.dismissObstacles?.();
-    const obstacle = findEscapeObstacle(explorer.testbed.escapes());
+    if (cases.length > 0) executor.testbed.dismissObstacles?.();
+    const obstacle = findEscapeObstacle(executor.testbed.escapes());
     if (obstacle !== undefined) throw new Inconclusive(obstacle.code, obstacle.message);
     return { plan, cases: selectCases(cases, settings) };
   }
 
   /** The most severe finding goes first, and one that was merged into another goes last. */
-  private async reduceTests(explorer: Explorer, reducer: Reducer): Promise<void> {
+  private async reduceTests(executor: Executor, reducer: Reducer): Promise<void> {
     const { context, unreduced } = this;
     const nowMs = context.programs.nowMs();
     const endMs = nowMs + Math.max(1_000 * REDUCTION.secondsMin, REDUCTION.share * (nowMs - this.startMs));
@@ -214,9 +196,9 @@ export class ScanSession {
         .shift();
       if (next === undefined) return;
       context.notice?.(this.mask(`Reducing the test of ${idOf(next.cause)}.`));
-      const reduction = await reducer.reduce(explorer, next.evidence, hasTime);
+      const reduction = await reducer.reduce(executor, next.evidence, hasTime);
       if (reduction !== undefined)
-        Object.assign(next.details, saveTest(next.cause, reduction, this.destination(reducer.placeholders)));
+        Object.assign(next.details, saveFinding(next.cause, reduction, this.destination(reducer.placeholders)));
     }
   }
 
@@ -270,11 +252,11 @@ function idOf({ symptom, subject }: Cause): string {
 
 /** Waits for all testbeds, also after one has failed. */
 async function onEach(
-  explorers: readonly Promise<Explorer | undefined>[],
-  work: (explorer: Explorer) => Promise<void>,
+  executors: readonly Promise<Executor | undefined>[],
+  work: (executor: Executor) => Promise<void>,
 ): Promise<void> {
   const results = await Promise.allSettled(
-    explorers.map((opening) => opening.then((explorer) => explorer && work(explorer))),
+    executors.map((opening) => opening.then((executor) => executor && work(executor))),
   );
   for (const result of results) if (result.status === 'rejected') throw result.reason;
 }

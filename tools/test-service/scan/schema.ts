@@ -1,24 +1,10 @@
 /** The field `scan` of the result of `test_service`. */
+
 import * as z from 'zod';
-import { FINDING_KINDS } from '../../../src/engines/services/findings/cause.ts';
-import { testResultSchema } from '../../testing/schema.ts';
+import { findingSchema } from '../../testing/finding-schema.ts';
 
 const lines = z.array(z.string());
-
-const finding = z.object({
-  id: z.string().describe('List it under scan.accepted in the test file to accept the finding.'),
-  kind: z.enum(FINDING_KINDS).describe('The class of the finding.'),
-  text: z.string().describe('The violation and its cause.'),
-  requests: lines.describe('The cases that have this cause.'),
-  conflict: testResultSchema.shape.conflict,
-  rows: lines.describe('The differences from a serial order, or the errors.'),
-  exception: testResultSchema.shape.exception,
-  test_file: z.string().optional().describe('The saved test; absent if it could not be written.'),
-  scenario_file: z.string().optional().describe('Its failing schedule.'),
-  secrets: lines.describe('The environment variables from which that test reads recorded secrets.'),
-  kept: lines.describe('The headers and opaque values of the recording that remain in that test.'),
-  reduced: z.boolean().describe('Whether that test has only what the failure needs.'),
-});
+const count = z.int().min(0).max(1_000_000_000);
 
 const coverage = z.object({
   writes: z
@@ -51,7 +37,7 @@ const shard = z.object({
 });
 
 export const scanSchema = z.object({
-  findings: z.array(finding).describe('The new findings, the most severe first.'),
+  findings: z.array(findingSchema).describe('The new findings, the most severe first.'),
   accepted: lines.describe('The accepted findings that occurred.'),
   broad_ids: z
     .array(
@@ -66,12 +52,16 @@ export const scanSchema = z.object({
   coverage: coverage.optional().describe('What the recording covers; absent if the replay did not finish.'),
   shard: shard.optional().describe('What quorate sweep needs to merge this shard with the others.'),
   not_compared: lines.describe('The fields with random values, and the times, which have a tolerance.'),
+  cases: z
+    .object({ planned: count.describe('The selected cases.'), finished: count.describe('Those that have ended.') })
+    .optional()
+    .describe('The progress; absent for merged shards.'),
   not_reached: lines.describe('The cases that a stopped scan did not finish.'),
   not_replayed: lines.describe('The requests that did not behave as recorded.'),
   undecided: lines.describe('The cases without a result.'),
   ignored: lines.describe('The skipped requests and cases.'),
 });
 
-export type ScanFinding = z.output<typeof finding>;
+export type ScanFinding = z.output<typeof findingSchema>;
 export type ScanCoverage = z.output<typeof coverage>;
 export type ScanDetails = z.output<typeof scanSchema>;

@@ -1,9 +1,9 @@
 /** Selects the cases of one route or shard. */
 import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
-import type { SearchOptions } from '../../../src/engines/services/search/search.ts';
+import type { RaceOptions } from '../../../src/engines/services/search/race-search.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 
-export interface Selection extends Pick<SearchOptions, 'shard'> {
+export interface Selection extends Pick<RaceOptions, 'shard'> {
   /** A part of an operation's name, or the whole name of a case. */
   readonly only: string | undefined;
 }

@@ -29,10 +29,10 @@ export function projectWith(document: object, files: Readonly<Record<string, str
 }
 
 /** The clock of the budget stands still, so a search ends only when it is exhausted or reaches `schedules`. */
-export function callerIn<Report extends object = TestReport>(directory: string, isConfined = false, tool = 'test_implementation'): ToolCaller<Report> {
+export function callerIn<Report extends object = TestReport>(directory: string, isConfined = false, tool = 'test_implementation', services = {}): ToolCaller<Report> {
   const programs = createPrograms({ directory, isConfined, path: process.env.PATH ?? '', simulator: { threadsMax: 1 } });
   onTestFinished(() => programs.close());
-  return toolCaller(tool, { programs: { ...programs, nowMs: () => 0 } });
+  return toolCaller(tool, { ...services, programs: { ...programs, nowMs: () => 0 } });
 }
 
 export function run(document: object, input: object = {}, files = {}): Promise<TestReport> {

@@ -1,17 +1,19 @@
 /** Selects the steps that explain a failed rollout: its first symptom, and the statement of another version that caused it. */
 
 import { resourcesOf } from '../../../src/engines/services/model/conflicts.ts';
+import type { RolloutRun } from '../../../src/engines/services/model/rollout-run.ts';
 import { type Exchange, exchangesOf, type ServiceEvent } from '../../../src/engines/services/model/schedule.ts';
 import { MIGRATION } from '../../../src/engines/services/model/upgrade-plan.ts';
+import { incompatibilitiesOf } from '../../../src/engines/services/model/violation.ts';
 import { touches, writesOf } from '../../../src/engines/services/upgrade/races.ts';
-import type { Trial } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeEvent, type Step, stepsOf } from '../report/describe-run.ts';
 import type { Explanation } from '../report/explain-run.ts';
 
 const KEY_STEPS_MAX = 14;
 
-export function explainFailure({ run, incompatibilities: [first] }: Trial): Explanation {
+export function explainFailure(run: RolloutRun): Explanation {
+  const [first] = incompatibilitiesOf(run.violation);
   const all = stepsOf({ events: run.events, violation: undefined });
   const shown = all.map(({ event }) => event);
   const subject = first?.kind === 'difference' ? first.expected.subject : undefined;

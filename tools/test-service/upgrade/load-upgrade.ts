@@ -1,11 +1,12 @@
 /** Reads the key `upgrade` of a test file, and prepares the old version. */
+
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import type { Order, UpgradePlan } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import type { OldVersion, ServiceCommand, TestbedServices } from '../../../src/kernel/testbed.ts';
+import type { OldVersion, ServiceCommand, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
 import type { ServiceFile } from '../file/service-file-schema.ts';
 
-export interface UpgradeSettings extends Pick<UpgradePlan, 'migration' | 'order' | 'untestedTables'> {
+export interface UpgradeSettings extends Pick<UpgradePlan, 'migrations' | 'order' | 'untestedTables'> {
   readonly old: OldVersion;
 }
 
@@ -16,19 +17,16 @@ export async function loadUpgrade(
   services: TestbedServices,
 ): Promise<UpgradeSettings> {
   const { install, migrate, order: steps = ['service'] } = file.upgrade ?? {};
-  const names = Object.keys(file.services);
-  if (names.length > 0)
-    rejectUpgrade(
-      'services',
-      'an upgrade tests one service with its workers',
-      names,
-      'service, and stubs for the other services',
-    );
   if (plan.actions.length === 0)
     rejectUpgrade('actions', 'an upgrade needs requests to compare', [], 'e.g. actions: [{ run: node enqueue.js }]');
   const order = parseOrder(steps);
-  const { directory, stores } = plan.testbed;
-  const schemas = Object.values(stores).flatMap(({ schema }) => (schema && 'file' in schema ? schema.file : []));
+  const { directory } = plan.testbed;
+  const owners = [[undefined, plan.testbed] as const, ...Object.entries(plan.testbed.services ?? {})];
+  const schemas = owners.flatMap(([service = '', { stores }]) =>
+    Object.values(stores).flatMap(({ schema }) =>
+      schema && 'file' in schema ? [file.services[service]?.folder ?? [], schema.file].flat().join('/') : [],
+    ),
+  );
   const old = await services.prepareOldVersion({ directory, from, install, schemas });
   if (migrate === undefined && old.hasOtherSchema)
     rejectUpgrade(
@@ -37,21 +35,25 @@ export async function loadUpgrade(
       schemas.join(),
       'the command that migrates, e.g. migrate: psql -v ON_ERROR_STOP=1 -f migration.sql',
     );
-  const migration = migrate ?? schemaCommandOf(plan);
-  if (migration === undefined && order.migration === 'last')
+  const own = owners.flatMap(([service, { stores }]) => {
+    const command = schemaCommandOf(stores);
+    return command === undefined ? [] : { command, service, save: {} };
+  });
+  const migrations = migrate === undefined ? own : [{ command: migrate, save: {} }];
+  if (migrations.length === 0 && order.migration === 'last')
     rejectUpgrade(
       'upgrade.order',
       'the test has no migration command',
       steps,
       'upgrade.migrate, or an order without migrate',
     );
-  return { old, order, migration, untestedTables: file.upgrade?.untested_tables ?? [] };
+  return { old, order, migrations, untestedTables: file.upgrade?.untested_tables ?? [] };
 }
 
 /** The value of `upgrade.order` that gives this order. */
 export function formatOrder({ migration, hasWorkersFirst }: Order, plan: UpgradePlan): string[] {
   const code = hasWorkersFirst ? ['workers', 'service'] : ['service'];
-  const migrate = plan.migration === undefined ? [] : ['migrate'];
+  const migrate = plan.migrations.length === 0 ? [] : ['migrate'];
   return { first: [...migrate, ...code], last: [...code, ...migrate], offline: ['stop', ...migrate, ...code] }[
     migration
   ];
@@ -84,8 +86,8 @@ function parseOrder(steps: readonly string[]): Order {
 }
 
 /** The SQL database takes precedence, because the command of another store is usually a seed. */
-function schemaCommandOf({ testbed }: ServicePlan): ServiceCommand | undefined {
-  const stores = Object.values(testbed.stores).filter(({ schema }) => schema !== undefined);
+function schemaCommandOf(all: TestbedSpec['stores']): ServiceCommand | undefined {
+  const stores = Object.values(all).filter(({ schema }) => schema !== undefined);
   const { schema } = stores.find(({ isSql }) => isSql) ?? stores[0] ?? {};
   return schema && 'command' in schema ? schema.command : undefined;
 }

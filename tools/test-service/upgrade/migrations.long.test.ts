@@ -39,6 +39,17 @@ test('a column can be dropped only after the code that writes it', async () => {
   });
 });
 
+test('one of several services migrates its own database under traffic', async () => {
+  const migrate = [CREATE, 'alter table notes add if not exists b text', BACKFILL, DEFAULT];
+  const services = { notes: { run: 'node service.cjs', postgres: 'node service.cjs migrate' } };
+  const report = await upgrade(
+    {},
+    { migrate, GET: 'select b as a from notes' },
+    { service: undefined, postgres: undefined, services },
+  );
+  expect(report, report.summary).toMatchObject({ findings: [{ kind: 'live-migration' }] });
+});
+
 test('a new format of jobs needs the new workers first', async () => {
   const work = "update notes set a = 'done' where a = 'hello'";
   const current = { POST: "insert into notes values ('hi')", work: `${work} or a = 'hi'` };

@@ -1,13 +1,20 @@
 /** Builds the result of an upgrade test. */
-import type { Trial, UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+
+import { UNSAFE_UPGRADE } from '../../../src/engines/services/findings/upgrade-symptom.ts';
+import type { RolloutRun } from '../../../src/engines/services/model/rollout-run.ts';
+import { incompatibilitiesOf } from '../../../src/engines/services/model/violation.ts';
+import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { Verdict } from '../../../src/kernel/verdict.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../src/render/diagrams/sequence-diagram.ts';
 import { renderSequencePage, renderSequenceSvg } from '../../../src/render/diagrams/sequence-page.ts';
 import type { TestReport, TestRequest } from '../../testing/schema.ts';
+import type { UpgradeFinding } from '../../testing/upgrade-schema.ts';
 import { describeEvent, sequenceOf } from '../report/describe-run.ts';
 import { conflictLines, pageSteps } from '../report/explain-run.ts';
 import { findException } from '../report/logged-exception.ts';
+import type { SavedTest } from '../scan/save-finding.ts';
 import { describeIncompatibility, describeSubject } from './describe-upgrade.ts';
 import { explainFailure } from './explain-failure.ts';
 import { adviceOf, failuresOf, type ObservedResult, upgradeVerdict } from './verdict.ts';
@@ -15,12 +22,36 @@ import { adviceOf, failuresOf, type ObservedResult, upgradeVerdict } from './ver
 const ROWS_MAX = 5;
 const OUTPUT_LENGTH_MAX = 300;
 
-export function reportUpgrade(result: ObservedResult, request: TestRequest): TestReport {
+/** The parts of a finding that must not be masked. */
+export type Identity = SavedTest & Pick<UpgradeFinding, 'id'>;
+
+/** `identities` has one entry for each failure of the deployment. */
+export function reportUpgrade(
+  result: ObservedResult,
+  request: TestRequest,
+  identities: readonly Identity[],
+): TestReport {
   const { record } = result;
   const verdict = upgradeVerdict(result);
   const failures = record && verdict.verdict === 'violated' ? failuresOf(record.deployment, record) : [];
-  const trials = [...(record?.trials.values() ?? [])];
-  const responses = trials.flatMap(({ run }) => run.requests.map(({ response }) => response?.ok));
+  const findings = failures.map(
+    ({ direction, text, trial: { run } }, index): UpgradeFinding => ({
+      ...itemAt(identities, index),
+      kind: UNSAFE_UPGRADE,
+      text,
+      requests: [direction],
+      conflict: explainFailure(run).conflict,
+      rows: [
+        ...new Set(
+          incompatibilitiesOf(run.violation).flatMap((each) =>
+            record ? describeIncompatibility(each, run, record.plan) : [],
+          ),
+        ),
+      ].slice(1, ROWS_MAX),
+      exception: exceptionOf(run),
+    }),
+  );
+  const responses = (record?.runs ?? []).flatMap(({ requests }) => requests.map(({ response }) => response?.ok));
   const count = (ok: boolean | undefined): number => responses.filter((each) => each === ok).length;
   return {
     ...verdict,
@@ -35,11 +66,11 @@ export function reportUpgrade(result: ObservedResult, request: TestRequest): Tes
       others: 0,
       log_lines: [],
     })),
-    ...(record && { upgrade: detailsOf(result, record) }),
+    ...(record && { upgrade: detailsOf(result, record, findings) }),
     faults: [],
     statistics: { ok: count(true), failed: count(false), unknown: count(undefined), latency_ms: { p50: 0, p99: 0 } },
     repeats: { failed: Math.min(1, failures.length), runs: 1 },
-    ...evidenceOf(failures[0]?.trial ?? trials.at(-1), record, verdict, request),
+    ...evidenceOf(failures[0]?.trial.run ?? record?.runs.at(-1), findings[0], verdict, request),
     replay: { seed: request.seed, faults: [] },
     evidence: [],
     assumptions: [
@@ -53,11 +84,14 @@ export function reportUpgrade(result: ObservedResult, request: TestRequest): Tes
         ? []
         : [
             'Split the change into releases that are each compatible with the previous one, or state your order in upgrade.order.',
+            ...findings
+              .filter((_, index) => !failures[index]?.trial.run.abort)
+              .map(({ id }) => `If the difference is intended, list ${id} under upgrade.accepted.`),
           ],
   };
 }
 
-function detailsOf(result: ObservedResult, record: UpgradeRecord): TestReport['upgrade'] {
+function detailsOf(result: ObservedResult, record: UpgradeRecord, findings: UpgradeFinding[]): TestReport['upgrade'] {
   const { plan, deployment, agreement } = record;
   const { safeOrder, rollback } = adviceOf(result, record);
   const own = deployment.results.map(({ direction }) => direction);
@@ -66,6 +100,8 @@ function detailsOf(result: ObservedResult, record: UpgradeRecord): TestReport['u
     ...record.rollback.results.filter(({ direction }) => !own.includes(direction)),
   ];
   return {
+    findings,
+    accepted: [...record.accepted],
     depth: plan.depth,
     directions: results.map(({ direction, rollouts, problem }) => ({
       direction,
@@ -84,8 +120,8 @@ function detailsOf(result: ObservedResult, record: UpgradeRecord): TestReport['u
 
 /** The steps, rows, log and pictures of one rollout. */
 function evidenceOf(
-  trial: Trial | undefined,
-  record: UpgradeRecord | undefined,
+  run: RolloutRun | undefined,
+  finding: UpgradeFinding | undefined,
   verdict: Verdict,
   { trace, include }: TestRequest,
 ): Partial<Omit<TestReport, keyof Verdict>> {
@@ -93,21 +129,14 @@ function evidenceOf(
   const explanation = {
     all: [],
     check: undefined,
-    ...(trial && explainFailure(trial)),
+    ...(run && explainFailure(run)),
     ...(!isViolated && { key: [], conflict: undefined }),
   };
   const { all, key = [], conflict } = explanation;
   const shown = trace === undefined ? key : all;
   const diagram = sequenceOf(shown, conflict?.statements.map(({ step }) => step) ?? []);
-  const failure = isViolated ? trial : undefined;
-  const rows =
-    failure && record
-      ? [
-          ...new Set(failure.incompatibilities.map((each) => describeIncompatibility(each, failure.run, record.plan))),
-        ].slice(1, ROWS_MAX)
-      : [];
-  const exception = failure && exceptionOf(failure);
-  const log = trial?.run.log.map(({ actor, text }) => `${actor}: ${text}`) ?? [];
+  const { rows = [], exception } = finding ?? {};
+  const log = run?.log.map(({ actor, text }) => `${actor}: ${text}`) ?? [];
   const listings = {
     Conflict: conflict ? conflictLines(conflict) : [],
     Exception: exception ? [exception] : [],
@@ -136,7 +165,7 @@ function evidenceOf(
   };
 }
 
-function exceptionOf({ run: { log, abort, events } }: Trial): string | undefined {
+function exceptionOf({ log, abort, events }: RolloutRun): string | undefined {
   if (abort === undefined) return findException({ log, events }, new Set());
   const own = log.filter(({ actor }) => actor === abort.actor);
   return (

@@ -1,10 +1,11 @@
 /** The conditions under which an upgrade without a violation may say `holds`, and the limits of that verdict. */
 
 import { resourcesOf } from '../../../src/engines/services/model/conflicts.ts';
+import { workOf } from '../../../src/engines/services/model/schedule.ts';
 import { VERSIONS, type Version } from '../../../src/engines/services/model/upgrade-plan.ts';
-import { httpStatusOf, isServerError } from '../../../src/engines/services/upgrade/agreement.ts';
+import { httpStatusOf, isServerError } from '../../../src/engines/services/oracles/agreement.ts';
 import { touches } from '../../../src/engines/services/upgrade/races.ts';
-import { boundariesOf, runsOf, workOf } from '../../../src/engines/services/upgrade/references.ts';
+import { boundariesOf, runsOf } from '../../../src/engines/services/upgrade/references.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { formatList } from '../../../src/kernel/format.ts';
@@ -20,9 +21,7 @@ export function upgradeRequirements(record: UpgradeRecord): CodedRequirement[] {
   const shared = firstRound(record).filter((index) => servingVersions(record, index).length === VERSIONS.length);
   const workers = idleWorkers(record);
   const failing = plan.base.checks.filter(({ name }) => ![1, 2].some((round) => agreement.isRequired({ name, round })));
-  const hasCrashed = references.new.first.events.some(
-    (event) => event.kind === 'exit' && event.reason !== 'exit code 0',
-  );
+  const hasCrashed = references.new.first.events.some((event) => event.kind === 'exit' && !event.isSuccess);
   const unused = unusedTables(record).filter((name) => !plan.untestedTables.map(unqualified).includes(name));
   return [
     ...firstRound(record)
@@ -90,7 +89,7 @@ export function upgradeNotes(record: UpgradeRecord): string[] {
         ? ''
         : `Only the ${version} version serves ${formatList([...new Set(own.map((index) => nameOf(record, index)))])}.`;
     }),
-    migration.size === 0 && record.plan.migration !== undefined ? 'The migration changed nothing.' : '',
+    migration.size === 0 && record.plan.migrations.length > 0 ? 'The migration changed nothing.' : '',
     migration.size > 0 && !hasRaced && record.plan.order.migration !== 'offline'
       ? 'No request raced with the migration.'
       : '',

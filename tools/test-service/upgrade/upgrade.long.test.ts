@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { createMemoryCheckpointStore } from '../../../src/runtime/store/checkpoint-store.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { callerIn, projectWith } from '../testdata/project.ts';
 
@@ -58,6 +59,57 @@ test('a scan finds a format that breaks one direction without any error', async 
     verdict: 'violated',
     findings: [{ kind: 'new-to-old' }],
     upgrade: { rollback: 'violated', safe_order: ['stop', 'service'] },
+  });
+});
+
+test('a cache in the process does not hide an incompatible format', async () => {
+  const root = repositoryWith(RENAMED, { actions: [[{ post: '/note' }, { get: '/first' }]] });
+  expect(await upgrade(root, { threads: 1 })).toMatchObject({ findings: [{ kind: 'new-to-old' }] });
+});
+
+test('the saved test of a finding has the same id in the reference mode, and the id can be accepted', async () => {
+  const root = repositoryWith(RENAMED, { scan: { recording: REQUESTS } });
+  const { id, test_file: file } = (await upgrade(root, { scan: true })).upgrade!.findings[0]!;
+  const saved = await callerIn(root, true, 'test_service').resultOf({ file, reference: true });
+  expect(saved.upgrade?.findings).toMatchObject([{ id }]);
+  expect(saved.cost!.starts).toBeGreaterThan(saved.cost!.runs);
+  expect(await upgrade(repositoryWith(RENAMED, { upgrade: { accepted: [id] } }))).toMatchObject({
+    verdict: 'holds',
+    upgrade: { accepted: [id], rollback: 'unknown' },
+  });
+});
+
+test('a stopped upgrade resumes, unless the old version has changed', async () => {
+  const root = repositoryWith(EXPANDED);
+  const caller = callerIn(root, true, 'test_service', { checkpoints: createMemoryCheckpointStore() });
+  const call = (input = {}) => caller.resultOf({ upgrade_from: 'HEAD', threads: 1, ...input });
+  const whole = await call();
+  expect((await call({ schedules: 4 })).summary).toContain('Its progress is saved');
+  const resumed = await call();
+  expect(resumed).toMatchObject({ verdict: 'holds', upgrade: { directions: whole.upgrade?.directions } });
+  expect(resumed.cost!.runs).toBeLessThan(whole.cost!.runs);
+  await call({ schedules: 1 });
+  git(root, 'commit', '--quiet', '--allow-empty', '--message', 'other');
+  expect((await call({ schedules: 1 })).summary).toContain('started over');
+});
+
+test.each([
+  [EXPANDED, []],
+  [RENAMED, ['mixed-services']],
+])('a service calls the other version of another: %j', async (version, kinds) => {
+  const entry = { run: 'node service.cjs' };
+  const actions = [
+    [
+      { post: '/note', service: 'back' },
+      { get: '/relay', service: 'front' },
+    ],
+  ];
+  const report = await upgrade(
+    repositoryWith(version, { service: undefined, services: { front: entry, back: entry }, actions }),
+  );
+  expect(report, report.summary).toMatchObject({
+    verdict: kinds.length > 0 ? 'violated' : 'holds',
+    findings: kinds.map((kind) => ({ kind })),
   });
 });
 

@@ -1,7 +1,7 @@
 /** The verdict of an upgrade, with the safe order and the result of a rollback. */
+import { workOf } from '../../../src/engines/services/model/schedule.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
-import { workOf } from '../../../src/engines/services/upgrade/references.ts';
-import type { Direction } from '../../../src/engines/services/upgrade/rollouts.ts';
+import type { Direction } from '../../../src/engines/services/plans/rollouts.ts';
 import {
   type Assessment,
   statusOf,
@@ -59,12 +59,12 @@ export interface Advice {
 
 export function upgradeVerdict(result: ObservedResult): CodedVerdict {
   const { from, record, obstacle, escapes } = result;
-  const trials = [...(record?.trials.values() ?? [])];
+  const { runs = [], resumed = 0 } = record ?? {};
   const evidence = {
     basis: 'observed',
     exercised: {
-      schedules: trials.length,
-      round_trips: trials.flatMap(({ run }) => workOf(run)).length,
+      schedules: resumed + runs.length,
+      round_trips: runs.flatMap(workOf).length,
       compared_facts: record?.agreement.agreed.size ?? 0,
     },
   } as const;
@@ -80,6 +80,7 @@ export function upgradeVerdict(result: ObservedResult): CodedVerdict {
     ROLLBACKS[rollback],
     ...failuresOf(record.rollback, record).flatMap(({ text }) => (failures.includes(text) ? [] : text)),
     ...undecidedRollouts(record.rollback, record).map(({ missing }) => `${missing}, so the rollback is undecided.`),
+    record.accepted.size > 0 ? `The verdict leaves out ${plural(record.accepted.size, 'accepted finding')}.` : '',
     obstacle?.message ?? '',
   ];
   if (failures.length > 0)
@@ -98,14 +99,14 @@ export function upgradeVerdict(result: ObservedResult): CodedVerdict {
   return withNotes(verdict, [...rollbackNotes, ...upgradeNotes(record)]);
 }
 
-/** An order or a rollback counts as safe only under the requirements of `holds`. */
+/** An order or a rollback counts as safe only under the requirements of `holds`. An accepted finding may break the rollback. */
 export function adviceOf(result: ObservedResult, record: UpgradeRecord): Advice {
   const { safeOrder, plan } = record;
   const isExercised = requirementsOf(result, record).every(({ isMet }) => isMet);
   const rollback = statusOf(record.rollback);
   return {
     safeOrder: safeOrder === null ? [] : safeOrder && isExercised ? formatOrder(safeOrder, plan) : undefined,
-    rollback: rollback === 'holds' && !isExercised ? 'unknown' : rollback,
+    rollback: rollback === 'holds' && (!isExercised || record.accepted.size > 0) ? 'unknown' : rollback,
   };
 }
 
@@ -154,12 +155,12 @@ function requirementsOf(
 function undecidedRollouts({ results }: Assessment, { plan }: UpgradeRecord): CodedRequirement[] {
   return results.flatMap(({ direction, problem }) => {
     if (problem?.status !== 'unknown') return [];
-    const { run, incompatibilities } = problem;
+    const { run } = problem;
     return {
       code: 'search/diverged',
       isMet: false,
       missing:
-        run.race && incompatibilities.length === 0
+        run.race && run.violation === undefined
           ? `In a race with the migration, ${describeIncomplete(run.race)}`
           : `A rollout failed only once (${describeFailure(direction, problem, plan)})`,
       remedy: 'make the service behave alike in every run, for example by seeding its randomness',

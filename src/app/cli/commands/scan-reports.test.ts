@@ -64,6 +64,18 @@ function expectIncomplete(reason: string): void {
   for (const name of ['sarif', 'junit', 'annotations', 'html']) expect(read(name)).toContain(reason);
 }
 
+test('the finding of an upgrade has its id, statement, source line and test in every report', async () => {
+  const findings = [
+    { ...finding('app.py:7', 'drop column'), id: 'unsafe-upgrade-1', kind: 'unsafe-upgrade', test_file: 'saved.yaml' },
+  ];
+  await withScanReports(flags, cli, ({ postProcess }) =>
+    postProcess({ verdict: 'violated', summary: '', upgrade: { findings, directions: [] } }),
+  );
+  expect(sarif()).toMatchObject({ results: [{ ruleId: 'unsafe-upgrade', locations: [location('api/app.py', 7)] }] });
+  for (const name of ['sarif', 'junit', 'annotations', 'html'])
+    expect(read(name)).toMatch(/drop column.*app\.py:7.*quorate test saved\.yaml.*unsafe-upgrade-1/s);
+});
+
 test('a finding is located at its write, relative to the repository', async () => {
   await report('violated', { findings: [finding('a b,c.py:7')] });
   expect(sarif()).toMatchObject({

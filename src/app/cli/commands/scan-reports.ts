@@ -45,8 +45,13 @@ export async function withScanReports<Value>(
     return await run({
       outputPaths: reportPaths(flags),
       postProcess: (result) => {
-        const { verdict, summary, scan } = result;
-        outcome = { verdict: verdict as VerdictStatus, summary: String(summary), scan: scan as ScanDetails };
+        const { verdict, summary, scan, upgrade } = result;
+        outcome = {
+          verdict: verdict as VerdictStatus,
+          summary: String(summary),
+          scan: scan as ScanDetails,
+          upgrade: upgrade as ScanOutcome['upgrade'],
+        };
         return Promise.resolve(result);
       },
     });

@@ -15,6 +15,7 @@ const FIELDS = {
   schedules: 'schedules',
   restart: 'restart',
   strict: 'strict',
+  reference: 'reference',
   only: 'only',
   upgradeFrom: 'upgrade_from',
   shard: 'shard',
@@ -53,6 +54,7 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--faults <list>', 'the faults to inject, or none')
     .option('--strict', 'also fail for the notes, which are probably harmless')
     .option('--only <route>', 'scan only the routes that contain this text, or the case with this name')
+    .option('--reference', 'take no shortcut and prune nothing, which is much slower')
     .option('--upgrade-from <version>', 'test a rolling upgrade from this git revision or folder')
     .option('--threads <n>', 'the number of copies of the service; default one per core')
     .option('--shard <i/n>', 'scan one share of the cases, e.g. 2/4')

@@ -30,6 +30,7 @@ const FIELDS = {
   shard: 'shard',
   restart: 'restart',
   strict: 'strict',
+  reference: 'reference',
   updateSerial: 'update_serial',
   upgradeFrom: 'upgrade_from',
   invariants: 'invariants',

@@ -1,9 +1,10 @@
 /** Renders a scan as one HTML page: the verdict, each finding with its conflict, and the input that was not used. */
-import type { ScanFinding } from '../../../../tools/test-service/scan/schema.ts';
+
 import { escapeXml } from '../../../kernel/escape-xml.ts';
+import { plural } from '../../../kernel/format.ts';
 import { renderHtmlPage, section, table } from '../../../render/diagrams/page/html-page.ts';
 import { VERDICT_STYLE, verdictBanner } from '../../../render/diagrams/page/verdict-banner.ts';
-import { footerOf, gapsOf, type ScanOutcome, statementsOf, titleOf } from './problems.ts';
+import { footerOf, gapsOf, type ReportedFinding, type ScanOutcome, statementsOf, titleOf } from './problems.ts';
 
 const STYLE = [
   VERDICT_STYLE,
@@ -15,13 +16,17 @@ const STYLE = [
   'td,pre{font:.8rem/1.5 ui-monospace,monospace}',
 ].join('\n');
 
-export function renderScanPage({ verdict, summary, scan }: ScanOutcome): string {
+export function renderScanPage({ verdict, summary, scan, upgrade }: ScanOutcome): string {
+  const details = scan ?? upgrade;
   const lists = {
     ...gapsOf(scan),
+    Directions: upgrade?.directions.map(
+      (each) => `${each.direction}: ${each.verdict} in ${plural(each.rollouts, 'rollout')}`,
+    ),
     Notes: scan?.notes,
-    'Accepted findings': scan?.accepted,
+    'Accepted findings': details?.accepted,
     Ignored: scan?.ignored,
-    'Not compared exactly': scan?.not_compared,
+    'Not compared exactly': details?.not_compared,
   };
   return renderHtmlPage({
     title: `quorate scan: ${verdict}`,
@@ -30,7 +35,7 @@ export function renderScanPage({ verdict, summary, scan }: ScanOutcome): string 
     body: [
       '<h1>quorate scan</h1>',
       verdictBanner({ verdict, summary }),
-      ...(scan?.findings ?? []).map(findingSection),
+      ...(details?.findings ?? []).map(findingSection),
       ...Object.entries(lists).map(([heading, items = []]) =>
         items.length === 0 ? '' : section(heading, list(items)),
       ),
@@ -38,7 +43,7 @@ export function renderScanPage({ verdict, summary, scan }: ScanOutcome): string 
   });
 }
 
-function findingSection(finding: ScanFinding, index: number): string {
+function findingSection(finding: ReportedFinding, index: number): string {
   const { text, rows, exception, conflict } = finding;
   const cells = statementsOf(finding).map((each) => [`${each.step}`, each.text, each.source ?? 'unknown']);
   const parts = [

@@ -1,22 +1,27 @@
 /** Converts the result of a scan to the problems that its CI reports list. */
+
 import type { ScanDetails, ScanFinding } from '../../../../tools/test-service/scan/schema.ts';
+import type { TestReport } from '../../../../tools/testing/schema.ts';
+import type { UpgradeFinding } from '../../../../tools/testing/upgrade-schema.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
 import type { Locator, SourceLine } from './locator.ts';
 
 export const INCOMPLETE = 'incomplete-scan';
-export const UNSAFE_UPGRADE = 'unsafe-upgrade';
+
+export type ReportedFinding = ScanFinding | (UpgradeFinding & { readonly scenario_file?: undefined });
 
 export interface ScanOutcome {
   readonly verdict: VerdictStatus;
   readonly summary: string;
   /** Absent if the scan ended with an error, or tested an upgrade. */
   readonly scan?: ScanDetails | undefined;
+  readonly upgrade?: TestReport['upgrade'];
 }
 
 export interface Problem {
   readonly id: string;
-  readonly kind: ScanFinding['kind'] | typeof INCOMPLETE | typeof UNSAFE_UPGRADE;
+  readonly kind: ReportedFinding['kind'] | typeof INCOMPLETE;
   readonly title: string;
   readonly message: string;
   readonly location: SourceLine;
@@ -25,19 +30,8 @@ export interface Problem {
 }
 
 /** An incomplete scan is a problem too, because CI shows an empty report as a pass. */
-export function problemsOf({ verdict, summary, scan }: ScanOutcome, locator: Locator): Problem[] {
-  if (verdict === 'violated' && scan === undefined)
-    return [
-      {
-        id: UNSAFE_UPGRADE,
-        kind: UNSAFE_UPGRADE,
-        title: 'The upgrade is unsafe',
-        message: summary,
-        location: locator.testFile,
-        related: [],
-      },
-    ];
-  const findings = (scan?.findings ?? []).map((finding) => problemOf(finding, locator));
+export function problemsOf({ verdict, summary, scan, upgrade }: ScanOutcome, locator: Locator): Problem[] {
+  const findings = ((scan ?? upgrade)?.findings ?? []).map((finding) => problemOf(finding, locator));
   const gaps = Object.entries(gapsOf(scan)).flatMap(([label, items]) => items.map((item) => `${label}: ${item}`));
   if (verdict !== 'unknown' && gaps.length === 0) return findings;
   const incomplete: Problem = {
@@ -56,25 +50,32 @@ export function gapsOf(scan: ScanDetails | undefined): Record<string, readonly s
   return { 'Not replayed': scan.not_replayed, Undecided: scan.undecided, 'Not reached': scan.not_reached };
 }
 
-export function titleOf({ kind, requests }: ScanFinding): string {
+export function titleOf({ kind, requests }: ReportedFinding): string {
   return `${kind}: ${requests[0]}`;
 }
 
-export function statementsOf({ conflict }: ScanFinding): NonNullable<ScanFinding['conflict']>['statements'] {
+export function statementsOf({ conflict }: ReportedFinding): NonNullable<ScanFinding['conflict']>['statements'] {
   return conflict?.statements.concat(conflict.write ?? []) ?? [];
 }
 
 /** The lines that a reader needs to reproduce or accept the finding. */
-export function footerOf({ id, requests, secrets, scenario_file: scenario }: ScanFinding): string[] {
+export function footerOf({
+  id,
+  requests,
+  secrets,
+  test_file: test,
+  scenario_file: scenario,
+}: ReportedFinding): string[] {
+  const path = scenario ?? test;
   return [
     `Cases: ${requests.join('; ')}`,
-    ...(scenario === undefined ? [] : [`Reproduce: quorate test --scenario ${shellQuote(scenario)}`]),
+    ...(path === undefined ? [] : [`Reproduce: quorate test ${scenario ? '--scenario ' : ''}${shellQuote(path)}`]),
     ...(secrets.length === 0 ? [] : [`Required variables: ${secrets.join(', ')}`]),
     `ID: ${id}`,
   ];
 }
 
-function problemOf(finding: ScanFinding, locator: Locator): Problem {
+function problemOf(finding: ReportedFinding, locator: Locator): Problem {
   const { id, kind, text, rows, exception, conflict } = finding;
   const statements = statementsOf(finding).map(({ step, text: statement, source }) => ({
     text: `Step ${step}: ${statement}${source === undefined ? '' : ` (${source})`}`,

@@ -1,6 +1,7 @@
 /** Renders the problems of a scan as SARIF 2.1.0. */
+import { UNSAFE_UPGRADE } from '../../../engines/services/findings/upgrade-symptom.ts';
 import type { SourceLine } from './locator.ts';
-import { INCOMPLETE, type Problem, UNSAFE_UPGRADE } from './problems.ts';
+import { INCOMPLETE, type Problem } from './problems.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 

@@ -1,4 +1,5 @@
 /** Brings a testbed to the state in which every schedule begins: fresh processes, and the data after `setup`. */
+
 import { FailureError, fail } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { parseReplicaName } from '../../../kernel/service-names.ts';
@@ -9,6 +10,7 @@ import { addressVariables } from '../model/store-views.ts';
 import { describeUndefinedVariables } from '../oracles/undefined-variables.ts';
 import type { Session } from './build-request.ts';
 import { Client } from './client.ts';
+import { BUDGETS, Pacing } from './pacing.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -16,6 +18,8 @@ import type { Supervisor } from './supervisor.ts';
 const STEPS_MAX = 20_000;
 const STARTUP_MS_MAX = 10 * MINUTE_MS;
 const FIRST_WAIT_MS = 20;
+/** After this quiet period, the exact clock follows few polls of background work. */
+const REST_MS = 1_000;
 /** Workers have no sign of readiness. They get `lazy` virtual time, or else they start until they have only polled for `quiet`. */
 const WORKER_STARTUP_MS = { lazy: 60, quiet: 2_000, max: 30_000 };
 /** After a second of virtual time, a process may be waiting for something real, such as a DNS response. */
@@ -191,6 +195,7 @@ export async function runClient(
 ): Promise<Client> {
   const { progress, events } = scheduler;
   const client = new Client(actor, requests, session, scheduler);
+  const pacing = new Pacing();
   scheduler.clients.set(actor, client);
   while ((progress.quietMs < QUIET_MS_MAX || client.redirect) && events.length < STEPS_MAX) {
     const point = scheduler
@@ -198,23 +203,42 @@ export async function runClient(
       .find((each) => scheduler.clients.has(each.actor) || progress.quietMs >= REAL_WAIT.afterMs);
     if (point !== undefined) await scheduler.release(point);
     else if ([...scheduler.clients.values()].every(({ state }) => state === 'done')) break;
+    // A jump could make the request miss its deadline, and nothing would repeat it.
+    else if (client.state === 'waiting' && progress.quietMs < MINUTE_MS)
+      await advanceExactly(scheduler, pacing, scheduler.jumpMs('working'), 'full');
     else await scheduler.advance(scheduler.jumpMs('working'));
   }
   return client;
 }
 
-/** Lets all actors work for `ms`, in jumps of growing length. */
-export async function runBackgroundWork(scheduler: Scheduler, ms: number): Promise<void> {
-  for (let waitedMs = 0; ms > 0 && scheduler.events.length < STEPS_MAX; ) {
+/** Lets all actors work for `ms`, in steps of growing length. */
+export async function runBackgroundWork(scheduler: Scheduler, ms: number, isExact = false): Promise<void> {
+  const [pacing, startMs] = [new Pacing(), scheduler.nowMs];
+  while (ms > 0 && scheduler.events.length < STEPS_MAX) {
     const [point] = scheduler.runnable();
+    const waitedMs = Math.ceil(scheduler.nowMs - startMs);
+    const stepMs = Math.min(Math.max(FIRST_WAIT_MS, waitedMs), ms - waitedMs);
     if (point !== undefined) await scheduler.release(point);
-    else if (waitedMs >= ms) return;
-    else {
-      const jumpMs = Math.min(Math.max(FIRST_WAIT_MS, waitedMs), ms - waitedMs);
-      waitedMs += jumpMs;
-      await scheduler.advance(jumpMs);
-    }
+    else if (stepMs <= 0) return;
+    else if (isExact)
+      await advanceExactly(scheduler, pacing, stepMs, scheduler.progress.quietMs < REST_MS ? 'full' : 'brief');
+    else await scheduler.advance(stepMs);
   }
+}
+
+async function advanceExactly(
+  scheduler: Scheduler,
+  pacing: Pacing,
+  ms: number,
+  budget: keyof typeof BUDGETS,
+): Promise<void> {
+  const { testbed, progress, routing } = scheduler;
+  const held = routing.withCallers(scheduler.heldProcesses());
+  const deadlines = testbed.timers().filter(({ owner }) => !held.includes(owner));
+  await scheduler.advance(
+    pacing.limit(ms, deadlines, { wallMs: testbed.wallMs(), quietMs: progress.quietMs }, BUDGETS[budget]),
+  );
+  pacing.onWake(scheduler.heldProcesses());
 }
 
 /** Lets the processes run without any action, and returns their round trips. */

@@ -16,7 +16,7 @@ function clientOf(requests: readonly ClientRequest[], replies: (Partial<HttpResp
     },
     start: (_, command, onExit, variables) => {
       const { status = 200, body = '' } = replies[sent.push({ command, ...variables }) - 1]!;
-      onExit({ reason: `exit ${status}`, isSuccess: status === 200, stdout: body, output: '' });
+      onExit({ reason: `exit ${status}`, code: status, isSuccess: status === 200, stdout: body, output: '' });
     },
   };
   const plan = planWith({ retry: { attempts: 4, statuses: [409, '5xx'] } });

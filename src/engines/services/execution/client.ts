@@ -1,6 +1,9 @@
 /** The client of one action. It sends its requests in order, retries them with backoff, and stops at the first that fails. */
+
+import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { invariant, itemAt } from '../../../kernel/invariant.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
+import { replicaName } from '../../../kernel/service-names.ts';
 import { joinShellWords } from '../../../kernel/shell-words.ts';
 import type { CallRow, HttpResponse, ResponseRow, RoundTrip, Testbed } from '../../../kernel/testbed.ts';
 import type { AttemptRow } from '../model/client-views.ts';
@@ -100,7 +103,7 @@ export class Client {
   /** The service of the current request, in a test with several. */
   get service(): string | undefined {
     const request = this.requests[this.index];
-    return request && 'method' in request ? request.service : undefined;
+    return request && 'service' in request ? request.service : undefined;
   }
 
   /** Whether an HTTP attempt is pending, and the retry policy allows another. */
@@ -137,12 +140,18 @@ export class Client {
       this.send(request, (result) => {
         if (ended !== this.ended) return;
         this.state = 'receiving';
-        this.offer('response', result.text, (fate) => this.receive(request, fate === 'deliver' ? result : NO_RESPONSE));
+        const status = result.status ?? (result.error ? 'disconnected' : result.isOk ? 'ok' : 'failed');
+        this.offer(
+          'response',
+          result.text,
+          (fate) => this.receive(request, fate === 'deliver' ? result : NO_RESPONSE),
+          status,
+        );
       });
     });
   }
 
-  private offer(role: 'request' | 'response', text: string, proceed: Point['release']): void {
+  private offer(role: 'request' | 'response', text: string, proceed: Point['release'], status?: Point['status']): void {
     const request = itemAt(this.requests, this.index);
     const subject = 'command' in request ? this.describe(request).path : nameOf(request);
     const name = role === 'request' ? subject : `to ${subject}`;
@@ -158,6 +167,9 @@ export class Client {
       name,
       template: name,
       text,
+      status,
+      ...(role === 'request' &&
+        'method' in request && { headers: fingerprint(buildRequest(request, this.session).headers) }),
       isRead: false,
       canFail: false,
       isRetry: this.attempts > 0,
@@ -190,7 +202,7 @@ export class Client {
     }
     if ('command' in request) {
       testbed.start(
-        this.actor,
+        replicaName(this.actor, request.service),
         request.command,
         ({ reason, isSuccess: isOk, stdout }) =>
           onResult({ text: `${reason} ${stdout}`, body: stdout, isOk, isRetried: !isOk }),

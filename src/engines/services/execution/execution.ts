@@ -35,7 +35,7 @@ import type { Supervisor } from './supervisor.ts';
 const STEPS_MAX = { work: 10_000, all: 200_000 };
 /** A request that sleeps keeps its turn for this long, so that it can finish while another is held. */
 const SLEEP_MS_MAX = 2_000;
-/** If the held round trip belongs to the same process, a longer sleep could make it time out. */
+/** If a held network round trip belongs to the same process, a longer sleep could make it time out. */
 const SHARED_SLEEP_MS_MAX = 100;
 const STARTUP = { stepMs: 20, stepsMax: 100 };
 /** The events in which to look for the renewal of a lease. */
@@ -56,6 +56,9 @@ export interface RunOptions {
   readonly isProbe?: boolean;
   /** The caller continues after the run, so `horizonMs` has no minimum. */
   readonly isPartial?: boolean;
+  readonly hasSamples?: boolean;
+  /** These workers get no reply and no timer. */
+  readonly suspended?: readonly string[];
 }
 
 export class Execution {
@@ -71,6 +74,7 @@ export class Execution {
   private readonly reached: Deviation[] = [];
   private running: string | undefined;
   private startupSteps = 0;
+  private sleptMs = 0;
   private hasOverdueTimers = false;
   private hasDividedJumps = false;
   private pacing = { version: 0, clock: new Pacing() };
@@ -86,7 +90,7 @@ export class Execution {
     this.supervisor = supervisor;
     this.schedule = schedule;
     this.options = options;
-    this.scheduler = new Scheduler(supervisor, schedule, housekeeping);
+    this.scheduler = new Scheduler(supervisor, schedule, housekeeping, options.suspended);
     this.restarts = new Restarts(supervisor, this.scheduler);
     this.injector = new Injector(this.scheduler, this.restarts);
     this.completion = new Completion(this.scheduler, this.restarts, schedule.deviations.some(isFault), options);
@@ -211,7 +215,8 @@ export class Execution {
 
   private sleepLimitMs(actor: string): number {
     const { scheduler } = this;
-    return scheduler.heldProcesses().includes(scheduler.currentProcess(actor)) ? SHARED_SLEEP_MS_MAX : SLEEP_MS_MAX;
+    const own = scheduler.testbed.held().filter((each) => each.actor === scheduler.currentProcess(actor));
+    return own.some(({ isLocal }) => !isLocal) ? SHARED_SLEEP_MS_MAX : SLEEP_MS_MAX;
   }
 
   /** In a serial order, an action does not begin while another sleeps. Only a topology fault keeps the order serial. */
@@ -292,6 +297,8 @@ export class Execution {
   private jump(ms: number, suspended: string[]): Promise<void> {
     const limitMs = this.scheduler.testbed.limitJump(ms);
     this.hasDividedJumps ||= limitMs < ms;
+    const waiting = [...this.scheduler.clients.values()].filter(({ state }) => state === 'waiting');
+    if (waiting.some(({ actor }) => !suspended.includes(this.scheduler.currentProcess(actor)))) this.sleptMs += limitMs;
     return this.scheduler.advance(limitMs, suspended);
   }
 
@@ -354,7 +361,7 @@ export class Execution {
       pendingCode,
       unanswered,
       missed: deviations.filter((deviation) => !this.injector.done.has(deviation)),
-
+      sleptMs: this.sleptMs,
       longestDelayMs: progress.longestDelayMs,
       escapes: testbed.escapes(),
       realTimePrograms: testbed.realTimePrograms(),

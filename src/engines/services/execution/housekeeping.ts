@@ -23,6 +23,7 @@ interface Pattern {
 }
 
 export class Housekeeping {
+  readonly idle: readonly Exchange[];
   /** The statements that each actor sends within `POLL_WAIT_MS` after a sleep. */
   readonly polls: ReadonlyMap<string, readonly Message[]>;
   /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
@@ -34,6 +35,7 @@ export class Housekeeping {
 
   /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
   constructor(idle: readonly Exchange[] = [], hasActions = true) {
+    this.idle = idle;
     this.senders = new Set(idle.map(senderOf));
     for (const [key, exchanges] of groupBy(idle, keyOf)) {
       const replies = recurring(exchanges, ({ reply = '' }) => maskTimesAndTokens(reply));

@@ -4,21 +4,25 @@
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { RoundTrip } from '../../../kernel/testbed.ts';
+import type { RoundTrip, TestbedData } from '../../../kernel/testbed.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
-import type { Delta } from '../model/outcome.ts';
-import { subjectsOf } from '../model/outcome.ts';
-import type { Exchange } from '../model/schedule.ts';
-import { effectsOf, exchangesOf } from '../model/schedule.ts';
+import { type Delta, subjectsOf } from '../model/outcome.ts';
+import { type Exchange, effectsOf, exchangesOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import type { Explorer } from './explorer.ts';
-import type { Housekeeping } from './housekeeping.ts';
+import type { RunOptions } from './execution.ts';
 import { QUIET_MS_MAX } from './progress.ts';
 
-/** A run with suspended workers may have affected one. */
-export class WorkersAffected extends Error {}
+/** The work that a recording showed for the requests of a plan. */
+export type Footprint = readonly {
+  readonly work: readonly Exchange[];
+  readonly delta: Delta;
+  readonly writesFiles?: boolean;
+}[];
+
+/** A run did more than its footprint. The earlier runs with that footprint are void too. */
+export class FootprintExceeded extends Error {}
 
 export class IdleWork {
   private readonly workers: readonly string[];
@@ -27,7 +31,11 @@ export class IdleWork {
   private readonly resources = new Map<string, ReadonlySet<string> | undefined>();
 
   /** Returns undefined if the workers must always run. */
-  static async learn(plan: ServicePlan, explorer: Explorer, housekeeping: Housekeeping): Promise<IdleWork | undefined> {
+  static async learn(
+    plan: ServicePlan,
+    data: TestbedData,
+    run: (schedule: ServiceSchedule, options: RunOptions) => Promise<ServiceRun>,
+  ): Promise<IdleWork | undefined> {
     const { workers, actions, testbed } = plan;
     // A broker evicts a suspended consumer, and a worker may read data through another service.
     const hasBroker = Object.values(testbed.stores).some(({ views }) =>
@@ -35,14 +43,13 @@ export class IdleWork {
     );
     if (workers.length === 0 || hasBroker || Object.keys(testbed.services ?? {}).length > 0) return undefined;
     const requestCounts = Object.fromEntries(actions.map(({ actor }) => [actor, 0]));
-    const { events, pending, realTimePrograms } = await explorer.run(
+    const { events, pending, realTimePrograms } = await run(
       { order: [], deviations: [], requestCounts, isExact: true },
-      housekeeping,
-      { horizonMs: QUIET_MS_MAX, isProbe: true, needsFresh: false },
+      { horizonMs: QUIET_MS_MAX, isProbe: true },
     );
     const exchanges = exchangesOf(events).filter(({ actor }) => workers.includes(actor));
     if (pending !== undefined || realTimePrograms.length > 0) return undefined;
-    return new IdleWork(plan, exchanges, Object.keys(await explorer.testbed.changes()));
+    return new IdleWork(plan, exchanges, Object.keys(await data.changes()));
   }
 
   constructor({ workers, testbed }: ServicePlan, exchanges: readonly Exchange[], tables: readonly string[]) {

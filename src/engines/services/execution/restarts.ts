@@ -1,4 +1,5 @@
 /** Restarts the processes that end during a schedule, with backoff, as a production supervisor does. */
+import type { Exit } from '../../../kernel/testbed.ts';
 import { MINUTE_MS } from './progress.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -32,8 +33,8 @@ export class Restarts {
     this.killed.push(actor);
   }
 
-  exitReasonOf(actor: string): string | undefined {
-    return this.supervisor.exits.get(actor)?.reason;
+  exitOf(actor: string): Exit | undefined {
+    return this.supervisor.exits.get(actor);
   }
 
   async restartDue(): Promise<void> {
@@ -49,11 +50,11 @@ export class Restarts {
       events.push({ kind: 'kill', atMs, actor });
       await supervisor.restart(actor);
     }
-    for (const [actor, { reason }] of supervisor.exits) {
+    for (const [actor, { reason, isSuccess }] of supervisor.exits) {
       const history = this.histories.get(actor) ?? { exits: 0 };
       this.histories.set(actor, history);
       if (history.dueMs === undefined) {
-        events.push({ kind: 'exit', atMs, actor, reason });
+        events.push({ kind: 'exit', atMs, actor, reason, isSuccess });
         history.dueMs = atMs + (BACKOFF_MS[history.exits++] ?? Infinity);
         history.isLooping = history.restartedMs === atMs;
       }

@@ -67,13 +67,18 @@ export class Scheduler implements ClientContext {
   private readonly arrivals = new Map<RoundTrip | Point, Arrival>();
   private readonly recordedErrors = new Set<string>();
 
-  constructor(supervisor: Supervisor, schedule?: ServiceSchedule, housekeeping = new Housekeeping()) {
+  constructor(
+    supervisor: Supervisor,
+    schedule?: ServiceSchedule,
+    housekeeping = new Housekeeping(),
+    suspended: readonly string[] = [],
+  ) {
     const { plan, testbed } = supervisor;
     this.supervisor = supervisor;
     this.plan = plan;
     this.testbed = testbed;
     this.hasFault = schedule?.deviations.some(isFault) ?? false;
-    this.suspended = plan.suspendsWorkers && schedule && !schedule.isExact ? plan.workers : [];
+    this.suspended = suspended;
     // Earlier errors belong to the startup or to another schedule.
     testbed.takeUnheldErrors();
     this.progress = new Progress(housekeeping);

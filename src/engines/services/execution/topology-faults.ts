@@ -10,7 +10,7 @@ import type { Arrival, Scheduler } from './scheduler.ts';
 const RETRY_INTERVAL_MS = 3_000;
 const JUMP_MS_MAX = 1_000;
 /** A shell or a JVM reports a fatal SIGTERM as 128 + 15. */
-const FATAL_SIGTERM = /SIGTERM|\b143$/;
+const FATAL_SIGTERM = 143;
 
 export class TopologyFaults {
   private readonly scheduler: Scheduler;
@@ -99,7 +99,7 @@ export class TopologyFaults {
     const program = plan.processes.has(actor) ? topology.terminate(actor) : undefined;
     if (program === undefined) return false;
     await testbed.settle();
-    const isHandled = !FATAL_SIGTERM.test(this.restarts.exitReasonOf(actor) ?? '');
+    const isHandled = this.restarts.exitOf(actor)?.code !== FATAL_SIGTERM;
     events.push({ kind: 'sigterm', atMs: nowMs, actor, program, isHandled });
     this.restarts.stopping.set(actor, nowMs + graceMs);
     return true;

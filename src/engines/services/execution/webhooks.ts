@@ -145,20 +145,25 @@ class Delivery implements Sender {
         { method: 'POST', path, headers: webhook.sign(), body },
         (response) => {
           this.state = 'receiving';
-          this.offer('response', textOf(response), (fate) => this.receive(fate === 'deliver' ? response : undefined));
+          this.offer(
+            'response',
+            textOf(response),
+            (fate) => this.receive(fate === 'deliver' ? response : undefined),
+            response?.status ?? 'disconnected',
+          );
         },
       );
     });
   }
 
-  private offer(role: 'request' | 'response', text: string, proceed: Point['release']): void {
+  private offer(role: 'request' | 'response', text: string, proceed: Point['release'], status?: Point['status']): void {
     const { actor, service, webhook } = this;
     const name = `${role === 'response' ? 'to ' : ''}POST ${webhook.path}`;
     const release: Point['release'] = (fate, onReply) => {
       this.next = undefined;
       proceed(fate, onReply);
     };
-    const flags = { isRead: false, canFail: false, isRetry: this.attempts > 0 };
+    const flags = { status, isRead: false, canFail: false, isRetry: this.attempts > 0 };
     this.next = { role, actor, service, target: webhook.stub, name, template: name, text, ...flags, release };
   }
 

@@ -3,11 +3,9 @@
 import { invariant } from '../../../kernel/invariant.ts';
 import { maskValues } from '../model/masks.ts';
 import { CALLS, RESPONSES, subjectOf } from '../model/outcome.ts';
-import type { ServiceRun } from '../model/schedule.ts';
-import { exchangesOf, labelOf } from '../model/schedule.ts';
+import { exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
-import type { Anomaly, Difference, Violation } from '../model/violation.ts';
-import { differencesOf, errorsOf } from '../model/violation.ts';
+import { type Anomaly, type Difference, differencesOf, errorsOf, type Violation } from '../model/violation.ts';
 import { isMinorDifference, isTimestampField, noteOf } from '../oracles/notes.ts';
 import { checkedResources, findConflict } from './conflict.ts';
 
@@ -41,11 +39,12 @@ const KINDS: Readonly<Record<Anomaly['kind'], FindingKind>> = {
   hang: 'hang',
   'failed-request': 'error',
   'stale-connection': 'error',
+  incompatible: 'error',
 };
 
 /** One way in which a case fails. It is plain JSON, and the unit that a user accepts. */
-export interface Symptom {
-  readonly kind: FindingKind;
+export interface Symptom<Kind extends string = FindingKind> {
+  readonly kind: Kind;
   /** The operations of the case. */
   readonly operations: readonly string[];
   /** The differing fields as `table.column`, the tables with other rows, the failing requests, or the failed check. */
@@ -91,7 +90,7 @@ export function causeOf(
   const details = [
     ...differences.flatMap(fieldNamesOf),
     ...failures,
-    violation.check ?? [],
+    checkIdOf(violation, plan) ?? [],
     failed?.writes?.map(maskValues) ?? [],
   ].flat();
   const symptom = { kind, operations: names, details: [...new Set(details)].sort() };
@@ -128,6 +127,13 @@ export function causeOf(
         : undefined,
     rank: FINDING_KINDS.indexOf(kind) + (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
   };
+}
+
+/** Released ids hash these texts, which must therefore stay the same even if the names of the checks change. */
+export function checkIdOf({ check: name, when }: Violation, { checks }: ServicePlan): string | undefined {
+  const check = checks.find((each) => each.name === name);
+  if (check === undefined || !('endpoint' in check)) return name;
+  return `${check.endpoint} ${when === 'never' ? 'is duplicated' : 'is lost although the request succeeded'}`;
 }
 
 export function kindOf(violation: Violation): FindingKind {

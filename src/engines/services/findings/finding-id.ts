@@ -6,12 +6,11 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { slugify } from '../../../kernel/slugify.ts';
 import { maskValues } from '../model/masks.ts';
-import type { ServiceRun } from '../model/schedule.ts';
-import { exchangesOf } from '../model/schedule.ts';
+import { exchangesOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { differencesOf } from '../model/violation.ts';
 import { routeOf } from '../recording/step.ts';
-import type { FindingKind, Symptom } from './cause.ts';
+import { checkIdOf, type FindingKind, type Symptom } from './cause.ts';
 import { checkedResources, staleWrites } from './conflict.ts';
 
 const SUBJECT_LENGTH_MAX = 40;
@@ -27,26 +26,26 @@ const BROAD_KINDS: readonly FindingKind[] = [
   'error',
 ];
 
-export function findingId(kind: FindingKind, subject: string, symptoms: readonly Symptom[]): string {
+export function findingId(kind: string, subject: string, symptoms: readonly Symptom<string>[]): string {
   return [slugify(`${kind} ${subject.slice(0, SUBJECT_LENGTH_MAX)}`), ...new Set(symptoms.map(hashOf).sort())].join(
     '-',
   );
 }
 
-export function covers(id: string, symptom: Symptom): boolean {
+export function covers(id: string, symptom: Symptom<string>): boolean {
   return id.split('-').includes(hashOf(symptom));
 }
 
 /** The ids that version 0.3 may have given the violation. They hash its failed or stale write, or else its routes. */
-export function broadIdsOf(run: ServiceRun, { actions }: ServicePlan, kind: FindingKind): string[] {
+export function broadIdsOf(run: ServiceRun, plan: ServicePlan, kind: FindingKind): string[] {
   const { violation, events, calls } = run;
   const idOf = (subject: string, details: unknown): string =>
     slugify(`${kind} ${subject.slice(0, SUBJECT_LENGTH_MAX)} ${fingerprint(details).slice(0, 6)}`);
-  const routes = [...new Set(actions.flatMap(({ requests }) => requests.map(routeOf)))].sort();
+  const routes = [...new Set(plan.actions.flatMap(({ requests }) => requests.map(routeOf)))].sort();
   if (!BROAD_KINDS.includes(kind)) return [];
   if (violation?.kind === 'check')
     return [...calls.map(({ stub }) => stub), ...exchangesOf(events).map(({ target }) => target)].map((stub) =>
-      idOf(stub, [violation.check, routes]),
+      idOf(stub, [checkIdOf(violation, plan), routes]),
     );
   const checked = checkedResources(run, []);
   const writes = exchangesOf(events).filter(({ isError, isSignificant, writes: names = [] }) =>
@@ -62,6 +61,6 @@ export function broadIdsOf(run: ServiceRun, { actions }: ServicePlan, kind: Find
   ];
 }
 
-function hashOf(symptom: Symptom): string {
+function hashOf(symptom: Symptom<string>): string {
   return fingerprint(symptom).slice(0, HASH_LENGTH);
 }

@@ -3,12 +3,14 @@
  * the default, in which an actor continues until it ends or blocks. Deviations name their point by actor and statement,
  * so a schedule survives unrelated changes to the service.
  */
+
 import type { ReasonCode } from '../../../kernel/reason-codes.ts';
 import { SECRET_MASK } from '../../../kernel/secret-mask.ts';
 import { replicaName } from '../../../kernel/service-names.ts';
 import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError } from '../../../kernel/testbed.ts';
 import type { AttemptRow } from './client-views.ts';
 import type { Outcome } from './outcome.ts';
+import type { Rollout } from './rollout.ts';
 import type { Violation } from './violation.ts';
 
 /**
@@ -76,6 +78,8 @@ export interface ServiceSchedule {
   readonly isExact?: true;
   /** The deviations are at statements that a process sends only for its first request. */
   readonly isCold?: true;
+  /** In an upgrade, the order and the deviations apply to the step of this rollout that races with the migration. */
+  readonly rollout?: Rollout;
 }
 
 /** A request of an actor's client, the response to it, or a round trip to a store or stub. */
@@ -89,6 +93,10 @@ export interface Message extends Statement {
   readonly name: string;
   /** The client is repeating its request. */
   readonly isRetry?: boolean;
+  /** A fingerprint of the headers and cookies of a request. */
+  readonly headers?: string;
+  /** The result that a response carries: its HTTP status, that of a command or message, or a connection error. */
+  readonly status?: number | 'ok' | 'failed' | 'disconnected' | undefined;
 }
 
 /** The alternatives to an exchange. */
@@ -138,7 +146,7 @@ export type ServiceEvent =
       | { readonly kind: 'sigterm'; readonly actor: string; readonly program: string; readonly isHandled: boolean }
       | { readonly kind: 'caught-up'; readonly actor: string }
       | ({ readonly kind: 'unheld-error' } & UnheldError)
-      | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
+      | { readonly kind: 'exit'; readonly actor: string; readonly reason: string; readonly isSuccess: boolean }
     ));
 
 /** An update removes one row and adds another. */
@@ -147,6 +155,9 @@ export interface RowChanges {
   readonly added: readonly Row[];
   readonly removed: readonly Row[];
 }
+
+/** The difference of each table and view from the migrated state. */
+export type DataSample = ReadonlyMap<string, { readonly rows: readonly Row[]; readonly removed: readonly Row[] }>;
 
 export interface ServiceRun {
   readonly schedule: ServiceSchedule;
@@ -169,6 +180,12 @@ export interface ServiceRun {
   readonly missed: readonly Deviation[];
   /** Present if the test has no checks. */
   readonly outcome: Outcome | undefined;
+  /** Equal for runs that began with the same data. Absent if no other run can. */
+  readonly snapshot?: object | undefined;
+  /** The data before and after the run, if the caller asked for it. */
+  readonly samples?: readonly (DataSample | undefined)[];
+  /** The time that passed while a request was being handled. */
+  readonly sleptMs?: number;
   readonly escapes: ReturnType<Testbed['escapes']>;
   readonly realTimePrograms: readonly string[];
   readonly log: ReturnType<Testbed['log']>;
@@ -176,6 +193,11 @@ export interface ServiceRun {
 
 export function exchangesOf(events: readonly ServiceEvent[]): Exchange[] {
   return events.filter((event) => event.kind === 'exchange');
+}
+
+/** The round trips without the polls. */
+export function workOf({ events }: { readonly events: readonly ServiceEvent[] }): Exchange[] {
+  return exchangesOf(events).filter(({ role, isSignificant }) => role === 'round-trip' && isSignificant);
 }
 
 export function effectsOf(work: readonly Exchange[]): Exchange[] {
@@ -196,6 +218,14 @@ export function topologyFaultOf({ deviations }: ServiceSchedule): TopologyFault 
 
 export function hasDiverged({ missed }: ServiceRun): boolean {
   return missed.some(({ isOptional }) => !isOptional);
+}
+
+export function isPassed(run: ServiceRun): boolean {
+  return run.violation === undefined && run.pending === undefined && !hasDiverged(run);
+}
+
+export function hasJumped({ schedule, events }: ServiceRun): boolean {
+  return !schedule.isExact && events.some(({ kind }) => kind === 'clock');
 }
 
 /** The actor, and the service that works for it, as in `A.stock`. */

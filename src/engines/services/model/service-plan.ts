@@ -20,13 +20,9 @@ export interface ServicePlan {
   /** The long-running command of each actor that has one. */
   readonly processes: ReadonlyMap<string, ServiceCommand>;
   readonly workers: readonly string[];
-  /** The workers run only in the setup, and under the exact clock. */
-  readonly suspendsWorkers?: true;
   readonly setup: readonly ClientRequest[];
   /** Continues the setup. The next plan can start without it, on the same processes. */
   readonly prelude?: readonly ClientRequest[];
-  /** The requests of the setup and the prelude that only fresh processes execute completely. */
-  readonly remembered?: ReadonlySet<ClientRequest>;
   /** The variables that requests take from the environment. */
   readonly secrets?: Readonly<Record<string, string | number>>;
   /** A scan adds the files of its recording. */
@@ -79,7 +75,11 @@ export interface Action {
   readonly identity: string;
 }
 
-export type ClientRequest = (HttpAction | PublishAction | { readonly command: ServiceCommand }) & {
+export type ClientRequest = (
+  | HttpAction
+  | PublishAction
+  | { readonly command: ServiceCommand; readonly service?: string | undefined }
+) & {
   /** Variables for later requests. A string is short for `field`. */
   readonly save: Readonly<Record<string, string | SaveSource>>;
   /** In a setup, the time for which the workers run after the request. */
@@ -125,8 +125,11 @@ export interface PublishAction extends Pick<HttpAction, 'json' | 'body'> {
   readonly message: Omit<BrokerMessage, 'body' | 'isJson'>;
 }
 
-export type Check = { readonly name: string; readonly when: 'never' | 'finally' } & (
-  | { readonly sql: string }
+export type Check = {
+  readonly name: string;
+  readonly when: 'never' | 'finally';
+} /** A scan generates the checks that have an `endpoint`, which count its calls. */ & (
+  | { readonly sql: string; readonly endpoint?: string }
   | { readonly command: ServiceCommand }
   | { readonly module: UserModule }
 );

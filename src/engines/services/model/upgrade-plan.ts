@@ -1,5 +1,6 @@
 /** The plan of an upgrade test: each process in two versions, and the requests as one sequence. */
-import type { OldVersion, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
+import { parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
+import type { OldVersion, ServiceSpec, TestbedSpec } from '../../../kernel/testbed.ts';
 import type { ClientRequest, ServicePlan } from './service-plan.ts';
 
 /** A version is also the name of the actor that serves its requests. */
@@ -30,7 +31,8 @@ export interface UpgradePlan {
   /** Two rounds of the actions, so that the second reads what the first wrote, and a migration meets several rows. */
   readonly traffic: readonly UserRequest[];
   readonly roundLength: number;
-  readonly migration: ServiceCommand | undefined;
+  /** The commands that migrate, in their order. */
+  readonly migrations: readonly Extract<ClientRequest, { readonly command: unknown }>[];
   readonly order: Order;
   /** The migration may alter these although no request uses them. */
   readonly untestedTables: readonly string[];
@@ -40,13 +42,19 @@ export interface UpgradePlan {
 export function planUpgrade(
   plan: ServicePlan,
   old: OldVersion,
-  settings: Pick<UpgradePlan, 'migration' | 'order' | 'untestedTables' | 'depth'>,
+  settings: Pick<UpgradePlan, 'migrations' | 'order' | 'untestedTables' | 'depth'>,
 ): UpgradePlan {
   const { testbed, actions, allowedErrors = [] } = plan;
   const nameOf = (version: Version, actor: string): string =>
-    plan.workers.includes(actor) ? `${version}-${actor}` : version;
+    plan.workers.includes(actor) ? `${version}-${actor}` : replicaName(version, parseReplicaName(actor).service);
   const workersOf = (version: Version): string[] => plan.workers.map((worker) => nameOf(version, worker));
   const workers = { old: workersOf('old'), new: workersOf('new') };
+  const services = Object.entries(testbed.services ?? {}).map(([name, service]): [string, ServiceSpec] => {
+    const migrates = settings.migrations.some((each) => each.service === name);
+    const owners = migrates ? [...VERSIONS, MIGRATION] : service.replicas.length > 0 ? VERSIONS : [];
+    const own = VERSIONS.flatMap((version) => service.workers.map((worker) => nameOf(version, worker)));
+    return [name, { ...service, replicas: owners.map((owner) => replicaName(owner, name)), workers: own }];
+  });
   const statuses = allowedErrors.filter((error) => error !== 'deadlock');
   const round = actions.flatMap(({ actor, requests }) => requestsOf(actor, requests));
   return {
@@ -56,8 +64,18 @@ export function planUpgrade(
       ...plan,
       testbed: {
         ...testbed,
-        actors: [...VERSIONS, MIGRATION, ...workers.old, ...workers.new],
-        commands: [...testbed.commands, ...(settings.migration ? [settings.migration] : [])],
+        actors: [
+          ...VERSIONS,
+          MIGRATION,
+          ...workers.old,
+          ...workers.new,
+          ...services.flatMap(([, { replicas }]) => replicas),
+        ],
+        services: Object.fromEntries(services),
+        commands: [
+          ...testbed.commands,
+          ...settings.migrations.flatMap(({ command, service }) => (service ? [] : [command])),
+        ],
         scopesObstacles: false,
       },
       processes: new Map(
@@ -80,7 +98,8 @@ export function planUpgrade(
 
 /** A testbed whose stores begin with the schema of this version. */
 export function testbedOf({ base, old, workers }: UpgradePlan, schema: Version): TestbedSpec {
-  return { ...base.testbed, upgrade: { old, oldActors: ['old', ...workers.old], schema } };
+  const replicas = base.testbed.actors.filter((name) => parseReplicaName(name).actor === 'old');
+  return { ...base.testbed, upgrade: { old, oldActors: [...replicas, ...workers.old], schema } };
 }
 
 function requestsOf(user: string, requests: readonly ClientRequest[]): UserRequest[] {

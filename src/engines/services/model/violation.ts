@@ -4,6 +4,7 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Row } from '../../../kernel/testbed.ts';
 import type { AttemptRow } from './client-views.ts';
 import type { Item } from './outcome.ts';
+import type { Incompatibility } from './rollout.ts';
 
 export type Violation = CheckViolation | (Anomaly & { readonly when: 'serial'; readonly check?: undefined });
 
@@ -25,6 +26,7 @@ export type Anomaly =
       readonly attempts: readonly AttemptRow[];
     }
   | { readonly kind: 'stale-connection'; readonly actor: string; readonly store: string; readonly forMs: number }
+  | { readonly kind: 'incompatible'; readonly incompatibilities: readonly Incompatibility[] }
   | Mismatch;
 
 export type RaceError = { readonly actor: string } & (
@@ -70,6 +72,10 @@ export interface FieldDifference {
 
 export function differencesOf(violation: Anomaly | CheckViolation | undefined): readonly Difference[] {
   return violation !== undefined && 'differences' in violation ? violation.differences : [];
+}
+
+export function incompatibilitiesOf(violation: Violation | undefined): readonly Incompatibility[] {
+  return violation?.kind === 'incompatible' ? violation.incompatibilities : [];
 }
 
 export function errorsOf(violation: Violation | undefined): readonly RaceError[] {

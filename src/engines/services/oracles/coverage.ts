@@ -2,10 +2,10 @@
 
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { maskValues } from '../model/masks.ts';
-import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../model/schedule.ts';
+import { type DataSample, type Exchange, exchangesOf, isFault, type ServiceRun } from '../model/schedule.ts';
 import { isWebhook, type ServicePlan } from '../model/service-plan.ts';
 import { baseName, isNearMatch, literalsOf, textsOf } from './check-inputs.ts';
-import { changesBetween, type DataSample } from './data-changes.ts';
+import { changesBetween } from './data-changes.ts';
 import { isRejectedWrite } from './topology-errors.ts';
 
 /** Stands for the tables of a statement that may write any. */

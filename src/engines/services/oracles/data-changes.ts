@@ -3,12 +3,9 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Row, TestbedData } from '../../../kernel/testbed.ts';
 import { isDurable } from '../model/conflicts.ts';
-import { type Exchange, exchangesOf, type RowChanges, type ServiceEvent } from '../model/schedule.ts';
+import { type DataSample, type Exchange, exchangesOf, type RowChanges, type ServiceEvent } from '../model/schedule.ts';
 import { readEntries } from '../model/store-views.ts';
 import { subtract } from './state-difference.ts';
-
-/** The difference of each table and view from the migrated state. */
-export type DataSample = ReadonlyMap<string, { readonly rows: readonly Row[]; readonly removed: readonly Row[] }>;
 
 /** Undefined while a table lock would block the read. */
 export async function sampleData(testbed: TestbedData): Promise<DataSample | undefined> {

@@ -50,11 +50,13 @@ function checksOf(endpoint: string, count: number): Check[] {
   const calls = `select calls from (select count(*) as calls from quorate.calls where stub = '${stub}' and method = '${method}' and path like '${pattern}'${deeper} and status < 400 and not replayed) as effect`;
   const lost: Check = {
     name: `${endpoint} is lost although the request succeeded`,
+    endpoint,
     when: 'finally',
     sql: `${calls} where calls < ${count} and exists (select 1 from quorate.responses where ok)`,
   };
   const duplicated: Check = {
     name: `${endpoint} is duplicated`,
+    endpoint,
     when: 'never',
     sql: `${calls} where calls > ${count}`,
   };

@@ -3,8 +3,7 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Item, Outcome } from '../model/outcome.ts';
 import { markId, subtract } from './state-difference.ts';
-import type { Value } from './values.ts';
-import { asTimeMs } from './values.ts';
+import { asTimeMs, type Value } from './values.ts';
 import { movesWithClock, ROUNDING_MS, type Variation } from './variation.ts';
 
 /** A time that moves with the clock becomes `(now)`, or its distance from the clock, as in `(now+60s)`. */

@@ -5,11 +5,9 @@ import { visibleText } from '../model/html.ts';
 import { maskValues } from '../model/masks.ts';
 import type { Answer, Delta, Item, Outcome, StoredData } from '../model/outcome.ts';
 import { CALLS, RESPONSES } from '../model/outcome.ts';
-import type { Exchange, ServiceRun } from '../model/schedule.ts';
-import { effectsOf, exchangesOf, labelOf } from '../model/schedule.ts';
+import { type Exchange, effectsOf, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import type { Action, ServicePlan } from '../model/service-plan.ts';
-import type { Entry } from '../model/store-views.ts';
-import { readEntries } from '../model/store-views.ts';
+import { type Entry, readEntries } from '../model/store-views.ts';
 import { isObject } from '../model/success.ts';
 import { subtract } from './state-difference.ts';
 

@@ -58,7 +58,7 @@ test('a command violates its check by printing, and a crash is an error', async 
   const run = (code: number, stdout: string) =>
     rowsOf(
       { name: 'c', when: 'finally', command: 'x' },
-      { runCheck: async () => ({ isSuccess: code === 0, reason: `exit code ${code}`, stdout, output: '' }) },
+      { runCheck: async () => ({ code, isSuccess: code === 0, reason: `exit code ${code}`, stdout, output: '' }) },
     );
   expect([await run(0, ' \n'), await run(0, 'ab\nc\n'), await run(1, 'a')]).toEqual([undefined, ['ab', 'c'], ['a']]);
   await expect(run(1, '')).rejects.toThrow('exit code 1');

@@ -76,9 +76,9 @@ async function runCommand(
   testbed: TestbedData,
   observations: Observations,
 ): Promise<string[] | undefined> {
-  const { isSuccess, reason, stdout, output } = await testbed.runCheck(check.command, observations);
+  const { isSuccess, code, reason, stdout, output } = await testbed.runCheck(check.command, observations);
   const lines = stdout.split('\n').filter((line) => line.trim() !== '');
-  if (!isSuccess && (lines.length === 0 || reason !== 'exit code 1'))
+  if (!isSuccess && (lines.length === 0 || code !== 1))
     failCheck(
       check,
       `it ended with ${reason}`,

@@ -5,21 +5,15 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Answer, Item, Outcome } from '../model/outcome.ts';
-import { CALLS, responseShape, subjectOf, subjectsOf } from '../model/outcome.ts';
-import type { ServiceSchedule } from '../model/schedule.ts';
-import { isFault, topologyFaultOf } from '../model/schedule.ts';
-import type { ServicePlan } from '../model/service-plan.ts';
-import { serialOrders } from '../model/service-plan.ts';
-import type { Difference, Mismatch } from '../model/violation.ts';
-import { differencesOf } from '../model/violation.ts';
+import { type Answer, CALLS, type Item, type Outcome, responseShape, subjectOf, subjectsOf } from '../model/outcome.ts';
+import { isFault, type ServiceSchedule, topologyFaultOf } from '../model/schedule.ts';
+import { type ServicePlan, serialOrders } from '../model/service-plan.ts';
+import { type Difference, differencesOf, type Mismatch } from '../model/violation.ts';
 import { closestState, compareOutcomes, successesOf } from './compare-outcomes.ts';
-import type { InexactFields } from './normalizer.ts';
-import { Normalizer } from './normalizer.ts';
+import { type InexactFields, Normalizer } from './normalizer.ts';
 import { isMinorDifference } from './notes.ts';
 import { contentOf, eraseIds, subtract } from './state-difference.ts';
-import type { Repetition } from './variation.ts';
-import { Variation } from './variation.ts';
+import { type Repetition, Variation } from './variation.ts';
 
 /** The shift of the clock, beyond the duration of the runs. */
 const SHIFT_MS = 5_000;

@@ -4,8 +4,7 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
 import { subjectOf } from '../model/outcome.ts';
-import type { Exchange, ServiceRun } from '../model/schedule.ts';
-import { exchangesOf, labelOf } from '../model/schedule.ts';
+import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { differencesOf } from '../model/violation.ts';
 

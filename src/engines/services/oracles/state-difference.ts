@@ -3,12 +3,10 @@
  * never differ. Different ones can look equal only if their references form regular graphs.
  */
 
-import type { Json } from '../../../kernel/canonical-json.ts';
-import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
+import { canonicalJson, fingerprint, type Json } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Row } from '../../../kernel/testbed.ts';
-import type { Delta, Item } from '../model/outcome.ts';
-import { subjectOf } from '../model/outcome.ts';
+import { type Delta, type Item, subjectOf } from '../model/outcome.ts';
 import type { Difference, FieldDifference } from '../model/violation.ts';
 
 const ROUNDS = 3;

@@ -1,11 +1,9 @@
 /** Splits the fields of an item into values, so that one random word does not hide the rest of its text. */
 
-import type { Json } from '../../../kernel/canonical-json.ts';
-import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { Row } from '../../../kernel/testbed.ts';
-import type { Item } from '../model/outcome.ts';
-import { RESPONSES } from '../model/outcome.ts';
+import { type Item, RESPONSES } from '../model/outcome.ts';
 import { isObject } from '../model/success.ts';
 import { eraseIds } from './state-difference.ts';
 
@@ -129,6 +127,11 @@ function splitLike(example: string, text: string): string[] {
     end += length;
     return text.slice(end - length, end);
   });
+}
+
+/** The times that a text contains, in milliseconds since 1970. */
+export function timesIn(text: string): number[] {
+  return text.split(VALUE).flatMap((part) => asTimeMs(part) ?? []);
 }
 
 /** The milliseconds since 1970 that the text would stand for if it were a time. A number may have any usual unit. */

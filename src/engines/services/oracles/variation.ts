@@ -6,8 +6,7 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Item, Outcome } from '../model/outcome.ts';
 import { subtract } from './state-difference.ts';
-import type { Value, Visitor } from './values.ts';
-import { asTimeMs, Splitter } from './values.ts';
+import { asTimeMs, Splitter, type Value, type Visitor } from './values.ts';
 
 /** A shorter random value may equal another by chance. */
 const TOKEN_LENGTH_MIN = 16;

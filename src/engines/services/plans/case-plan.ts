@@ -1,9 +1,7 @@
 /** Turns a case of a scan into the plan of a test. */
 
-import type { Action, ServicePlan } from '../model/service-plan.ts';
-import { withRequests } from '../model/service-plan.ts';
-import type { Step } from '../recording/step.ts';
-import { isGet, isWriting } from '../recording/step.ts';
+import { type Action, type ServicePlan, withRequests } from '../model/service-plan.ts';
+import { isGet, isWriting, type Step } from '../recording/step.ts';
 import type { ScanCase } from './cases.ts';
 
 /** `base` has the environment and the setup of the test file, with replicas for the actors A and B. */
@@ -27,13 +25,6 @@ export function planOfCase(
     minor: [...base.usage.unread, ...base.usage.incidental, ...(base.usage.credentials ?? [])],
   };
   return { ...plan, actions: plan.actions.slice(0, 1), retry: base.retry, isAtomic: true, usage };
-}
-
-/** The recorded request with the step's number runs alone, with its jobs. */
-export function planOfStep(base: ServicePlan, steps: readonly Step[], step: Step): ServicePlan {
-  const first = steps.find(({ number }) => number === step.number) ?? step;
-  const { suspendsWorkers: _, ...plan } = planOfCase(base, steps, { kind: 'race', first, prelude: [] });
-  return { ...plan, actions: plan.actions.slice(0, 1) };
 }
 
 function isPlainRead(step: Step): boolean {

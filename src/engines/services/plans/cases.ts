@@ -3,21 +3,19 @@
  * two requests conflict if one writes a table or key that the other accesses.
  */
 
-import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import { affects, isDurable, isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { maskValues } from '../model/masks.ts';
 import { subjectOf, subjectsOf } from '../model/outcome.ts';
-import type { Exchange } from '../model/schedule.ts';
-import { effectsOf, labelOf } from '../model/schedule.ts';
+import { type Exchange, effectsOf, labelOf } from '../model/schedule.ts';
 import type { ClientRequest, DataUsage } from '../model/service-plan.ts';
 import { itemDifference } from '../oracles/state-difference.ts';
 import { asTimeMs } from '../oracles/values.ts';
 import { CSRF_NAME } from '../recording/correlator.ts';
 import { statementsOf } from '../recording/operations.ts';
-import type { Field } from '../recording/request-fields.ts';
-import { fieldsOf, rewriteTexts } from '../recording/request-fields.ts';
+import { type Field, fieldsOf, rewriteTexts } from '../recording/request-fields.ts';
 import { credentialNames, isGet, isWriting, routeOf, type Step, variablesOf } from '../recording/step.ts';
 import { hasMainEffect } from '../recording/usage.ts';
 import { changedRows } from './changed-rows.ts';
@@ -65,6 +63,13 @@ export function planCases(steps: readonly Step[], options: CaseOptions): ScanCas
     .filter(isWriting)
     .flatMap((first) => planner.casesOf(first))
     .sort((a, b) => a.pass - b.pass);
+}
+
+/** Equal for two plans with the same cases, whatever their names. */
+export function digestOf(cases: readonly ScanCase[]): string {
+  return fingerprint(
+    cases.map(({ kind, first, second, operations }) => [kind, first.number, second?.number ?? 0, operations]),
+  );
 }
 
 /** Each request has one such case, which also searches its late background work. */

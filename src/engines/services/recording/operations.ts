@@ -9,8 +9,7 @@ import type { SecretDetector } from '../../../kernel/secret-detector.ts';
 import { maskValues } from '../model/masks.ts';
 import { labelOf } from '../model/schedule.ts';
 import { fieldsOf } from './request-fields.ts';
-import type { Step } from './step.ts';
-import { isArgument, isWriting, routeOf } from './step.ts';
+import { isArgument, isWriting, routeOf, type Step } from './step.ts';
 
 const NAME = /^[A-Za-z][\w.:/-]{0,59}$/;
 const SELECTORS_MAX = 2;

@@ -3,17 +3,16 @@
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
 import { runBackgroundWork, runClient } from '../execution/boot.ts';
-import type { Session } from '../execution/build-request.ts';
-import { buildRequest } from '../execution/build-request.ts';
+import { buildRequest, type Session } from '../execution/build-request.ts';
 import { withMaxAge } from '../execution/cookies.ts';
 import type { Housekeeping } from '../execution/housekeeping.ts';
 import { Scheduler } from '../execution/scheduler.ts';
+import type { StartingPoint } from '../execution/service-deployment.ts';
 import type { Supervisor } from '../execution/supervisor.ts';
 import { readableBody, visibleText } from '../model/html.ts';
 import { maskValues } from '../model/masks.ts';
-import type { Delta, StoredData } from '../model/outcome.ts';
-import { responseShape } from '../model/outcome.ts';
-import { type Exchange, effectsOf, exchangesOf } from '../model/schedule.ts';
+import { type Delta, responseShape, type StoredData } from '../model/outcome.ts';
+import { effectsOf, workOf } from '../model/schedule.ts';
 import type { ClientRequest, HttpAction } from '../model/service-plan.ts';
 import { graphqlField, isSuccess } from '../model/success.ts';
 import { deltaOf, readStoredData } from '../oracles/read-outcome.ts';
@@ -55,7 +54,7 @@ export class Player {
   private session: Session;
   private data: StoredData | undefined;
 
-  constructor({ supervisor, session }: { supervisor: Supervisor; session: Session }, housekeeping: Housekeeping) {
+  constructor({ supervisor, session, housekeeping }: StartingPoint) {
     this.supervisor = supervisor;
     this.housekeeping = housekeeping;
     this.session = { ...session, variables: new Map(session.variables) };
@@ -122,9 +121,7 @@ export class Player {
     const scheduler = new Scheduler(supervisor, undefined, this.housekeeping);
     const { session, response, problem } = await runClient(scheduler, 'A', [request], this.session);
     this.session = session;
-    const work = (): Exchange[] =>
-      exchangesOf(scheduler.events).filter(({ role, isSignificant }) => role === 'round-trip' && isSignificant);
-    const own = work();
+    const own = workOf(scheduler);
     const writesFiles = supervisor.testbed.fileWrites() > fileWrites;
     const hasEffect = effectsOf(own).length > 0;
     let delta = hasEffect ? await this.readChanges() : NO_CHANGE;
@@ -137,7 +134,7 @@ export class Player {
       for (const exchange of own) if (!exchange.isStubCall) Object.assign(exchange, { hasEffect: false });
     const { writes } = scheduler;
     if (effectsOf(own).length > 0 || request.waitMs) await runBackgroundWork(scheduler, request.waitMs ?? WAIT_MS);
-    const jobs = work().filter((each) => !own.includes(each));
+    const jobs = workOf(scheduler).filter((each) => !own.includes(each));
     const waitMs = request.waitMs ?? (effectsOf(jobs).length > 0 ? WAIT_MS : undefined);
     // Heartbeats change data too, and must not count for the next request.
     const later = scheduler.writes > writes ? await this.readChanges() : undefined;
@@ -154,7 +151,7 @@ export class Player {
       delta: delta ?? NO_CHANGE,
       writesFiles,
       jobs,
-      work: work(),
+      work: workOf(scheduler),
     };
     const calls = supervisor.testbed.calls().slice(earlierCalls);
     return { step, response, calls, problem: isOk ? problem : `got ${describeResponse(response)}` };

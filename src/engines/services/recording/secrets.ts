@@ -4,8 +4,7 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { isCardNumber, type SecretDetector } from '../../../kernel/secret-detector.ts';
 import type { ClientRequest } from '../model/service-plan.ts';
-import type { Field } from './request-fields.ts';
-import { fieldsOf, rewriteTexts } from './request-fields.ts';
+import { type Field, fieldsOf, rewriteTexts } from './request-fields.ts';
 
 /** A shorter value may be ordinary data in another field. */
 const DISTINCTIVE_LENGTH_MIN = 8;

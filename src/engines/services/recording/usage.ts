@@ -3,13 +3,11 @@
 import { decodeCookie } from '../execution/cookies.ts';
 import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
-import type { Item } from '../model/outcome.ts';
-import { subjectOf, subjectsOf } from '../model/outcome.ts';
+import { type Item, subjectOf, subjectsOf } from '../model/outcome.ts';
 import { effectsOf } from '../model/schedule.ts';
 import type { DataUsage } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import type { Step } from './step.ts';
-import { isGet } from './step.ts';
+import { isGet, type Step } from './step.ts';
 
 const SESSION_ID = /[\w-]{16,}/g;
 

@@ -36,12 +36,12 @@ describe.each([
   });
 
   test('a test finds its race although the first serial order has no payment', async () => {
-    const { failure, restartReason } = await search({
+    const { failure, restarts } = await search({
       actions: [cancel, pay],
       finally: ({ data }) => data.paid === 1 && data.canceled === 1,
     });
     expect(failure).toBeDefined();
-    expect(restartReason).toBeDefined();
+    expect(restarts.size).toBeGreaterThan(0);
   });
 });
 

@@ -9,21 +9,19 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { Obstructed } from '../../../kernel/testbed.ts';
 import { cookieHeader, parseCookies } from '../execution/cookies.ts';
-import { type Explorer, PreludeError } from '../execution/explorer.ts';
-import type { Housekeeping } from '../execution/housekeeping.ts';
+import type { Executor } from '../execution/executor.ts';
+import { FootprintExceeded } from '../execution/idle-work.ts';
+import { PreludeError } from '../execution/service-deployment.ts';
 import { maskValues } from '../model/masks.ts';
 import { responseShape, subjectOf } from '../model/outcome.ts';
-import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
-import { exchangesOf, hasDiverged, labelOf } from '../model/schedule.ts';
-import type { ClientRequest, ServicePlan } from '../model/service-plan.ts';
-import { withRequests } from '../model/service-plan.ts';
-import type { Violation } from '../model/violation.ts';
-import { differencesOf } from '../model/violation.ts';
+import { exchangesOf, hasDiverged, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import { type ClientRequest, type ServicePlan, withRequests } from '../model/service-plan.ts';
+import { differencesOf, type Violation } from '../model/violation.ts';
 import { itemDifference } from '../oracles/state-difference.ts';
 import { fieldsOf } from '../recording/request-fields.ts';
 import { basicCredentials, type OpaqueValues, placeholderFor } from '../recording/secrets.ts';
 import { variablesOf } from '../recording/step.ts';
-import { Search } from '../search/search.ts';
+import { RaceSearch } from '../search/race-search.ts';
 import type { Evidence } from './scan.ts';
 
 /** The service may ignore these today, and a fix may use them. */
@@ -44,7 +42,6 @@ export interface Reduction extends Evidence {
 export interface ReducerContext {
   /** The setup of the test file, which stays as it is. */
   readonly setup: ServicePlan['setup'];
-  readonly housekeeping: Housekeeping;
   readonly values: OpaqueValues;
 }
 
@@ -60,13 +57,13 @@ export class Reducer {
   }
 
   /** Returns undefined if no reduced test reproduces the violation. */
-  async reduce(explorer: Explorer, evidence: Evidence, hasTime: () => boolean): Promise<Reduction | undefined> {
+  async reduce(executor: Executor, evidence: Evidence, hasTime: () => boolean): Promise<Reduction | undefined> {
     const { setup } = this.context;
     const { plan, run } = evidence;
     // Every trial can run its prelude from one snapshot.
     const whole = { ...plan, setup, prelude: [...plan.setup.slice(setup.length), ...(plan.prelude ?? [])] };
-    const schedule = portable(run.schedule);
-    const behavesAlike = await this.openTrials(explorer, whole, { ...run, schedule });
+    const failing = { ...evidence, run: { ...run, schedule: portable(run.schedule) } };
+    const behavesAlike = await this.openTrials(executor, whole, failing);
     const done: Edit[] = [];
     const tryAll = async (edits: readonly Edit[]): Promise<void> => {
       if (edits.length === 0 || !hasTime()) return;
@@ -86,48 +83,36 @@ export class Reducer {
     const isUnchanged = canonicalJson(requestsOf(this.apply(whole, done))) === canonicalJson(requestsOf(whole));
     if (isUnchanged) return { ...evidence, isComplete };
     const confirmed =
-      (await this.confirm(explorer, this.apply(whole, done), { ...run, schedule })) ??
+      (await this.confirm(executor, this.apply(whole, done), failing)) ??
       (await this.confirm(
-        explorer,
+        executor,
         this.apply(
           whole,
           done.filter(({ kind }) => kind === 'value'),
         ),
-        { ...run, schedule },
+        failing,
       ));
     return confirmed && { ...evidence, ...confirmed, isComplete };
   }
 
   /** Returns a function that tests whether a plan behaves like `whole`, in the failing schedule and in a serial order. */
   private async openTrials(
-    explorer: Explorer,
+    executor: Executor,
     whole: ServicePlan,
-    failing: ServiceRun,
+    { run: failing, footprint }: Evidence,
   ): Promise<(plan: ServicePlan) => Promise<boolean>> {
     const { schedule, violation, longestDelayMs: horizonMs } = failing;
     const serial = { order: schedule.order, deviations: [] };
     // A kill costs a restart, and an equal serial run has the same points for it.
     const schedules = whole.isAtomic ? [serial] : [schedule, serial];
-    let needsFresh = false;
     const observe = async (plan: ServicePlan, each: ServiceSchedule): Promise<Behavior | undefined> => {
-      explorer.switchPlan(plan);
-      const run = await explorer
-        .run(each, this.context.housekeeping, { horizonMs, needsFresh })
+      const executed = await executor
+        .run(plan, each, { purpose: 'reduction', horizonMs, footprint })
         .catch(ignoreFailedSetup);
-      return run && behaviorOf(run, plan, violation);
+      return executed && behaviorOf(executed.result, plan, violation);
     };
     const expected = new Map<ServiceSchedule, Behavior | undefined>();
-    // Copies of the requests are in no snapshot, so they run again and reveal what the processes remember.
-    const repeat = (each: ServiceSchedule): Promise<Behavior | undefined> =>
-      observe({ ...whole, prelude: whole.prelude?.map((request) => ({ ...request })) ?? [] }, each);
-    const first = await repeat(serial);
-    expected.set(serial, await repeat(serial));
-    if (!whole.isAtomic) expected.set(schedule, await repeat(schedule));
-    needsFresh =
-      first === undefined ||
-      first.end !== expected.get(serial)?.end ||
-      (!whole.isAtomic && expected.get(schedule)?.end !== behaviorOf(failing, whole, violation).end);
-    if (needsFresh) for (const each of schedules) expected.set(each, await observe(whole, each));
+    for (const each of schedules) expected.set(each, await observe(whole, each));
     return async (plan) => {
       for (const each of schedules) {
         const behavior = await observe(plan, each);
@@ -138,27 +123,24 @@ export class Reducer {
   }
 
   private async confirm(
-    explorer: Explorer,
+    executor: Executor,
     plan: ServicePlan,
-    failing: ServiceRun,
+    { run: failing, footprint }: Evidence,
   ): Promise<Omit<Evidence, 'needsTwoReplicas'> | undefined> {
-    const search = new Search(plan, this.context.housekeeping, {
+    const search = new RaceSearch(plan, {
+      footprint,
       faults: [],
       depth: 'quick',
       hasBudget: () => true,
       onEvent: () => {},
     });
     const attempt = async (): Promise<Omit<Evidence, 'needsTwoReplicas'> | undefined> => {
-      explorer.switchPlan(plan);
-      await search.runFirst(explorer);
-      const run = await search.runner.attempt(explorer, failing.schedule, {
-        needsFresh: true,
-        suspect: failing,
-        isSuspectConfirmed: true,
-      });
+      await search.runFirst(executor, { purpose: 'reduction' });
+      const options = { purpose: 'reduction', suspect: failing, isSuspectConfirmed: true } as const;
+      const run = await search.runner.replay(executor, failing.schedule, options, false);
       if (run.violation?.kind !== failing.violation?.kind || run.violation?.check !== failing.violation?.check)
         return undefined;
-      return { plan, run, serialResults: await search.resultsToRemember(explorer, run) };
+      return { plan, run, serialResults: await search.resultsToRemember(executor, run) };
     };
     return attempt().catch(ignoreFailedSetup);
   }
@@ -269,6 +251,7 @@ function behaviorOf(run: ServiceRun, { usage }: ServicePlan, violation: Violatio
 }
 
 function ignoreFailedSetup(error: unknown): undefined {
-  if (error instanceof PreludeError || error instanceof FailureError || error instanceof Obstructed) return undefined;
+  if ([PreludeError, FailureError, Obstructed, FootprintExceeded].some((type) => error instanceof type))
+    return undefined;
   throw error;
 }

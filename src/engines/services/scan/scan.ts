@@ -3,47 +3,36 @@
  * restart. The scan therefore works in passes, each in the order of the recording.
  */
 
-import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason } from '../../../kernel/reason-codes.ts';
 import { Obstructed } from '../../../kernel/testbed.ts';
-import { type Explorer, PreludeError } from '../execution/explorer.ts';
-import { WorkersAffected } from '../execution/idle-work.ts';
-import type { Cause } from '../findings/cause.ts';
-import { causeOf } from '../findings/cause.ts';
+import type { Executor } from '../execution/executor.ts';
+import { type Footprint, FootprintExceeded } from '../execution/idle-work.ts';
+import { PreludeError } from '../execution/service-deployment.ts';
+import { type Cause, causeOf } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';
-import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
-import { isFault } from '../model/schedule.ts';
+import { isFault, isPassed, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
-import { isRaceWithItself, PASS, type ScanCase } from '../plans/cases.ts';
-import type { Step } from '../recording/step.ts';
+import { digestOf, isRaceWithItself, PASS, type ScanCase } from '../plans/cases.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { scheduleKey } from '../search/frontier.ts';
-import { Recovery } from '../search/recovery.ts';
-import { isPassed } from '../search/runner.ts';
-import type { CaseContext } from './case-search.ts';
-import { CaseSearch, Inapplicable, Undecided } from './case-search.ts';
-import { ProcessMemory } from './process-memory.ts';
-import type { ScanEvent, ScanProgress } from './scan-record.ts';
-import { applyScanEvent, emptyProgress, isKnown } from './scan-record.ts';
+import { type CaseContext, CaseSearch, Inapplicable, Undecided } from './case-search.ts';
+import { applyScanEvent, emptyProgress, isKnown, type ScanEvent, type ScanProgress } from './scan-record.ts';
 
-/** The passes of the plan come first. Then follow the best schedules that need a restart, the rest, and the rest with restarts. */
-const LATE_PASS = { bestRestarts: PASS.last + 1, rest: PASS.last + 2, restarts: PASS.last + 3 };
+/** The passes of the plan come first. Then follow the best schedules of the costly cases, the rest, and the costly rest. */
+const LATE_PASS = { costlyBest: PASS.last + 1, rest: PASS.last + 2, costlyRest: PASS.last + 3 };
 /** The schedules of a visit. Most races show in the first two, and no case gets its tenth before `rest`. */
 const QUOTA = { best: 2, further: 7 };
 
-export interface Evidence {
+export interface Evidence extends Pick<CaseContext, 'footprint'> {
   readonly plan: ServicePlan;
   readonly run: ServiceRun;
   readonly needsTwoReplicas: boolean;
   readonly serialResults: ServicePlan['serialResults'];
 }
 
-export interface ScanOptions<Details> extends Pick<CaseContext, 'housekeeping' | 'idleWork' | 'faults' | 'hasBudget'> {
-  /** The environment and the setup of the test file. */
-  readonly plan: ServicePlan;
-  readonly steps: readonly Step[];
+export interface ScanOptions<Details> extends Pick<CaseContext, 'plan' | 'steps' | 'faults' | 'hasBudget'> {
   readonly cases: readonly ScanCase[];
   readonly accepted: readonly string[];
   readonly resume: ScanProgress<Details> | undefined;
@@ -54,6 +43,7 @@ export interface ScanOptions<Details> extends Pick<CaseContext, 'housekeeping' |
 interface Task {
   readonly index: number;
   readonly pass: number;
+  readonly isFirstUse: boolean;
   readonly search: CaseSearch;
 }
 
@@ -61,20 +51,13 @@ export class Scan<Details> {
   readonly progress: ScanProgress<Details>;
   private readonly options: ScanOptions<Details>;
   private readonly tasks: Task[];
-  /** The results of experiments that hold for every case. */
-  private readonly shared: Pick<CaseContext, 'repeatable' | 'memory' | 'recovery'>;
   private readonly running = new Set<Task>();
   private hasFailed = false;
 
   constructor(options: ScanOptions<Details>) {
     const { cases, resume } = options;
-    const planDigest = fingerprint(cases.map(({ first, name }) => [first.number, name]));
+    const planDigest = digestOf(cases);
     this.options = options;
-    this.shared = {
-      repeatable: new Set(),
-      memory: new ProcessMemory(options.plan.usage?.incidental),
-      recovery: new Recovery(),
-    };
     this.progress =
       resume?.planDigest === planDigest
         ? resume
@@ -83,16 +66,17 @@ export class Scan<Details> {
             cases.map(({ name }) => name),
           );
     const open = [...cases.keys()].filter((index) => !this.progress.finished.includes(index));
-    this.tasks = open.map((index) => this.taskOf(index, this.needsWorkers(index) ? 'plain' : 'suspended'));
+    this.tasks = open.map((index) => this.taskOf(index, this.footprintOf(index)));
   }
 
   /** Several testbeds may work at once. Each returns when it finds no task or the budget ends. */
-  async work(explorer: Explorer): Promise<void> {
+  async work(executor: Executor): Promise<void> {
     const { tasks, running, options } = this;
     const caseOf = ({ index }: Task): ScanCase => itemAt(options.cases, index);
     // Two kills of one operation have the same findings, and each would spend thousands of polls on confirming them.
-    const mayStart = (task: Task): boolean =>
-      ![...running].map(caseOf).some(({ kind, name }) => kind === 'crash' && name === caseOf(task).name);
+    const isSameKill = (a: ScanCase, b: ScanCase): boolean =>
+      a.kind === 'crash' && b.kind === 'crash' && a.operations.A?.[0] === b.operations.A?.[0];
+    const mayStart = (task: Task): boolean => ![...running].some((other) => isSameKill(caseOf(other), caseOf(task)));
     while (this.hasBudget()) {
       const task = tasks
         .sort((a, b) => a.pass - b.pass || caseOf(a).first.number - caseOf(b).first.number)
@@ -100,7 +84,7 @@ export class Scan<Details> {
       if (task === undefined) return;
       tasks.splice(tasks.indexOf(task), 1);
       running.add(task);
-      await this.visit(explorer, task).catch((error: unknown) => {
+      await this.visit(executor, task).catch((error: unknown) => {
         this.hasFailed = true;
         throw error;
       });
@@ -110,35 +94,40 @@ export class Scan<Details> {
 
   private readonly hasBudget = (): boolean => !this.hasFailed && this.options.hasBudget();
 
-  private async visit(explorer: Explorer, task: Task): Promise<void> {
-    const { index, pass, search } = task;
+  private async visit(executor: Executor, task: Task): Promise<void> {
+    const { index, pass, isFirstUse, search } = task;
+    const subject = itemAt(this.options.cases, index);
+    const isCostly = (): boolean => executor.isCostly([...subject.first.work, ...(subject.second?.work ?? [])]);
+    // A race with itself has a single serial order, which makes it the cheapest of the costly cases.
+    if (pass < LATE_PASS.costlyBest && !isRaceWithItself(subject) && isCostly())
+      return void this.tasks.push({ ...task, pass: LATE_PASS.costlyBest });
+    const quota = pass >= LATE_PASS.rest ? Infinity : pass === PASS.likely || isCostly() ? QUOTA.best : QUOTA.further;
     let [problems, isApplicable]: [Reason[], boolean] = [[], true];
     try {
-      if (!(await search.visit(explorer, quotaOf(task)))) {
-        if (search.restarts) return void this.tasks.push({ ...task, pass: LATE_PASS.restarts });
+      if (!(await search.visit(executor, quota))) {
+        if (isCostly()) return void this.tasks.push({ ...task, pass: LATE_PASS.costlyRest });
         // Further violations of one case mostly have the same cause.
         const isPromising = pass === PASS.likely && search.search?.record.failure === undefined;
         return void this.tasks.push({ ...task, pass: isPromising ? PASS.other : LATE_PASS.rest });
       }
       problems = search.problems();
     } catch (error) {
-      if (error instanceof WorkersAffected) return this.visit(explorer, { ...this.taskOf(index, 'plain'), pass });
+      if (error instanceof FootprintExceeded)
+        return this.visit(executor, { ...this.taskOf(index, undefined, isFirstUse), pass });
       if (error instanceof PreludeError || error instanceof Inapplicable) {
         const reason =
           error instanceof PreludeError
             ? 'the requests that prepare the second one fail without the first'
             : error.message;
-        if (reason !== '' && !search.needsRestarts) this.emit({ type: 'ignored', index, reason });
+        if (reason !== '') this.emit({ type: 'ignored', index, reason });
         isApplicable = false;
-      } else if (error instanceof Undecided) problems = [error];
-      else if (error instanceof Obstructed)
-        problems = [{ code: error.code, message: error.message.replace(/\.$/, '') }];
+      } else if (error instanceof Undecided || error instanceof Obstructed) problems = [error];
       else if (error instanceof FailureError) problems = [{ code: 'scan/case_failed', message: error.failure.message }];
       else throw error;
     }
-    if (search.needsRestarts)
-      return void this.tasks.push({ ...this.taskOf(index, 'restarts'), pass: this.restartPassOf(task) });
     const record = search.search?.record;
+    if (!isFirstUse && record?.shown && executor.isProvisional(record.shown))
+      return void this.tasks.push({ ...this.taskOf(index, this.footprintOf(index), true), pass: LATE_PASS.costlyRest });
     for (const reason of problems) this.emit({ type: 'undecided', index, reason });
     if (record?.comparisons.skipped)
       this.emit({
@@ -151,57 +140,45 @@ export class Scan<Details> {
     return this.emit({ type: 'finished', index, record, isApplicable });
   }
 
-  /** A case that could not begin on used processes has not had its best schedules. A single serial order is the cheapest. */
-  private restartPassOf({ index, pass, search }: Task): number {
-    if (search.search !== undefined) return LATE_PASS.restarts;
-    return isRaceWithItself(itemAt(this.options.cases, index)) ? pass : LATE_PASS.bestRestarts;
-  }
-
   /** The data of an earlier request may lead a late job to tables that the idle workers never read. */
-  private needsWorkers(index: number): boolean {
-    const { idleWork, cases, steps } = this.options;
+  private footprintOf(index: number): Footprint | undefined {
+    const { cases, steps } = this.options;
     const subject = itemAt(cases, index);
     const { kind, first, second = first, prelude } = subject;
-    if (idleWork === undefined || kind === 'job' || kind === 'effects') return true;
-    const relevant =
-      isRaceWithItself(subject) || kind === 'crash'
-        ? steps.filter(({ number }) => number <= first.number)
-        : [first, ...prelude, second];
-    return relevant.some(({ work, delta, writesFiles }) => writesFiles || idleWork.isAffectedBy(work, delta));
+    if (kind === 'job' || kind === 'effects') return undefined;
+    return isRaceWithItself(subject) || kind === 'crash'
+      ? steps.filter(({ number }) => number <= first.number)
+      : [first, ...prelude, second];
   }
 
-  private taskOf(index: number, mode: 'suspended' | 'plain' | 'restarts'): Task {
+  private taskOf(index: number, footprint: Footprint | undefined, isFirstUse = false): Task {
     const { options, progress } = this;
     const subject = itemAt(options.cases, index);
-    // A schedule that passed with a shortcut does not count for the search without it.
-    const keyOf = (schedule: ServiceSchedule): string => `${scheduleKey(schedule)} ${mode}`;
-    const base: ServicePlan = {
-      ...options.plan,
-      remembered: this.shared.memory.requests,
-      ...(mode === 'suspended' && { suspendsWorkers: true }),
-    };
+    // A schedule that passed in one search of the case does not count for another.
+    const keyOf = (schedule: ServiceSchedule): string =>
+      `${scheduleKey(schedule)} ${footprint !== undefined} ${isFirstUse}`;
     const context: CaseContext = {
       ...options,
-      base,
-      idleWork: base.suspendsWorkers && options.idleWork,
-      ...this.shared,
+      footprint,
+      isFirstUse,
       hasBudget: this.hasBudget,
       isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
       isKnown: (run, plan) => {
         const cause = causeOf(run, plan, subject.operations);
         return this.acceptanceOf(cause, run, plan) !== undefined || isKnown(progress, cause);
       },
-      onEvent: (event, { plan }) => this.onSearchEvent(index, event, plan, keyOf),
+      onEvent: (event, plan) => this.onSearchEvent(index, event, { plan, footprint }, keyOf),
       ignore: (reason) => this.emit({ type: 'ignored', index, reason }),
     };
-    return {
-      index,
-      pass: subject.pass,
-      search: new CaseSearch(subject, context, mode === 'restarts'),
-    };
+    return { index, pass: subject.pass, isFirstUse, search: new CaseSearch(subject, context) };
   }
 
-  private onSearchEvent(index: number, event: SearchEvent, plan: ServicePlan, keyOf: typeof scheduleKey): void {
+  private onSearchEvent(
+    index: number,
+    event: SearchEvent,
+    { plan, footprint }: Pick<Evidence, 'plan' | 'footprint'>,
+    keyOf: typeof scheduleKey,
+  ): void {
     const { name, operations } = itemAt(this.options.cases, index);
     if (event.type === 'schedule' && event.candidate !== undefined) {
       const { run, candidate, isLeaf } = event;
@@ -217,7 +194,12 @@ export class Scan<Details> {
     else if (event.type === 'note' && run.violation)
       this.emit({ type: 'note', index, cause, reason: event.reason, violation: run.violation });
     else if (event.type === 'finding' && !isKnown(this.progress, cause))
-      this.emit({ type: 'violation', index, cause, details: this.options.describe(cause, { ...event, plan }, name) });
+      this.emit({
+        type: 'violation',
+        index,
+        cause,
+        details: this.options.describe(cause, { ...event, plan, footprint }, name),
+      });
     else this.emit({ type: 'violation', index, cause });
   }
 
@@ -240,9 +222,4 @@ export class Scan<Details> {
     applyScanEvent(this.progress, event);
     this.options.onEvent(event);
   }
-}
-
-function quotaOf({ pass, search }: Task): number {
-  if (pass >= LATE_PASS.rest) return Infinity;
-  return pass === PASS.likely || search.restarts ? QUOTA.best : QUOTA.further;
 }

@@ -11,8 +11,7 @@ import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { maskTimesAndTokens } from '../model/masks.ts';
-import type { Exchange, ServiceRun, ServiceSchedule } from '../model/schedule.ts';
-import { exchangesOf, labelOf } from '../model/schedule.ts';
+import { type Exchange, exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
 
@@ -60,7 +59,7 @@ export class Equivalence {
     const identityOf = (actor = ''): string => actions.find((each) => each.actor === actor)?.identity ?? '';
     const workAt = (place: number, actor: string | undefined): Exchange[] | undefined => {
       const run = runs.find(({ schedule }) => identityOf(schedule.order[place]) === identityOf(actor));
-      return run && workOf(run).filter((each) => each.actor === run.schedule.order[place] && isStatement(each));
+      return run && stepsOf(run).filter((each) => each.actor === run.schedule.order[place] && isStatement(each));
     };
     this.plan = plan;
     this.tables = new Set(Object.keys(runs[0]?.outcome?.serials ?? {}).map(baseName));
@@ -88,7 +87,7 @@ export class Equivalence {
   add(run: ServiceRun): void {
     const place = this.locate(run.schedule);
     const [actor, rival = ''] = run.schedule.order;
-    const work = workOf({ events: run.events.slice(run.events.findIndex(({ kind }) => kind === 'deviation')) });
+    const work = stepsOf({ events: run.events.slice(run.events.findIndex(({ kind }) => kind === 'deviation')) });
     if (place === undefined || work.some((each) => each.actor !== actor && each.actor !== rival)) return;
     const rest = work.slice(work.findIndex((each) => each.actor === rival));
     const end = rest.findIndex((each) => each.actor === actor);
@@ -188,7 +187,7 @@ export class Equivalence {
 }
 
 /** The work that begins after a later jump of the clock follows both requests in every schedule. */
-function workOf({ events }: Pick<ServiceRun, 'events'>): Exchange[] {
+function stepsOf({ events }: Pick<ServiceRun, 'events'>): Exchange[] {
   const work = exchangesOf(events).filter(({ isSignificant }) => isSignificant);
   const endMs = work.findLast(({ role }) => role === 'response')?.atMs ?? Infinity;
   return work.filter(({ atMs }) => atMs <= endMs);
@@ -200,7 +199,7 @@ function isStatement({ role }: Exchange): boolean {
 
 /** Whether one request ran after the other, and nothing else did any work. */
 function isSequential(run: ServiceRun): boolean {
-  const turns = workOf(run).filter(({ actor }, index, all) => actor !== all[index - 1]?.actor);
+  const turns = stepsOf(run).filter(({ actor }, index, all) => actor !== all[index - 1]?.actor);
   return turns.map(({ actor }) => actor).join() === run.schedule.order.join();
 }
 

@@ -3,10 +3,9 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import type { DeviationKind, Exchange } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { FAULTS } from '../testdata/programs.ts';
-import { action, attempt, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
+import { action, planWith, runWith, statement } from '../testdata/runs.ts';
 import { Frontier, STAGE } from './frontier.ts';
 import { Planner } from './planner.ts';
-import { warmUp } from './warm-up.ts';
 
 const OPEN = { isInTransaction: true, isTransient: true };
 const CLIENT = { target: 'client', canFail: false, reads: [], writes: [], hasEffect: false };
@@ -128,32 +127,6 @@ test('a script may write the key that a cache fill has read', () => {
 });
 
 const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'declare', 'queues')];
-
-test.each<[string, Exchange[], Exchange[], string?]>([
-  ['1 run', [READ, WRITE], [WRITE, READ]],
-  ['2 runs', [READ, READ, WRITE], [READ]],
-  ['only a second run on the same processes sent "declare"', [WRITE], [WRITE, WRITE]],
-  ['did not send "declare"', [READ, WRITE], [READ], 'select from QUEUES'],
-  ['did not send "declare"', [{ ...READ, reads: ['queues'] }, WRITE], [READ]],
-  ['did not send "select"', [{ ...READ, target: 'kv' }, WRITE], [WRITE]],
-])('a warm-up ends with: %s', async (expected, cold, warm, sql = 'select from orders') => {
-  let runs = 0;
-  const result = await warmUp(planWith({ checks: [sqlCheck(sql)] }), runWith(cold), async () => {
-    runs += 1;
-    return runWith(warm);
-  });
-  expect(result.restartReason ?? `${runs} runs`).toContain(expected);
-});
-
-test('a warm-up ignores housekeeping, but not another response', async () => {
-  const after = (warm: ReturnType<typeof runWith>) => warmUp(planWith(), runWith([READ]), async () => warm);
-  expect(
-    await after(runWith([READ, { ...WRITE, isRoutine: true }, { ...WRITE, isSignificant: false }])),
-  ).not.toHaveProperty('restartReason');
-  expect(await after(runWith([READ], { responses: [attempt('A', 409)] }))).toMatchObject({
-    restartReason: 'a second run on the same processes ended differently',
-  });
-});
 
 test('the commit of a job gets faults, although an empty poll commits with the same reply', () => {
   const commit = (isPoll: boolean) => statement('A', 'commit', 'jobs', { isCommit: true, isRoutine: true, isPoll });

@@ -77,9 +77,7 @@ export class SearchRecord {
   missedPolls = 0;
   /** The number of violations that happened only if the clock jumped over timers. */
   clockArtifacts = 0;
-  /** A clause, present if every schedule needs fresh processes. */
-  restartReason: string | undefined;
-  /** The single schedules that needed fresh processes, by reason. */
+  /** The runs that needed fresh processes, by reason. */
   readonly restarts = new Counter();
   comparisons: Comparisons = { compared: 0, skipped: 0, doubtfulKeys: [], random: [], time: [] };
   /** The first anomaly of each kind that is probably harmless. */
@@ -147,7 +145,7 @@ export class SearchRecord {
       case 'began':
         this.shown = event.run;
         this.horizonMs = event.run.longestDelayMs;
-        this.coverage.addData(event.data[0], event.data[1]);
+        this.coverage.addData(event.run.samples?.[0], event.run.samples?.[1]);
         break;
       case 'planned':
         this.planDigest = event.digest;
@@ -186,8 +184,7 @@ export class SearchRecord {
       case 'recurrence':
         break;
       case 'restart':
-        if (event.isPermanent) this.restartReason ??= event.reason;
-        else this.restarts.add(event.reason);
+        this.restarts.add(event.reason);
         break;
       case 'obstacle':
         this.obstacle = event.reason;

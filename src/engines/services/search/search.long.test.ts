@@ -199,6 +199,16 @@ describe('time', () => {
     expect(resultOf(await search({ actions: [enqueue], ...service }))).toContain(expected);
   });
 
+  test('a request meets its deadline, also if a check requires that', async () => {
+    const pages: Program = function* ({ now }) {
+      const startMs = now();
+      for (let page = 0; page < 30; page++) yield ['sleep', 10];
+      if (now() > startMs + 10_000) return 504;
+      return void (yield ['push', 'n']);
+    };
+    expect(resultOf(await search({ actions: [pages], finally: ({ data }) => !data.n }))).toBe('holds');
+  });
+
   const reminder: Program = function* (process) {
     yield* increment();
     yield ['spawn', steps(['sleep', 600 * MINUTE], ['call', '/remind'])(process)];
@@ -235,7 +245,7 @@ describe('processes', () => {
       await search(service, { faults: ['error'] }),
     ];
     expect([resultOf(quick), quick.testbeds[0]?.deployments]).toEqual(['holds', 1]);
-    expect([resultOf(full), full.deviations.get('error'), full.restartReason]).toEqual(['holds', 3, undefined]);
+    expect([resultOf(full), full.deviations.get('error'), full.restarts.size]).toEqual(['holds', 3, 0]);
   });
 
   test('state in memory that hides work restarts them for each schedule', async () => {
@@ -243,7 +253,7 @@ describe('processes', () => {
       { actions: [once(steps(['call', '/charge']))], never: calledTwice },
       { depth: 'quick', faults: FAULTS },
     );
-    expect(record.restartReason).toBe('a second run on the same processes did not send "call /charge"');
+    expect([...record.restarts.keys()]).toContain('a second run on the same processes did not send "call /charge"');
     expect(resultOf(record)).toBe('lose-response A api call /charge');
   });
 

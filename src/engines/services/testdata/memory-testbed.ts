@@ -11,7 +11,8 @@ export type Step = Operation | readonly ['sleep', ms: number] | readonly ['spawn
 // biome-ignore lint/suspicious/noConfusingVoidType: a generator without a return statement returns void.
 export type Routine = Generator<Step, number | void, number>;
 export type Data = Record<string, number>;
-export type Program = (process: { readonly name: string; readonly memory: Data; readonly now: () => number }) => Routine;
+/** Unlike `now`, the `date` returns with each reset. */
+export type Program = (process: { readonly name: string; readonly memory: Data; readonly now: () => number; readonly date: () => number }) => Routine;
 
 export interface State {
   readonly data: Data;
@@ -24,7 +25,7 @@ export interface State {
 export interface World {
   /** By command, or by the path of a request. */
   readonly programs: Readonly<Record<string, Program>>;
-  /** By the text of the query. True is a violation. */
+  /** By the first word of the query. True is a violation. */
   readonly checks: Readonly<Record<string, (state: State) => boolean>>;
   readonly seed: Data;
 }
@@ -53,6 +54,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   private readonly memories = new Map<string, Data>();
   private waiters: Thread[] = [];
   private nowMs = 0;
+  private resetMs = 0;
   private ids = 0;
   private isDown = false;
 
@@ -89,7 +91,9 @@ export class MemoryTestbed implements Partial<Testbed> {
     this.trace = [];
     this.paths = [];
     this.isDown = false;
+    this.resetMs = Infinity;
     await this.alignTimers();
+    this.resetMs = this.nowMs;
     return true;
   }
 
@@ -105,7 +109,7 @@ export class MemoryTestbed implements Partial<Testbed> {
     this.memories.set(actor, {});
     this.starts.push(actor);
     this.launch(actor, String(command), (status) => {
-      if (status === 500) onExit({ reason: 'exit code 1', isSuccess: false, stdout: '', output: '' });
+      if (status === 500) onExit({ reason: 'exit code 1', code: 1, isSuccess: false, stdout: '', output: '' });
     });
   };
 
@@ -134,7 +138,7 @@ export class MemoryTestbed implements Partial<Testbed> {
 
   query: Testbed['query'] = async (sql, { responses }) => {
     const { data, trace } = this;
-    return this.world.checks[sql]?.({ data, trace, responses, calls: this.paths }) ? [data] : [];
+    return this.world.checks[sql.replace(/ .*/, '')]?.({ data, trace, responses, calls: this.paths }) ? [data] : [];
   };
 
   takeWebhooks: Testbed['takeWebhooks'] = () => [];
@@ -178,7 +182,7 @@ lastStubTimerMs = (): number => -Infinity;
   realTimePrograms = this.log;
 
   private launch(actor: string, name: string, onEnd: Thread['onEnd']): void {
-    const routine = this.world.programs[name]?.({ name: actor, memory: this.memories.get(actor) ?? {}, now: this.wallMs });
+    const routine = this.world.programs[name]?.({ name: actor, memory: this.memories.get(actor) ?? {}, now: this.wallMs, date: () => this.nowMs - this.resetMs });
     if (routine !== undefined) this.spawn(actor, routine, onEnd);
   }
 

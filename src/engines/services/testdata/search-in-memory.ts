@@ -1,4 +1,5 @@
 /** Runs a search on a `MemoryTestbed`. */
+import { Ledger } from '../execution/ledger.ts';
 import type { Testbed, Testbeds } from '../../../kernel/testbed.ts';
 import { searchService, type TestOptions } from '../search/search-service.ts';
 import type { SearchRecord } from '../search/search-record.ts';
@@ -35,13 +36,15 @@ export async function search(
       runs: 1,
       threads: 1,
       hasBudget: (deviations) => deviations <= bound,
-      sleep: async () => {},
+      ...executionInMemory(),
       onProgress: () => {},
       ...options,
     },
   );
   return Object.assign(record, { testbeds });
 }
+
+export const executionInMemory = () => ({ sleep: async () => {}, ledger: new Ledger(() => 0) });
 
 export function deployInMemory(service: Service): { plan: ServicePlan; testbeds: MemoryTestbed[]; open: () => Promise<Testbed> } {
   const programs: Record<string, Program> = service.background ? { service: service.background } : {};

@@ -1,20 +1,27 @@
-/** Runs the planned rollouts of an upgrade through its oracle: those of its order, of a rollback, and of other orders. */
+/** Gives the rollouts of an upgrade to the search: those of its order, of a rollback, and of other orders. */
+
+import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
-import { Housekeeping } from '../execution/housekeeping.ts';
-import { hasDiverged } from '../model/schedule.ts';
-import { MIGRATION, type Order } from '../model/upgrade-plan.ts';
-import { preemptionsOf, racingRequests } from './races.ts';
-import { boundariesOf, skipsStore, workOf } from './references.ts';
-import type { MixOptions, RolloutRunner } from './rollout-runner.ts';
+import type { Executor } from '../execution/executor.ts';
+import { covers } from '../findings/finding-id.ts';
+import { symptomOf } from '../findings/upgrade-symptom.ts';
+import type { Incompatibility } from '../model/rollout.ts';
+import { asRollout, type RolloutRun } from '../model/rollout-run.ts';
+import { isPassed, type ServiceSchedule, workOf } from '../model/schedule.ts';
+import { type Order, testbedOf } from '../model/upgrade-plan.ts';
 import {
   type Direction,
   directionsOf,
   REPEATED_MIGRATION,
   ROLLBACK,
-  type Rollout,
   RolloutPlanner,
-} from './rollouts.ts';
-import { type Assessment, statusOf, type Trial, type UpgradeRecord } from './upgrade-record.ts';
+  scheduleOf,
+} from '../plans/rollouts.ts';
+import { type Candidate, childPath, STAGE, scheduleKey } from '../search/frontier.ts';
+import { A_DAY, Search } from '../search/search.ts';
+import { preemptionsOf, racingRequests } from './races.ts';
+import { boundariesOf } from './references.ts';
+import { type Assessment, type DirectionResult, statusOf, type Trial, type UpgradeRecord } from './upgrade-record.ts';
 
 const ORDERS = (['first', 'last', 'offline'] as const).flatMap((migration) =>
   [false, true].map((hasWorkersFirst): Order => ({ migration, hasWorkersFirst })),
@@ -24,21 +31,24 @@ const PREREQUISITES: readonly Direction[] = ['old-code-new-schema', 'new-code-ol
 /** These include the other directions. */
 const COMPOSITES: readonly Direction[] = ['alternating', 'live-migration'];
 
+export interface UpgradeOptions {
+  readonly executor: Executor;
+  readonly others: readonly Promise<Executor | undefined>[];
+  readonly accepted: readonly string[];
+  /** Gets the number of rollouts that have started in this call. */
+  readonly hasBudget: (started: number) => boolean;
+  readonly onProgress: (direction: Direction) => void;
+}
+
 export class UpgradeCheck {
   private readonly record: UpgradeRecord;
-  private readonly runner: RolloutRunner;
-  private readonly options: MixOptions;
-  private readonly mayStart: (direction: Direction, finished: number) => boolean;
+  private readonly options: UpgradeOptions;
+  /** Orders share batches of rollouts, which run only once. */
+  private readonly results = new Map<string, DirectionResult>();
 
-  constructor(record: UpgradeRecord, runner: RolloutRunner, mayStart: UpgradeCheck['mayStart']) {
-    const { references } = record;
+  constructor(record: UpgradeRecord, options: UpgradeOptions) {
     this.record = record;
-    this.runner = runner;
-    this.mayStart = mayStart;
-    this.options = {
-      housekeeping: new Housekeeping([...references.old.idle, ...references.new.idle]),
-      tables: [...references.old.first.data.keys()],
-    };
+    this.options = options;
   }
 
   /** The results so far stay valid if this throws `Inconclusive`. */
@@ -47,8 +57,13 @@ export class UpgradeCheck {
     const { order } = record.plan;
     await this.assess(record.deployment, order, directionsOf(order), true);
     const [first] = record.deployment.results;
-    if (first?.problem?.run.abort?.step === 'migration')
-      record.isUnrepeatable = (await this.runner.runMix(REPEATED_MIGRATION, this.options)).abort !== undefined;
+    if (first?.problem?.run.abort?.step === 'migration') {
+      const { result } = await this.options.executor.run(record.plan.base, scheduleOf(REPEATED_MIGRATION), {
+        ...A_DAY,
+        purpose: 'comparison',
+      });
+      record.isUnrepeatable = asRollout(result).abort !== undefined;
+    }
     if (statusOf(record.deployment) === 'holds') record.safeOrder = order;
     if (first?.problem?.run.abort === undefined)
       await this.assess(record.rollback, { ...order, migration: 'first' }, ROLLBACK);
@@ -78,71 +93,109 @@ export class UpgradeCheck {
     const planner = new RolloutPlanner(this.record.plan, order, boundariesOf(this.record.plan, this.record.references));
     for (const direction of directions) {
       if (COMPOSITES.includes(direction) && statusOf(assessment) === 'violated') break;
-      const trials: Trial[] = [];
-      for await (const trial of this.trialsOf(direction, planner, order)) {
-        trials.push(trial);
-        if (trial.status === 'violated') break;
+      let [rollouts, problem]: [number, Trial | undefined] = [0, undefined];
+      for (const batch of this.batchesOf(direction, planner, order)) {
+        const key = fingerprint(batch).slice(0, 12);
+        const result = this.results.get(key) ?? (await this.search(direction, batch, key));
+        this.results.set(key, result);
+        rollouts += result.rollouts;
+        if (problem === undefined || result.problem?.status === 'violated') problem = result.problem;
+        if (problem?.status === 'violated') break;
       }
-      const violated = trials.find(({ status }) => status === 'violated');
-      const problem = violated ?? trials.find(({ status }) => status === 'unknown');
-      if (trials.length > 0) assessment.results.push({ direction, rollouts: trials.length, problem });
+      const violated = problem?.status === 'violated' && problem;
+      if (rollouts > 0) assessment.results.push({ direction, rollouts, problem });
       if (violated && (!listsAll || violated.run.abort || PREREQUISITES.includes(direction))) break;
     }
     assessment.isComplete = true;
   }
 
-  private async *trialsOf(direction: Direction, planner: RolloutPlanner, order: Order): AsyncGenerator<Trial> {
-    if (direction === 'live-migration') return yield* this.races(planner);
-    for (const rollout of planner.rolloutsOf(direction)) {
-      yield await this.attempt(direction, rollout);
-      // Without a migration, the rollouts of the other directions cover the remaining boundaries at a lower cost.
-      const hasMigration = this.record.migration.size > 0 || this.record.startupMigration !== undefined;
-      if (direction === 'old-data' && !hasMigration && order.migration !== 'offline') return;
+  private *batchesOf(direction: Direction, planner: RolloutPlanner, order: Order): Generator<ServiceSchedule[]> {
+    const { plan, references, migration } = this.record;
+    if (direction === 'live-migration') {
+      const requests = references[planner.liveVersion].second.requests.slice(0, plan.roundLength).map(workOf);
+      return yield* racingRequests(requests, [...migration.values()], plan.depth).map((index) => planner.races(index));
     }
+    const schedules = planner.rolloutsOf(direction).map((rollout) => scheduleOf(rollout));
+    if (direction !== 'old-data') return yield schedules;
+    yield schedules.slice(0, 1);
+    // Without a migration, the rollouts of the other directions cover the remaining boundaries at a lower cost.
+    if (migration.size > 0 || this.record.startupMigration || order.migration === 'offline') yield schedules.slice(1);
   }
 
-  private async *races(planner: RolloutPlanner): AsyncGenerator<Trial> {
-    const { base, depth, roundLength } = this.record.plan;
-    const version = planner.liveVersion;
-    const requests = this.record.references[version].second.requests.slice(0, roundLength).map(workOf);
-    const space = { plan: base, faults: [], polls: this.options.housekeeping.polls };
-    for (const index of racingRequests(requests, [...this.record.migration.values()], depth))
-      for (const order of [
-        [MIGRATION, version],
-        [version, MIGRATION],
-      ]) {
-        const serial = await this.attempt('live-migration', planner.race(index, { order, deviations: [] }));
-        yield serial;
-        for (const schedule of serial.run.race ? preemptionsOf(serial.run.race, space, depth) : [])
-          yield await this.attempt('live-migration', planner.race(index, schedule));
-      }
-  }
-
-  /** Orders share rollouts, which run only once. */
-  private async attempt(direction: Direction, rollout: Rollout): Promise<Trial> {
-    const known = this.record.trialOf(rollout);
-    if (known !== undefined) return known;
-    if (!this.mayStart(direction, this.record.trials.size))
+  private async search(direction: Direction, batch: readonly ServiceSchedule[], key: string): Promise<DirectionResult> {
+    const { record, options } = this;
+    const { plan, covered, runs } = record;
+    const keyOf = (schedule: ServiceSchedule): string => `${key} ${scheduleKey(schedule)}`;
+    const [earlier, resumed] = [runs.length, covered.filter((each) => each.startsWith(key)).length];
+    // A later call must repeat a rollout that has told the report something, and the parent of one that it must repeat.
+    const parents: string[] = [];
+    const search = new Search(
+      { ...plan.base, testbed: testbedOf(plan, 'old') },
+      () => ({ judge: async (run) => this.judge(asRollout(run)) }),
+      {
+        depth: 'quick',
+        hasBudget: (_, started) => options.hasBudget(earlier + started),
+        isWanted: (schedule) => !covered.includes(keyOf(schedule)),
+        onEvent: (event, { unconfirmed }) => {
+          if (event.type !== 'schedule') return;
+          const run = asRollout(event.run);
+          const ids = record.agreement.compare(run).flatMap((each) => this.acceptanceOf(each, run) ?? []);
+          const isNews = record.add(run) || ids.some((id) => !record.accepted.has(id));
+          for (const id of ids) record.accepted.add(id);
+          if (isPassed(run) && !isNews && unconfirmed.size === 0)
+            (event.isLeaf ? covered : parents).push(keyOf(run.schedule));
+          options.onProgress(direction);
+        },
+      },
+    );
+    const space = { plan: plan.base, faults: [], polls: options.executor.context.housekeeping.polls };
+    search.planner = {
+      childrenOf: (run, { cost, path }) => {
+        const { race } = asRollout(run);
+        return race && cost === 0 ? candidatesOf(preemptionsOf(race, space, plan.depth), path) : [];
+      },
+    };
+    search.add(candidatesOf(batch, ''));
+    await search.explore(options.executor, options.others);
+    const { failure, unconfirmed, levels, schedules } = search.record;
+    if (failure)
+      return {
+        direction,
+        rollouts: resumed + failure.index + 1,
+        problem: { status: 'violated', run: asRollout(failure.run) },
+      };
+    if (!search.record.level(1).isExhausted)
       throw new Inconclusive(
         'search/stopped',
         'The budget ended before the last rollout: raise or remove seconds and schedules.',
       );
-    const trial = await this.confirm(await this.runOnce(rollout, false));
-    this.record.add(trial);
-    return trial;
+    const rollouts = resumed + schedules;
+    if (parents.length + covered.filter((each) => each.startsWith(key)).length === rollouts) covered.push(...parents);
+    const [undecided] = [...unconfirmed, ...levels.flatMap(({ firstIncomplete }) => firstIncomplete ?? [])];
+    return { direction, rollouts, problem: undecided && { status: 'unknown', run: asRollout(undecided) } };
   }
 
-  private async confirm(suspect: Trial): Promise<Trial> {
-    const { status, run } = suspect;
-    if (status === 'holds' && (run.isFresh || !skipsStore(run, this.record.references))) return suspect;
-    const fresh = await this.runOnce(run.rollout, true);
-    return status === 'violated' && run.isFresh && fresh.status === 'holds' ? { ...suspect, status: 'unknown' } : fresh;
+  private judge(run: RolloutRun): RolloutRun {
+    const incompatibilities = this.record.agreement.compare(run).filter((each) => !this.acceptanceOf(each, run));
+    return incompatibilities.length === 0
+      ? run
+      : { ...run, violation: { kind: 'incompatible', when: 'serial', incompatibilities } };
   }
 
-  private async runOnce(rollout: Rollout, isConfirming: boolean): Promise<Trial> {
-    const run = await this.runner.runMix(rollout, { ...this.options, isConfirming });
-    const incompatibilities = this.record.agreement.judge(run);
-    const status = incompatibilities.length > 0 ? 'violated' : run.race && hasDiverged(run.race) ? 'unknown' : 'holds';
-    return { status, run, incompatibilities };
+  /** A rollout that ended early has tested nothing after that point, so its failure cannot be accepted. */
+  private acceptanceOf(each: Incompatibility, run: RolloutRun): string | undefined {
+    return run.abort
+      ? undefined
+      : this.options.accepted.find((id) => covers(id, symptomOf(each, run, this.record.plan)));
   }
+}
+
+function candidatesOf(schedules: readonly ServiceSchedule[], parent: string): Candidate[] {
+  return schedules.map((schedule, index) => ({
+    schedule,
+    cost: schedule.deviations.length,
+    stage: STAGE.likely,
+    rank: 0,
+    path: childPath(parent, index),
+  }));
 }

@@ -2,7 +2,7 @@
 
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
-import { type Exchange, exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import { type Exchange, labelOf, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';
 import { MIGRATION, type UpgradePlan } from '../model/upgrade-plan.ts';
 import { branchesOf, type Space } from '../search/branching.ts';
 
@@ -45,7 +45,7 @@ export function racingRequests(
 
 /** The schedules that hold one side of a serial run between two of its statements, while the other side runs. */
 export function preemptionsOf(serial: ServiceRun, space: Space, depth: UpgradePlan['depth']): ServiceSchedule[] {
-  const work = exchangesOf(serial.events).filter(({ role, isSignificant }) => role === 'round-trip' && isSignificant);
+  const work = workOf(serial);
   const writes = writesOf(work.filter(({ actor }) => actor === MIGRATION));
   const shared = work.filter((each) => each.actor !== MIGRATION && writes.some((write) => mayConflict(each, write)));
   const relevant = work.filter((each) =>

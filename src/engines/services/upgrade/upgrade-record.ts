@@ -1,20 +1,20 @@
 /** The results of an upgrade test, from which its verdict and its report derive. */
+import { fingerprint } from '../../../kernel/canonical-json.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
-import { type Exchange, labelOf } from '../model/schedule.ts';
+import type { RolloutRun } from '../model/rollout-run.ts';
+import { type Exchange, labelOf, workOf } from '../model/schedule.ts';
 import { MIGRATION, type Order, type UpgradePlan } from '../model/upgrade-plan.ts';
-import { Agreement, type Incompatibility } from './agreement.ts';
+import { Agreement } from '../oracles/agreement.ts';
+import type { Direction } from '../plans/rollouts.ts';
 import { writesOf } from './races.ts';
-import { type References, runsOf, workOf } from './references.ts';
-import type { RolloutRun } from './rollout-run.ts';
-import type { Direction, Rollout } from './rollouts.ts';
+import { boundariesOf, type References, runsOf } from './references.ts';
 
 const SCHEMA_CHANGE = /^\s*(?:alter|create|drop)\b/im;
 
 export interface Trial {
-  /** `unknown` if a failure did not recur on fresh processes, or if a race missed its preemption. */
-  readonly status: VerdictStatus;
+  /** `unknown` if a failure did not recur, or if a race missed its preemption. */
+  readonly status: Exclude<VerdictStatus, 'holds'>;
   readonly run: RolloutRun;
-  readonly incompatibilities: readonly Incompatibility[];
 }
 
 export interface DirectionResult {
@@ -29,6 +29,8 @@ export interface Assessment {
   isComplete: boolean;
 }
 
+export type UpgradeCheckpoint = Pick<UpgradeRecord, 'planDigest' | 'covered'>;
+
 export class UpgradeRecord {
   readonly deployment: Assessment = { results: [], isComplete: false };
   readonly rollback: Assessment = { results: [], isComplete: false };
@@ -42,28 +44,36 @@ export class UpgradeRecord {
   startupMigration: Exchange | undefined;
   readonly agreement: Agreement;
   readonly references: References;
-  readonly trials = new Map<string, Trial>();
+  /** The rollouts of this call. */
+  readonly runs: RolloutRun[] = [];
+  /** The keys of the rollouts that another call need not repeat. */
+  readonly covered: string[];
+  readonly resumed: number;
+  readonly planDigest: string;
+  /** The accepted ids that occurred. */
+  readonly accepted = new Set<string>();
   readonly plan: UpgradePlan;
 
-  constructor(plan: UpgradePlan, references: References) {
+  constructor(plan: UpgradePlan, references: References, resume?: UpgradeCheckpoint) {
     // A report copies the record to mask it, and needs no uploads.
     this.plan = { ...plan, base: { ...plan.base, uploads: new Map() } };
     this.references = references;
     this.agreement = new Agreement(runsOf(references), plan.base);
+    this.planDigest = fingerprint([plan.roundLength, boundariesOf(plan, references)]);
+    this.covered = resume?.planDigest === this.planDigest ? [...resume.covered] : [];
+    this.resumed = this.covered.length;
   }
 
-  trialOf(rollout: Rollout): Trial | undefined {
-    return this.trials.get(JSON.stringify(rollout));
-  }
-
-  add(trial: Trial): void {
-    const { run } = trial;
-    this.trials.set(JSON.stringify(run.rollout), trial);
+  /** Returns whether the run showed more of the migration. */
+  add(run: RolloutRun): boolean {
+    const [size, startup] = [this.migration.size, this.startupMigration];
+    this.runs.push(run);
     for (const write of writesOf(workOf(run))) if (write.actor === MIGRATION) this.migration.set(labelOf(write), write);
     const usual = this.references.old.first.startup.map(labelOf);
     this.startupMigration ??= run.startup.find(
       (each) => SCHEMA_CHANGE.test(each.template) && !usual.includes(labelOf(each)),
     );
+    return size < this.migration.size || startup !== this.startupMigration;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Starts the processes of a testbed: the user's commands within the operator's scope, and the installed stores. */
+import { relative, resolve } from 'node:path';
 import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { attempt, type Failure, FailureError, fail, renderReceived } from '../../../kernel/failure.ts';
 import type { ProgramListener, RunningProgram } from '../../../kernel/programs.ts';
@@ -106,11 +107,15 @@ export class Launcher {
   forOldVersion(): Launcher {
     const { host, spec, activity, isolation } = this;
     const { directory } = spec.upgrade?.old ?? spec;
+    const services = Object.entries(spec.services ?? {}).map(([name, service]) => [
+      name,
+      { ...service, directory: resolve(directory, relative(spec.directory, service.directory)) },
+    ]);
     const launcher =
       this.services.get(directory) ??
       new Launcher(
         { ...host, scope: { ...host.scope, isConfined: false } },
-        { ...spec, directory },
+        { ...spec, directory, services: Object.fromEntries(services) },
         activity,
         isolation,
       );
@@ -141,11 +146,11 @@ export class Launcher {
       const program = this.host.start(this.isolation.confine(owner, spec), {
         line: (text) => collect(text, stdout, both),
         log: (text) => collect(text, both),
-        ended: (reason) => {
+        ended: (reason, code) => {
           running.delete(program);
           if (program.pid !== undefined) activity.monitor.onExit(program.pid);
           activity.notify(owner);
-          onExit({ reason, isSuccess: reason === 'exit code 0', stdout: stdout.join('\n'), output: both.join('\n') });
+          onExit({ reason, code, isSuccess: code === 0, stdout: stdout.join('\n'), output: both.join('\n') });
         },
       });
       running.add(program);
@@ -165,8 +170,13 @@ export class Launcher {
     if (!exit.isSuccess) throw findUnsupported?.(exit.output) ?? failOnExit(what, exit, nextStep);
   }
 
+  private killAll(): void {
+    for (const program of this.running) program.kill();
+    for (const launcher of this.services.values()) launcher.killAll();
+  }
+
   close(): void {
-    for (const { running } of [this, ...this.services.values()]) for (const program of running) program.kill();
+    this.killAll();
     this.isolation.close();
   }
 }

@@ -68,15 +68,16 @@ describe.each(SUITES)('%s', (_, suite) => {
     },
   );
 
-  test.runIf(isSql && !isEmbedded)('a deferred commit takes effect in a second step', async () => {
-    const { outcome } = await hold(writes[1]!);
-    expect(await release('defer-commit')).toMatchObject({ isTransient: true });
-    expect(await observe()).toBe(initial);
-    await release('deliver');
-    expect(await outcome).toBeUndefined();
-    expect(await observe()).not.toBe(initial);
-    await expectRestore();
-  });
+  if (isSql && !isEmbedded)
+    test('a deferred commit takes effect in a second step', async () => {
+      const { outcome } = await hold(writes[1]!);
+      expect(await release('defer-commit')).toMatchObject({ isTransient: true });
+      expect(await observe()).toBe(initial);
+      await release('deliver');
+      expect(await outcome).toBeUndefined();
+      expect(await observe()).not.toBe(initial);
+      await expectRestore();
+    });
 
   test('eviction drops exactly the entries that expire', async () => {
     const before = await testbed.views();

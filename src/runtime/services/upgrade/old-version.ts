@@ -1,9 +1,10 @@
 /** Provides the folder of the old version. A revision is exported into the cache, and gets its packages there. */
+
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
-import type { OldVersion, OldVersionRequest, ServiceCommand, TestbedServices } from '../../../kernel/testbed.ts';
+import type { Exit, OldVersion, OldVersionRequest, ServiceCommand, TestbedServices } from '../../../kernel/testbed.ts';
 import { isAllowed, isDirectory, isFile } from '../../files/find-program.ts';
 import { writableCache } from '../../files/user-cache.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
@@ -128,11 +129,13 @@ async function runInstall(command: ServiceCommand, directory: string, root: stri
   const spec = resolveCommand(command, directory, { ...host.scope, directory: root }, variables);
   const lines: string[] = [];
   const collect = (line: string): void => void lines.push(line);
-  const reason = await new Promise<string>((ended) => host.start(spec, { line: collect, log: collect, ended }));
-  if (reason !== 'exit code 0')
+  const exit = await new Promise<Pick<Exit, 'reason' | 'code'>>((onExit) =>
+    host.start(spec, { line: collect, log: collect, ended: (reason, code) => onExit({ reason, code }) }),
+  );
+  if (exit.code !== 0)
     failOnExit(
       'upgrade.install',
-      { reason, isSuccess: false, stdout: '', output: lines.join('\n') },
+      { ...exit, isSuccess: false, stdout: '', output: lines.join('\n') },
       'It must install and build a fresh checkout, as in install: npm ci && npm run build.',
     );
 }

@@ -9,10 +9,18 @@ function redis(...words) {
   return new Promise((resolve) => socket.once('data', (data) => resolve(String(data).split('\r\n')[1])));
 }
 
+const note = () => JSON.stringify(Object.fromEntries(writes.map((name) => [name, 'hello'])));
+const textOf = (json) => reads.map((name) => JSON.parse(json || '{}')[name]).find(Boolean);
+let cached;
+
 async function handle(request, response) {
-  if (request.method === 'POST') await redis('SET', 'note', JSON.stringify(Object.fromEntries(writes.map((name) => [name, 'hello']))));
-  const note = JSON.parse((await redis('GET', 'note')) || '{}');
-  response.writeHead(status).end(JSON.stringify({ text: reads.map((name) => note[name]).find(Boolean), trace: Math.random() }));
+  // The first note never changes, so a process may keep it.
+  if (request.url === '/first') return response.end((cached ??= textOf(await redis('GET', 'note'))));
+  if (request.url === '/fields') return response.end(note());
+  if (request.url === '/relay') return response.end(textOf(await (await fetch(`${process.env.BACK_URL}/fields`)).text()));
+  if (request.method === 'POST') await redis('SET', 'note', note());
+  const text = textOf(await redis('GET', 'note'));
+  response.writeHead(status).end(JSON.stringify({ text, trace: Math.random() }));
 }
 
 const server = require('node:http').createServer((request, response) => void handle(request, response));

@@ -29,7 +29,7 @@ export class VersionGuard {
     owner: string,
     { directory, command }: ProcessSpec,
   ): ((path: string, isWrite: boolean) => void) | undefined {
-    const isOld = directory === this.old.directory;
+    const isOld = this.isOldPath(directory);
     const key = JSON.stringify([owner, command]);
     if (this.traced.has(key) || (!isOld && this.hasSeenChange)) return undefined;
     this.traced.add(key);
@@ -55,10 +55,15 @@ export class VersionGuard {
     });
   }
 
+  /** Either folder may contain the other. */
+  private isOldPath(path: string): boolean {
+    const { root, newRoot } = this.old;
+    return isWithin(root, path) && !(isWithin(root, newRoot) && isWithin(newRoot, path));
+  }
+
   private isNewCode(path: string): boolean {
     const { root, newRoot } = this.old;
-    // Either folder may contain the other.
-    if (isWithin(root, path) && !(isWithin(root, newRoot) && isWithin(newRoot, path))) return false;
+    if (this.isOldPath(path)) return false;
     if (isWithin(newRoot, path) && !haveSameContent(path, join(root, relative(newRoot, path)))) return true;
     // The project may be installed as a copy among the shared packages.
     const sources = this.changedByName.get(basename(path)) ?? [];

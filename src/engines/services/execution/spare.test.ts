@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { Spare } from './spare.ts';
 
-const explorer = {} as never;
+const executor = {} as never;
 const isReleased = (spare: Spare) =>
   Promise.race([spare.released.then(() => true), new Promise((resolve) => setImmediate(resolve, false))]);
 
 test('the testbed joins the search only after the one confirmation that uses it', async () => {
   const spare = new Spare();
   expect(await spare.use(async () => 'not offered')).toBeUndefined();
-  spare.offer(Promise.resolve(explorer));
+  spare.offer(Promise.resolve(executor));
   const wasReleased = await spare.use(() => {
     spare.release();
     return isReleased(spare);
@@ -20,7 +20,7 @@ test('the testbed joins the search only after the one confirmation that uses it'
 
 test('a testbed that joined the search is not fresh', async () => {
   const spare = new Spare();
-  spare.offer(Promise.resolve(explorer));
+  spare.offer(Promise.resolve(executor));
   spare.release();
   expect(await isReleased(spare)).toBe(true);
   expect(await spare.use(async () => 'not fresh')).toBeUndefined();

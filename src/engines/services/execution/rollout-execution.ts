@@ -1,16 +1,12 @@
 /** Executes the steps of one rollout. Unlike the client of an action, its traffic continues after a failed request. */
 
 import { FailureError } from '../../../kernel/failure.ts';
-import { invariant, itemAt } from '../../../kernel/invariant.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
+import { parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
 import type { Testbed } from '../../../kernel/testbed.ts';
-import { logOf, runBackgroundWork, runClient, runRequests } from '../execution/boot.ts';
-import type { Session } from '../execution/build-request.ts';
-import type { Client } from '../execution/client.ts';
-import { Execution } from '../execution/execution.ts';
-import type { Housekeeping } from '../execution/housekeeping.ts';
-import { QUIET_MS_MAX } from '../execution/progress.ts';
-import { Scheduler } from '../execution/scheduler.ts';
 import type { AttemptRow } from '../model/client-views.ts';
+import type { CheckResult, RolloutStep } from '../model/rollout.ts';
+import type { SentRequest } from '../model/rollout-run.ts';
 import {
   type Exchange,
   effectsOf,
@@ -20,14 +16,21 @@ import {
   type ServiceSchedule,
 } from '../model/schedule.ts';
 import { withRequests } from '../model/service-plan.ts';
-import { MIGRATION, type UpgradePlan, type UserRequest, type Version } from '../model/upgrade-plan.ts';
+import { MIGRATION, type UpgradePlan, type UserRequest, VERSIONS, type Version } from '../model/upgrade-plan.ts';
 import { findViolation } from '../oracles/run-checks.ts';
+import { logOf, runBackgroundWork, runClient, runRequests } from './boot.ts';
+import type { Session } from './build-request.ts';
+import type { Client } from './client.ts';
+import { Execution } from './execution.ts';
 import { Aborted, type Fleet } from './fleet.ts';
-import type { CheckResult, SentRequest } from './rollout-run.ts';
-import type { RolloutStep } from './rollouts.ts';
+import type { Housekeeping } from './housekeeping.ts';
+import { QUIET_MS_MAX } from './progress.ts';
+import { Scheduler } from './scheduler.ts';
 
 /** The virtual time in which workers can process the jobs of a request. */
 const JOB_WAIT_MS = 10_000;
+/** These change the minutes and the seconds of every time, and every duration between two requests. */
+export const SHIFT_MS = { start: 67_000, request: 1_100 };
 
 /** The state of a rollout outside the testbed. It can be cloned. */
 export interface History {
@@ -38,6 +41,8 @@ export interface History {
   readonly requests: SentRequest[];
   readonly attempts: AttemptRow[];
   readonly checks: CheckResult[];
+  readonly startMs: number;
+  endMs: number;
   hasNewSchema: boolean;
   race?: ServiceRun;
 }
@@ -47,8 +52,7 @@ export interface ExecutionContext {
   readonly testbed: Testbed;
   readonly fleet: Fleet;
   readonly housekeeping: Housekeeping;
-  /** The time of day moves by this much before each request. */
-  readonly delayMs: number;
+  readonly schedule: ServiceSchedule;
 }
 
 export class RolloutExecution {
@@ -65,6 +69,8 @@ export class RolloutExecution {
       requests: [],
       attempts: [],
       checks: [],
+      startMs: context.testbed.wallMs(),
+      endMs: context.testbed.wallMs(),
       hasNewSchema,
     };
   }
@@ -75,7 +81,7 @@ export class RolloutExecution {
     switch (step.kind) {
       case 'services':
         this.history.startup.push(
-          ...exchangesOf(await fleet.scaleTo([...step.versions, ...fleet.running.filter(isWorker)])),
+          ...exchangesOf(await fleet.scaleTo([...replicasOf(plan, step), ...fleet.running.filter(isWorker)])),
         );
         return;
       case 'workers':
@@ -88,7 +94,7 @@ export class RolloutExecution {
       case 'migrate':
         return this.migrate(step.version === 'new' ? MIGRATION : step.version);
       case 'race':
-        return this.race(step.version, step.schedule);
+        return this.race(step.version);
       case 'send':
         while (this.history.requests.length < (step.until ?? plan.traffic.length)) await this.send(step.version);
     }
@@ -96,7 +102,10 @@ export class RolloutExecution {
 
   /** Waits for delayed jobs and retries. */
   async finish(): Promise<void> {
+    const { history, context } = this;
+    const [earlier, nowMs] = [history.events.length, context.testbed.wallMs()];
     await this.wait(QUIET_MS_MAX);
+    history.endMs = nowMs + (effectsOf(exchangesOf(history.events.slice(earlier))).at(-1)?.atMs ?? 0);
     await this.restartCrashed();
     await this.runChecks(2);
   }
@@ -122,10 +131,10 @@ export class RolloutExecution {
   }
 
   private async migrate(actor: string): Promise<void> {
-    const { migration: command } = this.context.plan;
-    if (command === undefined) return;
+    const { migrations } = this.context.plan;
+    if (migrations.length === 0) return;
     const scheduler = this.newScheduler();
-    await runClient(scheduler, actor, [{ command, save: {} }], this.sessionOf(undefined));
+    await runClient(scheduler, actor, migrations, this.sessionOf(undefined));
     this.history.events.push(...scheduler.events);
     this.requireMigrated(actor, scheduler.attempts);
   }
@@ -138,7 +147,7 @@ export class RolloutExecution {
     const client = await runClient(scheduler, version, [request], this.sessionOf(user));
     const own = exchangesOf(scheduler.events);
     if (effectsOf(own).length > 0 || 'message' in request)
-      await runBackgroundWork(scheduler, request.waitMs ?? JOB_WAIT_MS);
+      await runBackgroundWork(scheduler, request.waitMs ?? JOB_WAIT_MS, this.context.schedule.isExact);
     this.record(
       version,
       client,
@@ -147,14 +156,10 @@ export class RolloutExecution {
     );
   }
 
-  private async race(version: Version, schedule: ServiceSchedule): Promise<void> {
-    const { plan, fleet, housekeeping } = this.context;
+  private async race(version: Version): Promise<void> {
+    const { plan, fleet, housekeeping, schedule } = this.context;
     const { user, request } = await this.nextRequest();
-    invariant(plan.migration !== undefined, 'a race has a migration');
-    fleet.assign(
-      withRequests({ actor: version }, [request]),
-      withRequests({ actor: MIGRATION }, [{ command: plan.migration, save: {} }]),
-    );
+    fleet.assign(withRequests({ actor: version }, [request]), withRequests({ actor: MIGRATION }, plan.migrations));
     const start = { supervisor: fleet.supervisor, session: this.sessionOf(user) };
     const execution = new Execution(start, housekeeping, schedule, { horizonMs: JOB_WAIT_MS, isPartial: true });
     const run = await execution.run();
@@ -164,11 +169,11 @@ export class RolloutExecution {
   }
 
   private async nextRequest(): Promise<UserRequest> {
-    const { plan, testbed, delayMs } = this.context;
+    const { plan, testbed, schedule } = this.context;
     const index = this.history.requests.length;
     await this.restartCrashed();
     if (index === plan.roundLength) await this.runChecks(1);
-    if (delayMs > 0) testbed.shiftWallClock(delayMs);
+    if (schedule.rollout?.isShifted) testbed.shiftWallClock(SHIFT_MS.request);
     return itemAt(plan.traffic, index);
   }
 
@@ -188,8 +193,10 @@ export class RolloutExecution {
     sessions.set(user, session);
     events.push(...run.events);
     attempts.push(...own(run.attempts, attempts.length));
+    const service = 'service' in request ? request.service : undefined;
+    const serving = VERSIONS.filter((each) => this.context.fleet.running.includes(replicaName(each, service)));
     requests.push({
-      version,
+      version: serving.includes(version) ? version : (serving[0] ?? version),
       response: own(run.responses, requests.length)[0],
       location: response?.headers?.location,
       events: run.events,
@@ -200,15 +207,18 @@ export class RolloutExecution {
 
   /** A deployment does not repeat a failed migration, so only the first attempt counts. */
   private requireMigrated(actor: string, attempts: readonly AttemptRow[]): void {
-    if (!attempts.find((attempt) => attempt.actor === actor)?.ok)
-      throw new Aborted({ step: 'migration', actor, output: logOf(this.context.testbed, actor) });
+    const { plan, testbed } = this.context;
+    const own = attempts.filter((attempt) => attempt.actor === actor);
+    const failed = plan.migrations.find((_, index) => !own[index]?.ok);
+    if (failed)
+      throw new Aborted({ step: 'migration', actor, output: logOf(testbed, replicaName(actor, failed.service)) });
     this.history.hasNewSchema = actor === MIGRATION;
   }
 
   private async restartCrashed(): Promise<void> {
     const { fleet } = this.context;
-    for (const [actor, { reason }] of fleet.supervisor.exits)
-      this.history.events.push({ kind: 'exit', atMs: 0, actor, reason });
+    for (const [actor, { reason, isSuccess }] of fleet.supervisor.exits)
+      this.history.events.push({ kind: 'exit', atMs: 0, actor, reason, isSuccess });
     await fleet.scaleTo(fleet.running);
   }
 
@@ -227,7 +237,7 @@ export class RolloutExecution {
 
   private async wait(ms: number): Promise<void> {
     const scheduler = this.newScheduler();
-    await runBackgroundWork(scheduler, ms);
+    await runBackgroundWork(scheduler, ms, this.context.schedule.isExact);
     this.history.events.push(...scheduler.events);
   }
 
@@ -241,4 +251,14 @@ export class RolloutExecution {
   private newScheduler(): Scheduler {
     return new Scheduler(this.context.fleet.supervisor, undefined, this.context.housekeeping);
   }
+}
+
+function replicasOf(
+  { base }: UpgradePlan,
+  { versions, odd = '' }: Extract<RolloutStep, { versions: unknown }>,
+): string[] {
+  return [...base.processes.keys()].filter((name) => {
+    const { actor, service } = parseReplicaName(name);
+    return versions.some((version) => version === actor) !== (service === odd);
+  });
 }

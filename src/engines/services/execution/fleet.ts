@@ -1,12 +1,12 @@
 /** The running processes of both versions on one testbed. */
+
 import { FailureError } from '../../../kernel/failure.ts';
-import type { Testbed } from '../../../kernel/testbed.ts';
-import { awaitStartup, type BootOptions, logOf } from '../execution/boot.ts';
-import { Scheduler } from '../execution/scheduler.ts';
-import { Supervisor } from '../execution/supervisor.ts';
+import type { Abort } from '../model/rollout.ts';
 import type { ServiceEvent } from '../model/schedule.ts';
 import type { Action, ServicePlan } from '../model/service-plan.ts';
-import type { Abort } from './rollout-run.ts';
+import { awaitStartup, type BootOptions, logOf } from './boot.ts';
+import { Scheduler } from './scheduler.ts';
+import { Supervisor } from './supervisor.ts';
 
 /** Ends a rollout. */
 export class Aborted extends Error {
@@ -23,10 +23,18 @@ export class Fleet {
   private readonly base: ServicePlan;
   private readonly sleep: BootOptions['sleep'];
 
-  constructor(base: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']) {
+  constructor(
+    base: ServicePlan,
+    { testbed, journal }: Pick<Supervisor, 'testbed' | 'journal'>,
+    sleep: BootOptions['sleep'],
+  ) {
     this.base = base;
     this.sleep = sleep;
-    this.supervisor = new Supervisor({ ...base, processes: new Map(), workers: [], actions: [], checks: [] }, testbed);
+    this.supervisor = new Supervisor(
+      { ...base, processes: new Map(), workers: [], actions: [], checks: [] },
+      testbed,
+      journal,
+    );
   }
 
   get running(): string[] {
@@ -43,7 +51,18 @@ export class Fleet {
     const { supervisor, base, running } = this;
     const { testbed, exits } = supervisor;
     const processes = new Map([...base.processes].filter(([name]) => names.includes(name)));
-    supervisor.plan = { ...supervisor.plan, processes, workers: base.workers.filter((name) => processes.has(name)) };
+    // A call reaches the other version of a service if its own does not run.
+    const isUp = (name: string): boolean => processes.has(name) || !base.processes.has(name);
+    const services = Object.entries(base.testbed.services ?? {}).map(([name, each]) => [
+      name,
+      { ...each, replicas: each.replicas.filter(isUp) },
+    ]);
+    supervisor.plan = {
+      ...supervisor.plan,
+      testbed: { ...base.testbed, services: Object.fromEntries(services) },
+      processes,
+      workers: base.workers.filter((name) => processes.has(name)),
+    };
     const stopped = running.filter((name) => !processes.has(name));
     const started = [...processes.keys()].filter((name) => !running.includes(name) || exits.has(name));
     // A process that the plan no longer has stays down.

@@ -2,18 +2,19 @@
  * Decides by experiment whether shared files are only a cache, such as compiled templates. A serial order runs once
  * unchanged, and once with these files deleted before each actor's turn. Both runs must send the same messages.
  */
-import type { Explorer } from '../execution/explorer.ts';
+
 import { maskTimesAndTokens } from '../model/masks.ts';
-import { exchangesOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
-import { isPassed, type RunnerContext } from './runner.ts';
+import { exchangesOf, isPassed, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import type { Executor } from './executor.ts';
+import type { Runner } from './runner.ts';
 
 export async function identifyFileCaches(
-  explorer: Explorer,
+  executor: Executor,
+  runner: Runner,
   serialOrder: ServiceSchedule,
-  { housekeeping, record }: RunnerContext,
 ): Promise<void> {
   const runFresh = (): Promise<ServiceRun> =>
-    explorer.run(serialOrder, housekeeping, { horizonMs: record.horizonMs, needsFresh: true });
+    runner.attempt(executor, serialOrder, { purpose: 'comparison', isFirstUse: true });
   const traceOf = async (): Promise<string | undefined> => {
     let run = await runFresh();
     // As in the search, a run without a result gets a second attempt.
@@ -22,7 +23,7 @@ export async function identifyFileCaches(
     const messages = work.map(({ actor, target, text }) => `${actor} ${target} ${maskTimesAndTokens(text)}`);
     return isPassed(run) ? messages.join('\n') : undefined;
   };
-  const { fileCaches } = explorer.testbed;
+  const { fileCaches } = executor.testbed;
   if (!fileCaches?.hasCandidates()) return;
   const expected = await traceOf();
   if (expected !== undefined) await fileCaches.verify(async () => (await traceOf()) === expected);

@@ -238,7 +238,7 @@ describe('between schedules', () => {
       resultOf(record),
       record.restarts.of('the stores could not be reset'),
       record.testbeds[0]?.deployments,
-    ]).toEqual(['holds', 2, 4]);
+    ]).toEqual(['holds', 1, 3]);
   });
 
   test('a request that waits for a later action lets it start after a minute', async () => {

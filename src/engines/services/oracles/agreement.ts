@@ -1,16 +1,16 @@
 /**
  * The oracle of an upgrade: whatever the all-old and the all-new runs agree on must hold in every mixed run. Random values
- * and intended changes differ between those references, so they need no mask.
+ * and intended changes differ between those references, so they need no mask. A time that moves with the clock is
+ * compared by its distance from the start. As in the serial oracle, the tolerance is the period that the runs span.
  */
-import type { ServicePlan } from '../model/service-plan.ts';
-import { type Fact, factsOf } from './facts.ts';
-import type { Abort, CheckResult, RolloutRun, SentRequest } from './rollout-run.ts';
 
-export type Incompatibility =
-  | ({ readonly kind: 'abort' } & Abort)
-  | ({ readonly kind: 'check' } & CheckResult)
-  /** `actual` is undefined if the run lacks the field. */
-  | { readonly kind: 'difference'; readonly expected: Fact; readonly actual: string | undefined };
+import { groupBy } from '../../../kernel/group-by.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
+import type { CheckResult, Fact, Incompatibility } from '../model/rollout.ts';
+import type { RolloutRun, SentRequest } from '../model/rollout-run.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import { factsOf } from './facts.ts';
+import { ROUNDING_MS } from './variation.ts';
 
 export class Agreement {
   readonly agreed = new Map<string, Fact>();
@@ -28,30 +28,36 @@ export class Agreement {
     const all = references.map((run) => factsOf(run, this.stubs));
     for (const [key, fact] of new Map(all.flatMap((facts) => [...facts]))) {
       if (fact.subject.kind === 'deadlocks' && allowedErrors?.includes('deadlock')) continue;
-      if (all.every((facts) => facts.get(key)?.value === fact.value)) this.agreed.set(key, fact);
+      if (all.every((facts) => isEqual(fact, facts.get(key), toleranceOf(references)))) this.agreed.set(key, fact);
       else if (fact.aspect === 'value' || fact.aspect === 'count') this.disputed.push(fact);
     }
   }
 
   /** Returns the first difference of each subject. The responses come first, in their order. */
-  judge(run: RolloutRun): Incompatibility[] {
+  compare(run: RolloutRun): Incompatibility[] {
     if (run.abort !== undefined) return [{ kind: 'abort', ...run.abort }];
     const facts = factsOf(run, this.stubs);
-    const differences = new Map<string, Incompatibility>();
-    const add = (expected: Fact, actual: string | undefined): void => {
-      const key = JSON.stringify(expected.subject);
-      if (!differences.has(key)) differences.set(key, { kind: 'difference', expected, actual });
-    };
-    for (const [key, fact] of this.agreed) if (!isKept(fact, facts.get(key))) add(fact, facts.get(key)?.value);
+    // The references may already differ from each other by one tolerance.
+    const toleranceMs = 2 * toleranceOf([run, ...this.references]);
+    const all = [...this.agreed].flatMap(([key, expected]) =>
+      isKept(expected, facts.get(key), toleranceMs) ? [] : { expected, actual: facts.get(key)?.value },
+    );
     // A request that only one version serves has no agreed status, but must not end in a server error.
     for (const [index, request] of run.requests.entries()) {
       const others = this.references.flatMap(({ requests }) => requests[index] ?? []);
       const value = [...new Set(others.map(httpStatusOf))].join(' or ');
       if (isServerError(request) && !others.some(isServerError))
-        add({ subject: { kind: 'response', index }, aspect: 'value', field: 'status', value }, httpStatusOf(request));
+        all.push({
+          expected: { subject: { kind: 'response', index }, aspect: 'value', field: 'status', value },
+          actual: httpStatusOf(request),
+        });
     }
     const checks = run.checks.filter((check) => check.rows !== undefined && this.isRequired(check));
-    return [...differences.values(), ...checks.slice(0, 1).map((check) => ({ kind: 'check' as const, ...check }))];
+    const differences = [...groupBy(all, ({ expected }) => JSON.stringify(expected.subject)).values()].map((group) => {
+      const fields = group.flatMap(({ expected }) => (expected.aspect === 'content' ? [] : expected.field));
+      return { kind: 'difference' as const, ...itemAt(group, 0), fields: [...new Set(fields)].sort() };
+    });
+    return [...differences, ...checks.map((check) => ({ kind: 'check' as const, ...check }))];
   }
 
   /** A check that fails with one version alone says nothing about a mix. */
@@ -71,8 +77,21 @@ export function httpStatusOf({ response }: SentRequest): string {
 }
 
 /** A field that varies may add occurrences of a word. */
-function isKept(expected: Fact, actual: Fact | undefined): boolean {
+function isKept(expected: Fact, actual: Fact | undefined, toleranceMs: number): boolean {
   return expected.aspect === 'content'
     ? Number(actual?.value) >= Number(expected.value)
-    : actual?.value === expected.value;
+    : isEqual(expected, actual, toleranceMs);
+}
+
+function isEqual(expected: Fact, actual: Fact | undefined, toleranceMs: number): boolean {
+  if (expected.aspect !== 'time' || actual === undefined) return actual?.value === expected.value;
+  const [own = [], other = []] = [expected, actual].map(({ value }) => value.split(',').map(Number));
+  return (
+    own.length === other.length &&
+    own.every((seconds, index) => 1_000 * Math.abs(seconds - itemAt(other, index)) <= toleranceMs)
+  );
+}
+
+function toleranceOf(runs: readonly RolloutRun[]): number {
+  return Math.max(...runs.map(({ startMs, endMs }) => endMs - startMs)) + ROUNDING_MS;
 }

@@ -1,15 +1,23 @@
 import { expect, test } from 'vitest';
-import type { Row } from '../../../kernel/testbed.ts';
-import { describeUnused } from '../../../kernel/verdict.ts';
-import type { Exchange, ServiceRun } from '../model/schedule.ts';
-import type { Check, ServicePlan } from '../model/service-plan.ts';
-import { isNearMatch, tablesOf } from '../oracles/check-inputs.ts';
-import { Coverage } from '../oracles/coverage.ts';
-import type { DataSample } from '../oracles/data-changes.ts';
-import { coverageNotes } from '../oracles/vacuity.ts';
-import { action, attempt, deviation, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
-import { findObstacle, serviceRequirements, unusedServiceInput } from './requirements.ts';
-import { SearchRecord } from './search-record.ts';
+import type { DataSample, Exchange, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
+import type { Check, ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
+import { isNearMatch, tablesOf } from '../../../src/engines/services/oracles/check-inputs.ts';
+import { Coverage } from '../../../src/engines/services/oracles/coverage.ts';
+import { findObstacle } from '../../../src/engines/services/search/incomplete.ts';
+import { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
+import {
+  action,
+  attempt,
+  deviation,
+  planWith,
+  runWith,
+  sqlCheck,
+  statement,
+} from '../../../src/engines/services/testdata/runs.ts';
+import type { Row } from '../../../src/kernel/testbed.ts';
+import { describeUnused } from '../../../src/kernel/verdict.ts';
+import { serviceRequirements, unusedServiceInput } from './requirements.ts';
+import { coverageNotes } from './vacuity.ts';
 
 const READS = [statement('A', 'select', 'orders'), statement('B', 'select', 'orders')];
 const PASSED = runWith([deviation('switch'), ...READS], { attempts: [attempt('A', 200), attempt('B', 422)] });

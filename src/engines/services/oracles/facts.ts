@@ -1,36 +1,20 @@
 /** Splits the result of a rollout into small facts, so that one field that varies does not hide the others. */
+
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Row } from '../../../kernel/testbed.ts';
 import { visibleText } from '../model/html.ts';
 import { maskValues } from '../model/masks.ts';
+import type { Fact, Subject } from '../model/rollout.ts';
+import type { RolloutRun, SentRequest } from '../model/rollout-run.ts';
 import { exchangesOf } from '../model/schedule.ts';
 import { isObject } from '../model/success.ts';
-import type { RolloutRun, SentRequest } from './rollout-run.ts';
+import { timesIn } from './values.ts';
 
 /** Each process has its own port. */
 const PORT = /(?<=(?:127\.0\.0\.1|localhost):)\d+/g;
 /** A word, or a number that stands alone. A part of a token or a time can be in all references by chance. */
 const WORD = /(?<![\p{L}\d])\p{L}{3,}(?![\p{L}\d])|(?<=^|[\s\p{Sc}])\d+(?:[.,]\d+)*(?=\.?(?:\s|$))/gu;
-
-export type Subject =
-  | { readonly kind: 'response'; readonly index: number }
-  | { readonly kind: 'stub' | 'data'; readonly name: string }
-  | { readonly kind: 'exits' | 'deadlocks' };
-
-export interface Fact {
-  readonly subject: Subject;
-  /**
-   * - `count`: the number of rows, calls or events.
-   * - `value`: the values of a field, in any order.
-   * - `type`: their JSON types, which a random token has too.
-   * - `content`: a word or number occurs, under whichever field name. It survives a rename, and applies to HTML.
-   */
-  readonly aspect: 'count' | 'value' | 'type' | 'content';
-  /** A path such as `body.items[].price`. For `content`, the word. */
-  readonly field: string;
-  readonly value: string;
-}
 
 interface Leaf {
   readonly path: string;
@@ -39,7 +23,7 @@ interface Leaf {
 
 /** The keys are equal for the same fact of another run. */
 export function factsOf(
-  { requests, calls, data, events }: Pick<RolloutRun, 'requests' | 'calls' | 'data' | 'events'>,
+  { requests, calls, data, events, startMs }: RolloutRun,
   stubs: readonly string[],
 ): Map<string, Fact> {
   const effects = calls.filter(({ replayed, method }) => !replayed && method !== 'GET');
@@ -65,7 +49,11 @@ export function factsOf(
     ),
     ...[...data].flatMap(([name, rows]) => rowFacts({ kind: 'data', name }, rows)),
   ];
-  return new Map(facts.map((fact) => [JSON.stringify([fact.subject, fact.aspect, fact.field]), fact]));
+  const times = facts.flatMap((fact): Fact | [] => {
+    const seconds = fact.aspect === 'value' ? timesIn(fact.value).map((ms) => Math.round((ms - startMs) / 1_000)) : [];
+    return seconds.length === 0 ? [] : { ...fact, aspect: 'time', value: seconds.sort((a, b) => a - b).join() };
+  });
+  return new Map([...facts, ...times].map((fact) => [JSON.stringify([fact.subject, fact.aspect, fact.field]), fact]));
 }
 
 function responseFacts({ response, location }: SentRequest, index: number): Fact[] {

@@ -1,6 +1,9 @@
 /** The planner of an upgrade. A rollout sends the whole traffic, and deploys versions between its requests. */
+
+import { parseReplicaName } from '../../../kernel/service-names.ts';
+import type { Rollout, RolloutStep } from '../model/rollout.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
-import type { Order, UpgradePlan, Version } from '../model/upgrade-plan.ts';
+import { MIGRATION, type Order, type UpgradePlan, VERSIONS, type Version } from '../model/upgrade-plan.ts';
 
 export const DIRECTIONS = [
   'old-data',
@@ -10,28 +13,12 @@ export const DIRECTIONS = [
   'new-jobs',
   'old-to-new',
   'new-to-old',
+  'mixed-services',
   'alternating',
   'live-migration',
   'old-restart',
 ] as const;
 export type Direction = (typeof DIRECTIONS)[number];
-
-export type RolloutStep =
-  /** Starts these versions of the service or of the workers, and stops the others. */
-  | { readonly kind: 'services' | 'workers'; readonly versions: readonly Version[] }
-  | { readonly kind: 'setup' | 'migrate'; readonly version: Version }
-  /** Sends the traffic up to this number of requests, by default all. */
-  | { readonly kind: 'send'; readonly version: Version; readonly until?: number | undefined }
-  /** Sends the next request during the migration. */
-  | { readonly kind: 'race'; readonly version: Version; readonly schedule: ServiceSchedule };
-
-export interface Rollout {
-  /** The steps before the traffic. Consecutive rollouts with equal ones share a snapshot. */
-  readonly prefix: readonly RolloutStep[];
-  readonly steps: readonly RolloutStep[];
-  /** The time of day is later, and more time passes between requests. */
-  readonly isShifted?: true;
-}
 
 /** A position in the first round at which the version can change. The request before it has left some state. */
 export interface Boundary {
@@ -52,12 +39,17 @@ const BOTH = services('old', 'new');
 /** A command that fails here cannot run twice on one database, whatever the new version changes. */
 export const REPEATED_MIGRATION: Rollout = { prefix: [], steps: [{ kind: 'migrate', version: 'old' }] };
 
-/** The two runs differ in the fields that depend on chance, on time or on a restart of the workers. */
-export function referenceRollouts(version: Version, { roundLength }: UpgradePlan): Rollout[] {
-  const prefix = install(version);
+export function scheduleOf(rollout: Rollout, order: readonly string[] = []): ServiceSchedule {
+  return { order, deviations: [], rollout };
+}
+
+/** The two runs differ in the fields that depend on chance, on the clock or on a restart of the workers. */
+export function referenceSchedules(version: Version, { roundLength }: UpgradePlan): ServiceSchedule[] {
+  const base = { prefix: install(version), isReference: true } as const;
+  const steps = [send(version, roundLength), workers(), workers(version), send(version)];
   return [
-    { prefix, steps: [send(version)] },
-    { prefix, steps: [send(version, roundLength), workers(), workers(version), send(version)], isShifted: true },
+    scheduleOf({ ...base, steps: [send(version)] }),
+    { ...scheduleOf({ ...base, steps, isShifted: true }), isExact: true },
   ];
 }
 
@@ -71,6 +63,7 @@ export function directionsOf({ migration, hasWorkersFirst }: Order): Direction[]
     ...(hasWorkersFirst ? [] : ['new-jobs' as const]),
     'old-to-new',
     'new-to-old',
+    'mixed-services',
     'alternating',
     'live-migration',
   ];
@@ -117,6 +110,8 @@ export class RolloutPlanner {
         return this.handovers('old', 'new');
       case 'new-to-old':
         return this.handovers('new', 'old');
+      case 'mixed-services':
+        return this.oddServices();
       case 'alternating':
         return [...this.detours('new', 'old'), ...this.detours('old', 'new')];
       case 'old-restart':
@@ -125,14 +120,25 @@ export class RolloutPlanner {
   }
 
   /** The request with this index races with the migration. The new version then serves the others. */
-  race(index: number, schedule: ServiceSchedule): Rollout {
+  races(index: number): ServiceSchedule[] {
     const version = this.liveVersion;
-    return fromOld(
+    const rollout = fromOld(
       ...deploy(version),
       send(version, index),
-      { kind: 'race', version, schedule },
+      { kind: 'race', version },
       ...deploy('new'),
       send('new'),
+    );
+    return [scheduleOf(rollout, [MIGRATION, version]), scheduleOf(rollout, [version, MIGRATION])];
+  }
+
+  /** Each service is deployed first, and last. With two services, the one implies the other. */
+  private oddServices(): Rollout[] {
+    const names = [
+      ...new Set([...this.plan.base.processes.keys()].flatMap((name) => parseReplicaName(name).service ?? [])),
+    ];
+    return VERSIONS.slice(0, names.length - 1).flatMap((version) =>
+      names.map((odd) => this.mixed({ kind: 'services', versions: [version], odd }, ...this.serve(version))),
     );
   }
 

@@ -1,8 +1,16 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { TestbedSpec } from '../../../kernel/testbed.ts';
+import type { RolloutRun } from '../model/rollout-run.ts';
+import { runWith } from '../testdata/runs.ts';
 import { Agreement } from './agreement.ts';
-import type { RolloutRun } from './rollout-run.ts';
+
+const NOW_MS = Date.UTC(2030, 0);
+const expiry = (seconds: number, startMs = NOW_MS): Result => ({
+  ...rows(`until ${new Date(startMs + 1_000 * seconds).toISOString()}`),
+  startMs,
+  endMs: startMs + 60_000,
+});
 
 type Result = Partial<RolloutRun>;
 
@@ -23,19 +31,17 @@ const check = (offending?: string[]): Result => ({ checks: [{ name: 'filled', ro
 
 function isCompatible(old: Result, current: Result, mixed: Result): boolean {
   const runOf = (result: Result): RolloutRun => ({
-    rollout: { prefix: [], steps: [] },
-    isFresh: true,
-    events: [],
+    ...runWith([]),
+    startMs: NOW_MS,
+    endMs: NOW_MS + 60_000,
     startup: [],
     requests: [],
     checks: [],
-    calls: [],
     data: new Map(),
-    log: [],
     ...result,
   });
   const testbed = { stubs: { mail: {} } } as unknown as TestbedSpec;
-  return new Agreement([runOf(old), runOf(current)], { testbed }).judge(runOf(mixed)).length === 0;
+  return new Agreement([runOf(old), runOf(current)], { testbed }).compare(runOf(mixed)).length === 0;
 }
 
 test.each([
@@ -51,6 +57,7 @@ test.each([
   ['a changed page with another number', response('Sum: 40'), response('Total: 40'), response('Total: 4000')],
   ['an error of a new route', response('', 404), response({}), response('', 500)],
   ['a job whose only effect is a row', rows('sent'), rows('sent'), rows('queued')],
+  ['an expiry in another unit', expiry(3_600), expiry(3_610, NOW_MS + 9e8), expiry(86_400)],
   ['an additional call', mails(0), mails(0), mails(1)],
   ['a check that needs the new schema', {}, check(), check(['{}'])],
 ])('finds %s', (_, old, current, mixed) => {
@@ -59,6 +66,8 @@ test.each([
 
 test.each([
   ['a random token', response({ token: 'a1' }), response({ token: 'b2' }), response({ token: 'c3' })],
+  ['a time of a later request', expiry(3_600), expiry(3_610), expiry(3_650)],
+  ['an intended change of an expiry', expiry(3_600), expiry(86_400), expiry(86_420)],
   ['another order of a list', response([1, 2]), response([1, 2]), response([2, 1])],
   ['a new field that old rows lack', response({}), response({ by: 'Ann' }), response({ by: null })],
   ['a route of one version', response('', 404), response({}), response('', 404)],

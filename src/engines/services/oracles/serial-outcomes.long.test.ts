@@ -1,16 +1,13 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import type { Json } from '../../../kernel/canonical-json.ts';
-import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { fingerprint, type Json } from '../../../kernel/canonical-json.ts';
 import type { Row } from '../../../kernel/testbed.ts';
-import type { Delta, Item, Outcome, StoredData } from '../model/outcome.ts';
-import { RESPONSES } from '../model/outcome.ts';
+import { type Delta, type Item, type Outcome, RESPONSES, type StoredData } from '../model/outcome.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
 import { attempt, planWith, runWith } from '../testdata/runs.ts';
 import { noteOf } from './notes.ts';
 import { outcomeOf } from './read-outcome.ts';
-import type { Sample } from './serial-outcomes.ts';
-import { SerialOutcomes } from './serial-outcomes.ts';
+import { type Sample, SerialOutcomes } from './serial-outcomes.ts';
 import { markId, stateDifference } from './state-difference.ts';
 
 const START_MS = 1_800_000_000_000;

@@ -1,7 +1,8 @@
 /** The conditions for `holds` under replica lag, SIGTERM and failovers. */
-import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
-import type { ServicePlan } from '../model/service-plan.ts';
-import type { Coverage } from './coverage.ts';
+
+import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
+import type { Coverage } from '../../../src/engines/services/oracles/coverage.ts';
+import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 
 export function topologyRequirements({ testbed, checks }: ServicePlan, coverage: Coverage): CodedRequirement[] {
   return [

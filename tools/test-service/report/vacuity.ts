@@ -1,11 +1,11 @@
 /** Detects a test that passed without exercising its actions or checks, and describes what a passing test exercised. */
 
-import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
-import { formatList } from '../../../kernel/format.ts';
-import { groupBy } from '../../../kernel/group-by.ts';
-import { type Check, programOf, type ServicePlan } from '../model/service-plan.ts';
-import { literalsOf, readsView, tablesOf } from './check-inputs.ts';
-import { ANY_TABLE, type Coverage } from './coverage.ts';
+import { type Check, programOf, type ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
+import { literalsOf, readsView, tablesOf } from '../../../src/engines/services/oracles/check-inputs.ts';
+import { ANY_TABLE, type Coverage } from '../../../src/engines/services/oracles/coverage.ts';
+import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
+import { formatList } from '../../../src/kernel/format.ts';
+import { groupBy } from '../../../src/kernel/group-by.ts';
 
 const CALLS_MAX = 6;
 export const STANDBY_REMEDY = 'to test races between the copies of a worker, give each a message or a partition';

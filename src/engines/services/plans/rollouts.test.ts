@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Rollout } from '../model/rollout.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
-import { type Rollout, RolloutPlanner } from './rollouts.ts';
+import { RolloutPlanner } from './rollouts.ts';
 
 /** The initial of the version that serves each request. */
 function versionsOf({ steps }: Rollout): string {

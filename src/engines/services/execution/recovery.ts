@@ -4,11 +4,10 @@
  * later confirmations skip the polls that cannot read their writes.
  */
 
-import type { RunOptions } from '../execution/execution.ts';
-import { MINUTE_MS, QUIET_MS_MAX } from '../execution/progress.ts';
 import { affects } from '../model/conflicts.ts';
-import type { Exchange, ServiceRun } from '../model/schedule.ts';
-import { effectsOf, exchangesOf, labelOf } from '../model/schedule.ts';
+import { type Exchange, effectsOf, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
+import type { RunOptions } from './execution.ts';
+import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 
 export class Recovery {
   /** One statement of each kind that followed the requests, after a kill and after other violations. */

@@ -1,0 +1,49 @@
+/** The processes and snapshots of one testbed, as the executor uses them, and the state that all executors of a call share. */
+
+import type { Testbed } from '../../../kernel/testbed.ts';
+import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import type { BootOptions } from './boot.ts';
+import type { RunOptions } from './execution.ts';
+import { Housekeeping } from './housekeeping.ts';
+import type { IdleWork } from './idle-work.ts';
+import type { Journal, Ledger } from './ledger.ts';
+import { ProcessMemory } from './process-memory.ts';
+import { Recovery } from './recovery.ts';
+
+export interface RunRequest extends RunOptions {
+  readonly plan: ServicePlan;
+  readonly schedule: ServiceSchedule;
+}
+
+export interface Deployment {
+  readonly testbed: Testbed;
+  readonly journal: Journal;
+  /** Reaches the start of the run on fresh processes. */
+  deploy(request: RunRequest): Promise<void>;
+  /** Reaches it on the running processes, or returns a clause that says why that is impossible. */
+  restore(request: RunRequest): Promise<string | undefined>;
+  run(request: RunRequest): Promise<ServiceRun>;
+}
+
+export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
+  readonly ledger: Ledger;
+  /** The reference mode takes no shortcut, and a search then prunes nothing. */
+  readonly isReference?: boolean | undefined;
+  /** Runs may use stale caches at first, because the caller repeats a search that `isProvisional`. */
+  readonly acceptsProvisional?: boolean;
+}
+
+export class ExecutorContext {
+  readonly options: ExecutorOptions;
+  readonly memory: ProcessMemory = new ProcessMemory(() => this.housekeeping);
+  readonly recovery = new Recovery();
+  housekeeping = new Housekeeping();
+  /** In an upgrade, the tables that the requests change on one version alone. */
+  writtenTables: readonly string[] = [];
+  idleWork: Promise<IdleWork | undefined> | undefined;
+
+  constructor(options: ExecutorOptions) {
+    this.options = options;
+  }
+}

@@ -1,0 +1,262 @@
+/**
+ * Runs plans on one testbed, for tests, scans and upgrades. It decides which runs reuse processes, jump over timers or
+ * suspend workers, and enters all work in the ledger. runner.ts repeats any result but a pass without these shortcuts.
+ */
+
+import { FailureError } from '../../../kernel/failure.ts';
+import { invariant, itemAt } from '../../../kernel/invariant.ts';
+import { Inconclusive, type Testbed, type Testbeds } from '../../../kernel/testbed.ts';
+import { type Exchange, exchangesOf, isFault, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
+import type { UpgradePlan } from '../model/upgrade-plan.ts';
+import { findEscapeObstacle } from '../oracles/escapes.ts';
+import { type Deployment, ExecutorContext, type ExecutorOptions, type RunRequest } from './deployment.ts';
+import type { RunOptions } from './execution.ts';
+import { type Footprint, FootprintExceeded, IdleWork } from './idle-work.ts';
+import { Journal, type LedgerEvent, type Purpose } from './ledger.ts';
+import type { Trace } from './process-memory.ts';
+import { RolloutDeployment } from './rollout-deployment.ts';
+import { PreludeError, ServiceDeployment, type StartingPoint } from './service-deployment.ts';
+
+/** A prefork server has several processes to warm up. */
+const RUNS_MAX = 5;
+const NO_ACTIONS = { order: [], deviations: [] };
+
+export interface ExecuteOptions extends RunOptions {
+  readonly purpose: Purpose;
+  /** The caller asks how processes behave that have served nothing but the setup. */
+  readonly isFirstUse?: boolean;
+  /** A run that does more throws `FootprintExceeded`. */
+  readonly footprint?: Footprint | undefined;
+}
+
+export interface Executed<Result = ServiceRun> {
+  readonly result: Result;
+  /** The result and its valid repetitions, the coldest first. */
+  readonly all: readonly Result[];
+  readonly isFresh: boolean;
+  /** A clause, present if the previous run left the processes or the stores unfit for this one. */
+  readonly restartReason: string | undefined;
+}
+
+type Request = RunRequest & ExecuteOptions;
+
+export class Executor {
+  readonly testbed: Testbed;
+  readonly context: ExecutorContext;
+  private readonly deployment: Deployment;
+  /** The processes have run nothing yet. If they are `traced`, they can confirm a violation. */
+  private unused: 'plain' | 'traced' | undefined;
+  private lastWork: readonly Exchange[] = [];
+  private discardReason: string | undefined;
+
+  static async open(plan: ServicePlan, testbeds: Pick<Testbeds, 'open'>, options: ExecutorOptions): Promise<Executor> {
+    const context = new ExecutorContext(options);
+    const deployment = new ServiceDeployment(plan, await openTestbed(testbeds, context), context);
+    const executor = new Executor(deployment, context, 'plain');
+    await executor.measure('preparation', 'startup', () => deployment.open());
+    await executor.measure('run', 'idle', () => deployment.learnHousekeeping());
+    return executor;
+  }
+
+  static async openUpgrade(
+    plan: UpgradePlan,
+    testbeds: Pick<Testbeds, 'open'>,
+    context: ExecutorContext,
+  ): Promise<Executor> {
+    return new Executor(new RolloutDeployment(plan, await openTestbed(testbeds, context), context), context);
+  }
+
+  private constructor(deployment: Deployment, context: ExecutorContext, unused?: Executor['unused']) {
+    this.deployment = deployment;
+    this.testbed = deployment.testbed;
+    this.context = context;
+    this.unused = unused;
+  }
+
+  /** Deploys the same service on another testbed. */
+  async openAnother(testbed: Testbed, isTraced = false): Promise<Executor> {
+    const deployment = this.service().copyTo(testbed);
+    const executor = new Executor(deployment, this.context, isTraced ? 'traced' : 'plain');
+    testbed.traceSources(isTraced);
+    await executor.measure('preparation', 'startup', () => deployment.start());
+    return executor;
+  }
+
+  async run(plan: ServicePlan, wanted: ServiceSchedule, options: ExecuteOptions): Promise<Executed> {
+    const { deployment, testbed, context } = this;
+    const schedule: ServiceSchedule = context.options.isReference ? { ...wanted, isExact: true } : wanted;
+    const idleWork = schedule.isExact ? undefined : await this.idleWorkFor(plan, options.footprint);
+    const request = { ...options, plan, schedule, suspended: idleWork ? plan.workers : [] };
+    const perform = async (): Promise<ServiceRun> => {
+      const run = await deployment.run(request);
+      if (idleWork === undefined || findEscapeObstacle(run.escapes)) return run;
+      if (idleWork.hasMessage(testbed.held())) this.discardReason = 'a worker had a message of an earlier schedule';
+      if (this.discardReason || run.pending || idleWork.isAffectedBy(exchangesOf(run.events), run.outcome))
+        throw new FootprintExceeded();
+      return run;
+    };
+    const executed = await this.execute(request, perform, ({ violation, pending, escapes }) =>
+      pending || findEscapeObstacle(escapes) ? undefined : `${violation?.check}`,
+    );
+    if (!executed.isFresh && this.whyNoReuse()) return this.run(plan, wanted, options);
+    if (!(this.whyNoReuse() ?? context.memory.memoryOf(this.lastWork, plan))) return executed;
+    const result = { ...executed.result, snapshot: undefined };
+    return { ...executed, result, all: [result] };
+  }
+
+  /** Sends requests after the setup. `send` may be called more than once. */
+  async play<Result>(send: (start: StartingPoint) => Promise<Result>): Promise<Result> {
+    const { all } = await this.execute(
+      this.playRequest(),
+      () => send(this.service().startingPoint),
+      () => '',
+    );
+    return itemAt(all, 0);
+  }
+
+  /** Like `play`, for traffic that cannot be repeated. */
+  async playOnce<Result>(send: (start: StartingPoint) => Promise<Result>): Promise<Result> {
+    await this.prepare(this.playRequest());
+    this.discardReason = 'they had served the recorded command';
+    return this.measure('run', 'replay', () => send(this.service().startingPoint));
+  }
+
+  /** Whether a search of this run's requests counts only if it is repeated with `isFirstUse`. */
+  isProvisional({ events }: ServiceRun): boolean {
+    return this.context.memory.staleCache(exchangesOf(events)) !== undefined;
+  }
+
+  /** Whether runs with this work are likely to cost a restart each. */
+  isCostly(work: readonly Exchange[]): boolean {
+    return this.context.memory.resemblesMemory(work);
+  }
+
+  /** Whether a process that takes part in the runs remembers the time of its next job. */
+  async hasScheduler(plan: ServicePlan, footprint: Footprint | undefined): Promise<boolean> {
+    const suspended = (await this.idleWorkFor(plan, footprint)) ? plan.workers : [];
+    return [...this.context.housekeeping.schedulers].some((actor) => !suspended.includes(actor));
+  }
+
+  /** Repeats the work while it has new steps or the processes are cold. `endOf` is undefined for work without a result. */
+  private async execute<Result>(
+    request: Request,
+    perform: () => Promise<Result>,
+    endOf: (result: Result) => string | undefined,
+  ): Promise<Executed<Result>> {
+    const { plan, schedule, purpose, isFirstUse = schedule.isCold ?? schedule.rollout?.isReference } = request;
+    const { memory } = this.context;
+    const { journal } = this.deployment;
+    const observe = (why: Purpose): Promise<Trace & { readonly result: Result }> =>
+      this.measure('run', why, async () => {
+        this.lastWork = journal.exchanges;
+        const result = await perform();
+        return { result, exchanges: journal.exchanges, end: `${endOf(result)}` };
+      });
+    const isFaultless = !schedule.deviations.some(isFault);
+    let start = await this.prepare({ ...request, isFirstUse: isFirstUse === true });
+    let last = await observe(purpose);
+    if (isFaultless && memory.contradictsEarlierRuns(last.exchanges, plan) && !start.isFresh) {
+      const used = last;
+      start = await this.prepare({ ...request, purpose: 'repetition', isFirstUse: true });
+      last = await observe('repetition');
+      memory.compare(last, used, plan, true);
+    }
+    const traces = [last];
+    // The points of a schedule are counted on warm processes. A fault may restart a process, which is then cold.
+    const isCold = ({ exchanges }: Trace): boolean => isFaultless && memory.isCold(exchanges, plan);
+    const isReusable = (): boolean =>
+      !isFirstUse && endOf(last.result) !== undefined && !this.whyNoReuse() && !memory.memoryOf(last.exchanges, plan);
+    while (traces.length < RUNS_MAX && isReusable() && (isCold(last) || memory.hasNewStep(last.exchanges, plan))) {
+      this.discardReason = await this.measure('preparation', 'repetition', () => this.deployment.restore(request));
+      if (this.discardReason !== undefined) break;
+      const hasRestarted = journal.starts > 0;
+      const again = await observe('repetition');
+      memory.compare(last, again, plan, schedule.deviations.length === 0);
+      if (!isReusable()) {
+        this.lastWork = [...last.exchanges, ...again.exchanges];
+        break;
+      }
+      last = again;
+      traces.push(last);
+      if (isCold(last) && (hasRestarted || journal.starts > 0 || traces.length === RUNS_MAX))
+        memory.acceptAsWarm(last.exchanges, plan);
+    }
+    return {
+      ...start,
+      result: (traces.find((each) => !isCold(each)) ?? last).result,
+      all: traces.map(({ result }) => result),
+    };
+  }
+
+  private prepare(request: Request): Promise<Pick<Executed, 'isFresh' | 'restartReason'>> {
+    const { plan, purpose, isFirstUse, isConfirming = false } = request;
+    const { deployment, unused, lastWork, context } = this;
+    const needsFresh = (isFirstUse || context.options.isReference === true) && unused !== 'traced';
+    const obstacle = this.whyNoReuse() ?? this.discardReason ?? context.memory.obstacleOf(lastWork, plan);
+    [this.unused, this.lastWork, this.discardReason] = [undefined, [], undefined];
+    this.testbed.traceSources(isConfirming);
+    return this.measure('preparation', purpose, async () => {
+      try {
+        const restartReason = needsFresh
+          ? undefined
+          : ((unused ? undefined : obstacle) ?? (await deployment.restore(request)));
+        const deploys = needsFresh || restartReason !== undefined;
+        if (deploys) await deployment.deploy(request);
+        return { isFresh: deploys || unused !== undefined, restartReason };
+      } catch (error) {
+        if (!(error instanceof PreludeError)) this.discardReason = 'a deployment had failed';
+        throw error;
+      }
+    });
+  }
+
+  private whyNoReuse(): string | undefined {
+    const { options, memory } = this.context;
+    if (options.isReference) return 'this is the reference mode';
+    return options.acceptsProvisional ? undefined : memory.staleCache();
+  }
+
+  /** Present if the workers may stay suspended, because the footprint changes nothing that they read. */
+  private async idleWorkFor(plan: ServicePlan, footprint: Footprint | undefined): Promise<IdleWork | undefined> {
+    if (footprint === undefined || this.context.options.isReference) return undefined;
+    const base = { ...this.service().firstPlan, usage: plan.usage };
+    this.context.idleWork ??= IdleWork.learn(base, this.testbed, async (schedule, options) => {
+      const request = { ...options, plan: base, schedule, purpose: 'idle' } as const;
+      await this.prepare(request);
+      return this.measure('run', 'idle', () => this.deployment.run(request));
+    });
+    const idleWork = await this.context.idleWork;
+    return footprint.some(({ work, delta, writesFiles }) => writesFiles || idleWork?.isAffectedBy(work, delta))
+      ? undefined
+      : idleWork;
+  }
+
+  private playRequest(): Request {
+    return { plan: this.service().firstPlan, schedule: NO_ACTIONS, horizonMs: 0, purpose: 'replay' };
+  }
+
+  private service(): ServiceDeployment {
+    invariant(this.deployment instanceof ServiceDeployment, 'an upgrade runs only rollouts');
+    return this.deployment;
+  }
+
+  private measure<Result>(type: LedgerEvent['type'], purpose: Purpose, work: () => Promise<Result>): Promise<Result> {
+    return this.context.options.ledger.measure(type, purpose, this.deployment.journal, work);
+  }
+}
+
+/** A service with a fixed port or lock file cannot run twice, and then the first testbed does all the work. */
+export function openAdditional(open: () => Promise<Executor | undefined>): Promise<Executor | undefined> {
+  const opening = open().catch((error: unknown) => {
+    if (error instanceof FailureError || error instanceof Inconclusive) return undefined;
+    throw error;
+  });
+  // The search may end before it awaits this testbed.
+  opening.catch(() => {});
+  return opening;
+}
+
+function openTestbed(testbeds: Pick<Testbeds, 'open'>, { options }: ExecutorContext): Promise<Testbed> {
+  return options.ledger.measure('preparation', 'startup', new Journal(), () => testbeds.open());
+}

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import type { Exchange } from '../model/schedule.ts';
+import { planWith, sqlCheck, statement } from '../testdata/runs.ts';
+import { Housekeeping } from './housekeeping.ts';
+import { ProcessMemory } from './process-memory.ts';
+
+const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'declare', 'queues')];
+const INSERT = statement('A', 'insert', 'orders');
+const response = (status: number) => statement('A', 'to /', '', { role: 'response', hasEffect: false, status });
+
+test.each<[string, Exchange[], Exchange[], string?]>([
+  ['warm', [READ, WRITE], [WRITE, READ]],
+  ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
+  ['cold', [READ, WRITE], [READ]],
+  ['cold', [READ, WRITE], [WRITE]],
+  ['only a second run on the same processes sent "insert"', [INSERT], [INSERT, INSERT]],
+  ['did not send "declare"', [READ, WRITE], [READ], 'select from QUEUES'],
+  ['did not send "declare"', [{ ...READ, reads: ['queues'] }, WRITE], [READ]],
+  ['ended differently', [response(200)], [response(409)]],
+  ['keep the result of "select"', [{ ...READ, target: 'kv' }, WRITE], [WRITE]],
+  ['keep the result of "select"', [READ, INSERT], [INSERT]],
+])('a repetition shows: %s', (expected, first, second, sql = 'select from orders') => {
+  const plan = planWith({ checks: [sqlCheck(sql)] });
+  const memory = new ProcessMemory(() => new Housekeeping());
+  memory.compare({ exchanges: first, end: '' }, { exchanges: second, end: '' }, plan, true);
+  expect(
+    memory.obstacleOf(first, plan) ?? memory.staleCache() ?? (memory.isCold(first, plan) ? 'cold' : 'warm'),
+  ).toContain(expected);
+});
+
+test('a write that was never repeated makes the processes unfit', () => {
+  expect(new ProcessMemory(() => new Housekeeping()).obstacleOf([READ, INSERT], planWith())).toContain('"insert"');
+});

@@ -1,0 +1,39 @@
+/** The record of one rollout. */
+
+import { invariant } from '../../../kernel/invariant.ts';
+import type { ResponseRow, Row } from '../../../kernel/testbed.ts';
+import type { Abort, CheckResult } from './rollout.ts';
+import type { Exchange, ServiceEvent, ServiceRun } from './schedule.ts';
+import type { Version } from './upgrade-plan.ts';
+
+export interface SentRequest {
+  readonly version: Version;
+  /** Undefined if the request was never answered. */
+  readonly response: ResponseRow | undefined;
+  /** The target of a redirect. */
+  readonly location: string | undefined;
+  /** The request, its response and its jobs. */
+  readonly events: readonly ServiceEvent[];
+  /** The client got a cookie or saved a variable. */
+  readonly changesSession: boolean;
+  readonly needsWorker: boolean;
+}
+
+/** Its events lack the startups and the setup. */
+export interface RolloutRun extends ServiceRun {
+  /** The time of day at the start of the deployment, and at the last work. */
+  readonly startMs: number;
+  readonly endMs: number;
+  readonly startup: readonly Exchange[];
+  readonly requests: readonly SentRequest[];
+  readonly checks: readonly CheckResult[];
+  /** The final rows of tables, collections and keys. */
+  readonly data: ReadonlyMap<string, readonly Row[]>;
+  readonly race?: ServiceRun | undefined;
+  readonly abort?: Abort | undefined;
+}
+
+export function asRollout(run: ServiceRun): RolloutRun {
+  invariant(run.schedule.rollout !== undefined, 'every schedule of an upgrade has a rollout');
+  return run as RolloutRun;
+}

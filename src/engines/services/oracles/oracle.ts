@@ -1,0 +1,18 @@
+/** An oracle decides whether a run is a violation. A test, a scan and an upgrade differ only in their plans and oracles. */
+import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
+
+export interface Inquiry {
+  /** Runs a serial schedule, which reaches `learn`. */
+  readonly run: (schedule: ServiceSchedule) => Promise<unknown>;
+  /** The failing run that the judged one should reproduce. */
+  readonly suspect?: ServiceRun | undefined;
+  /** An earlier confirmation has ruled out that the suspect failed by chance. */
+  readonly isSuspectConfirmed?: boolean | undefined;
+}
+
+export interface Oracle {
+  /** Gets every run without deviations, also the repetitions that are not judged. */
+  learn?(run: ServiceRun): void;
+  /** Returns the run with its `violation` or `pending`. */
+  judge(run: ServiceRun, inquiry: Inquiry): Promise<ServiceRun>;
+}

@@ -1,0 +1,124 @@
+/** The oracle of a test or a case of a scan: its checks, the errors that only a race causes, and the serial orders. */
+
+import { formatList } from '../../../kernel/format.ts';
+import { movesWebhook } from '../model/deviations.ts';
+import { subjectOf } from '../model/outcome.ts';
+import { exchangesOf, isFault, type ServiceRun, type ServiceSchedule, topologyFaultOf } from '../model/schedule.ts';
+import type { SerialResult, ServicePlan } from '../model/service-plan.ts';
+import type { Violation } from '../model/violation.ts';
+import { type NoteReason, noteOf } from './notes.ts';
+import type { Inquiry, Oracle } from './oracle.ts';
+import { RaceErrors } from './race-errors.ts';
+import { measureResult, orderName } from './remembered-results.ts';
+import { type Comparison, type Sample, SerialOutcomes } from './serial-outcomes.ts';
+import { markReads } from './serial-reads.ts';
+import { hasUnhandledStop, TopologyErrors } from './topology-errors.ts';
+
+export type OracleEvent =
+  | { readonly type: 'compared'; readonly comparison: Comparison | undefined; readonly doubtfulKeys: readonly string[] }
+  | { readonly type: 'note'; readonly run: ServiceRun; readonly reason: NoteReason };
+
+export interface OracleContext {
+  readonly plan: ServicePlan;
+  readonly emit: (event: OracleEvent) => void;
+  /** Classifies the violations of checks that the caller has generated. */
+  readonly noteOf?: ((run: ServiceRun) => NoteReason | undefined) | undefined;
+}
+
+export class RaceOracle implements Oracle {
+  private readonly context: OracleContext;
+  private readonly raceErrors: RaceErrors;
+  private readonly topologyErrors: TopologyErrors;
+  private readonly serial: SerialOutcomes;
+  /** The latest run of each serial order. */
+  private readonly serialRuns = new Map<string, ServiceRun>();
+
+  constructor(context: OracleContext) {
+    this.context = context;
+    this.raceErrors = new RaceErrors(context.plan);
+    this.topologyErrors = new TopologyErrors(context.plan);
+    this.serial = new SerialOutcomes(context.plan);
+  }
+
+  async judge(run: ServiceRun, inquiry: Inquiry): Promise<ServiceRun> {
+    const { plan, emit } = this.context;
+    const judged = run.schedule.deviations.length === 0 ? run : await this.compare(run, inquiry);
+    if (judged.violation === undefined) return judged;
+    markReads(judged, [...this.serialRuns.values()], plan);
+    const reason = plan.isStrict ? undefined : (noteOf(judged, plan) ?? this.context.noteOf?.(judged));
+    if (reason === undefined) return judged;
+    emit({ type: 'note', run: judged, reason });
+    return { ...judged, violation: undefined };
+  }
+
+  /** Measures the fields of `template` in a serial order. */
+  async measure(order: ServiceSchedule, template: SerialResult, { run }: Inquiry): Promise<SerialResult> {
+    const outcome = await this.serial.normalized(order, { run });
+    return outcome === undefined ? {} : measureResult(outcome, template);
+  }
+
+  learn(run: ServiceRun): void {
+    const { schedule, pending } = run;
+    const sample = sampleOf(run);
+    if (sample !== undefined && pending === undefined) this.serial.add(sample, hasBackgroundWork(run));
+    if (schedule.requestCounts) return;
+    this.raceErrors.learn(run);
+    this.topologyErrors.learn(run);
+    this.serialRuns.set(orderName(schedule), run);
+  }
+
+  private async compare(run: ServiceRun, inquiry: Inquiry): Promise<ServiceRun> {
+    const { plan, emit } = this.context;
+    const { schedule, unanswered, realTimePrograms } = run;
+    const failing = (violation: Violation): ServiceRun => ({ ...run, violation, pending: undefined });
+    const failure = run.violation ?? this.raceErrors.judge(run) ?? this.topologyErrors.judge(run);
+    if (failure !== undefined) return failing(failure);
+    if (unanswered !== undefined && realTimePrograms.length === 0 && !schedule.deviations.some(isFault))
+      return failing({ kind: 'hang', when: 'serial', actors: unanswered });
+    const sample = sampleOf(run);
+    if (sample === undefined || run.pending !== undefined) return run;
+    const fault = topologyFaultOf(schedule);
+    // An interrupted request may rightly be executed twice.
+    if (fault === 'failover' || hasUnhandledStop(run)) return run;
+
+    const comparison = await this.serial.judge(sample, { ...inquiry, suspect: inquiry.suspect?.outcome });
+    const { mismatch, isUnrepeatable } = comparison ?? {};
+    // Only the author of a test knows whether a stale cache is a bug. A scan reports it, so that it can be accepted.
+    const isDoubtful = mismatch?.kind === 'expiring' && plan.usage === undefined && !plan.isStrict;
+    emit({
+      type: 'compared',
+      comparison,
+      doubtfulKeys: isDoubtful ? mismatch.differences.map(({ resource }) => resource) : [],
+    });
+    if (mismatch === undefined || isDoubtful || (fault === 'lag' && mismatch.kind === 'response')) return run;
+    const subjects = formatList([...new Set(mismatch.differences.map(subjectOf))]);
+    if (isUnrepeatable)
+      return {
+        ...run,
+        pendingCode: 'check/not_compared',
+        pending: `no two runs of a serial order made the same writes, so ${subjects} could not be compared`,
+      };
+    // The serial orders deliver each webhook at once, so they lack the states that another timing rightly gives.
+    if (schedule.deviations.some(movesWebhook) && mismatch.kind !== 'response')
+      return {
+        ...run,
+        pendingCode: 'check/not_compared',
+        pending: `the final state depended on the timing of a webhook (${subjects}); add a check that says which states are right`,
+      };
+    return failing({ ...mismatch, when: 'serial' });
+  }
+}
+
+function sampleOf({ schedule, outcome, snapshot }: ServiceRun): Sample | undefined {
+  return outcome && { schedule, outcome, setup: snapshot };
+}
+
+/** Whether anything happened outside a request. */
+function hasBackgroundWork({ events }: ServiceRun): boolean {
+  const open = new Set<string>();
+  return exchangesOf(events).some(({ actor, role, isSignificant }) => {
+    if (role === 'request') open.add(actor);
+    else if (role === 'response') open.delete(actor);
+    return role === 'round-trip' && isSignificant && !open.has(actor);
+  });
+}

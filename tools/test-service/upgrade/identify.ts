@@ -1,0 +1,32 @@
+/** Gives each failure of an upgrade its id. A scan also saves the recorded requests as a test of that upgrade. */
+
+import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
+import { symptomOf, UNSAFE_UPGRADE } from '../../../src/engines/services/findings/upgrade-symptom.ts';
+import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
+import { incompatibilitiesOf } from '../../../src/engines/services/model/violation.ts';
+import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import { maskDeep } from '../../../src/kernel/secret-mask.ts';
+import type { ServiceFile } from '../file/service-file-schema.ts';
+import { type Destination, saveTest } from '../scan/save-finding.ts';
+import { describeFailure } from './describe-upgrade.ts';
+import type { Identity } from './report.ts';
+import { failuresOf } from './verdict.ts';
+
+export function identify(
+  record: UpgradeRecord,
+  upgrade: ServiceFile['upgrade'],
+  plan: ServicePlan,
+  destination: Destination | undefined,
+): Identity[] {
+  return failuresOf(record.deployment, record).map(({ direction, trial }) => {
+    const symptoms = incompatibilitiesOf(trial.run.violation).map((each) => symptomOf(each, trial.run, record.plan));
+    const test = { id: findingId(UNSAFE_UPGRADE, direction, symptoms.slice(0, 1)), plan, reduced: false };
+    const saved =
+      destination &&
+      saveTest(test, destination, (mask) => ({
+        description: describeFailure(direction, maskDeep(trial, mask), maskDeep(record.plan, mask)),
+        oracle: { upgrade, faults: undefined },
+      }));
+    return { id: findingId(UNSAFE_UPGRADE, direction, symptoms), secrets: [], kept: [], reduced: false, ...saved };
+  });
+}
