@@ -1,0 +1,70 @@
+/** Compares searches that take shortcuts with the reference mode. Every shortcut needs a family that fails without its guard. */
+import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../../../scripts/testdata/test-size.ts';
+import type { DeviationKind } from '../model/schedule.ts';
+import { generateServices, type StatementKind, type WorkerKind } from '../testdata/generated-services.ts';
+import type { State } from '../testdata/memory-testbed.ts';
+import { resultOf } from '../testdata/programs.ts';
+import { sqlCheck } from '../testdata/runs.ts';
+import { prepareScan } from '../testdata/scan-in-memory.ts';
+import { search } from '../testdata/search-in-memory.ts';
+
+type Service = ReturnType<typeof generateServices>[number];
+
+const isBroken = ({ data, responses }: State) =>
+  data.broken === 1 || (responses.length === 2 && data.a === 1 && data.b === 1);
+
+const testWith =
+  (never?: typeof isBroken, faults: DeviationKind[] = []) =>
+  async ({ handlers, workers }: Service, isReference: boolean) => {
+    const checks = never && { never, plan: { checks: [sqlCheck('never from a, b, broken')] } };
+    const record = await search({ actions: handlers, workers, ...checks }, { isReference, faults });
+    return record.failure ? 'violated' : resultOf(record) === 'holds' ? 'holds' : 'unknown';
+  };
+
+const scanOf =
+  (only: string) =>
+  async ({ handlers, workers }: Service, isReference: boolean) => {
+    const scan = await prepareScan(handlers, { workers, isReference, only });
+    // Both modes replay alike, so only this shows a deadline that the replay has missed.
+    expect(scan.failures).toEqual([]);
+    const { symptoms, undecided } = await scan();
+    return [...new Set(symptoms.map(({ operations }) => operations.join(' and '))), ...undecided].sort().join();
+  };
+
+const SEARCHES = {
+  'a test': testWith(),
+  'a check': testWith(isBroken),
+  'a fault search': testWith(({ data }) => data.broken === 1, ['lose-response']),
+  'a scan': scanOf(''),
+  'a scan of single requests': scanOf('twice'),
+};
+
+const ALL = ['a test', 'a check', 'a scan'] as const;
+
+describe.each<[string, readonly (keyof typeof SEARCHES)[], StatementKind[], WorkerKind?]>([
+  ['caches', ALL, ['cachedIncrement', 'cachedSetting']],
+  ['first-use writes', ALL, ['firstUseWrite', 'guard']],
+  ['rate limits', ALL, ['rateLimit']],
+  ['quotas', ALL, ['quota']],
+  // A scan lists a pair as ignored if such a quota refuses its second request.
+  ['quotas behind random replies', ['a check', 'a scan of single requests'], ['quotaWithNonce']],
+  ['counters in memory', ['a check'], ['wear']],
+  ['deadlines', ALL, ['deadline', 'lease']],
+  ['jobs', ['a test'], ['enqueue', 'add'], 'poller'],
+  ['a polling worker', ['a scan'], ['enqueueOnRepeat'], 'poller'],
+  ['a cron job', ['a check'], ['enqueue', 'awaitCron'], 'cron'],
+  ['a scheduler', ['a check'], ['enqueueOnConflict', 'add', 'guard'], 'scheduler'],
+  ['a fragile worker', ['a fault search'], ['enqueueOnError', 'add', 'guard'], 'fragile'],
+  ['a rare repair', ['a scan'], ['increment', 'increment', 'increment'], 'sweeper'],
+])('with %s', (_, searches, kinds, worker) => {
+  test.for(searches)('%s has the result of the reference mode', async (name) => {
+    const results = new Set<string>();
+    for (const service of generateServices(kinds, worker, caseCount(worker ? 30 : 60))) {
+      const expected = await SEARCHES[name](service, true);
+      results.add(expected);
+      expect.soft(await SEARCHES[name](service, false), service.text).toBe(expected);
+    }
+    expect(results.size).toBeGreaterThan(1);
+  });
+});

@@ -1,0 +1,152 @@
+/** Generates services with the features that can falsify a shortcut: caches, first-use writes, timers and workers. */
+import fc from 'fast-check';
+import type { Program, Routine } from './memory-testbed.ts';
+import { every, MINUTE, succeeds } from './programs.ts';
+
+type Process = Parameters<Program>[0];
+/** `slot` names the statement's own memory or key. A status ends the request. */
+type Statement = (process: Process, from: string, to: string, slot: string) => Routine;
+
+const USES_MAX = 3;
+
+const countUse = ({ memory }: Process, slot: string): number => {
+  memory[slot] = (memory[slot] ?? 0) + 1;
+  return memory[slot];
+};
+
+function* missesDeadline({ now }: Process): Routine {
+  const endMs = now() + 10_000;
+  for (let page = 0; page < 12; page++) yield ['sleep', 10];
+  return Number(now() > endMs);
+}
+
+const STATEMENTS = {
+  *add(_, __, to) {
+    yield ['push', to];
+  },
+  *increment(_, from, to) {
+    yield ['set', to, 1 + (yield ['get', from])];
+  },
+  *cachedIncrement({ memory }, from, to, slot) {
+    memory[slot] ??= yield ['get', from];
+    yield ['set', to, 1 + memory[slot]];
+  },
+  *cachedSetting({ memory }, _, __, slot) {
+    memory[slot] ??= yield ['get', 'setting'];
+  },
+  *firstUseWrite(process, from, to, slot) {
+    if (!(yield ['get', from]) && countUse(process, slot) === 1) yield ['push', to];
+  },
+  *guard(_, from) {
+    return (yield ['get', from]) ? undefined : 200;
+  },
+  /** Only a process that has run several schedules reaches the limits of the next four. */
+  *rateLimit(process, from, to, slot) {
+    if (countUse(process, slot) > USES_MAX) return 429;
+    return void (yield ['set', to, 1 + (yield ['get', from])]);
+  },
+  *quota(process, from, to, slot) {
+    const value = yield ['get', from];
+    if (countUse(process, slot) > 2 * USES_MAX) return 403;
+    return void (yield ['set', to, 1 + value]);
+  },
+  /** The nonce gives each request other replies, so no earlier run contradicts the refusal. */
+  *quotaWithNonce(process, from, to, slot) {
+    yield ['set', 'nonce', process.now()];
+    yield ['get', 'nonce'];
+    yield ['set', 'nonce', 0];
+    if (countUse(process, slot) > 2 * USES_MAX) return 403;
+    return void (yield ['set', to, 1 + (yield ['get', from])]);
+  },
+  *wear(process, _, __, slot) {
+    yield ['set', 'broken', Number(countUse(process, slot) > USES_MAX)];
+  },
+  *awaitCron() {
+    yield ['set', 'waiting', 1];
+    yield ['pop', 'answers'];
+  },
+  *deadline(process) {
+    return (yield* missesDeadline(process)) ? 504 : undefined;
+  },
+  *lease(process) {
+    yield ['set', 'broken', Number(yield* missesDeadline(process))];
+  },
+  *enqueue() {
+    yield ['set', 'jobs', 1];
+  },
+  *enqueueOnRepeat(_, __, ___, slot) {
+    if (yield ['push', slot]) for (const jobs of [1, 0]) yield ['set', 'jobs', jobs];
+  },
+  *enqueueOnConflict(_, __, to) {
+    if ((yield ['get', to]) !== (yield ['push', to])) yield ['set', 'jobs', 1];
+  },
+  *enqueueOnError(_, __, to) {
+    yield ['set', 'waiting', 1];
+    yield ['sleep', 10_000];
+    if (!(yield* succeeds(['get', to]))) yield ['set', 'jobs', 1];
+  },
+} satisfies Record<string, Statement>;
+
+function* job(): Routine {
+  if (yield ['take', 'jobs']) yield ['set', 'a', 1 + (yield ['get', 'a'])];
+}
+
+function* faultyJob(): Routine {
+  if (yield ['take', 'jobs']) yield ['set', 'broken', 1];
+}
+
+const WORKERS = {
+  poller: every(5_000, job),
+  /** Its loop ends silently at the first error of a poll. */
+  *fragile() {
+    while (yield* succeeds(['take', 'waiting'])) {
+      yield* faultyJob();
+      yield ['sleep', 5_000];
+    }
+  },
+  /** Like node-cron, it skips a run that is late. */
+  *cron({ now }) {
+    for (;;) {
+      const dueMs = (10 * Math.floor((now() / MINUTE + 3) / 10) + 7) * MINUTE;
+      yield ['sleep', dueMs - now()];
+      if (now() - dueMs >= 1_000) continue;
+      if (yield ['take', 'waiting']) yield ['push', 'answers'];
+      yield* faultyJob();
+    }
+  },
+  /** Like Celery beat, it remembers the date of its next run. */
+  scheduler: every(5_000, function* ({ memory, date }) {
+    if (date() < (memory.next ?? 0)) return;
+    memory.next = date() + 5_000;
+    yield* faultyJob();
+  }),
+  /** It repairs every race on `a`, but only at a rare poll. */
+  sweeper: every(1_000, function* (process) {
+    if (countUse(process, 'polls') % 50 > 0) yield ['get', 'other'];
+    else if (yield ['get', 'a']) yield ['set', 'a', 0];
+  }),
+} satisfies Record<string, Program>;
+
+export type StatementKind = keyof typeof STATEMENTS;
+export type WorkerKind = keyof typeof WORKERS;
+
+/** Each service mixes the `kinds` with plain writes. Those are atomic beside a worker, whose polls widen a quick search. */
+export function generateServices(kinds: readonly StatementKind[], worker: WorkerKind | undefined, count: number) {
+  const key = fc.constantFrom('a', 'a', 'b');
+  const statement = fc.tuple(fc.constantFrom<StatementKind>('add', worker ? 'add' : 'increment', ...kinds), key, key);
+  const route = fc.array(statement, { minLength: 1, maxLength: 3 });
+  return fc.sample(fc.tuple(route, route), { seed: 1, numRuns: count, unbiased: true }).map((routes) => ({
+    text: routes.map((each) => each.map((words) => words.join(' ')).join('; ')).join(' | '),
+    workers: worker ? { worker: WORKERS[worker] } : {},
+    handlers: routes.map(
+      (statements, number): Program =>
+        function* (process) {
+          for (const [index, [kind, from, to]] of statements.entries()) {
+            const status = yield* (STATEMENTS[kind] as Statement)(process, from, to, `r${number}${index}`);
+            if (status) return status;
+          }
+          return 200;
+        },
+    ),
+  }));
+}
