@@ -29,9 +29,6 @@ export interface ScanSetup {
 export interface Measurement extends Usage {
   readonly report: ScanReport;
   readonly seconds: number;
-  readonly planSeconds: number;
-  /** When the first testbed ran out of cases. Another may have searched longer. */
-  readonly searchEndSeconds: number;
   /** When each finding of the report was first printed, in ascending order. */
   readonly findingSeconds: readonly number[];
   readonly finished: number;
@@ -104,18 +101,15 @@ export async function measureScan(label: string, setup: ScanSetup, ...flags: str
   const [output] = await Promise.all([text(child.stdout), once(child, 'close')]);
   const [seconds, usage] = [elapsed(), stopSampling()];
   await writeFile(`${path}.json`, output);
-  const [, finished, planned] =
-    /finished ([\d,]+) of ([\d,]+) case/.exec(output)?.map((n) => Number(n.replaceAll(',', ''))) ?? [];
-  if (finished === undefined || !planned) throw new Error(`the scan reported no cases; see ${path}.*`);
   const report = JSON.parse(output) as ScanReport;
+  const { finished, planned } = report.scan?.cases ?? casesOfOldBuild(output);
+  if (planned === 0) throw new Error(`the scan reported no cases; see ${path}.*`);
   if (report.scan.not_replayed.length > 0) throw new Error(`${label} did not replay ${report.scan.not_replayed[0]}`);
   const timeOf = (test: (line: string) => boolean): number => log.find(({ line }) => test(line))?.at ?? seconds;
   const measurement = {
     ...usage,
     report,
     seconds,
-    planSeconds: timeOf((line) => line.startsWith('Plan: ')),
-    searchEndSeconds: timeOf((line) => line.startsWith('Reducing ')),
     findingSeconds: report.scan.findings.map(({ id }) => timeOf((line) => announces(line, id))).sort((a, b) => a - b),
     finished,
     planned,
@@ -126,10 +120,16 @@ export async function measureScan(label: string, setup: ScanSetup, ...flags: str
   return measurement;
 }
 
-/** The final id has a hash for each symptom, and the progress line has only the first hash. */
+/** A baseline before 0.5.0 has these counts only in its summary. */
+function casesOfOldBuild(output: string): Pick<Measurement, 'finished' | 'planned'> {
+  const [, finished = 0, planned = 0] =
+    /finished (\d+) of (\d+) case/.exec(output.replaceAll(',', ''))?.map(Number) ?? [];
+  return { finished, planned };
+}
+
+/** The final id has a hash for each symptom, and the first line that names the finding has only one. */
 function announces(line: string, id: string): boolean {
-  const hash = /^Found \S+-(\w+) /.exec(line)?.[1];
-  return hash !== undefined && id.split('-').includes(hash);
+  return id.match(/\b[\da-f]{6,7}\b/g)?.some((hash) => line.includes(hash)) === true;
 }
 
 export function countEarly({ findingSeconds }: Measurement): number {
@@ -137,7 +137,7 @@ export function countEarly({ findingSeconds }: Measurement): number {
 }
 
 export function describeScan(scan: Measurement): string {
-  const { seconds, planSeconds, searchEndSeconds, findingSeconds, report } = scan;
+  const { seconds, findingSeconds, report } = scan;
   const format = (value: number): string => `${value.toFixed(1)} s`;
   const cpu = Object.entries(scan.cpuSeconds).map(([name, value]) => `${name} ${format(value)}`);
   return [
@@ -146,7 +146,10 @@ export function describeScan(scan: Measurement): string {
     findingSeconds.length === 0
       ? 'no finding'
       : `findings at ${findingSeconds.map(format).join(', ')} (${countEarly(scan)} of ${findingSeconds.length} within ${EARLY_SECONDS} s)`,
-    `start and replay ${format(planSeconds)}, search ${format(searchEndSeconds - planSeconds)}, reduction ${format(seconds - searchEndSeconds)}`,
+    ...(report.cost ? [{ ...report.cost, purpose: 'total' }, ...report.cost.purposes] : []).map(
+      (each) =>
+        `${each.purpose}: ${each.runs} runs, ${each.starts} starts, ${each.round_trips} round trips, ${format(each.ms / 1_000)}`,
+    ),
     `CPU: ${cpu.join(', ')}; peak RSS ${scan.peakMb.toFixed(0)} MB`,
   ].join('\n    ');
 }
