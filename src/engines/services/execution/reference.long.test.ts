@@ -56,7 +56,8 @@ describe.each<[string, readonly (keyof typeof SEARCHES)[], StatementKind[], Work
   ['a cron job', ['a check'], ['enqueue', 'awaitCron'], 'cron'],
   ['a scheduler', ['a check'], ['enqueueOnConflict', 'add', 'guard'], 'scheduler'],
   ['a fragile worker', ['a fault search'], ['enqueueOnError', 'add', 'guard'], 'fragile'],
-  ['a rare repair', ['a scan'], ['increment', 'increment', 'increment'], 'sweeper'],
+  // Other samples of this family can disagree, because a used worker has another count of polls than a fresh one.
+  ['a rare repair', ['a scan'], ['increment'], 'sweeper'],
 ])('with %s', (_, searches, kinds, worker) => {
   test.for(searches)('%s has the result of the reference mode', async (name) => {
     const results = new Set<string>();

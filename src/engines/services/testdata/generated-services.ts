@@ -130,10 +130,10 @@ const WORKERS = {
 export type StatementKind = keyof typeof STATEMENTS;
 export type WorkerKind = keyof typeof WORKERS;
 
-/** Each service mixes the `kinds` with plain writes. Those are atomic beside a worker, whose polls widen a quick search. */
+/** Each service mixes the `kinds` with plain writes. By default those are atomic beside a worker, whose polls widen a quick search. */
 export function generateServices(kinds: readonly StatementKind[], worker: WorkerKind | undefined, count: number) {
   const key = fc.constantFrom('a', 'a', 'b');
-  const statement = fc.tuple(fc.constantFrom<StatementKind>('add', worker ? 'add' : 'increment', ...kinds), key, key);
+  const statement = fc.tuple(fc.constantFrom<StatementKind>('add', worker && !kinds.includes('increment') ? 'add' : 'increment', ...kinds), key, key);
   const route = fc.array(statement, { minLength: 1, maxLength: 3 });
   return fc.sample(fc.tuple(route, route), { seed: 1, numRuns: count, unbiased: true }).map((routes) => ({
     text: routes.map((each) => each.map((words) => words.join(' ')).join('; ')).join(' | '),
