@@ -34,7 +34,7 @@ describe('failure codes', () => {
 describe('messages', () => {
   // A stub answers with the messages of its vendor, and the reason for an unknown verdict is a sentence of the summary.
   const messages = sources
-    .filter(({ path }) => !path.includes(join('stubs', 'stripe')) && !path.endsWith(join('oracles', 'requirements.ts')))
+    .filter(({ path }) => !path.includes(join('stubs', 'stripe')) && !path.endsWith(join('search', 'incomplete.ts')))
     .flatMap(({ text }) => messagesIn(text));
 
   /** Extracts the string literals after `message:`, including both branches of a conditional. */
