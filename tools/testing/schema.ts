@@ -337,7 +337,7 @@ export const testRequestSchema = setup.extend({
     z.boolean().optional().describe('true to start over instead of resuming the stopped search of a service.'),
   ),
   strict: terse(z.boolean().optional().describe('true to fail a service for anomalies that are probably harmless.')),
-  reference: unlisted(
+  reference: terse(
     z.boolean().optional().describe('true to test a service without shortcuts and pruning, which is much slower.'),
   ),
   update_serial: terse(
