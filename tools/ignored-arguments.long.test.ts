@@ -178,7 +178,6 @@ const IGNORED: Readonly<Record<string, readonly Case[]>> = {
   prepare_handoff: [
     [handoff, { conversation: [{ ...question, run: 'abc' }] }, 'conversation[0].run had no effect'],
     [handoff, { agents: ['storage'] }, 'agents had no effect'],
-    [{ ...handoff, problem }, { problem: { ...problem, down: ['n1'] } }, 'problem.down had no effect'],
   ],
 };
 

@@ -55,8 +55,6 @@ export function ignoredInReview(problem: DistributedProblem, solution: ProposedS
   ];
 }
 
-const NOT_SPECIFIED = ['system', 'settings', 'down'].map((name) => `problem.${name}`);
-
 export function ignoredInHandoff({ conversation, agents, to }: HandoffRequest): IgnoredArgument[] {
   const parts = typeof conversation === 'string' ? [] : conversation;
   const unusedSources = ['run', 'reproduce'].flatMap((field) =>
@@ -70,6 +68,5 @@ export function ignoredInHandoff({ conversation, agents, to }: HandoffRequest): 
   return [
     ...ignoredWhen(true, unusedSources, 'only a part of kind evidence has a source'),
     ...ignoredWhen(agents.length > 0 && !agents.includes(to), ['agents'], `${to} is a built-in recipient`),
-    ...ignoredWhen(true, NOT_SPECIFIED, 'the specification models the protocol, not a product or an outage'),
   ];
 }

@@ -136,3 +136,12 @@ test('the message has the problem, its design and the specification', async () =
   for (const part of [JSON.stringify(problem), 'Raft on 5 nodes', specification, `- invariant ${invariants[0]}`])
     expect(message).toContain(part);
 });
+
+test('an outage reaches the message, so the summary does not call it ignored', async () => {
+  const problem = { problem_type: 'consensus', system: 'etcd', nodes: 3, down: ['n1'] };
+  const { resultOf } = toolCaller<{ summary: string; message: string }>('prepare_handoff');
+  const { summary, message } = await resultOf({ reason: 'A review.', conversation: [QUESTION], problem });
+  expect(message).toContain('"down":["n1"]');
+  expect(message).toContain('not a model of etcd');
+  expect(summary).not.toContain('no effect');
+});
