@@ -4,7 +4,7 @@ import { loadAnalyzer as loadPostgres } from './postgres/analyze-sql.ts';
 import { SqlClassifier, UNKNOWN } from './sql-statement.ts';
 
 const BUILT_IN = ['count', 'lower', 'exists', 'values', 'not'];
-const postgres = new SqlClassifier(await loadPostgres(BUILT_IN));
+const postgres = new SqlClassifier(await loadPostgres(new Set(BUILT_IN)));
 const mysql = new SqlClassifier(await loadMysql(BUILT_IN));
 
 function summarize(classifier: SqlClassifier, sql: string): string {

@@ -1,8 +1,10 @@
 /** Finds what SQL reads and writes, with PostgreSQL's own parser. Views, triggers and cascades are not followed. */
 import { ADVISORY_LOCKS, type Analysis, SQL_LENGTH_MAX, UNKNOWN, walkTree } from '../sql-statement.ts';
 
-/** Only a volatile function can write. */
-export const LIST_PURE_FUNCTIONS = "select proname from pg_proc group by proname having bool_and(provolatile <> 'v')";
+/** The names, with and without a schema, of the functions that access no table. An application's stable function may read any. */
+export const LIST_PURE_FUNCTIONS = `select name from pg_proc join pg_namespace n on n.oid = pronamespace,
+  unnest(array[proname, nspname || '.' || proname]) name
+  group by name having bool_and(provolatile = 'i' or (provolatile = 's' and nspname = 'pg_catalog'))`;
 
 /** All channels share one name, because the argument of `pg_notify` is often an expression. */
 const CHANNELS = 'notification channels';
@@ -59,11 +61,10 @@ export async function loadCommandParser(): Promise<(sql: string) => Command[]> {
   };
 }
 
-export async function loadAnalyzer(pureFunctions: readonly string[]): Promise<(sql: string) => Analysis> {
+export async function loadAnalyzer(pureFunctions: ReadonlySet<string>): Promise<(sql: string) => Analysis> {
   const { loadModule, parseSync } = await import('libpg-query');
   await loadModule();
-  const pure = new Set(pureFunctions);
-  return (sql) => analyze(parseSync(sql), pure);
+  return (sql) => analyze(parseSync(sql), pureFunctions);
 }
 
 function commandsOf(text: Buffer, statements: readonly RawStatement[]): Command[] {

@@ -9,7 +9,7 @@ import type { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
 import { BINARY, printable } from '../../proxy/printable.ts';
 import type { Batch, DeferredCommit, Protocol, Result, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier } from '../sql-statement.ts';
-import { LIST_PURE_FUNCTIONS, loadAnalyzer, loadCommandParser } from './analyze-sql.ts';
+import { loadAnalyzer, loadCommandParser } from './analyze-sql.ts';
 import { BatchSplitter } from './batches.ts';
 import { Isolation } from './isolation.ts';
 import {
@@ -56,11 +56,9 @@ class PartialReply {
   errorCode: string | undefined;
 }
 
-/** Returns a factory of codecs for one server. `firstColumn` runs a query on it. */
-export async function loadPostgresCodec(
-  firstColumn: (sql: string) => Promise<readonly string[]>,
-): Promise<() => Protocol> {
-  const classifier = new SqlClassifier(await loadAnalyzer(await firstColumn(LIST_PURE_FUNCTIONS)));
+/** Returns a factory of codecs for one server. `pureFunctions` must be complete before the first statement. */
+export async function loadPostgresCodec(pureFunctions: ReadonlySet<string>): Promise<() => Protocol> {
+  const classifier = new SqlClassifier(await loadAnalyzer(pureFunctions));
   const splitter = new BatchSplitter(classifier, await loadCommandParser());
   return () => new PostgresProtocol(classifier, splitter);
 }

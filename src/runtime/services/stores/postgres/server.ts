@@ -22,6 +22,7 @@ import {
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
+import { LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { adaptScript, isDump, unsupportedDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
@@ -55,6 +56,8 @@ class Postgres implements Database {
   readonly replica: PostgresReplica | undefined;
   private readonly context: StoreContext;
   private readonly cluster: Cluster;
+  /** Those of the migrated database. */
+  private readonly pureFunctions = new Set<string>();
   private migrated: Schema | undefined;
   private loaded: { readonly rewinder: Rewinder; readonly reader: TableReader } | undefined;
   private hasRowSecurity = false;
@@ -92,7 +95,7 @@ class Postgres implements Database {
   }
 
   loadCodec(): Promise<() => Protocol> {
-    return loadPostgresCodec((sql) => this.cluster.admin(sql));
+    return loadPostgresCodec(this.pureFunctions);
   }
 
   login(): Login {
@@ -164,6 +167,8 @@ class Postgres implements Database {
     cluster.server.load(image);
     await cluster.start();
     this.hasRowSecurity = false;
+    if (this.migrated === undefined)
+      for (const name of await this.run(LIST_PURE_FUNCTIONS)) this.pureFunctions.add(name);
     this.migrated ??= await describeSchema(cluster, true);
     const rewinder = await Rewinder.open(cluster, image);
     this.loaded = { rewinder, reader: new TableReader(cluster, rewinder, this.migrated) };
