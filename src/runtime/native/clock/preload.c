@@ -36,6 +36,10 @@
 #define NEVER INT64_MAX
 /* Each reading moves the clock of its process, so that a loop that spins on the clock ends. */
 #define READING_NS 100
+/* Celery beat wakes 10 ms early and spins. After a sleep, the readings between these two counts move the clock faster. */
+#define SPIN_READINGS_MIN 500
+#define SPIN_READINGS_MAX 1500
+#define SPIN_READING_NS 20000
 
 static volatile struct page *page;
 static int has_timers;
@@ -45,6 +49,8 @@ THREAD_LOCAL volatile sig_atomic_t has_fired;
 /* The C library reads an absolute timeout again after a signal, so the handler can end the wait by changing it. */
 THREAD_LOCAL struct timespec distant;
 static const struct timespec ZERO;
+/* The move of the clock that ended the thread's last sleep, and the thread's readings during that move. */
+THREAD_LOCAL int64_t woken_by_move, readings_since_sleep;
 
 #define REAL(name) ({ static void *next; if (!next) next = dlsym(RTLD_NEXT, #name); (__typeof__(&name))next; })
 
@@ -74,7 +80,19 @@ static int64_t read_clock(int64_t minimum) {
   return next;
 }
 
-static int64_t now(void) { return read_clock(page->monotonic); }
+static int64_t now(void) {
+  int64_t ns = read_clock(page->monotonic);
+  if (!woken_by_move || woken_by_move != page->moves_used) return ns;
+  readings_since_sleep++;
+  int is_spinning = readings_since_sleep > SPIN_READINGS_MIN && readings_since_sleep <= SPIN_READINGS_MAX;
+  return is_spinning ? read_clock(ns + SPIN_READING_NS) : ns;
+}
+
+static void end_sleep(void) {
+  woken_by_move = page->moves_used;
+  readings_since_sleep = 0;
+}
+
 static struct timespec to_timespec(int64_t ns) { return (struct timespec){ns / SECOND, ns % SECOND}; }
 static int64_t to_ns(const struct timespec *time) { return time->tv_sec * SECOND + time->tv_nsec; }
 
@@ -246,6 +264,7 @@ int select(int count, fd_set *reads, fd_set *writes, fd_set *errors, struct time
   if (!has_timers || !timeout) return REAL(select)(count, reads, writes, errors, timeout);
   struct timespec precise = {timeout->tv_sec + timeout->tv_usec / 1000000, timeout->tv_usec % 1000000 * 1000};
   int ready = pselect(count, reads, writes, errors, &precise, NULL);
+  if (ready == 0 && count == 0 && is_virtual(&precise) && to_ns(&precise) > BRIEF_MS * MILLISECOND) end_sleep();
   if (ready == 0) *timeout = (struct timeval){0, 0};
   return ready;
 }
@@ -257,7 +276,9 @@ int clock_nanosleep(clockid_t id, int flags, const struct timespec *timeout, str
   int64_t deadline = is_absolute ? at(timeout) : after(timeout);
   if (deadline == NEVER) return REAL(clock_nanosleep)(id, flags, timeout, rest);
   int is_brief = deadline - now() <= BRIEF_MS * MILLISECOND;
-  if ((is_brief ? sleep_briefly(deadline) : WAIT(deadline, 0, -1, 0, REAL(poll)(NULL, 0, limit))) == 0) return 0;
+  long result = is_brief ? sleep_briefly(deadline) : WAIT(deadline, 0, -1, 0, REAL(poll)(NULL, 0, limit));
+  if (!is_brief) end_sleep();
+  if (result == 0) return 0;
   int64_t remaining = deadline - now();
   if (rest && !is_absolute) *rest = to_timespec(remaining > 0 ? remaining : 0);
   return EINTR;

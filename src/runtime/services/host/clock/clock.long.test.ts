@@ -27,6 +27,21 @@ print("done")`;
   expect(outputOf(testbed)).toEqual(['done']);
 });
 
+test.each(['time.sleep(1)', 'select.select([], [], [], 1)'])(
+  'a thread that spins after %s needs few readings, and a busy one gains at most 25 ms',
+  async (sleep) => {
+    const script = `import select, time
+${sleep}
+start, readings = time.time(), 0
+while time.time() < start + 0.01: readings += 1
+for _ in range(20000): time.time()
+print(readings < 2000, time.time() - start < 0.025)`;
+    const testbed = await openTestbed({ 'a.py': script });
+    await runToExit(testbed, 'python3 a.py');
+    expect(outputOf(testbed)).toEqual(['True True']);
+  },
+);
+
 test('steps do not delay a timer by the time of day', async () => {
   const script = `const end = Date.now() + 100_000;
     setInterval(() => {}, 1000);
