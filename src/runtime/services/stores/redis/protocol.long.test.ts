@@ -72,3 +72,15 @@ describe.each([2, 3])('RESP%i', (version) => {
     expect(bytes).toBe('+OK\r\n:1\r\n:2\r\n*2\r\n:1\r\n:2\r\n');
   });
 });
+
+test('a blocking pop has one template for every order of its queues', async () => {
+  const socket = connect(Number(new URL(proxied).port), LOOPBACK);
+  onTestFinished(() => void socket.destroy());
+  for (const command of ['RPUSH a 1 2', 'BRPOP b a 1', 'BRPOP a b 1']) {
+    socket.write(writeCommand(command.split(' ')));
+    await expect.poll(() => testbed.settle().then(() => testbed.held().length)).toBe(1);
+    const [trip] = testbed.held();
+    expect(trip).toMatchObject({ template: `${command.slice(0, 5)} a`, text: command });
+    await new Promise((resolve) => trip!.release('deliver', resolve));
+  }
+});

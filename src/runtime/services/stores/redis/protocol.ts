@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { type RespValue, readResp, writeCommand } from '../../../../kernel/resp.ts';
 import type { Statement } from '../../../../kernel/testbed.ts';
-import { printable } from '../../proxy/printable.ts';
+import { BINARY, printable } from '../../proxy/printable.ts';
 import type { Protocol, Request, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { joinAccess, NO_ACCESS } from '../../proxy/statements.ts';
 import { CommandTable, listOf, textOf } from './commands.ts';
@@ -13,6 +13,7 @@ const SESSION_COMMAND = /^(?:HELLO|AUTH|CLIENT|INFO|SELECT|PING|ECHO|SCRIPT|COMM
 /** Clients probe the server with the other session commands, and expect errors. */
 const REPORTED_SESSION_COMMAND = /^(?:SELECT|SCRIPT|CONFIG)$/;
 const SUBSCRIBE = /^[PS]?SUBSCRIBE$/i;
+const BLOCKING_POP = /^B(?:[LR]POP|ZPOPMIN|ZPOPMAX)$/;
 const UNSUBSCRIBE = /^[PS]?UNSUBSCRIBE$/i;
 const SCRIPT = /^(?:EVAL|FCALL)/;
 /** These commands changed nothing if they return 0. */
@@ -151,8 +152,18 @@ class RedisProtocol implements Protocol<RedisRequest> {
     const isQueued = queued !== undefined || name === 'MULTI';
     // `EVAL` and `EVALSHA` get one name, because a client chooses between them by what it has sent before.
     const shown = name.startsWith('EVAL') ? ['EVAL', ...args.slice(2)] : [name, ...args];
+    // A consumer of several queues rotates their order.
+    const named = BLOCKING_POP.test(name)
+      ? [
+          name,
+          ...args
+            .slice(0, -1)
+            .filter((key) => key !== BINARY)
+            .sort(),
+        ]
+      : shown;
     const statement = {
-      template: shown.slice(0, 2).join(' '),
+      template: named.slice(0, 2).join(' '),
       text: shown.join(' '),
       canFail: !isQueued && !SUBSCRIBE.test(name),
       ...this.accessOf(name, args),
