@@ -53,6 +53,7 @@ describe.each<[string, readonly (keyof typeof SEARCHES)[], StatementKind[], Work
   ['deadlines', ALL, ['deadline', 'lease']],
   ['jobs', ['a test'], ['enqueue', 'add'], 'poller'],
   ['a polling worker', ['a scan'], ['enqueueOnRepeat'], 'poller'],
+  ['competing workers', ['a scan of single requests'], ['leaveJobOnRepeat'], 'pair'],
   ['a cron job', ['a check'], ['enqueue', 'awaitCron'], 'cron'],
   ['a scheduler', ['a check'], ['enqueueOnConflict', 'add', 'guard'], 'scheduler'],
   ['a fragile worker', ['a fault search'], ['enqueueOnError', 'add', 'guard'], 'fragile'],

@@ -77,11 +77,13 @@ const STATEMENTS = {
   *enqueueOnRepeat(_, __, ___, slot) {
     if (yield ['push', slot]) for (const jobs of [1, 0]) yield ['set', 'jobs', jobs];
   },
+  *leaveJobOnRepeat(_, __, ___, slot) {
+    if (yield ['push', slot]) yield ['set', 'jobs', 1];
+  },
   *enqueueOnConflict(_, __, to) {
     if ((yield ['get', to]) !== (yield ['push', to])) yield ['set', 'jobs', 1];
   },
   *enqueueOnError(_, __, to) {
-    yield ['set', 'waiting', 1];
     yield ['sleep', 10_000];
     if (!(yield* succeeds(['get', to]))) yield ['set', 'jobs', 1];
   },
@@ -97,6 +99,12 @@ function* faultyJob(): Routine {
 
 const WORKERS = {
   poller: every(5_000, job),
+  /** Two copies run, and both may send one job. */
+  pair: every(60 * MINUTE, function* () {
+    if (!(yield ['get', 'jobs'])) return;
+    yield ['push', 'sent'];
+    yield ['set', 'jobs', 0];
+  }),
   /** Its loop ends silently at the first error of a poll. */
   *fragile() {
     while (yield* succeeds(['take', 'waiting'])) {
@@ -137,7 +145,7 @@ export function generateServices(kinds: readonly StatementKind[], worker: Worker
   const route = fc.array(statement, { minLength: 1, maxLength: 3 });
   return fc.sample(fc.tuple(route, route), { seed: 1, numRuns: count, unbiased: true }).map((routes) => ({
     text: routes.map((each) => each.map((words) => words.join(' ')).join('; ')).join(' | '),
-    workers: worker ? { worker: WORKERS[worker] } : {},
+    workers: worker ? { worker: WORKERS[worker], ...(worker === 'pair' && { other: WORKERS.pair }) } : {},
     handlers: routes.map(
       (statements, number): Program =>
         function* (process) {
