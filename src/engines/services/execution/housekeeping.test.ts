@@ -53,6 +53,13 @@ test('a statement is routine if its reply recurs, or counts', () => {
   expect(new Housekeeping(counter, false).isPeriodic(sent('incr'))).toBe(false);
 });
 
+test('one timeout of a blocking read is routine, if periodic jobs end its other waits', () => {
+  const once = (reply: string, hasEffect: boolean) => sent('pop', { wasBlocked: true, hasEffect, reply });
+  const ticks = every(5_000, 'pop', { wasBlocked: true, hasEffect: true, reply: 'tick' });
+  const learned = new Housekeeping([...ticks, once('nil', false), once('job', true)]);
+  expect(['tick', 'nil', 'job'].map((reply) => learned.isRoutine(sent('pop'), reply))).toEqual([true, true, false]);
+});
+
 test('loops that share a script differ by their arguments', () => {
   const script = { name: 'eval' };
   const learned = new Housekeeping([

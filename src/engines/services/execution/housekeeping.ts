@@ -40,6 +40,9 @@ export class Housekeeping {
     for (const [key, exchanges] of groupBy(idle, keyOf)) {
       const replies = recurring(exchanges, ({ reply = '' }) => maskTimesAndTokens(reply));
       const isCounter = hasActions && replies.size === 0;
+      // A blocking read rarely times out in the idle period if a periodic job arrives in most jumps.
+      for (const { wasBlocked, hasEffect, reply } of replies.size > 0 ? exchanges : [])
+        if (wasBlocked && !hasEffect && reply !== undefined) replies.add(maskTimesAndTokens(reply));
       const shapes = recurring(isCounter ? exchanges : [], ({ reply = '' }) => maskValues(reply));
       const isWaiting = exchanges.some(({ reply, wasBlocked }) => wasBlocked && reply === undefined);
       const late = exchanges.every(({ hasEffect }) => hasEffect)

@@ -134,7 +134,10 @@ export class Player {
       for (const exchange of own) if (!exchange.isStubCall) Object.assign(exchange, { hasEffect: false });
     const { writes } = scheduler;
     if (effectsOf(own).length > 0 || request.waitMs) await runBackgroundWork(scheduler, request.waitMs ?? WAIT_MS);
-    const jobs = workOf(scheduler).filter((each) => !own.includes(each));
+    const background = workOf(scheduler).filter((each) => !own.includes(each));
+    // A scheduler's first tick declares its queue, which makes the routine writes of that tick look like work.
+    const hasJob = effectsOf(background).some(({ isRoutine }) => !isRoutine);
+    const jobs = background.filter(({ isRoutine }) => hasJob || !isRoutine);
     const waitMs = request.waitMs ?? (effectsOf(jobs).length > 0 ? WAIT_MS : undefined);
     // Heartbeats change data too, and must not count for the next request.
     const later = scheduler.writes > writes ? await this.readChanges() : undefined;
@@ -151,7 +154,7 @@ export class Player {
       delta: delta ?? NO_CHANGE,
       writesFiles,
       jobs,
-      work: workOf(scheduler),
+      work: [...own, ...jobs],
     };
     const calls = supervisor.testbed.calls().slice(earlierCalls);
     return { step, response, calls, problem: isOk ? problem : `got ${describeResponse(response)}` };

@@ -48,6 +48,13 @@ test('suspended workers change no finding', async () => {
   expect(verdicts.size).toBe(2);
 });
 
+test('the periodic writes of a worker are no job of a request', async () => {
+  const worker = every(2_000, steps(['get', 'a'], ['get', 'b'], ['set', 'heartbeat', 1]));
+  const { cases } = await prepareScan([steps(['push', 'a']), steps(['push', 'b'])], { workers: { worker } });
+  expect(cases.filter((name) => name.includes('the job of'))).toEqual([]);
+  expect(cases).toContain('POST /p1 twice');
+});
+
 test('a worker that no request affects gets no reply during the cases', async () => {
   let polls = 0;
   function* poll(): Routine {

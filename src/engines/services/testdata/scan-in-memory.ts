@@ -57,5 +57,5 @@ export async function prepareScan(handlers: Program[], { suspends = true, isRefe
     const { findings, undecided } = scan.progress;
     return { symptoms: findings.flatMap(({ symptoms }) => symptoms), undecided };
   };
-  return Object.assign(run, { testbed: deployed.testbeds[0]!, housekeeping, events, failures });
+  return Object.assign(run, { testbed: deployed.testbeds[0]!, housekeeping, events, failures, cases: scan.progress.cases });
 }
