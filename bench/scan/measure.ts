@@ -61,7 +61,7 @@ export async function prepare(
 
 /** Fills the migration cache. */
 export async function warmUp(label: string, setup: ScanSetup): Promise<void> {
-  await freshScan(`${label}-warm-up`, { ...setup, seconds: 1, note: () => undefined });
+  await freshScan(`${label}-warm-up`, { ...setup, note: () => undefined }, '--schedules', '1');
 }
 
 /** Removes the saved tests first, because a new file in the folder can invalidate the migration cache. */

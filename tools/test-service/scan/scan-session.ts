@@ -26,10 +26,11 @@ import { type Destination, describeFinding, opaqueValuesOf, type SavedFinding, s
 import { type Selection, selectCases } from './select-cases.ts';
 
 const SAVE_INTERVAL_MS = 20_000;
+/** After the budget, no schedule begins. A running one, or its confirmation, gets this much longer. */
+const GRACE_MS = 10_000;
+const OUT_OF_BUDGET = 'The budget ended before the last case: scan again, or raise the budget.';
 /** A shorter scan ends before another testbed could help. */
 const CASES_PER_TESTBED = 8;
-/** The reduction of the saved tests gets this share of the time of the search, and at most this share of a call's time. */
-const REDUCTION = { share: 1 / 3, secondsMin: 60 };
 
 interface Settings
   extends Pick<Destination, 'source' | 'writeFile'>,
@@ -53,7 +54,8 @@ export class ScanSession {
   private readonly unreduced: { readonly cause: Cause; readonly evidence: Evidence; readonly details: SavedFinding }[] =
     [];
   private readonly startMs: number;
-  private savedMs: number;
+  /** A clause that says what the scan is doing. */
+  private status = 'starting the service and replaying the recording';
   private mask = createSecretMask([]);
 
   constructor(settings: Settings, testbeds: IsolatedTestbeds, context: TestContext) {
@@ -65,31 +67,23 @@ export class ScanSession {
     this.detector = new SecretDetector(plan.testbed.secretNames);
     this.values = opaqueValuesOf(source, this.detector);
     this.startMs = context.programs.nowMs();
-    this.savedMs = this.startMs;
   }
 
   async run(input: RecordingInput): Promise<ScanReport> {
     const { result, testbeds } = this;
     const { saved, accepted, execution } = this.settings;
     const earlier = saved?.resume?.finished.length;
-    const stopListening = onStop(this.context, (reason) => {
-      result.obstacle = {
-        code: 'search/stopped',
-        message:
-          reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.',
-      };
-      // A case must run again if the testbed closed during it.
-      result.progress = structuredClone(result.progress);
-      testbeds.close();
-    });
+    const stopWatching = this.watch();
     try {
       await this.scan(input);
     } catch (error) {
       if (error instanceof Inconclusive) result.obstacle ??= { code: error.code, message: error.message };
       else if (result.obstacle === undefined) throw error;
     } finally {
-      stopListening();
+      stopWatching();
     }
+    // Only a reduction was stopped.
+    if (result.obstacle?.message === OUT_OF_BUDGET && isFinished(result.progress)) result.obstacle = undefined;
     if (result.obstacle === undefined) await saved?.discard();
     const digest = result.progress?.planDigest ?? '';
     const start =
@@ -115,9 +109,35 @@ export class ScanSession {
     );
   }
 
+  /** Reports and saves the progress at intervals, and stops the scan at its limits. Returns a function that ends both. */
+  private watch(): () => void {
+    const { context, result, settings, testbeds } = this;
+    const stop = (message: string): void => {
+      result.obstacle ??= { code: 'search/stopped', message };
+      // A case must run again if the testbed closed during it.
+      result.progress = structuredClone(result.progress);
+      testbeds.close();
+    };
+    const stopListening = onStop(context, (reason) =>
+      stop(reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.'),
+    );
+    const cancelLimit = context.programs.after(1_000 * settings.seconds + GRACE_MS, () => {
+      if (!this.hasTime()) stop(OUT_OF_BUDGET);
+    });
+    const report = (): void => {
+      context.notice?.(`Progress: ${this.status}.`);
+      void this.save();
+      cancelReport = context.programs.after(SAVE_INTERVAL_MS, report);
+    };
+    let cancelReport = context.programs.after(SAVE_INTERVAL_MS, report);
+    return () => {
+      for (const cancel of [stopListening, cancelLimit, cancelReport]) cancel();
+    };
+  }
+
   private async scan(input: RecordingInput): Promise<void> {
     const { settings, testbeds, context, result } = this;
-    context.progress(0, 1_000, 'starting the service and replaying the recording');
+    context.progress(0, 1_000, this.status);
     const executor = await openForReplay(settings.plan, testbeds, settings.execution);
     const executors: Promise<Executor | undefined>[] = [Promise.resolve(executor)];
     const openTestbedsFor = (cases: number): void => {
@@ -135,7 +155,7 @@ export class ScanSession {
       cases,
       steps: result.steps,
       resume: settings.saved?.resume,
-      hasBudget: () => this.hasBudget(),
+      hasBudget: () => this.hasTime() && scan.progress.schedules < settings.schedules,
       onEvent: ({ index }) => this.onProgress(scan.progress, index),
       describe: (cause, evidence, name) => {
         const details = {
@@ -148,6 +168,7 @@ export class ScanSession {
       },
     });
     result.progress = scan.progress;
+    this.onProgress(scan.progress);
 
     openTestbedsFor(cases.length - scan.progress.finished.length);
     const reducer = new Reducer({ setup: settings.plan.setup, values: this.values });
@@ -155,11 +176,7 @@ export class ScanSession {
       await scan.work(each);
       await this.reduceTests(each, reducer);
     });
-    if (scan.progress.finished.length < cases.length)
-      throw new Inconclusive(
-        'search/stopped',
-        'The budget ended before the last case: scan again, or raise the budget.',
-      );
+    if (!isFinished(scan.progress)) throw new Inconclusive('search/stopped', OUT_OF_BUDGET);
   }
 
   private async plan(input: RecordingInput, executor: Executor): Promise<Pick<ScanOptions<never>, 'plan' | 'cases'>> {
@@ -184,10 +201,7 @@ export class ScanSession {
   /** The most severe finding goes first, and one that was merged into another goes last. */
   private async reduceTests(executor: Executor, reducer: Reducer): Promise<void> {
     const { context, unreduced } = this;
-    const nowMs = context.programs.nowMs();
-    const endMs = nowMs + Math.max(1_000 * REDUCTION.secondsMin, REDUCTION.share * (nowMs - this.startMs));
-    const hasTime = (): boolean => this.result.obstacle === undefined && context.programs.nowMs() < endMs;
-    while (hasTime()) {
+    while (this.hasTime()) {
       const reported = new Set(this.result.progress?.findings.map(({ details }) => details));
       const next = unreduced
         .sort(
@@ -196,7 +210,7 @@ export class ScanSession {
         .shift();
       if (next === undefined) return;
       context.notice?.(this.mask(`Reducing the test of ${idOf(next.cause)}.`));
-      const reduction = await reducer.reduce(executor, next.evidence, hasTime);
+      const reduction = await reducer.reduce(executor, next.evidence, this.hasTime);
       if (reduction !== undefined)
         Object.assign(next.details, saveFinding(next.cause, reduction, this.destination(reducer.placeholders)));
     }
@@ -206,26 +220,13 @@ export class ScanSession {
     return { ...this.settings, mask: this.mask, values: this.values, placeholders };
   }
 
-  private hasBudget(): boolean {
-    const { result, settings, startMs } = this;
-    const { programs } = this.context;
-    const { deadlineMs = Infinity } = programs;
-    const limitMs = this.unreduced.length > 0 ? (1 - REDUCTION.share) * (deadlineMs - startMs) : Infinity;
-    return (
-      result.obstacle === undefined &&
-      programs.nowMs() - startMs < Math.min(1_000 * settings.seconds, limitMs) &&
-      (result.progress?.schedules ?? 0) < settings.schedules
-    );
-  }
+  private readonly hasTime = (): boolean =>
+    this.result.obstacle === undefined && this.context.programs.nowMs() - this.startMs < 1_000 * this.settings.seconds;
 
-  private onProgress({ cases, finished }: ScanProgress<SavedFinding>, index: number): void {
-    const { context } = this;
-    const status = this.mask(`${finished.length} of ${plural(cases.length, 'case')}; now ${cases[index]}`);
-    context.progress(Math.floor((999 * finished.length) / cases.length), 1_000, status);
-    if (context.programs.nowMs() - this.savedMs < SAVE_INTERVAL_MS) return;
-    this.savedMs = context.programs.nowMs();
-    context.notice?.(`Finished ${status}.`);
-    void this.save();
+  private onProgress({ cases, finished }: ScanProgress<SavedFinding>, index?: number): void {
+    const current = index === undefined ? '' : `; now ${cases[index]}`;
+    this.status = this.mask(`${finished.length} of ${plural(cases.length, 'case')}${current}`);
+    this.context.progress(Math.floor((999 * finished.length) / Math.max(1, cases.length)), 1_000, this.status);
   }
 
   /** The findings are already masked, and their ids and paths must stay intact. */
@@ -244,6 +245,10 @@ export class ScanSession {
         addUndecided(progress, { code, message: this.mask(`${missing}: ${remedy}`) });
     return (await this.settings.saved?.save(progress)) ?? '';
   }
+}
+
+function isFinished(progress: ScanProgress<unknown> | undefined): boolean {
+  return progress !== undefined && progress.finished.length === progress.cases.length;
 }
 
 function idOf({ symptom, subject }: Cause): string {

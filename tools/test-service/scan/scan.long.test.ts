@@ -1,8 +1,9 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { callerIn, projectWith, scanIn } from '../testdata/project.ts';
+import type { ScanReport } from './report.ts';
 import type { ScanFinding } from './schema.ts';
 
 const FILES = {
@@ -54,6 +55,43 @@ test('the races of a command are grouped, ranked, saved without secrets, and can
   const accepted = findings.map(({ id }) => id);
   const again = await scanIn(projectWith({ ...BANK, scan: { ...BANK.scan, accepted } }, FILES));
   expect(again).toMatchObject({ verdict: 'holds', scan: { accepted } });
+});
+
+const scanWith = (directory: string, clock: Parameters<typeof callerIn>[4]) =>
+  callerIn<ScanReport>(directory, false, 'test_service', {}, clock).resultOf({ scan: true, threads: 1, seconds: 600 });
+
+test('the budget stops a startup that never ends', async () => {
+  let nowMs = 0;
+  const after = (ms: number, callback: () => void) => {
+    const isLimit = ms >= 600_000;
+    const timer = setTimeout(
+      () => {
+        if (isLimit) nowMs = ms;
+        callback();
+      },
+      isLimit ? 500 : ms,
+    );
+    return () => clearTimeout(timer);
+  };
+  const directory = projectWith(PAYMENTS, { 'service.cjs': 'for (;;);' });
+  expect(await scanWith(directory, { nowMs: () => nowMs, after })).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining('The budget ended'),
+  });
+});
+
+test('after the budget, a saved test is not reduced, has no secret, and still fails', async () => {
+  const directory = projectWith(BANK, FILES);
+  const nowMs = () => (existsSync(join(directory, 'quorate-findings')) ? 600_000 : 0);
+  const { scan, cost } = await scanWith(directory, { nowMs });
+  const finding = scan.findings[0]!;
+  expect(finding.reduced).toBe(false);
+  expect(cost?.purposes.map(({ purpose }) => purpose)).not.toContain('reduction');
+  expect(readFileSync(join(directory, finding.test_file!), 'utf8')).not.toMatch(/recorded-password|key-of-the-teller/);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('SECRET_PASSWORD_1', 'recorded-password');
+  vi.stubEnv('SECRET_X_API_KEY_1', 'key-of-the-teller');
+  expect(await replay(directory, finding)).toBe('violated');
 });
 
 test('a correct service has no finding, but a command that fails withholds holds', async () => {

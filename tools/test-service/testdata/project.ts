@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
+import type { Programs } from '../../../src/kernel/programs.ts';
 import { createPrograms } from '../../../src/runtime/programs/programs.ts';
 import { type ToolCaller, toolCaller } from '../../testdata/tool-caller.ts';
 import type { TestReport } from '../../testing/schema.ts';
@@ -28,11 +29,11 @@ export function projectWith(document: object, files: Readonly<Record<string, str
   return root;
 }
 
-/** The clock of the budget stands still, so a search ends only when it is exhausted or reaches `schedules`. */
-export function callerIn<Report extends object = TestReport>(directory: string, isConfined = false, tool = 'test_implementation', services = {}): ToolCaller<Report> {
+/** By default, the clock of the budget stands still, so a search ends only when it is exhausted or reaches `schedules`. */
+export function callerIn<Report extends object = TestReport>(directory: string, isConfined = false, tool = 'test_implementation', services = {}, clock: Partial<Pick<Programs, 'nowMs' | 'after'>> = {}): ToolCaller<Report> {
   const programs = createPrograms({ directory, isConfined, path: process.env.PATH ?? '', simulator: { threadsMax: 1 } });
   onTestFinished(() => programs.close());
-  return toolCaller(tool, { ...services, programs: { ...programs, nowMs: () => 0 } });
+  return toolCaller(tool, { ...services, programs: { ...programs, nowMs: () => 0, ...clock } });
 }
 
 export function run(document: object, input: object = {}, files = {}): Promise<TestReport> {
