@@ -371,8 +371,11 @@ export interface Testbed extends TestbedProcesses, TestbedTraffic, TestbedClock,
    * undefined if the changes since then cannot be undone. The functions must be called in reverse order.
    */
   keepSnapshot(): Promise<Revert | undefined>;
-  /** Returns to the snapshot with the same processes. False if that is impossible. The timers of `mayBeStale` need not follow. */
-  restore(mayBeStale?: readonly string[]): Promise<boolean>;
+  /**
+   * Returns to the snapshot with the same processes. False if that is impossible. The timers of `mayBeStale` need not
+   * follow. The actors in `ahead` keep the time of day that they last saw, and stay ahead of the others until they restart.
+   */
+  restore(mayBeStale?: readonly string[], ahead?: readonly string[]): Promise<boolean>;
   /** Why `restore` last returned false, as a clause such as `a schedule changed the schema`. */
   restoreObstacle(): string | undefined;
   /** The actors that failed the last `restore`, because they remember the time of their next job. */

@@ -129,7 +129,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   /** The time of day returns too, because seeded rows and tokens would otherwise expire after a few schedules. */
-  async restore(mayBeStale: readonly string[] = []): Promise<boolean> {
+  async restore(mayBeStale: readonly string[] = [], ahead: readonly string[] = []): Promise<boolean> {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
     for (const link of this.proxies.links) link.promote();
@@ -137,7 +137,7 @@ export class ProcessTestbed implements Testbed {
     return this.stores.restore(
       (store) => this.hasTransaction(store),
       async () => {
-        if (!(await this.time.restore(mayBeStale)))
+        if (!(await this.time.restore(mayBeStale, ahead)))
           return `${this.time.schedulers[0]} remembers the time of its next scheduled job`;
         this.lines = [];
         return this.isolation.files.store.restore() ?? this.stubs.restore();
@@ -174,6 +174,7 @@ export class ProcessTestbed implements Testbed {
       // An embedded store extends LD_PRELOAD.
       ...this.endpoints.of(actor).variables,
       VIRTUAL_CLOCK: this.clock.path,
+      VIRTUAL_CLOCK_ACTOR: String(this.time.onStart(actor)),
     });
     const onLine = (text: string): void => {
       if (this.lines.push({ actor, text }) > LOG_LINES_MAX) this.lines.shift();

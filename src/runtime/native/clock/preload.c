@@ -43,6 +43,7 @@
 
 static volatile struct page *page;
 static int has_timers;
+static unsigned long actor = LEADS_MAX;
 
 #define THREAD_LOCAL static __thread __attribute__((tls_model("initial-exec")))
 THREAD_LOCAL volatile sig_atomic_t has_fired;
@@ -88,6 +89,8 @@ static int64_t now(void) {
   return is_spinning ? read_clock(ns + SPIN_READING_NS) : ns;
 }
 
+static int64_t wall_offset(void) { return page->wall_offset + (actor < LEADS_MAX ? page->leads[actor] : 0); }
+
 static void end_sleep(void) {
   woken_by_move = page->moves_used;
   readings_since_sleep = 0;
@@ -101,7 +104,7 @@ int clock_gettime(clockid_t id, struct timespec *result) {
   int is_monotonic = id == CLOCK_MONOTONIC || id == CLOCK_MONOTONIC_COARSE || id == CLOCK_MONOTONIC_RAW || id == CLOCK_BOOTTIME;
   if (!is_started() || !(is_wall || (is_monotonic && has_timers)))
     return system_call(SYS_clock_gettime, id, (long)result, 0, 0, 0, 0);
-  *result = to_timespec(now() + (is_wall ? page->wall_offset : 0));
+  *result = to_timespec(now() + (is_wall ? wall_offset() : 0));
   return 0;
 }
 
@@ -141,7 +144,7 @@ static int64_t after_ms(int ms) {
 /* A condition variable does not reveal its clock, but the two clocks are decades apart. */
 static int64_t at(const struct timespec *timeout) {
   if (!is_virtual(timeout)) return NEVER;
-  int64_t ns = to_ns(timeout), from_wall = ns - page->wall_offset;
+  int64_t ns = to_ns(timeout), from_wall = ns - wall_offset();
   return llabs(from_wall - page->monotonic) < llabs(ns - page->monotonic) ? from_wall : ns;
 }
 
@@ -369,4 +372,6 @@ __attribute__((constructor)) static void attach(void) {
   if (mapped == MAP_FAILED) return;
   page = mapped;
   has_timers = full != NULL;
+  const char *index = getenv("VIRTUAL_CLOCK_ACTOR");
+  if (index) actor = strtoul(index, NULL, 10);
 }

@@ -87,6 +87,31 @@ test.each([
   expect(await testbed.restore()).toBe(canRestore);
 });
 
+test('a scheduler that stays ahead continues its jobs, until it restarts', async () => {
+  const script = `import time
+due = 0
+while True:
+  if time.time() >= due:
+    due = time.time() + 60
+    print(round(time.time()))
+  time.sleep(max(0, due - time.time()))`;
+  const testbed = await openTestbed({ 'a.py': script });
+  testbed.start('A', 'python3 a.py', ignoreExit);
+  await testbed.settle();
+  await testbed.snapshot();
+  const startMs = testbed.wallMs();
+  const minuteOfLastJob = () => Math.round((1_000 * Number(testbed.log().at(-1)?.text) - startMs) / 60_000);
+  for (const minute of [10, 20, 30]) {
+    await testbed.advance(600_000, []);
+    expect(minuteOfLastJob()).toBe(minute);
+    expect([await testbed.restore([], ['A']), testbed.wallMs() - startMs < 1_000]).toEqual([true, true]);
+  }
+  testbed.kill('A');
+  testbed.start('A', 'python3 a.py', ignoreExit);
+  await testbed.settle();
+  expect(minuteOfLastJob()).toBeCloseTo(0);
+});
+
 test('a file has the virtual time of its last change, unless the program set another', async () => {
   const python = `import os, tempfile, time
 time.sleep(1000)

@@ -10,16 +10,19 @@ export const MOVE = fields('real', 'wall');
 export const KINDS = ['LONG_WAIT', 'BRIEF_WAIT', 'STORE_WAIT', 'ALARM'] as const;
 export const TIMERS_MAX = 4_096;
 export const MOVES_MAX = 2 ** 18;
+/** The number of actors whose time of day can be ahead. */
+export const LEADS_MAX = 256;
 /** A wait of at most this length is a runtime's way to yield. */
 export const BRIEF_MS = 2;
 
 const PAGE_HEADER = `
 enum { ${KINDS.join()} };
-enum { TIMERS_MAX = ${TIMERS_MAX}, MOVES_MAX = ${MOVES_MAX}, BRIEF_MS = ${BRIEF_MS} };
+enum { TIMERS_MAX = ${TIMERS_MAX}, MOVES_MAX = ${MOVES_MAX}, LEADS_MAX = ${LEADS_MAX}, BRIEF_MS = ${BRIEF_MS} };
 struct page {
   ${HEADER.declaration}
   struct timer { ${TIMER.declaration} } timers[TIMERS_MAX];
   struct { ${MOVE.declaration} } moves[MOVES_MAX];
+  int64_t leads[LEADS_MAX];
 };
 `;
 

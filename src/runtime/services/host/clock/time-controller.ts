@@ -34,6 +34,8 @@ export class TimeController {
   private startedNs = 0n;
 
   private snapshotWallMs: number | undefined;
+  /** By actor: how far its time of day is ahead, and the latest time of day that its timers have seen. */
+  private readonly leads = new Map<string, { leadMs: number; seenMs: number }>();
 
   constructor(context: TimeContext) {
     const { clock, activity, actors } = context;
@@ -60,6 +62,14 @@ export class TimeController {
     this.driftMs = 0;
   }
 
+  /** Returns the index of the actor's lead in the shared file. */
+  onStart(actor: string): number {
+    const index = this.context.actors.indexOf(actor);
+    this.leads.set(actor, { leadMs: 0, seenMs: 0 });
+    this.context.clock.setLead(index, 0);
+    return index;
+  }
+
   snapshot(): void {
     this.snapshotWallMs = this.context.clock.wallMs;
   }
@@ -72,14 +82,17 @@ export class TimeController {
   }
 
   /** Returns false if a process does not follow the time of day back to the snapshot. */
-  async restore(mayBeStale: readonly string[]): Promise<boolean> {
-    const { clock } = this.context;
-    const before = this.deadlines().filter(
-      ({ owner }) => this.context.actors.includes(owner) && !mayBeStale.includes(owner),
-    );
+  async restore(mayBeStale: readonly string[], ahead: readonly string[]): Promise<boolean> {
+    const { clock, actors } = this.context;
+    const before = this.deadlines().filter(({ owner }) => actors.includes(owner) && !mayBeStale.includes(owner));
     const setbackMs = clock.wallMs - (this.snapshotWallMs ?? clock.wallMs);
 
     clock.advance(0, -setbackMs);
+    for (const [actor, own] of this.leads)
+      if (ahead.includes(actor)) {
+        own.leadMs = Math.max(own.leadMs, own.seenMs - clock.wallMs);
+        clock.setLead(actors.indexOf(actor), own.leadMs);
+      }
     await this.jumpToAlignment();
     const after = this.deadlines();
     const staleClients = this.context.stores().flatMap((store) => store.staleClients?.() ?? []);
@@ -111,6 +124,8 @@ export class TimeController {
     const slewMs = Math.max(0, Math.min(this.driftMs - DRIFT_MS_MAX, Math.floor(ms / 2)));
     this.driftMs -= slewMs;
     this.move(Math.ceil(ms), Math.ceil(ms) - slewMs);
+    for (const [actor, own] of this.leads)
+      if (!suspended.includes(actor)) own.seenMs = Math.max(own.seenMs, this.context.clock.wallMs + own.leadMs);
     await this.fireDue(ms);
     if (ms >= RECOVERY.stepMs) await this.awaitRecovery(RECOVERY.stepMs);
     this.history.record(await this.finishStep());

@@ -3,9 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { closeSync, fchmodSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
 import { basename } from 'node:path';
 import { readProc } from '../proc-files.ts';
-import { HEADER, KINDS, MOVE, MOVES_MAX, TIMER, TIMERS_MAX } from './page-layout.ts';
+import { HEADER, KINDS, LEADS_MAX, MOVE, MOVES_MAX, TIMER, TIMERS_MAX } from './page-layout.ts';
 
 const MOVES_OFFSET = HEADER.bytes + TIMERS_MAX * TIMER.bytes;
+const LEADS_OFFSET = MOVES_OFFSET + MOVES_MAX * MOVE.bytes;
 const NS_PER_MS = 1_000_000n;
 
 export interface PublishedTimer {
@@ -30,7 +31,7 @@ export class VirtualClock {
     this.path = `${prefix}-${randomUUID()}`;
     this.file = openSync(this.path, 'w+');
     fchmodSync(this.file, 0o666);
-    ftruncateSync(this.file, MOVES_OFFSET + MOVES_MAX * MOVE.bytes);
+    ftruncateSync(this.file, LEADS_OFFSET + 8 * LEADS_MAX);
   }
 
   get wallNs(): bigint {
@@ -53,6 +54,11 @@ export class VirtualClock {
   advance(monotonicMs: number, wallMs = monotonicMs): void {
     this.monotonicNs += BigInt(monotonicMs) * NS_PER_MS;
     this.setWall(this.wallMs + wallMs);
+  }
+
+  /** Sets how far the time of day of one actor is ahead. */
+  setLead(actorIndex: number, ms: number): void {
+    if (actorIndex >= 0 && actorIndex < LEADS_MAX) this.write(LEADS_OFFSET + 8 * actorIndex, BigInt(ms) * NS_PER_MS);
   }
 
   /** Also frees the timers of killed threads. */
