@@ -85,6 +85,48 @@ test('a second idle period shows the schedulers and the work of the startup', ()
   expect(after(...beat, ...poll)).toEqual([['w'], ['init']]);
 });
 
+test('a read with a new measurement in each reply is routine, and so is a periodic write that finds nothing', () => {
+  const ages = [5, 5, 5, 60, 600].map((age, index) => sent('select age', { atMs: index, reply: `age ${age}` }));
+  const learned = new Housekeeping([...ages, ...every(1, 'ack', { reply: '1' })]);
+  expect(['age 77', 'error'].map((reply) => learned.isRoutine(sent('select age'), reply))).toEqual([true, false]);
+  const acks = [{ hasEffect: false }, { hasEffect: true }, { hasEffect: false, isError: true }];
+  expect(acks.map((fields) => learned.isRoutine(sent('ack', fields), '0'))).toEqual([true, false, false]);
+});
+
+const queue = (text: string, fields: Partial<Exchange> = {}) => ({ text, reads: ['q'], writes: ['q'], ...fields });
+const ticks = every(60_000, 'push', queue('push', { actor: 'beat' }));
+const pops = every(60_000, 'pop', queue('pop', { wasBlocked: true, reply: 'tick' }));
+const purges = (date: string) => every(60_000, `delete before ${date}`, { name: 'delete', hasEffect: false });
+
+test('a producer only writes what another actor takes', () => {
+  const producersOf = (...idle: Exchange[]) => [...new Housekeeping(idle).producers];
+  expect(producersOf(...ticks, ...pops)).toEqual(['beat']);
+  expect(producersOf(...ticks)).toEqual([]);
+  expect(producersOf(...ticks, ...pops, ...every(60_000, 'get', { actor: 'beat' }))).toEqual([]);
+});
+
+test.each([
+  ['the same jobs', purges('2030-01-01T00:10:00'), true],
+  ['jobs with its date', purges('2030-01-01T09:00:00'), false],
+  ['no jobs', [], false],
+])('a producer whose clock is ahead causes %s', (_, jobs, mayStayAhead) => {
+  const first = [...ticks, ...pops, ...purges('2030-01-01T00:00:00')];
+  const learned = new Housekeeping(first);
+  learned.schedulers.add('beat');
+  expect(learned.compare(first, [...ticks, ...pops, ...jobs])).toBe(mayStayAhead);
+  expect([learned.producers.has('beat'), [...learned.schedulers]]).toEqual([mayStayAhead, ['beat']]);
+});
+
+test.each([
+  [1_000, 1],
+  [3_600_000, 0],
+])('the fetch of an unknown periodic job after %i ms makes %i steps of progress', (ms, version) => {
+  const progress = new Progress(new Housekeeping([...ticks, ...pops]));
+  progress.onJump(ms);
+  progress.onReply(sent('pop', queue('pop', { isPoll: true })), 'daily job');
+  expect(progress.version).toBe(version);
+});
+
 function progressOf(replies: readonly (string | number)[], text: string, jumpMs: number) {
   const progress = new Progress(new Housekeeping(every(1, 'get jobs', { reply: 'none' })));
   for (const [task, reply] of replies.entries()) {
@@ -104,6 +146,7 @@ test.each([
   ['a loop', COUNTING, 'set', 0, [30, 30, 0, 0]],
   ['an endless retry', COUNTING, 'set', 9, [20, 20, 9, 1]],
   ['a delayed write', [1, 1, 1, 2, 3], 'set', 9, [3, 3, 27, 0]],
+  ['late maintenance', COUNTING, 'get jobs', 3_600_000, [1, 0, 0, 1]],
   ['a poll', ['none', 'none', 'job'], 'get jobs', 0, [1, 0, 0, 0]],
 ])('the progress, work, longest delay and repetitions of %s', (_, replies, text, jumpMs, expected) => {
   expect(progressOf(replies, text, jumpMs)).toEqual(expected);

@@ -1,16 +1,20 @@
 /** The heartbeats and empty polls of the actors, learned from a period in which no action runs. */
 import { groupBy } from '../../../kernel/group-by.ts';
+import { affects, isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
-import { type Exchange, labelOf, type Message, senderOf } from '../model/schedule.ts';
+import { type Exchange, effectsOf, labelOf, type Message, senderOf } from '../model/schedule.ts';
+import { timesIn } from '../oracles/values.ts';
 
 /** A hold waits this long for the next poll of a worker. A longer stall is the fault `pause`. */
 export const POLL_WAIT_MS = 5_000;
 /** The jumps of the idle period. Each length repeats, so that a periodic statement does too. */
 export const IDLE_JUMPS_MS = [POLL_WAIT_MS, 60_000, 600_000].flatMap((ms) => [ms, ms, ms]);
 /** Further jumps for hourly maintenance, and for that at every tenth poll. */
-export const LONG_IDLE_JUMPS_MS = Array.from({ length: 27 }, (_, index) => (index < 4 ? 7_200_000 : 60_000));
+export const HOURLY_JUMPS_MS = Array.from({ length: 4 }, () => 7_200_000);
+export const LONG_IDLE_JUMPS_MS = [...HOURLY_JUMPS_MS, ...Array.from({ length: 23 }, () => 60_000)];
 const RECURRENCES_MIN = 3;
-const CLEANUP_DELAY_MS_MIN = 3_600_000;
+const HOUR_MS = 3_600_000;
+const CLEANUP_DELAY_MS_MIN = HOUR_MS;
 
 interface Pattern {
   readonly replies: ReadonlySet<string>;
@@ -20,6 +24,7 @@ interface Pattern {
   readonly cleanups: ReadonlySet<string>;
   /** The recurring arguments, which tell apart the loops that share one statement or script. */
   readonly variants: ReadonlySet<string>;
+  readonly alwaysWrites: boolean;
 }
 
 export class Housekeeping {
@@ -30,6 +35,9 @@ export class Housekeeping {
   readonly schedulers = new Set<string>();
   /** The actors that sent anything in the idle period. */
   readonly senders: Set<string>;
+  /** The actors whose periodic statements only enqueue jobs for others. Their clock may stay ahead, which saves a restart. */
+  readonly producers = new Set<string>();
+  private readonly queueKeys = new Set<string>();
   private readonly patterns = new Map<string, Pattern>();
   private readonly startupWork = new Set<string>();
 
@@ -39,24 +47,28 @@ export class Housekeeping {
     this.senders = new Set(idle.map(senderOf));
     for (const [key, exchanges] of groupBy(idle, keyOf)) {
       const replies = recurring(exchanges, ({ reply = '' }) => maskTimesAndTokens(reply));
-      const isCounter = hasActions && replies.size === 0;
+      const isMeasurement =
+        exchanges.every(({ isRead }) => isRead) &&
+        new Set(exchanges.map(({ reply = '' }) => maskTimesAndTokens(reply))).size >= RECURRENCES_MIN;
+      const isCounter = hasActions && (replies.size === 0 || isMeasurement);
       // A blocking read rarely times out in the idle period if a periodic job arrives in most jumps.
       for (const { wasBlocked, hasEffect, reply } of replies.size > 0 ? exchanges : [])
         if (wasBlocked && !hasEffect && reply !== undefined) replies.add(maskTimesAndTokens(reply));
       const shapes = recurring(isCounter ? exchanges : [], ({ reply = '' }) => maskValues(reply));
       const isWaiting = exchanges.some(({ reply, wasBlocked }) => wasBlocked && reply === undefined);
-      const late = exchanges.every(({ hasEffect }) => hasEffect)
-        ? exchanges.filter(({ atMs }) => atMs >= CLEANUP_DELAY_MS_MIN)
-        : [];
+      const alwaysWrites = exchanges.every(({ hasEffect }) => hasEffect);
+      const late = alwaysWrites ? exchanges.filter(({ atMs }) => atMs >= CLEANUP_DELAY_MS_MIN) : [];
       const cleanups = new Set(hasActions ? late.map(({ reply = '' }) => reply) : []);
       if (isWaiting || replies.size + shapes.size > 0)
         this.patterns.set(key, {
           replies,
           shapes,
           cleanups,
+          alwaysWrites,
           variants: recurring(exchanges, ({ text }) => maskValues(text)),
         });
     }
+    this.learnQueues(idle.filter((each) => this.isPeriodic(each)));
     const early = idle.filter(({ atMs, wasBlocked }) => atMs <= RECURRENCES_MIN * POLL_WAIT_MS && !wasBlocked);
     const frequent = recurring(early, keyOf);
     this.polls = groupBy(
@@ -65,11 +77,20 @@ export class Housekeeping {
     );
   }
 
-  /** Learns from a second idle period, after the data and the clock were set back. */
-  compare(first: readonly Exchange[], second: readonly Exchange[]): void {
-    for (const actor of silencedActors(first, second)) this.schedulers.add(actor);
+  /** Learns from a second idle period, after the data and the clock were set back. Returns false if it needs another. */
+  compare(first: readonly Exchange[], second: readonly Exchange[]): boolean {
+    const { producers, schedulers } = this;
+    const silenced = silencedActors(first, second);
+    const jobs = second.filter((each) => !producers.has(senderOf(each)) && !this.isBookkeeping(each));
+    // A job may take its delay or its arguments from the clock of its producer.
+    if ([...producers].some((actor) => schedulers.has(actor)) && (silenced.length > 0 || hasLaterTimes(jobs, first))) {
+      producers.clear();
+      return false;
+    }
+    for (const actor of silenced) schedulers.add(actor);
     for (const exchange of first) if (!this.isPeriodic(exchange)) this.startupWork.add(keyOf(exchange));
     for (const exchange of second) this.startupWork.delete(keyOf(exchange));
+    return !silenced.some((actor) => producers.has(actor));
   }
 
   /** Whether only a fresh process sends the message, some time after its start. */
@@ -81,9 +102,17 @@ export class Housekeeping {
     return this.patterns.has(keyOf(message));
   }
 
+  /** Whether the statement only maintains a queue that has periodic jobs. */
+  isBookkeeping(exchange: Exchange): boolean {
+    const keys = keysOf(exchange.target, resourcesOf(exchange));
+    return keys.length > 0 && keys.every((key) => this.queueKeys.has(key));
+  }
+
   /** Whether the idle period had this reply to this statement. */
-  isRoutine(message: Message, reply: string, quietMs = 0): boolean {
+  isRoutine(message: Message & Pick<Exchange, 'hasEffect' | 'isError'>, reply: string, quietMs = 0): boolean {
     const pattern = this.patterns.get(keyOf(message));
+    // A worker may acknowledge a periodic job that the reset has removed.
+    if (pattern?.alwaysWrites && message.hasEffect === false && !message.isError) return true;
     if (quietMs >= CLEANUP_DELAY_MS_MIN && pattern?.cleanups.has(reply)) return true;
     return (
       pattern !== undefined && (pattern.replies.has(maskTimesAndTokens(reply)) || pattern.shapes.has(maskValues(reply)))
@@ -96,6 +125,33 @@ export class Housekeeping {
     const text = maskValues(message.text);
     return variants !== undefined && variants.size > 1 && variants.has(text) ? text : '';
   }
+
+  private learnQueues(periodic: readonly Exchange[]): void {
+    const writes = effectsOf(periodic).filter((each) => !isOpaque(each));
+    const fetchesOf = (job: Exchange): Exchange[] =>
+      writes.includes(job) && !job.wasBlocked
+        ? writes.filter((each) => each.actor !== job.actor && affects(job, each))
+        : [];
+    for (const [actor, own] of groupBy(periodic, senderOf)) {
+      if (!own.every((each) => fetchesOf(each).length > 0)) continue;
+      this.producers.add(actor);
+      // A queue without a blocking read may share its store with the data of periodic jobs.
+      const stores = own.flatMap(fetchesOf).flatMap(({ wasBlocked, target }) => (wasBlocked ? target : []));
+      for (const { target, writes: names = [] } of writes)
+        for (const key of stores.includes(target) ? keysOf(target, names) : []) this.queueKeys.add(key);
+    }
+  }
+}
+
+/** Whether a statement names a time that is well after all those that it names in `earlier`. */
+function hasLaterTimes(exchanges: readonly Exchange[], earlier: readonly Exchange[]): boolean {
+  const latestOf = (same: readonly Exchange[] = []): number => Math.max(...same.flatMap(({ text }) => timesIn(text)));
+  const known = groupBy(earlier, keyOf);
+  return [...groupBy(exchanges, keyOf)].some(([key, same]) => latestOf(same) > latestOf(known.get(key)) + HOUR_MS);
+}
+
+function keysOf(store: string, names: readonly string[]): string[] {
+  return names.map((name) => `${store} ${maskValues(name)}`);
 }
 
 /** The actors with a statement that recurs in the first idle period, and is missing from the second. */

@@ -162,6 +162,8 @@ export class ProcessMemory {
       if (role === 'request' || !this.isWork(exchange)) return [];
       const { route = '', scope = '' } = open.get(actor) ?? {};
       if (role === 'response') open.delete(actor);
+      // A queue may redeliver a periodic job that was unacknowledged in the snapshot.
+      if (scope === '' && this.housekeeping().isBookkeeping(exchange)) return [];
       const isWrite = hasEffect === true && !isRead;
       const label = role === 'response' ? status : labelOf(exchange);
       const count = Math.min(counts.add(`${scope} ${isWrite} ${label}`), isWrite ? Infinity : scope ? READS_MAX : 1);

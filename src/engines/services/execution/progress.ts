@@ -27,6 +27,8 @@ const QUIET_STEPS_MS = {
 const RECURRENCES_MAX = 3;
 /** An endless retry with a counter is always new, so one statement can end only this many quiet periods. */
 const RESTARTS_MAX = 20;
+/** This long after the last work, a poll is progress only once, because a queue's maintenance always finds its own old jobs. */
+const MAINTENANCE_DELAY_MS = 15 * MINUTE_MS;
 
 export class Progress {
   quietMs = 0;
@@ -40,12 +42,15 @@ export class Progress {
   private readonly lastReplies = new Map<string, { readonly reply: string; readonly keys: string }>();
   private readonly recurrences = new Counter();
   private readonly restarts = new Counter();
+  private readonly lateRestarts = new Counter();
   /** The repetitions of each statement since the last progress or jump, by actor. */
   private readonly repeats = new Map<string, Counter>();
   /** The exchanges since the last jump. All of a task's are significant once one of them is. */
   private recent: Exchange[] = [];
   private readonly workingTasks = new Set<number>();
   private delayMs = 0;
+  /** The time since the last progress of a statement that is not periodic. */
+  private sinceWorkMs = 0;
 
   private readonly statements = new Counter();
   private readonly successfulPolls = new Counter();
@@ -96,7 +101,7 @@ export class Progress {
     // The task was waiting for its next job, so it has finished the previous one.
     if (exchange.isRoutine && exchange.wasBlocked) this.workingTasks.delete(task);
     const isNew = !exchange.isRoutine && hasChanged && this.recurrences.add(`${statement} ${reply}`) <= RECURRENCES_MAX;
-    if (isNew && (this.quietMs === 0 || this.restarts.add(keyOf(exchange)) <= RESTARTS_MAX)) {
+    if (isNew && this.mayEndQuiet(exchange)) {
       this.onProgress(exchange);
       if (exchange.hasEffect) this.longestDelayMs = Math.max(this.longestDelayMs, this.delayMs);
       return;
@@ -118,6 +123,7 @@ export class Progress {
 
   onJump(ms: number): void {
     this.quietMs += ms;
+    this.sinceWorkMs += ms;
     this.delayMs = Math.min(this.quietMs, QUIET_MS_MAX);
     this.repeats.clear();
     this.recent = [];
@@ -129,10 +135,23 @@ export class Progress {
     this.delayMs = 0;
   }
 
+  private mayEndQuiet(exchange: Exchange): boolean {
+    if (this.sinceWorkMs >= MAINTENANCE_DELAY_MS) {
+      // The fetch of a daily job is progress only if that job does something.
+      if (this.housekeeping.isBookkeeping(exchange)) return false;
+      if (exchange.isPoll) return this.lateRestarts.add(labelOf(exchange)) === 1;
+    }
+    return this.quietMs === 0 || this.restarts.add(keyOf(exchange)) <= RESTARTS_MAX;
+  }
+
   private onProgress(exchange: Exchange): void {
     const { task, isPoll, position } = exchange;
     this.version += 1;
-    if (!this.housekeeping.isPeriodic(exchange)) this.workVersion += 1;
+    if (!this.housekeeping.isPeriodic(exchange)) {
+      this.workVersion += 1;
+      this.sinceWorkMs = 0;
+      this.lateRestarts.clear();
+    }
     this.quietMs = 0;
     this.repeats.clear();
     // Only a change can give a poll something new to find, and a process with a cold cache makes more reads.

@@ -15,7 +15,7 @@ import { awaitStartup, type BootOptions, continueSetup, runIdlePeriod, runSetup 
 import type { Session } from './build-request.ts';
 import type { Deployment, ExecutorContext, RunRequest } from './deployment.ts';
 import { Execution } from './execution.ts';
-import { Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from './housekeeping.ts';
+import { HOURLY_JUMPS_MS, Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from './housekeeping.ts';
 import { Journal } from './ledger.ts';
 import { Supervisor } from './supervisor.ts';
 
@@ -51,7 +51,7 @@ interface State {
 interface RestoreOptions {
   /** The processes whose connections a fault may have broken. */
   readonly broken?: readonly string[];
-  /** A run with jumps needs no scheduler that the idle period left silent, such as a timer for idle connections. */
+  /** A run with jumps restarts no producer, and no scheduler that was silent while idle, such as a timer for connections. */
   readonly hasJumps?: boolean;
   /** The workers that the next run does not wake. */
   readonly suspended?: readonly string[];
@@ -116,9 +116,10 @@ export class ServiceDeployment implements Deployment {
     const exchanges = await runIdlePeriod(supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
     context.housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
     let obstacle = await this.rollBack({ hasJumps: exchanges.length > 0 });
-    if (obstacle === undefined && exchanges.length > 0) {
-      context.housekeeping.compare(exchanges, await runIdlePeriod(supervisor, IDLE_JUMPS_MS));
-      obstacle = await this.rollBack();
+    for (let isKnown = exchanges.length === 0; !isKnown && obstacle === undefined; ) {
+      const jumpsMs = [...IDLE_JUMPS_MS, ...(context.housekeeping.producers.size > 0 ? HOURLY_JUMPS_MS : [])];
+      isKnown = context.housekeeping.compare(exchanges, await runIdlePeriod(supervisor, jumpsMs));
+      obstacle = await this.rollBack({ hasJumps: true });
     }
     // A worker that has processed the seeded jobs may remember them.
     if (this.options.isLazy || plan.actions.length === 0 || obstacle !== undefined) await this.start();
@@ -209,7 +210,7 @@ export class ServiceDeployment implements Deployment {
     const obstacle = this.context.memory.obstacleOf(undone, plan);
     if (obstacle !== undefined) return obstacle;
     const asleep = path.slice(state.snapshot.requests.length).some(({ waitMs }) => waitMs) ? [] : suspended;
-    if (state.last === undefined) return this.rollBack({ suspended: asleep });
+    if (state.last === undefined) return this.rollBack({ hasJumps: !schedule.isExact, suspended: asleep });
     const { run, execution } = state.last;
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
     if (isUnfinished) return 'a schedule left work unfinished';
@@ -223,30 +224,39 @@ export class ServiceDeployment implements Deployment {
     hasJumps = false,
     suspended = [],
   }: RestoreOptions = {}): Promise<string | undefined> {
-    const { schedulers, senders } = this.context.housekeeping;
+    const { schedulers, senders, producers } = this.context.housekeeping;
     for (;;) {
       const known = [...schedulers];
       const kept = known.filter((actor) => (senders.has(actor) ? suspended.includes(actor) : hasJumps));
-      const obstacle = await this.restoreWith([...subtract(known, kept), ...broken], kept);
+      const ahead = subtract(known, kept).filter(
+        (actor) => hasJumps && producers.has(actor) && this.plan.workers.includes(actor),
+      );
+      const obstacle = await this.restoreWith([...subtract(known, [...kept, ...ahead]), ...broken], kept, ahead);
       if (obstacle === undefined) return undefined;
       const stale = this.testbed.staleSchedulers();
       // A broker's client sends heartbeats that are no round trips, so it is not silent.
       const hidden = kept.filter((actor) => stale.includes(actor) && !senders.has(actor));
       for (const actor of stale) schedulers.add(actor);
       for (const actor of hidden) senders.add(actor);
-      if (schedulers.size === known.length && hidden.length === 0) return obstacle;
+      const behind = ahead.filter((actor) => stale.includes(actor) && producers.delete(actor));
+      if (schedulers.size === known.length && hidden.length + behind.length === 0) return obstacle;
     }
   }
 
   /** The `restarted` processes start with the data and time of the snapshot, and what they write is then undone. */
-  private async restoreWith(restarted: readonly string[], mayBeStale: readonly string[]): Promise<string | undefined> {
+  private async restoreWith(
+    restarted: readonly string[],
+    mayBeStale: readonly string[],
+    ahead: readonly string[],
+  ): Promise<string | undefined> {
     const { testbed } = this;
     const { supervisor } = this.state;
     if ([...supervisor.exits.keys(), ...supervisor.starting].some((actor) => !restarted.includes(actor)))
       return 'a process had exited';
     for (const process of restarted) testbed.kill(process);
     if (restarted.length > 0) await testbed.settle();
-    if (!(await testbed.restore(mayBeStale))) return testbed.restoreObstacle() ?? 'the stores could not be reset';
+    if (!(await testbed.restore(mayBeStale, ahead)))
+      return testbed.restoreObstacle() ?? 'the stores could not be reset';
     if (restarted.length === 0) return undefined;
     // A scheduler that ran its job during the startup would otherwise remember a time after the snapshot, and wait for it.
     if (restarted.some((process) => this.plan.workers.includes(process))) testbed.shiftWallClock(-supervisor.startupMs);
@@ -257,7 +267,7 @@ export class ServiceDeployment implements Deployment {
       if (error instanceof FailureError) return 'a process did not start with the data of the setup';
       throw error;
     }
-    return this.restoreWith([], mayBeStale);
+    return this.restoreWith([], mayBeStale, ahead);
   }
 
   /** A process may have a broken connection after a fault, unless its program is known to use the store again. */

@@ -52,6 +52,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   private readonly threads = new Set<Thread>();
   private readonly trips = new Set<RoundTrip>();
   private readonly memories = new Map<string, Data>();
+  private readonly leads = new Map<string, number>();
   private waiters: Thread[] = [];
   private nowMs = 0;
   private resetMs = 0;
@@ -82,7 +83,8 @@ export class MemoryTestbed implements Partial<Testbed> {
     };
   }
 
-  async restore(): Promise<boolean> {
+  async restore(_mayBeStale?: readonly string[], ahead: readonly string[] = []): Promise<boolean> {
+    for (const actor of ahead) this.leads.set(actor, (this.leads.get(actor) ?? 0) + this.nowMs - this.resetMs);
     return this.reset();
   }
 
@@ -107,6 +109,7 @@ export class MemoryTestbed implements Partial<Testbed> {
 
   start: Testbed['start'] = (actor, command, onExit) => {
     this.memories.set(actor, {});
+    this.leads.delete(actor);
     this.starts.push(actor);
     this.launch(actor, String(command), (status) => {
       if (status === 500) onExit({ reason: 'exit code 1', code: 1, isSuccess: false, stdout: '', output: '' });
@@ -182,7 +185,7 @@ lastStubTimerMs = (): number => -Infinity;
   realTimePrograms = this.log;
 
   private launch(actor: string, name: string, onEnd: Thread['onEnd']): void {
-    const routine = this.world.programs[name]?.({ name: actor, memory: this.memories.get(actor) ?? {}, now: this.wallMs, date: () => this.nowMs - this.resetMs });
+    const routine = this.world.programs[name]?.({ name: actor, memory: this.memories.get(actor) ?? {}, now: this.wallMs, date: () => this.nowMs - this.resetMs + (this.leads.get(actor) ?? 0) });
     if (routine !== undefined) this.spawn(actor, routine, onEnd);
   }
 
