@@ -4,12 +4,11 @@ import type { Testbed } from '../../../kernel/testbed.ts';
 import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import type { BootOptions } from './boot.ts';
-import type { RunOptions } from './execution.ts';
+import type { RestBudget, RunOptions } from './execution.ts';
 import { Housekeeping } from './housekeeping.ts';
 import type { IdleWork } from './idle-work.ts';
 import type { Journal, Ledger } from './ledger.ts';
 import { ProcessMemory } from './process-memory.ts';
-import { Recovery } from './recovery.ts';
 
 export interface RunRequest extends RunOptions {
   readonly plan: ServicePlan;
@@ -37,11 +36,10 @@ export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
 export class ExecutorContext {
   readonly options: ExecutorOptions;
   readonly memory: ProcessMemory = new ProcessMemory(() => this.housekeeping);
-  readonly recovery = new Recovery();
   housekeeping = new Housekeeping();
   /** In an upgrade, the tables that the requests change on one version alone. */
   writtenTables: readonly string[] = [];
-  idleWork: Promise<IdleWork | undefined> | undefined;
+  readonly idleWork: Partial<Record<RestBudget, Promise<IdleWork | undefined>>> = {};
 
   constructor(options: ExecutorOptions) {
     this.options = options;

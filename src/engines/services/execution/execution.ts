@@ -37,11 +37,15 @@ const STEPS_MAX = { work: 10_000, all: 200_000 };
 const SLEEP_MS_MAX = 2_000;
 /** If a held network round trip belongs to the same process, a longer sleep could make it time out. */
 const SHARED_SLEEP_MS_MAX = 100;
+/** The search for a rare poll ends after a thousand polls of three statements. */
+const SPARSE_ROUND_TRIPS_MAX = 3_200;
 const STARTUP = { stepMs: 20, stepsMax: 100 };
 /** The events in which to look for the renewal of a lease. */
 const RECENT_EVENTS = 200;
 
 const fingerprintOf = memoizeByText(fingerprint);
+
+export type RestBudget = 'brief' | 'sparse';
 
 export interface RunOptions {
   /** A passing run ends after a quiet period of at least this length. */
@@ -51,7 +55,7 @@ export interface RunOptions {
   /** Until this time, the exact clock follows all timers even while the checks pass. */
   readonly suspectUntilMs?: number;
   /** The budget of the exact clock after that time, while the actors are idle and the checks pass. */
-  readonly restBudget?: 'brief' | 'sparse';
+  readonly restBudget?: RestBudget;
   /** The run only looks for jobs that jumps skip, so the exact clock follows few periods while the checks pass. */
   readonly isProbe?: boolean;
   /** The caller continues after the run, so `horizonMs` has no minimum. */
@@ -269,7 +273,7 @@ export class Execution {
     const isDelayed = (process: string): boolean => !exempt.includes(process) && !injector.paused.includes(process);
     // A caller must not time out because quorate holds its callee.
     const held = scheduler.routing.withCallers(scheduler.heldProcesses().filter(isDelayed)).filter(isDelayed);
-    const suspended = [...injector.paused, ...held];
+    const suspended = [...injector.paused, ...held, ...scheduler.suspended];
     this.hasOverdueTimers ||= held.length > 0;
     if (!this.schedule.isExact) return this.jump(ms, suspended);
     if (this.pacing.version !== progress.workVersion)
@@ -280,10 +284,10 @@ export class Execution {
       options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
     const isPastSuspect = isAtRest && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
     const isWaiting = progress.quietMs >= (scheduler.waitMs < Infinity ? QUIET_MS.withFault.end : QUIET_MS_MAX);
-    const { restBudget = 'brief' } = options;
+    const restBudget = (clock.roundTrips < SPARSE_ROUND_TRIPS_MAX && options.restBudget) || 'brief';
     const budget = isWaiting ? 'brief' : isPastSuspect && this.completion.isPassing ? restBudget : 'full';
     // Tracing would double the cost of the thousands of polls that follow.
-    const isUnreported = budget === 'sparse' || (budget === 'brief' && options.isProbe);
+    const isUnreported = budget === 'brief' && options.isProbe;
     if (isUnreported || (isPastSuspect && this.completion.failingCheck !== undefined)) testbed.traceSources(false);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };

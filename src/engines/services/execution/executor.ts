@@ -8,13 +8,15 @@ import { invariant, itemAt } from '../../../kernel/invariant.ts';
 import { Inconclusive, type Testbed, type Testbeds } from '../../../kernel/testbed.ts';
 import { type Exchange, exchangesOf, isFault, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
+import { storeViews } from '../model/store-views.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
 import { type Deployment, ExecutorContext, type ExecutorOptions, type RunRequest } from './deployment.ts';
-import type { RunOptions } from './execution.ts';
+import type { RestBudget, RunOptions } from './execution.ts';
 import { type Footprint, FootprintExceeded, IdleWork } from './idle-work.ts';
 import { Journal, type LedgerEvent, type Purpose } from './ledger.ts';
 import type { Trace } from './process-memory.ts';
+import { QUIET_MS_MAX } from './progress.ts';
 import { RolloutDeployment } from './rollout-deployment.ts';
 import { PreludeError, ServiceDeployment, type StartingPoint } from './service-deployment.ts';
 
@@ -86,19 +88,23 @@ export class Executor {
   async run(plan: ServicePlan, wanted: ServiceSchedule, options: ExecuteOptions): Promise<Executed> {
     const { deployment, testbed, context } = this;
     const schedule: ServiceSchedule = context.options.isReference ? { ...wanted, isExact: true } : wanted;
-    const idleWork = schedule.isExact ? undefined : await this.idleWorkFor(plan, options.footprint);
-    const request = { ...options, plan, schedule, suspended: idleWork ? plan.workers : [] };
+    const { idleWork, suspended } = await this.suspension(options.footprint);
+    const request = { ...options, plan, schedule, suspended };
     const perform = async (): Promise<ServiceRun> => {
       const run = await deployment.run(request);
-      if (idleWork === undefined || findEscapeObstacle(run.escapes)) return run;
-      if (idleWork.hasMessage(testbed.held())) this.discardReason = 'a worker had a message of an earlier schedule';
-      if (this.discardReason || run.pending || idleWork.isAffectedBy(exchangesOf(run.events), run.outcome))
-        throw new FootprintExceeded();
+      if (suspended.length === 0 || findEscapeObstacle(run.escapes)) return run;
+      if (testbed.held().some((trip) => suspended.includes(trip.actor) && idleWork?.isMessage(trip)))
+        this.discardReason = 'a worker had a message of an earlier schedule';
+      if (this.discardReason || run.pending) throw new FootprintExceeded();
       return run;
     };
     const executed = await this.execute(request, perform, ({ violation, pending, escapes }) =>
       pending || findEscapeObstacle(escapes) ? undefined : `${violation?.check}`,
     );
+    // This follows the repetitions, without which the processes would be unfit for another run.
+    for (const { events, outcome } of executed.all)
+      if (suspended.some((worker) => idleWork?.affects({ work: exchangesOf(events), delta: outcome }, worker)))
+        throw new FootprintExceeded();
     if (!executed.isFresh && this.whyNoReuse()) return this.run(plan, wanted, options);
     if (!(this.whyNoReuse() ?? context.memory.memoryOf(this.lastWork, plan))) return executed;
     const result = { ...executed.result, snapshot: undefined };
@@ -132,10 +138,22 @@ export class Executor {
     return this.context.memory.resemblesMemory(work);
   }
 
-  /** Whether a process that takes part in the runs remembers the time of its next job. */
-  async hasScheduler(plan: ServicePlan, footprint: Footprint | undefined): Promise<boolean> {
-    const suspended = (await this.idleWorkFor(plan, footprint)) ? plan.workers : [];
-    return [...this.context.housekeeping.schedulers].some((actor) => !suspended.includes(actor));
+  /** Whether a process that remembers the time of its next job may skip one that concerns the footprint's last request. */
+  async hasScheduler(footprint: Footprint | undefined): Promise<boolean> {
+    const { housekeeping } = this.context;
+    const { idleWork } = await this.suspension(footprint);
+    const { suspended } = await this.suspension(
+      idleWork?.hasSkippedJobs(housekeeping) ? footprint : footprint?.slice(-1),
+    );
+    return [...housekeeping.schedulers].some((actor) => !suspended.includes(actor));
+  }
+
+  /** Whether some poll may access the writes. Learning that pays off in a scan, and for the rare polls after a kill. */
+  async isPolled(trace: Footprint[number], isKill: boolean): Promise<boolean> {
+    const { housekeeping, options } = this.context;
+    if (!isKill && !options.acceptsProvisional) return true;
+    if (housekeeping.senders.size === 0) return false;
+    return (await this.idleWork(isKill ? 'sparse' : 'brief'))?.isPolled(trace) ?? true;
   }
 
   /** Repeats the work while it has new steps or the processes are cold. `endOf` is undefined for work without a result. */
@@ -217,19 +235,34 @@ export class Executor {
     return options.acceptsProvisional ? undefined : memory.staleCache();
   }
 
-  /** Present if the workers may stay suspended, because the footprint changes nothing that they read. */
-  private async idleWorkFor(plan: ServicePlan, footprint: Footprint | undefined): Promise<IdleWork | undefined> {
-    if (footprint === undefined || this.context.options.isReference) return undefined;
-    const base = { ...this.service().firstPlan, usage: plan.usage };
-    this.context.idleWork ??= IdleWork.learn(base, this.testbed, async (schedule, options) => {
-      const request = { ...options, plan: base, schedule, purpose: 'idle' } as const;
+  private async suspension(
+    footprint: Footprint | undefined,
+  ): Promise<{ readonly idleWork?: IdleWork | undefined; readonly suspended: readonly string[] }> {
+    // A broker evicts a suspended consumer.
+    const hasBroker = storeViews(this.testbed.spec).some(([, { message }]) => message);
+    const isPossible = footprint && !hasBroker && !this.context.options.isReference;
+    const idleWork =
+      isPossible && this.service().firstPlan.workers.length > 0 ? await this.idleWork('brief') : undefined;
+    return { idleWork, suspended: idleWork?.unaffectedBy(footprint ?? []) ?? [] };
+  }
+
+  /** Observes a day without requests, once for all testbeds. Returns undefined if the timers cannot be followed. */
+  private idleWork(restBudget: RestBudget): Promise<IdleWork | undefined> {
+    const observe = async (): Promise<IdleWork | undefined> => {
+      const plan = this.service().firstPlan;
+      const requestCounts = Object.fromEntries(plan.actions.map(({ actor }) => [actor, 0]));
+      const schedule = { ...NO_ACTIONS, requestCounts, isExact: true } as const;
+      const request = { plan, schedule, restBudget, horizonMs: QUIET_MS_MAX, purpose: 'idle' } as const;
       await this.prepare(request);
-      return this.measure('run', 'idle', () => this.deployment.run(request));
-    });
-    const idleWork = await this.context.idleWork;
-    return footprint.some(({ work, delta, writesFiles }) => writesFiles || idleWork?.isAffectedBy(work, delta))
-      ? undefined
-      : idleWork;
+      const { events, pending, realTimePrograms } = await this.measure('run', 'idle', () =>
+        this.deployment.run(request),
+      );
+      if (pending !== undefined || realTimePrograms.length > 0) return undefined;
+      return new IdleWork(plan, exchangesOf(events), Object.keys(await this.testbed.changes()));
+    };
+    const { idleWork } = this.context;
+    idleWork[restBudget] ??= observe();
+    return idleWork[restBudget];
   }
 
   private playRequest(): Request {

@@ -1,88 +1,107 @@
 /**
- * The statements that the workers send in a day without requests. A run that changes the result of none of them cannot
- * affect a worker, so the workers may stay suspended.
+ * The statements that the processes send in a day without requests. A run that changes the result of none of a worker's
+ * statements cannot affect it. That worker may stay suspended, and no confirmation needs to wait for its polls.
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { RoundTrip, TestbedData } from '../../../kernel/testbed.ts';
+import type { RoundTrip } from '../../../kernel/testbed.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
 import { type Delta, subjectsOf } from '../model/outcome.ts';
-import { type Exchange, effectsOf, exchangesOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import { type Exchange, effectsOf } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import type { RunOptions } from './execution.ts';
-import { QUIET_MS_MAX } from './progress.ts';
+import type { Housekeeping } from './housekeeping.ts';
+import { MINUTE_MS } from './progress.ts';
+
+/** The work of a run or a recorded request. Its `delta` reveals the writes of triggers and cascades. */
+interface Trace {
+  readonly work: readonly Exchange[];
+  readonly delta: Delta | undefined;
+  readonly writesFiles?: boolean;
+}
 
 /** The work that a recording showed for the requests of a plan. */
-export type Footprint = readonly {
-  readonly work: readonly Exchange[];
-  readonly delta: Delta;
-  readonly writesFiles?: boolean;
-}[];
+export type Footprint = readonly Trace[];
 
 /** A run did more than its footprint. The earlier runs with that footprint are void too. */
 export class FootprintExceeded extends Error {}
 
 export class IdleWork {
-  private readonly workers: readonly string[];
-  private readonly names: ReadonlySet<string>;
-  /** The tables and keys of each store or stub. Undefined if the workers may access any. */
-  private readonly resources = new Map<string, ReadonlySet<string> | undefined>();
+  private readonly plan: ServicePlan;
+  private readonly byActor: ReadonlyMap<string, readonly Exchange[]>;
+  private readonly tables: ReadonlySet<string>;
 
-  /** Returns undefined if the workers must always run. */
-  static async learn(
-    plan: ServicePlan,
-    data: TestbedData,
-    run: (schedule: ServiceSchedule, options: RunOptions) => Promise<ServiceRun>,
-  ): Promise<IdleWork | undefined> {
-    const { workers, actions, testbed } = plan;
-    // A broker evicts a suspended consumer, and a worker may read data through another service.
-    const hasBroker = Object.values(testbed.stores).some(({ views }) =>
-      Object.values(views).some(({ message }) => message),
-    );
-    if (workers.length === 0 || hasBroker || Object.keys(testbed.services ?? {}).length > 0) return undefined;
-    const requestCounts = Object.fromEntries(actions.map(({ actor }) => [actor, 0]));
-    const { events, pending, realTimePrograms } = await run(
-      { order: [], deviations: [], requestCounts, isExact: true },
-      { horizonMs: QUIET_MS_MAX, isProbe: true },
-    );
-    const exchanges = exchangesOf(events).filter(({ actor }) => workers.includes(actor));
-    if (pending !== undefined || realTimePrograms.length > 0) return undefined;
-    return new IdleWork(plan, exchanges, Object.keys(await data.changes()));
+  constructor(plan: ServicePlan, exchanges: readonly Exchange[], tables: readonly string[]) {
+    const distinct = new Map(exchanges.map((each) => [`${each.actor} ${each.name} ${each.hasEffect}`, each]));
+    this.plan = plan;
+    this.byActor = groupBy([...distinct.values()], ({ actor }) => actor);
+    this.tables = new Set(tables.map(nameOf));
   }
 
-  constructor({ workers, testbed }: ServicePlan, exchanges: readonly Exchange[], tables: readonly string[]) {
-    const known = new Set(tables.map(nameOf));
-    this.workers = workers;
-    this.names = new Set(exchanges.map(({ name }) => name));
-    for (const [target, own] of groupBy(exchanges, (each) => each.target)) {
-      const names = own.flatMap(resourcesOf).map(nameOf);
-      // A view may read any table.
-      const hasView = testbed.stores[target]?.isSql === true && names.some((name) => !known.has(name));
-      this.resources.set(target, hasView || own.some(isOpaque) ? undefined : new Set(names));
-    }
+  /** The workers that the footprint cannot affect, directly or through another worker. */
+  unaffectedBy(footprint: Footprint): string[] {
+    const { workers, testbed } = this.plan;
+    // A worker that polls a service may read its memory.
+    const callsService = (worker: string): boolean =>
+      this.workOf(worker).some(({ target }) => Object.hasOwn(testbed.services ?? {}, target));
+    const feeds = (from: string, to: string): boolean =>
+      this.affects({ work: this.workOf(from), delta: undefined }, to);
+    const awake = new Set(
+      workers.filter((each) => callsService(each) || footprint.some((step) => this.affects(step, each))),
+    );
+    for (const other of awake)
+      for (const worker of workers) if (feeds(worker, other) || feeds(other, worker)) awake.add(worker);
+    return workers.filter((worker) => !awake.has(worker));
   }
 
-  /** The `delta` reveals the writes of triggers and cascades. */
-  isAffectedBy(work: readonly Exchange[], delta: Delta | undefined): boolean {
+  /** Whether the actor did more than it does while idle, or the trace changes what it reads. */
+  affects({ work, delta, writesFiles }: Trace, actor: string): boolean {
+    const [own, others] = [work.filter((each) => each.actor === actor), work.filter((each) => each.actor !== actor)];
+    return (
+      writesFiles || own.some(({ name }) => !this.sends(actor, name)) || this.reads(this.workOf(actor), others, delta)
+    );
+  }
+
+  /** Whether any process accesses what the work changed, also one that handles requests. */
+  isPolled({ work, delta }: Trace): boolean {
+    return this.reads([...this.byActor.values()].flat(), work, delta);
+  }
+
+  /** Whether the day had a statement, after the startup, that the jumps of the idle period did not cause. */
+  hasSkippedJobs(housekeeping: Housekeeping): boolean {
+    const names = new Set(housekeeping.idle.map(({ name }) => name));
+    return [...this.byActor.values()]
+      .flat()
+      .some((each) => each.atMs > MINUTE_MS && !names.has(each.name) && !housekeeping.isBookkeeping(each));
+  }
+
+  /** Whether the round trip is no poll, but the result of a notification, for example. */
+  isMessage({ actor, template }: RoundTrip): boolean {
+    return !this.sends(actor, maskValues(template));
+  }
+
+  private workOf(actor: string): readonly Exchange[] {
+    return this.byActor.get(actor) ?? [];
+  }
+
+  private sends(actor: string, name: string): boolean {
+    return this.workOf(actor).some((each) => each.name === name);
+  }
+
+  private reads(polls: readonly Exchange[], work: readonly Exchange[], delta: Delta | undefined): boolean {
     const changed = delta === undefined ? [] : subjectsOf(delta);
-    const isOwn = ({ actor }: Exchange): boolean => this.workers.includes(actor);
-    if (work.some((each) => isOwn(each) && !this.names.has(each.name))) return true;
     return effectsOf(work).some((effect) => {
-      if (isOwn(effect) || !this.resources.has(effect.target)) return false;
-      const names = this.resources.get(effect.target);
-      return (
-        names === undefined ||
-        isOpaque(effect) ||
-        [...(effect.writes ?? []), ...changed].some((name) => names.has(nameOf(name)))
+      const written = [...(effect.writes ?? []), ...changed].map(nameOf);
+      // A view may read any table.
+      const mayRead = (name: string): boolean =>
+        written.includes(name) || (this.plan.testbed.stores[effect.target]?.isSql === true && !this.tables.has(name));
+      return polls.some(
+        (poll) =>
+          poll.target === effect.target &&
+          (isOpaque(poll) || isOpaque(effect) || resourcesOf(poll).map(nameOf).some(mayRead)),
       );
     });
-  }
-
-  /** Whether something other than a poll waits for a worker, such as a notification. */
-  hasMessage(held: readonly RoundTrip[]): boolean {
-    return held.some(({ actor, template }) => this.workers.includes(actor) && !this.names.has(maskValues(template)));
   }
 }
 

@@ -56,6 +56,9 @@ describe.each<[string, readonly (keyof typeof SEARCHES)[], StatementKind[], Work
   ['competing workers', ['a scan of single requests'], ['leaveJobOnRepeat'], 'pair'],
   ['a cron job', ['a check'], ['enqueue', 'awaitCron'], 'cron'],
   ['a scheduler', ['a check'], ['enqueueOnConflict', 'add', 'guard'], 'scheduler'],
+  ['a scheduler that only enqueues', ['a check'], ['enqueueOnConflict', 'add', 'guard'], 'producer'],
+  ['jobs with the date of their scheduler', ['a check'], ['enqueueOnConflict', 'add', 'guard'], 'datedProducer'],
+  ['a chain of workers', ['a scan of single requests'], ['enqueue', 'leaveJobOnRepeat'], 'relay'],
   ['a fragile worker', ['a fault search'], ['enqueueOnError', 'add', 'guard'], 'fragile'],
   // Other samples of this family can disagree, because a used worker has another count of polls than a fresh one.
   ['a rare repair', ['a scan'], ['increment'], 'sweeper'],

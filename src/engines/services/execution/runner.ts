@@ -62,6 +62,7 @@ export class Runner {
   private readonly withdrawn = new Set<'reuse' | 'clock'>();
   /** The serial orders whose requests behave alike under both clocks. */
   private readonly timeless = new Set<string>();
+  /** The writes of the serial runs with jumps, with and without their actor. */
   private readonly serialWrites = new Set<string>();
   private hasClockArtifact = false;
   private hasUndecidedRun = false;
@@ -102,7 +103,8 @@ export class Runner {
     const { result, all, isFresh } = await this.executeFaithfully(executor, schedule, options);
     for (const serial of schedule.deviations.length === 0 ? all : []) {
       oracle.learn?.(serial);
-      if (!serial.schedule.isExact) for (const write of effectsOf(workOf(serial))) this.serialWrites.add(keyOf(write));
+      if (!serial.schedule.isExact)
+        for (const write of effectsOf(workOf(serial))) this.serialWrites.add(keyOf(write)).add(write.name);
     }
     const judged = await oracle.judge(result, { ...options, ...this.inquiry(executor, options, result) });
     return { ...judged, isFresh, ...(all[0] && all[0] !== result && { coldEvents: all[0].events }) };
@@ -216,24 +218,19 @@ export class Runner {
   }
 
   private async removeShortcuts(executor: Executor, suspect: JudgedRun): Promise<Experiment> {
-    const { schedule, events, missed, violation } = suspect;
-    const { context } = executor;
+    const { schedule, missed } = suspect;
     const deviations = schedule.deviations.filter((each) => !missed.includes(each) || isReached(suspect, each));
     const exact = { ...schedule, deviations, isExact: true } as const;
-    const recovery = violation?.kind === 'check' || context.options.isReference ? undefined : context.recovery;
-    const lastWorkMs = exchangesOf(events).findLast(({ isSignificant }) => isSignificant)?.atMs ?? 0;
     const options: AttemptOptions = {
       purpose: 'confirmation',
       suspect,
-      suspectUntilMs: context.options.isReference ? Infinity : lastWorkMs,
-      ...recovery?.optionsFor(suspect),
+      ...(await this.waitForRepair(executor, suspect)),
       ...(deviations.length === 0 && { horizonMs: QUIET_MS_MAX }),
     };
     const runExactly = async (): Promise<JudgedRun> => {
       const attempt = (fresh: Executor): Promise<JudgedRun> =>
         this.attempt(fresh, exact, { ...options, isFirstUse: true, isConfirming: true });
       const run = (await this.options.spare?.use(attempt)) ?? (await attempt(executor));
-      recovery?.learn(run, suspect);
       return run.violation === undefined ? run : withPlainestClock(run, suspect);
     };
 
@@ -251,6 +248,25 @@ export class Runner {
     return hasDiverged(last)
       ? { run: { ...last, replacement: { ...exact, deviations: [] } } }
       : { run: last, cause: 'clock' };
+  }
+
+  /** Decides how many polls a confirmation follows, in search of a job that repairs the violation. */
+  private async waitForRepair(executor: Executor, { events, outcome, violation }: ServiceRun): Promise<AttemptOptions> {
+    const { options, housekeeping } = executor.context;
+    if (options.isReference) return { suspectUntilMs: Infinity };
+    const all = exchangesOf(events);
+    const isMaintenance = (each: Exchange): boolean =>
+      housekeeping.isPeriodic(each) && (!each.hasEffect || this.serialWrites.has(each.name));
+    const suspectUntilMs = all.findLast((each) => each.isSignificant && !isMaintenance(each))?.atMs ?? 0;
+    if (violation?.kind === 'check') return { suspectUntilMs };
+    const end = all.findLastIndex(({ role }) => role === 'response');
+    const [work, afterwards] = [workOf({ events: all.slice(0, end) }), all.slice(end + 1)];
+    const isKill = violation?.kind === 'partial';
+    const isAccessed = effectsOf(work).some((write) => afterwards.some((each) => affects(write, each)));
+    // No check fails while a killed request awaits its recovery.
+    if (isAccessed || (await executor.isPolled({ work, delta: outcome }, isKill)))
+      return isKill ? { suspectUntilMs: Infinity, footprint: undefined } : { suspectUntilMs };
+    return { suspectUntilMs, isProbe: effectsOf(workOf({ events: afterwards })).length === 0 };
   }
 
   /** Whether the serial runs since a mismatch have shown its values to be incidental. */

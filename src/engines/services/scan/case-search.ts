@@ -171,7 +171,7 @@ export class CaseSearch {
   ): Promise<RaceSearch> {
     const { subject, context } = this;
     const { footprint, isFirstUse = false } = context;
-    const hasScheduler = await executor.hasScheduler(plan, footprint);
+    const hasScheduler = await executor.hasScheduler(footprint);
     return new RaceSearch(plan, {
       faults,
       noteOf,

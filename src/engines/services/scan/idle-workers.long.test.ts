@@ -67,6 +67,42 @@ test('a worker that no request affects gets no reply during the cases', async ()
   expect(polls).toBe(before);
 });
 
+const counting = (key: string, polls: Record<string, number>): Program =>
+  every(2_000, function* ({ name }) {
+    yield ['get', key];
+    polls[name] = (polls[name] ?? 0) + 1;
+  });
+
+test('a race is searched and confirmed with only the workers that read its data', async () => {
+  const polls: Record<string, number> = {};
+  const workers = { reader: counting('n', polls), other: counting('other', polls) };
+  const finish = await prepareScan([increment], { workers });
+  const before = { ...polls };
+  expect((await finish()).symptoms).toHaveLength(1);
+  expect(polls.reader! - before.reader!).toBeGreaterThan(30);
+  // The fresh processes of the confirmation poll during their startup.
+  expect(polls.other! - before.other!).toBeLessThan(5);
+});
+
+test('a scheduler that only enqueues jobs restarts for the exact clock, but not for each schedule', async () => {
+  const beat = every(5_000, function* ({ memory, date }) {
+    if (date() < (memory.next ?? 0)) return;
+    memory.next = date() + 5_000;
+    yield ['push', 'ticks'];
+  });
+  let jobs = 0;
+  function* worker(): Routine {
+    for (; ; jobs++) yield* [['pop', 'ticks'] as const, ['get', 'n'] as const];
+  }
+  const finish = await prepareScan([steps(['push', 'n'], ['push', 'm'])], { workers: { beat, worker } });
+  const [starts, earlierJobs] = [finish.testbed.starts.length, jobs];
+  expect(await finish()).toEqual({ symptoms: [], undecided: [] });
+  const schedules = finish.events.filter(({ type }) => type === 'schedule').length;
+  expect(schedules).toBeGreaterThan(2);
+  expect(jobs - earlierJobs).toBeGreaterThan(schedules);
+  expect(finish.testbed.starts.slice(starts)).toEqual(['beat']);
+});
+
 test.each([true, false])(
   'a scheduler restarts only for the runs that wake it, with suspension %s',
   async (suspends) => {

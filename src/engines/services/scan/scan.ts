@@ -51,7 +51,6 @@ export class Scan<Details> {
   readonly progress: ScanProgress<Details>;
   private readonly options: ScanOptions<Details>;
   private readonly tasks: Task[];
-  private readonly running = new Set<Task>();
   private hasFailed = false;
 
   constructor(options: ScanOptions<Details>) {
@@ -71,24 +70,15 @@ export class Scan<Details> {
 
   /** Several testbeds may work at once. Each returns when it finds no task or the budget ends. */
   async work(executor: Executor): Promise<void> {
-    const { tasks, running, options } = this;
+    const { tasks, options } = this;
     const caseOf = ({ index }: Task): ScanCase => itemAt(options.cases, index);
-    // Two kills of one operation have the same findings, and each would spend thousands of polls on confirming them.
-    const isSameKill = (a: ScanCase, b: ScanCase): boolean =>
-      a.kind === 'crash' && b.kind === 'crash' && a.operations.A?.[0] === b.operations.A?.[0];
-    const mayStart = (task: Task): boolean => ![...running].some((other) => isSameKill(caseOf(other), caseOf(task)));
     while (this.hasBudget()) {
-      const task = tasks
-        .sort((a, b) => a.pass - b.pass || caseOf(a).first.number - caseOf(b).first.number)
-        .find(mayStart);
+      const task = tasks.sort((a, b) => a.pass - b.pass || caseOf(a).first.number - caseOf(b).first.number).shift();
       if (task === undefined) return;
-      tasks.splice(tasks.indexOf(task), 1);
-      running.add(task);
       await this.visit(executor, task).catch((error: unknown) => {
         this.hasFailed = true;
         throw error;
       });
-      running.delete(task);
     }
   }
 

@@ -74,6 +74,20 @@ test('without a recovery, an idle worker polls fewer than 2,500 times', async ()
   expect(polls).toBeLessThan(2_500);
 });
 
+test('the search for a rare recovery is bounded in round trips', async () => {
+  let roundTrips = 0;
+  const worker = every(1_000, function* () {
+    for (let table = 0; table < 20; table++, roundTrips++) yield ['get', `table ${table}`];
+  });
+  const scan = await prepareScan([steps(['push', 'debit'], ['push', 'credit'])], {
+    workers: { worker },
+    hasKills: true,
+  });
+  const before = roundTrips;
+  expect((await scan()).symptoms).toMatchObject([{ kind: 'partial-write' }]);
+  expect(roundTrips - before).toBeLessThan(5_000);
+});
+
 /** Two routes lose an update. The worker corrects the count of the second at its poll number `period`. */
 async function scanCounters(period: number) {
   const pollsByProcess: number[] = [];
@@ -95,17 +109,17 @@ async function scanCounters(period: number) {
   return { routes: symptoms.flatMap(({ operations }) => operations), pollsByProcess };
 }
 
-test('only the first confirmation follows the polls of a whole minute', async () => {
+test('only the idle day follows the polls of a whole minute', async () => {
   const { routes, pollsByProcess } = await scanCounters(Infinity);
   expect(routes).toEqual(['POST /p0', 'POST /p1']);
   expect(pollsByProcess.filter((polls) => polls >= 500)).toHaveLength(1);
 });
 
-test('a later confirmation still waits for a rare poll that reads its writes', async () => {
+test('a confirmation still waits for a rare poll that reads its writes', async () => {
   expect((await scanCounters(500)).routes).toEqual(['POST /p0']);
 });
 
-test('two testbeds confirm the kill of one operation once', async () => {
+test('two testbeds search for a rare recovery once', async () => {
   function* transfer(): Routine {
     if (yield ['push', 'debit']) yield ['get', 'fee'];
     yield ['push', 'credit'];

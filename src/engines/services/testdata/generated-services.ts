@@ -1,7 +1,7 @@
 /** Generates services with the features that can falsify a shortcut: caches, first-use writes, timers and workers. */
 import fc from 'fast-check';
 import type { Program, Routine } from './memory-testbed.ts';
-import { every, MINUTE, succeeds } from './programs.ts';
+import { every, MINUTE, steps, succeeds } from './programs.ts';
 
 type Process = Parameters<Program>[0];
 /** `slot` names the statement's own memory or key. A status ends the request. */
@@ -97,6 +97,15 @@ function* faultyJob(): Routine {
   if (yield ['take', 'jobs']) yield ['set', 'broken', 1];
 }
 
+/** Like Celery beat, it remembers the date of its next run. */
+const scheduled = (ms: number, body: Program): Program =>
+  every(ms, function* (process) {
+    const { memory, date } = process;
+    if (date() < (memory.next ?? 0)) return;
+    memory.next = date() + ms;
+    yield* body(process);
+  });
+
 const WORKERS = {
   poller: every(5_000, job),
   /** Two copies run, and both may send one job. */
@@ -122,11 +131,16 @@ const WORKERS = {
       yield* faultyJob();
     }
   },
-  /** Like Celery beat, it remembers the date of its next run. */
-  scheduler: every(5_000, function* ({ memory, date }) {
-    if (date() < (memory.next ?? 0)) return;
-    memory.next = date() + 5_000;
-    yield* faultyJob();
+  scheduler: scheduled(5_000, faultyJob),
+  producer: scheduled(5_000, steps(['push', 'ticks'])),
+  /** Its jobs are due at its own date, so they never run if its clock is ahead. */
+  datedProducer: scheduled(20_000, function* ({ date }) {
+    yield ['set', 'due', 1 + Math.max(0, date())];
+    yield ['push', 'ticks'];
+  }),
+  /** It passes each job on to a worker that reads nothing of the requests. */
+  relay: every(5_000, function* () {
+    if (yield ['take', 'jobs']) yield ['set', 'mails', 1];
   }),
   /** It repairs every race on `a`, but only at a rare poll. */
   sweeper: every(1_000, function* (process) {
@@ -134,6 +148,27 @@ const WORKERS = {
     else if (yield ['get', 'a']) yield ['set', 'a', 0];
   }),
 } satisfies Record<string, Program>;
+
+const mailer = every(5_000, function* () {
+  if (!(yield ['get', 'mails'])) return;
+  yield ['push', 'sent'];
+  yield ['set', 'mails', 0];
+});
+
+const COMPANIONS: Partial<Record<WorkerKind, Record<string, Program>>> = {
+  pair: { other: WORKERS.pair },
+  producer: {
+    *consumer() {
+      while (yield* succeeds(['pop', 'ticks'])) yield* faultyJob();
+    },
+  },
+  datedProducer: {
+    *consumer({ date }) {
+      while (yield* succeeds(['pop', 'ticks'])) if ((yield ['take', 'due']) <= date() + 20_000) yield* faultyJob();
+    },
+  },
+  relay: { mailer, other: mailer, unrelated: every(5_000, steps(['get', 'other'])) },
+};
 
 export type StatementKind = keyof typeof STATEMENTS;
 export type WorkerKind = keyof typeof WORKERS;
@@ -145,7 +180,7 @@ export function generateServices(kinds: readonly StatementKind[], worker: Worker
   const route = fc.array(statement, { minLength: 1, maxLength: 3 });
   return fc.sample(fc.tuple(route, route), { seed: 1, numRuns: count, unbiased: true }).map((routes) => ({
     text: routes.map((each) => each.map((words) => words.join(' ')).join('; ')).join(' | '),
-    workers: worker ? { worker: WORKERS[worker], ...(worker === 'pair' && { other: WORKERS.pair }) } : {},
+    workers: worker ? { worker: WORKERS[worker], ...COMPANIONS[worker] } : {},
     handlers: routes.map(
       (statements, number): Program =>
         function* (process) {
