@@ -2,16 +2,19 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { CallRow, HttpResponse, Row } from '../../../kernel/testbed.ts';
+import type { HttpResponse, Row } from '../../../kernel/testbed.ts';
 import { formValue } from '../model/html.ts';
 import type { SaveSource } from '../model/service-plan.ts';
 import { fillText, type Session } from './build-request.ts';
 import { decodeCookie } from './cookies.ts';
 
+/** A recording has no variables, and its requests carry their own cookies. */
+const NO_SESSION: Session = { variables: new Map(), cookies: new Map() };
+
 export function readFromResponse(
   source: SaveSource,
   { body = '', headers = {} }: Partial<HttpResponse>,
-  { cookies }: Session,
+  { cookies } = NO_SESSION,
 ): Json | undefined {
   const { cookie, header, form } = source;
   if (header !== undefined) return refine(valueAt(headers, [header.toLowerCase()]), source);
@@ -22,7 +25,7 @@ export function readFromResponse(
 }
 
 /** Reads the last call that has the value. */
-export function readFromCalls(source: SaveSource, calls: readonly CallRow[], session: Session): Json | undefined {
+export function readFromCalls(source: SaveSource, calls: readonly Row[], session = NO_SESSION): Json | undefined {
   const { stub, contains = '' } = source;
   return calls
     .filter((call) => call.stub === stub && textOf(call).includes(fillText(contains, session)))

@@ -6,13 +6,14 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
 import { decodeCookie, parseCookies } from '../execution/cookies.ts';
+import { readFromCalls, readFromResponse } from '../execution/save.ts';
 import { Counter } from '../model/counter.ts';
 import { maskValues } from '../model/masks.ts';
 import type { HttpAction, SaveSource } from '../model/service-plan.ts';
 import { type Field, rewriteFields } from './request-fields.ts';
-import { type ResponseValue, readValue, valuesOf } from './response-values.ts';
+import { type ResponseValue, valuesOf } from './response-values.ts';
 import { routeOf } from './step.ts';
-import { type Calls, patternsFor, readCallValue, sourceInCalls } from './token-patterns.ts';
+import { type Calls, patternsFor, sourceInCalls } from './token-patterns.ts';
 
 const ID_SUFFIX = /(?:(?:^|[_-])(?:ids?|pk|uuid|number|slug)|Ids?|IDs?)$/;
 const REFERENCE_NAME =
@@ -102,25 +103,16 @@ export class Correlator {
     if (page === undefined || page.live.body.includes(text)) return undefined;
     return patternsFor(text, page.recorded.body)
       .map((match): Origin => ({ ...page, source: { match }, name: name || 'id', owner: '', text, isEcho: false }))
-      .find((origin) => readValue(origin.source, page.recorded) === text && liveValueOf(origin) !== undefined);
+      .find((origin) => readFromResponse(origin.source, page.recorded) === text && liveValueOf(origin) !== undefined);
   }
 
   /** Finds a token or code that reached the user through a stub, as in a confirmation mail. */
   private findInCalls(field: Field, text: string): Origin | undefined {
     const isCode = /^\d{4,}$/.test(text);
     if (!(isToken(text) || isCode) || field.place === 'cookie') return undefined;
-    for (const { request, live, calls } of this.pages) {
-      const source = sourceInCalls(text, field, calls);
-      const origin = source && {
-        source,
-        request,
-        live,
-        calls,
-        name: field.name || 'token',
-        owner: '',
-        text,
-        isEcho: false,
-      };
+    for (const page of this.pages) {
+      const source = sourceInCalls(text, field, page.calls);
+      const origin = source && { ...page, source, name: field.name || 'token', owner: '', text, isEcho: false };
       // An address, a date or an amount in a mail is the same in every run.
       if (origin && (liveValueOf(origin) !== text || text.length >= STABLE_TOKEN_LENGTH_MIN)) return origin;
     }
@@ -159,8 +151,8 @@ function selectOrigin(origins: readonly Origin[], field: Field): Origin | undefi
 }
 
 function liveValueOf({ source, live, calls }: Origin): Json | undefined {
-  if (source.stub !== undefined) return readCallValue(source, calls?.live ?? []);
-  if (source.cookie === undefined) return readValue(source, live) ?? undefined;
+  if (source.stub !== undefined) return readFromCalls(source, calls?.live ?? []);
+  if (source.cookie === undefined) return readFromResponse(source, live) ?? undefined;
   const cookie = valuesOf({ ...live, body: '' }).find(({ name, isCookie }) => isCookie && name === source.cookie);
   return cookie && decodeCookie(cookie.text);
 }

@@ -38,14 +38,10 @@ export function valuesOf(response: HttpResponse): ResponseValue[] {
   ];
   const distinct = [...new Map(locations.map((each) => [JSON.stringify(each.source), each])).values()];
   const located = distinct.slice(0, LIMITS.sources).flatMap((location) => {
-    const text = readValue(location.source, response);
+    const text = readFromResponse(location.source, response);
     return typeof text === 'string' && text !== '' ? { ...location, text } : [];
   });
   return [...(json === body ? [] : jsonValues(json, [])), ...located];
-}
-
-export function readValue(source: SaveSource, response: HttpResponse): Json | undefined {
-  return readFromResponse(source, response, { variables: new Map(), cookies: new Map() });
 }
 
 /** The header has the cookie as the client sends it back, whereas the source `cookie` decodes it. */

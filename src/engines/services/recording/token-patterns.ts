@@ -1,6 +1,5 @@
 /** Derives the pattern that extracts a token from the adjacent text in a page or a stub call. */
-import type { Json } from '../../../kernel/canonical-json.ts';
-import type { CallRow, Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/testbed.ts';
 import { readFromCalls, textOf } from '../execution/save.ts';
 import { maskValues } from '../model/masks.ts';
 import type { SaveSource } from '../model/service-plan.ts';
@@ -44,13 +43,9 @@ export function sourceInCalls(token: string, field: Field, { recorded, live }: C
   );
   return candidates.find(
     (source) =>
-      (recorded === undefined || readCallValue(source, recorded) === token) &&
-      readCallValue(source, live) !== undefined,
+      (recorded === undefined || readFromCalls(source, recorded) === token) &&
+      readFromCalls(source, live) !== undefined,
   );
-}
-
-export function readCallValue(source: SaveSource, calls: readonly Row[]): Json | undefined {
-  return readFromCalls(source, calls as readonly CallRow[], { variables: new Map(), cookies: new Map() });
 }
 
 /** Without the recorded mail, a live link must have a token of the same length under the same name. */
