@@ -5,7 +5,7 @@ import { invariant } from '../../../kernel/invariant.ts';
 import type { BrokerMessage, HttpRequest } from '../../../kernel/testbed.ts';
 import type { HttpAction, PublishAction, Uploads } from '../model/service-plan.ts';
 import { type CookieJar, cookieHeader } from './cookies.ts';
-import { describeMultipart, encodeMultipart, MULTIPART_TYPE } from './multipart.ts';
+import { describeMultipart, encodeMultipart, MULTIPART_TYPE, mapPartTexts } from './multipart.ts';
 
 export interface Session {
   readonly variables: Map<string, Json>;
@@ -59,11 +59,7 @@ function withUploads(
   };
   if (bodyFile !== undefined) return { ...request, body: `@${bodyFile}`, chunks: uploads && [contentOf(bodyFile)] };
   if (multipart === undefined) return request;
-  const parts = multipart.map(({ text, filename, ...part }) => ({
-    ...part,
-    text: text && expand(text),
-    filename: filename && expand(filename),
-  }));
+  const parts = mapPartTexts(multipart, expand);
   return {
     ...request,
     headers: { ...request.headers, 'content-type': MULTIPART_TYPE },

@@ -17,6 +17,15 @@ export function encodeMultipart(parts: readonly FormPart[], contentOf: (file: st
   ].map((chunk) => (typeof chunk === 'string' ? encoder.encode(chunk) : chunk));
 }
 
+/** Maps the texts that may contain variables. */
+export function mapPartTexts(parts: readonly FormPart[], map: (text: string) => string): FormPart[] {
+  return parts.map(({ text, filename, ...part }) => ({
+    ...part,
+    text: text && map(text),
+    filename: filename && map(filename),
+  }));
+}
+
 /** The body as a report shows it: JSON, with `@NAME` for a file. */
 export function describeMultipart(parts: readonly FormPart[]): string {
   return JSON.stringify(

@@ -3,6 +3,7 @@ import type { Json } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpRequest } from '../../../kernel/testbed.ts';
 import { parseCookies } from '../execution/cookies.ts';
+import { mapPartTexts } from '../execution/multipart.ts';
 import type { ClientRequest, HttpAction, Uploads } from '../model/service-plan.ts';
 import { isObject } from '../model/success.ts';
 import { extractUploads } from './uploads.ts';
@@ -41,12 +42,7 @@ export function toAction(request: HttpRequest, uploads: Uploads = new Map()): Ht
   const upload = extractUploads(request, uploads);
   if (upload?.multipart !== undefined) {
     delete headers['content-type'];
-    const multipart = upload.multipart.map(({ text, filename, ...part }) => ({
-      ...part,
-      text: text && escaped(text),
-      filename: filename && escaped(filename),
-    }));
-    return { ...action, multipart };
+    return { ...action, multipart: mapPartTexts(upload.multipart, escaped) };
   }
   if (upload !== undefined || !body) return { ...action, ...upload };
   const type = headers['content-type'] ?? '';

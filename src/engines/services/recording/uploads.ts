@@ -22,28 +22,20 @@ export function extractUploads(
     uploads.set(path, content);
     return path;
   };
-  const multipart = (isForm ? parseForm(bytes, type) : undefined)?.map(({ content, ...part }): FormPart => {
-    const text = part.filename === undefined || content.length <= INLINE_BYTES_MAX ? decodeText(content) : undefined;
-    return { ...part, ...(text === undefined ? { file: add(content, part.filename) } : { text }) };
+  const multipart = (isForm ? parseForm(bytes, type) : undefined)?.map((part): FormPart => {
+    const { name = '', filename, headers: own, bytes: content } = part;
+    const text = filename === undefined || content.length <= INLINE_BYTES_MAX ? decodeText(content) : undefined;
+    const file = text === undefined ? add(content, filename) : undefined;
+    return { name, ...defined({ filename, type: own['content-type'], text, file }) };
   });
   return multipart === undefined ? { bodyFile: add(bytes) } : { multipart };
 }
 
 /** Returns undefined for a malformed body, which is then replayed byte for byte. */
-function parseForm(bytes: Uint8Array, type: string): (FormPart & { readonly content: Uint8Array })[] | undefined {
-  const partOf = ({
-    name = '',
-    filename,
-    headers,
-    bytes: content,
-  }: MultipartPart): FormPart & { content: Uint8Array } => ({
-    name,
-    ...defined({ filename, type: headers['content-type'] }),
-    content,
-  });
+function parseForm(bytes: Uint8Array, type: string): MultipartPart[] | undefined {
   try {
     const limits = { maxFileSize: Infinity, maxTotalSize: Infinity, maxParts: Infinity };
-    return [...parseMultipart(bytes, { boundary: getMultipartBoundary(type) ?? '', ...limits })].map(partOf);
+    return [...parseMultipart(bytes, { boundary: getMultipartBoundary(type) ?? '', ...limits })];
   } catch {
     return undefined;
   }
