@@ -162,6 +162,7 @@ export type DataSample = ReadonlyMap<string, { readonly rows: readonly Row[]; re
 export interface ServiceRun {
   readonly schedule: ServiceSchedule;
   readonly events: readonly ServiceEvent[];
+  /** The last attempt of each request. */
   readonly responses: readonly ResponseRow[];
   readonly attempts: readonly AttemptRow[];
   readonly calls: readonly CallRow[];

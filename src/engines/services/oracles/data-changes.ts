@@ -1,7 +1,7 @@
 /** Reads the committed data of all stores, and compares two such samples. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Row, TestbedData } from '../../../kernel/testbed.ts';
+import type { Row, TableChanges, TestbedData } from '../../../kernel/testbed.ts';
 import { isDurable } from '../model/conflicts.ts';
 import { type DataSample, type Exchange, exchangesOf, type RowChanges, type ServiceEvent } from '../model/schedule.ts';
 import { readEntries } from '../model/store-views.ts';
@@ -10,11 +10,11 @@ import { subtract } from './state-difference.ts';
 /** Undefined while a table lock would block the read. */
 export async function sampleData(testbed: TestbedData): Promise<DataSample | undefined> {
   if (await testbed.isLocked()) return undefined;
-  const views = [...groupBy(await readEntries(testbed), ({ view }) => view)].map(
-    ([view, entries]) =>
-      [view, { rows: entries.map(({ key, value }): Row => ({ key, value })), removed: [] as readonly Row[] }] as const,
-  );
-  return new Map([...Object.entries(await testbed.changes()), ...views] as [string, { rows: Row[]; removed: Row[] }][]);
+  const views = groupBy(await readEntries(testbed), ({ view }) => view);
+  const sample = new Map<string, Pick<TableChanges, 'rows' | 'removed'>>(Object.entries(await testbed.changes()));
+  for (const [view, entries] of views)
+    sample.set(view, { rows: entries.map(({ key, value }) => ({ key, value })), removed: [] });
+  return sample;
 }
 
 export function changesBetween(before: DataSample, after: DataSample): RowChanges[] {

@@ -2,7 +2,7 @@
 import { fail } from '../../../kernel/failure.ts';
 import type { Observations, Row, ServiceCommand, TestbedData } from '../../../kernel/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
-import type { ClientViews } from '../model/client-views.ts';
+import type { ServiceRun } from '../model/schedule.ts';
 import type { Check } from '../model/service-plan.ts';
 import { storeViews } from '../model/store-views.ts';
 import type { CheckViolation } from '../model/violation.ts';
@@ -23,7 +23,7 @@ const KEY_COLUMNS = {
 export async function findViolation(
   checks: readonly Check[],
   testbed: TestbedData,
-  { responses, attempts }: ClientViews,
+  { responses, attempts }: Pick<ServiceRun, 'responses' | 'attempts'>,
 ): Promise<CheckViolation | undefined> {
   const queried = storeViews(testbed.spec).flatMap(([view]) =>
     checks.some((check) => readsView(check, view)) ? view : [],

@@ -2,6 +2,7 @@
 
 import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
 import { cookieHeader, parseCookies } from '../execution/cookies.ts';
+import { Counter } from '../model/counter.ts';
 import { METHODS, type Uploads } from '../model/service-plan.ts';
 import type { Entry } from './replay.ts';
 import { toAction } from './request-fields.ts';
@@ -29,7 +30,7 @@ export class Recording {
   /** The parts that were not used, and could have changed the verdict. */
   readonly unused: string[] = [];
   /** The number of harmless omissions, by reason. */
-  readonly ignored = new Map<string, number>();
+  readonly ignored = new Counter();
   private readonly uploads: Uploads;
   /** For each `name=value` that a skipped response set, the value that it replaced. */
   private readonly renewals = new Map<string, string>();
@@ -59,7 +60,7 @@ export class Recording {
   }
 
   ignore(reason: string): void {
-    this.ignored.set(reason, 1 + (this.ignored.get(reason) ?? 0));
+    this.ignored.add(reason);
   }
 
   describeIgnored(): string[] {

@@ -143,15 +143,9 @@ function addViolation<Details>(
   const merged = {
     ...worst,
     subject: all.flatMap((each) => (each.rank === worst.rank ? each.subject : [])).sort()[0] ?? subject,
-    keys: union([], [...all.flatMap((each) => each.keys), ...related.flatMap((each) => each.read ?? [])]),
-    symptoms: union(
-      [],
-      all.flatMap((each) => each.symptoms),
-    ),
-    cases: union(
-      [],
-      all.flatMap((each) => each.cases),
-    ).sort((a, b) => cases.indexOf(a) - cases.indexOf(b)),
+    keys: union([...all.flatMap((each) => each.keys), ...related.flatMap((each) => each.read ?? [])]),
+    symptoms: union(...all.map((each) => each.symptoms)),
+    cases: union(...all.map((each) => each.cases)).sort((a, b) => cases.indexOf(a) - cases.indexOf(b)),
   };
   findings.splice(0, findings.length, ...findings.filter((finding) => !related.includes(finding)), merged);
 }
@@ -160,6 +154,6 @@ function hasCause({ keys, read }: Finding<unknown>, cause: Cause): boolean {
   return [...cause.keys, cause.read].some((key) => key !== undefined && (key === read || keys.includes(key)));
 }
 
-function union<Each>(first: readonly Each[], second: readonly Each[]): Each[] {
-  return [...new Map([...first, ...second].map((each) => [canonicalJson(each), each])).values()];
+function union<Each>(...lists: (readonly Each[])[]): Each[] {
+  return [...new Map(lists.flat().map((each) => [canonicalJson(each), each])).values()];
 }

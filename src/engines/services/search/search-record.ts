@@ -84,7 +84,7 @@ export class SearchRecord {
   readonly notes = new Map<NoteReason, Violation>();
 
   readonly coverage: Coverage;
-  readonly deviations = new Map<DeviationKind, number>();
+  readonly deviations = new Counter<DeviationKind>();
   readonly realTimePrograms = new Set<string>();
 
   /** The candidates that gave no result, which a resumed search tries again. */
@@ -223,8 +223,7 @@ export class SearchRecord {
   }
 
   private count({ schedule, missed, realTimePrograms }: ServiceRun): void {
-    for (const { kind } of schedule.deviations.filter((each) => !missed.includes(each)))
-      this.deviations.set(kind, (this.deviations.get(kind) ?? 0) + 1);
+    for (const { kind } of schedule.deviations.filter((each) => !missed.includes(each))) this.deviations.add(kind);
     for (const program of realTimePrograms) this.realTimePrograms.add(program);
   }
 }
