@@ -11,6 +11,7 @@ import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from './activity.ts';
 import type { IsolatedSpec, Isolation } from './isolation/isolation.ts';
+import { withNodeCompileCache } from './node-compile-cache.ts';
 import { COMMAND_PATH, failOnForeignCommand, isProjectCommand } from './project-commands.ts';
 
 export type Variables = Readonly<Record<string, string>>;
@@ -89,6 +90,8 @@ export class Launcher {
     this.activity = activity;
     // The watchdog recognizes a process that has left its group by TMPDIR.
     const inherited = programEnvironment(process.env, { temporaryFolder: host.folder('tmp') });
+    // Container images often set this variable, and each start would then compile every module again.
+    delete inherited.PYTHONDONTWRITEBYTECODE;
     const direct = [inherited.no_proxy ?? inherited.NO_PROXY, '127.0.0.1'].filter(Boolean).join(',');
     this.inherited = { PYTHONUNBUFFERED: '1', ...isolation.environment(inherited), no_proxy: direct, NO_PROXY: direct };
   }
@@ -128,7 +131,8 @@ export class Launcher {
     const env = withFileVariables({ ...this.inherited, ...relocated(variables, this.spec) }, this.spec, (key, name) =>
       failOnVariable(key, name, variables),
     );
-    return resolveCommand(command, this.spec.directory, this.host.scope, env);
+    const { spec, host, isolation } = this;
+    return resolveCommand(command, spec.directory, host.scope, withNodeCompileCache(env, isolation.nodeCache));
   }
 
   /** The exit has the last lines of the output. */

@@ -83,7 +83,7 @@ export class FilePolicy implements FileCaches {
     for (const name of [path, canonicalPath(path)]) this.view.names.add(name);
   }
 
-  /** Keeps a temporary folder out of the view, so that quorate can read what a store's client writes there. */
+  /** Keeps one of quorate's folders out of the view, so that the files of a store's client or a compiler are real. */
   addStoreFolder(folder: string): string {
     this.storeFolders.push(realpathSync(folder));
     return folder;

@@ -23,6 +23,7 @@ export class ToolchainFiles {
       env.GOMODCACHE || join(env.GOPATH || join(home, 'go'), 'pkg/mod'),
       env.npm_config_cache || join(home, '.npm'),
       env.NODE_COMPILE_CACHE || join(temporary, 'node-compile-cache'),
+      ...(env.PYTHONPYCACHEPREFIX ? [env.PYTHONPYCACHEPREFIX] : []),
       env.UV_CACHE_DIR || join(cache, 'uv'),
       env.CARGO_HOME || join(home, '.cargo'),
       env.GRADLE_USER_HOME || join(home, '.gradle'),

@@ -38,6 +38,7 @@ export class Isolation {
   readonly files: FilePolicy;
   readonly redirects = new Redirects();
   readonly observed: IsolationSetup['observed'];
+  readonly nodeCache: IsolationSetup['nodeCache'];
   readonly obstacles: Obstacles;
   readonly versions: VersionGuard | undefined;
   /** The TCP ports that each owner has tried to bind, after any move. */
@@ -57,6 +58,8 @@ export class Isolation {
     this.versions = setup.spec.upgrade && new VersionGuard(setup.spec.upgrade.old);
     this.unshared = setup.spec.upgrade && new UnsharedFiles(setup.spec.upgrade.old, this.files.view);
     this.observed = setup.observed;
+    this.nodeCache = setup.nodeCache;
+    if (setup.nodeCache) this.files.addStoreFolder(setup.nodeCache.folder);
     this.setup = setup;
     this.spec = setup.spec;
     this.activity = activity;

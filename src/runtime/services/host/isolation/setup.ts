@@ -6,6 +6,7 @@ import { fail, renderReceived } from '../../../../kernel/failure.ts';
 import type { Redirect, TestbedSpec } from '../../../../kernel/testbed.ts';
 import { type CommandError, compileC, describeCommandError, runCommand } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';
+import { type NodeCompileCache, openNodeCompileCache } from '../node-compile-cache.ts';
 import { type Address, parseAddress } from './addresses.ts';
 import type { StoreAddresses } from './advice.ts';
 import { ISOLATION_SOURCES } from './sources.generated.ts';
@@ -24,6 +25,7 @@ export interface IsolationSetup {
   readonly external: readonly (Address & { readonly ips: readonly string[] })[];
   /** The entries that the test has added to compiler caches. */
   readonly created: Set<string>;
+  readonly nodeCache: NodeCompileCache | undefined;
   /** The digests of the shared files that an experiment has shown to be only a cache, by their name in reports. */
   readonly caches: Map<string, string>;
   /** The `.env` files beside the test file, and those that a process has opened. */
@@ -51,6 +53,7 @@ export async function setUpIsolation(
     supervisor: isSwitchedOff() ? undefined : await buildSupervisor(folder).catch(failWithoutIsolation),
     external: await resolveExternal(spec),
     created: new Set(),
+    nodeCache: openNodeCompileCache(folder),
     caches: new Map(),
     observed: { redirects: new Map(), stores: new Set() },
     envFiles: new Set([spec, ...Object.values(spec.services ?? {})].flatMap(({ directory }) => envFilesIn(directory))),

@@ -8,7 +8,7 @@ import type { ProcessSpec } from '../../../processes/start-process.ts';
 import { isWithin } from '../files/entries.ts';
 
 /** These differ between two copies of one version. */
-const INCIDENTAL = /\/(?:__pycache__|\.git)\/|\.log$/;
+const INCIDENTAL = /\/(?:__pycache__|node-compile-cache|\.git)\/|\.log$/;
 
 export class VersionGuard {
   /** At most one: an old process that has loaded new code. */
