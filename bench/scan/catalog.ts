@@ -20,7 +20,6 @@ export const SUBJECTS: readonly Subject[] = [
   { name: 'vendure', hasWorkers: true, installCommand: npmInstall('@vendure/core@3.6.3 pg@8.16.3') },
   {
     name: 'kinto',
-    isHeldOut: true,
     installCommand: pipInstall('kinto==26.5.0 sqlalchemy==2.0.36 zope.sqlalchemy==3.1 psycopg2-binary==2.9.13'),
   },
   {
@@ -28,6 +27,17 @@ export const SUBJECTS: readonly Subject[] = [
     hasWorkers: true,
     isHeldOut: true,
     installCommand: pipInstall("'pretalx[redis]==2025.2.2' psycopg2-binary==2.9.13"),
+  },
+  {
+    name: 'mealie',
+    isHeldOut: true,
+    // Mealie has no package. Its python-ldap needs the headers of OpenLDAP and SASL.
+    installCommand: [
+      'git clone --quiet --depth 1 --branch v2.0.0 https://github.com/mealie-recipes/mealie source',
+      'ln -s source/alembic alembic',
+      'python3 constraints.py > constraints.txt',
+      pipInstall('--constraint constraints.txt --editable source'),
+    ].join(' && '),
   },
 ];
 

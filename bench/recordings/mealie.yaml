@@ -1,0 +1,21 @@
+# A cook writes a recipe, rates it, plans a meal and keeps a shopping list.
+- { post: /api/auth/token, form: { username: changeme@example.com, password: MyPassword }, save: { token: access_token } }
+- { get: /api/users/self, headers: &cook { Authorization: Bearer $token }, save: { user: id } }
+- { get: /api/recipes, headers: *cook }
+- { post: /api/recipes, headers: *cook, json: { name: Soup } }
+- { get: /api/recipes/soup, headers: *cook, save: { recipe: id } }
+- { patch: /api/recipes/soup, headers: *cook, json: { description: Hot } }
+- { post: /api/organizers/tags, headers: *cook, json: { name: Winter } }
+- { get: /api/organizers/tags, headers: *cook }
+- { post: /api/users/$user/ratings/soup, headers: *cook, json: { rating: 4 } }
+- { post: /api/users/$user/favorites/soup, headers: *cook }
+- { get: /api/users/self/ratings, headers: *cook }
+- { post: /api/households/mealplans, headers: *cook, json: { date: '2040-01-05', entryType: dinner, recipeId: $recipe } }
+- { get: /api/households/mealplans, headers: *cook }
+- { post: /api/households/shopping/lists, headers: *cook, json: { name: Week }, save: { list: id } }
+- { post: /api/households/shopping/items, headers: *cook, json: { shoppingListId: $list, note: Leeks, quantity: 1 }, save: { item: createdItems.0.id } }
+- { get: /api/households/shopping/lists/$list, headers: *cook }
+- { put: /api/households/shopping/items/$item, headers: *cook, json: { shoppingListId: $list, note: Leeks, quantity: 1, checked: true } }
+- { get: /api/households/shopping/lists, headers: *cook }
+- { delete: /api/households/shopping/items/$item, headers: *cook }
+- { get: /api/recipes/soup, headers: *cook }
