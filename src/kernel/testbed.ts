@@ -187,6 +187,10 @@ export interface Reply {
   readonly text: string;
   /** A checksum of the whole result, which `text` may abbreviate. Absent if the proxy does not see the result. */
   readonly digest?: number;
+  /** The whole result as text. Absent if it is large, or if the proxy does not decode it. */
+  readonly content?: string | undefined;
+  /** The tables that the foreign keys of the written tables refer to. Absent if a write may lock rows of any table. */
+  readonly parents?: readonly string[] | undefined;
   /** The statement would leave no trace if its connection closed now. */
   readonly isTransient: boolean;
   readonly isError: boolean;

@@ -312,6 +312,7 @@ export class Link {
         .filter(Boolean)
         .join('; '),
       ...(!isLocal && { digest: crc32(results.map(({ digest }) => digest).join()) }),
+      ...(results.length === 1 && { content: results[0]?.content, parents: results[0]?.parents }),
       // A view may call a function that writes, so in SQL only an open transaction counts.
       isTransient: canFail && (isInTransaction ?? isRead),
       isError,

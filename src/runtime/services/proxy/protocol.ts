@@ -1,6 +1,6 @@
 /** The interface between a link and the codec of a store's wire protocol. */
 import type { Duplex } from 'node:stream';
-import type { Statement, UnheldError } from '../../../kernel/testbed.ts';
+import type { Reply, Statement, UnheldError } from '../../../kernel/testbed.ts';
 
 export interface Request {
   readonly bytes: Buffer;
@@ -26,7 +26,7 @@ export interface Request {
 }
 
 /** The summary of the reply to one request. */
-export interface Result {
+export interface Result extends Pick<Reply, 'content' | 'parents'> {
   readonly text: string;
   /** A checksum of the result, for a protocol whose messages differ between two equal results. */
   readonly digest?: number;

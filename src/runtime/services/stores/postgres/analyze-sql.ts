@@ -6,6 +6,14 @@ export const LIST_PURE_FUNCTIONS = `select name from pg_proc join pg_namespace n
   unnest(array[proname, nspname || '.' || proname]) name
   group by name having bool_and(provolatile = 'i' or (provolatile = 's' and nspname = 'pg_catalog'))`;
 
+/** The tables that each table name refers to. A name is omitted if a trigger, a rule or a cascade extends its writes. */
+export const LIST_PARENT_TABLES = `select json_build_array(t.relname, array_remove(array_agg(distinct parent.relname), null))
+  from pg_class t left join pg_constraint k on k.conrelid = t.oid left join pg_class parent on parent.oid = k.confrelid
+  where t.relkind in ('r', 'p', 'v', 'f') and t.relnamespace::regnamespace::text not in ('pg_catalog', 'information_schema')
+  group by t.relname having bool_and(t.relkind = 'r' and not t.relhasrules and not t.relhassubclass and not t.relispartition
+    and not exists (select from pg_trigger where tgrelid = t.oid and not tgisinternal)
+    and not exists (select from pg_constraint where confrelid = t.oid and (confdeltype::text || confupdtype::text) !~ '^[ar]+$'))`;
+
 /** All channels share one name, because the argument of `pg_notify` is often an expression. */
 const CHANNELS = 'notification channels';
 const HARMLESS_VOLATILE =

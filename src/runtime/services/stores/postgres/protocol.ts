@@ -47,20 +47,35 @@ const COPYING = 'dcf';
 /** `CommandComplete`, `EmptyQueryResponse` and `PortalSuspended` end an `Execute`. */
 const EXECUTED = 'CIs';
 const DEADLOCK = '40P01';
+/** A search retains the content of each reply, so a longer one has only a checksum. */
+const CONTENT_LENGTH_MAX = 4_096;
 
 /** The part of a reply that has arrived. */
 class PartialReply {
   readonly rows: string[] = [];
   readonly results: string[] = [];
+  /** The rows and command tags, one per line. */
+  content: string | undefined = '';
   hasRows = false;
   errorCode: string | undefined;
+
+  append(line: string | undefined): void {
+    const { content } = this;
+    const fits = content !== undefined && line !== undefined && content.length + line.length < CONTENT_LENGTH_MAX;
+    this.content = fits ? `${content}${line}\n` : undefined;
+  }
 }
 
+type ParentTables = ReadonlyMap<string, readonly string[]>;
+
 /** Returns a factory of codecs for one server. `pureFunctions` must be complete before the first statement. */
-export async function loadPostgresCodec(pureFunctions: ReadonlySet<string>): Promise<() => Protocol> {
+export async function loadPostgresCodec(
+  pureFunctions: ReadonlySet<string>,
+  parentTables: ParentTables = new Map(),
+): Promise<() => Protocol> {
   const classifier = new SqlClassifier(await loadAnalyzer(pureFunctions));
   const splitter = new BatchSplitter(classifier, await loadCommandParser());
-  return () => new PostgresProtocol(classifier, splitter);
+  return () => new PostgresProtocol(classifier, splitter, parentTables);
 }
 
 class PostgresProtocol implements Protocol<PostgresRequest> {
@@ -71,6 +86,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   wantsTls = false;
   private readonly classifier: SqlClassifier;
   private readonly splitter: BatchSplitter;
+  private readonly parentTables: ParentTables;
   private readonly isolation = new Isolation();
   private hasStarted = false;
   private awaitsRefusal = false;
@@ -84,7 +100,8 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   /** The server ignores a `Sync` that precedes the data of a COPY, so the next `Sync` gets the only reply. */
   private lastSync: 'none' | 'sent' | 'ignored' = 'none';
 
-  constructor(classifier: SqlClassifier, splitter: BatchSplitter) {
+  constructor(classifier: SqlClassifier, splitter: BatchSplitter, parentTables: ParentTables) {
+    this.parentTables = parentTables;
     this.splitter = splitter;
     this.classifier = classifier;
   }
@@ -171,9 +188,15 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     if (type === 'Z' || type === 'E') pipeline.hasFailed = type === 'E';
     if (type === 'D') {
       reply.hasRows = true;
-      if (reply.rows.length < ROWS_SHOWN) reply.rows.push(`(${readValues(body).join(', ')})`);
+      if (reply.rows.length >= ROWS_SHOWN && reply.content === undefined) return;
+      const cells = readCells(body);
+      if (reply.rows.length < ROWS_SHOWN) reply.rows.push(`(${cells.map(describeValue).join(', ')})`);
+      reply.append(
+        end > CONTENT_LENGTH_MAX ? undefined : JSON.stringify(cells.map((cell) => cell?.toString('latin1'))),
+      );
     } else if (type === 'C') {
       const tag = body.cstring();
+      reply.append(tag);
       reply.hasRows ||= / [1-9]\d*$/.test(tag);
       reply.results.push([tag, ...reply.rows.splice(0)].join(' '));
     } else if (type === 'E') {
@@ -184,13 +207,16 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   }
 
   private endReply(request: PostgresRequest | undefined): Result {
-    const { results, rows, hasRows, errorCode } = this.reply;
+    const { results, rows, hasRows, errorCode, content } = this.reply;
     this.reply = new PartialReply();
     const isError = errorCode !== undefined;
+    const parents = request?.statement?.writes?.map((table) => this.parentTables.get(table));
     return {
       // A `Sync` commits without a command tag.
       text:
         [...results.slice(0, request?.ownCommands), ...rows].join('; ') || (request?.endsTransaction ? 'COMMIT' : ''),
+      parents: parents?.every((each) => each !== undefined) ? parents.flat() : undefined,
+      content: isError ? undefined : content,
       isError,
       isDeadlock: errorCode === DEADLOCK,
       hasEffect: hasEffect(request, hasRows, isError),
@@ -221,23 +247,28 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
       const [portal, name] = [body.cstring(), body.cstring()];
       // The format codes precede the values.
       body.bytes(2 * (body.int16() & 0xffff));
-      this.portals.set(portal, { sql: this.prepared.get(name) ?? `EXECUTE ${name}`, values: readValues(body) });
+      this.portals.set(portal, {
+        sql: this.prepared.get(name) ?? `EXECUTE ${name}`,
+        values: readCells(body).map(describeValue),
+      });
     }
     return [];
   }
 }
 
-function readValues(body: BufferReader): string[] {
-  const values: string[] = [];
+/** NULL is undefined. */
+function readCells(body: BufferReader): (Buffer | undefined)[] {
+  const cells: (Buffer | undefined)[] = [];
   for (let count = body.int16() & 0xffff; count > 0; count--) {
     const length = body.int32();
-    values.push(length < 0 ? 'NULL' : describeValue(body.bytes(length)));
+    cells.push(length < 0 ? undefined : body.bytes(length));
   }
-  return values;
+  return cells;
 }
 
 /** The messages do not carry types, so a binary value of an integer's size is shown as one. */
-function describeValue(bytes: Buffer): string {
+function describeValue(bytes: Buffer | undefined): string {
+  if (bytes === undefined) return 'NULL';
   const text = printable(bytes);
   if (text !== BINARY) return text;
   if (bytes.length === 16) return bytes.toString('hex');

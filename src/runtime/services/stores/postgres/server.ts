@@ -22,7 +22,7 @@ import {
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
-import { LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
+import { LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { adaptScript, isDump, unsupportedDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
@@ -58,6 +58,7 @@ class Postgres implements Database {
   private readonly cluster: Cluster;
   /** Those of the migrated database. */
   private readonly pureFunctions = new Set<string>();
+  private readonly parentTables = new Map<string, readonly string[]>();
   private migrated: Schema | undefined;
   private loaded: { readonly rewinder: Rewinder; readonly reader: TableReader } | undefined;
   private hasRowSecurity = false;
@@ -95,7 +96,7 @@ class Postgres implements Database {
   }
 
   loadCodec(): Promise<() => Protocol> {
-    return loadPostgresCodec(this.pureFunctions);
+    return loadPostgresCodec(this.pureFunctions, this.parentTables);
   }
 
   login(): Login {
@@ -179,6 +180,9 @@ class Postgres implements Database {
     const { cluster } = this;
     const { rewinder } = this.running;
     if (rewinder.snapshots > 0) return rewinder.snapshot();
+    this.parentTables.clear();
+    for (const [name, parents] of await cluster.queryJson<[string, string[]]>(DATABASE, LIST_PARENT_TABLES))
+      this.parentTables.set(name, parents);
     await this.run(createViews(viewColumns(this.context.launcher.spec)) + createForeignViews(this.foreign));
     for (const { name } of await cluster.databases())
       this.hasRowSecurity ||= (await cluster.query(name, FORCED_POLICIES)).length > 0;
