@@ -143,3 +143,9 @@ export function asTimeMs(text: string): number | undefined {
   const digits = /^(\d{10}(?:\d{3}){0,3})(?:\.\d+)?$/.exec(text)?.[1];
   return digits === undefined ? undefined : Number(text) * 10 ** (13 - digits.length);
 }
+
+/** Like `asTimeMs`, in whole milliseconds, and with the fraction of a second that follows a date. */
+export function preciseTimeMs(text: string): number | undefined {
+  const [ms, fraction = '0'] = [asTimeMs(text), /:\d\d\.(\d{1,3})/.exec(text)?.[1]];
+  return ms === undefined ? undefined : Math.floor(ms + 0.001) + Number(fraction.padEnd(3, '0'));
+}

@@ -11,33 +11,39 @@ import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { maskTimesAndTokens } from '../model/masks.ts';
-import { type Exchange, exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import { exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
+import { isPlainInsert, type Masked, maskOwnValues, timestampedTables } from './own-values.ts';
 
 /** One run at the commit of a transaction with this many writes may save several others. */
-const LONG_TRANSACTION_WRITES = 3;
+const LONG_TRANSACTION_WRITES = 2;
+/** The result of such a statement can depend on which of two times or ids is the greater. */
+const COMPARISON = /[<>]|&&|\b(?:between|overlaps|max|min|over|distinct on|order by\b.*\b(?:limit|fetch))\b/i;
+/** An insert of constants, whose subquery decides only the row count. */
+const CONDITIONAL_INSERT =
+  /^insert into [^()]*\([^()]*\) select (?:(?!\b(?:from|select)\b).)* where not exists ?\( ?select\b(?!.*\bselect\b)/i;
 
 /** A statement of the held request. The point before the nth is 2n, and the point before its implicit commit is 2n + 1. */
 interface Held {
-  readonly statement: Exchange;
+  readonly statement: Masked;
   /** As a deviation has it. */
   readonly position: string;
   readonly point: number;
   /** The last point at which its transaction is open. */
   endPoint: number;
-  readonly transactionWrites: Exchange[];
+  readonly transactionWrites: Masked[];
 }
 
 /** The statements that the second request sent while the first was held at `point`. */
 interface Turn {
   readonly point: number;
-  readonly statements: readonly Exchange[];
+  readonly statements: readonly Masked[];
   readonly isComplete: boolean;
 }
 
 /** The statements of a request in the serial orders, by label and occurrence. */
-type Serial = Readonly<Record<'first' | 'last', ReadonlyMap<string, Exchange>>>;
+type Serial = Readonly<Record<'first' | 'last', ReadonlyMap<string, Masked>>>;
 
 interface Order {
   readonly held: readonly Held[];
@@ -48,24 +54,27 @@ export class Equivalence {
   private readonly plan: ServicePlan;
   /** By the actor that starts. */
   private readonly orders = new Map<string, Order>();
-  private readonly counterparts = new WeakMap<Exchange, Record<keyof Serial, Exchange | undefined>>();
+  private readonly counterparts = new WeakMap<Masked, Record<keyof Serial, Masked | undefined>>();
   private readonly serial = new Map<string, Serial>();
   private readonly tables: ReadonlySet<string>;
+  private readonly timestamped: ReadonlySet<string>;
 
   /** The requests must change only the tables and keys that their statements name. */
   constructor(plan: ServicePlan, serialRuns: readonly ServiceRun[]) {
     const { actions, hasOneReplica, testbed } = plan;
     const runs = serialRuns.filter(({ schedule }) => !schedule.isShared && !schedule.isSpaced);
+    const steps = new Map(runs.map((run) => [run, stepsOf(run)]));
     const identityOf = (actor = ''): string => actions.find((each) => each.actor === actor)?.identity ?? '';
-    const workAt = (place: number, actor: string | undefined): Exchange[] | undefined => {
+    const workAt = (place: number, actor: string | undefined): Masked[] | undefined => {
       const run = runs.find(({ schedule }) => identityOf(schedule.order[place]) === identityOf(actor));
-      return run && stepsOf(run).filter((each) => each.actor === run.schedule.order[place] && isStatement(each));
+      return run && steps.get(run)?.filter((each) => each.actor === run.schedule.order[place] && isStatement(each));
     };
     this.plan = plan;
     this.tables = new Set(Object.keys(runs[0]?.outcome?.serials ?? {}).map(baseName));
+    this.timestamped = new Set(runs.flatMap(timestampedTables).map(baseName));
     // Requests in one process also share its memory.
     const sharesProcesses = hasOneReplica || Object.keys(testbed.services ?? {}).length > 0;
-    if (actions.length !== 2 || sharesProcesses || !runs.every(isSequential)) return;
+    if (actions.length !== 2 || sharesProcesses || ![...steps].every(isSequential)) return;
     for (const { actor } of actions) {
       const [first, last] = [workAt(0, actor), workAt(1, actor)];
       if (first === undefined || last === undefined) return;
@@ -87,7 +96,10 @@ export class Equivalence {
   add(run: ServiceRun): void {
     const place = this.locate(run.schedule);
     const [actor, rival = ''] = run.schedule.order;
-    const work = stepsOf({ events: run.events.slice(run.events.findIndex(({ kind }) => kind === 'deviation')) });
+    const work = stepsOf(
+      run,
+      run.events.findIndex(({ kind }) => kind === 'deviation'),
+    );
     if (place === undefined || work.some((each) => each.actor !== actor && each.actor !== rival)) return;
     const rest = work.slice(work.findIndex((each) => each.actor === rival));
     const end = rest.findIndex((each) => each.actor === actor);
@@ -140,21 +152,47 @@ export class Equivalence {
       return turn.statements.every((other) => {
         if (other.target !== statement.target || !(crossesExecution || crossesCommit)) return true;
         if (isOpaque(statement) || isOpaque(other)) return false;
+        // The turn decides whose time or id is the greater. Any later statement of either request may find that out.
+        const isReordered = crossesExecution && this.isOrderedWith(statement, other);
+        if (isReordered && !turn.isComplete) return false;
         // A blocked statement waits for the commit, wherever the turn begins after its lock.
         if (other.wasBlocked) return !crossesCommit && point >= turn.point;
         if (mayBlock(held, other) && !isLockHarmless) return false;
-        // An earlier commit of the held request may have overwritten the other's write in a serial order.
-        const isComparable = (): boolean =>
-          turn.isComplete && this.isUsual(other) && commitsOf(all, statement).every((each) => each >= point);
-        if (crossesExecution && this.observes(statement, other, isComparable)) return false;
+        const isSeenBy = (reader: Held): boolean =>
+          this.observes(reader.statement, other, () => turn.isComplete && this.isComparable(all, reader, other));
+        if (crossesExecution && (isReordered ? all.slice(point / 2) : [held]).some(isSeenBy)) return false;
         return !(crossesCommit && this.observes(other, statement, () => commitsOf(all, other).length === 1));
       });
     });
   }
 
+  /** Whether the serial orders show every result that a held statement can have beside the other's write. */
+  private isComparable(all: readonly Held[], { statement, point }: Held, write: Masked): boolean {
+    // The write can get a time or id between that of the held request and this statement, as in no serial order.
+    const followsOwnWrite = all
+      .slice(0, point / 2)
+      .some((each) => hasWritten(each.statement) && overlaps(statement, each.statement));
+    const comparesOwnValue = followsOwnWrite || (statement.hasOwnValue && this.isStamped(write));
+    if (comparesOwnValue && COMPARISON.test(statement.template)) return false;
+    // An earlier commit of the held request may have overwritten the other's write in a serial order.
+    return this.isUsual(write) && commitsOf(all, statement).every((each) => each >= point);
+  }
+
+  /** Whether both statements take a value from one increasing source: the clock, or the sequence of a table. */
+  private isOrderedWith(statement: Masked, write: Masked): boolean {
+    const inserts = [statement, write].every((each) => hasWritten(each) && /\binsert\b/i.test(each.template));
+    return (
+      (statement.readsClock && (write.readsClock || this.isStamped(write))) || (inserts && overlaps(statement, write))
+    );
+  }
+
+  private isStamped({ writes = [], hasOwnValue }: Masked): boolean {
+    return hasOwnValue || writes.some((name) => this.timestamped.has(baseName(name)));
+  }
+
   /** `isComparable` is true if the serial orders show the data before and after the write, and no state lies between. */
-  private observes(reader: Exchange, writer: Exchange, isComparable: () => boolean): boolean {
-    if (writer.isRead || writer.isCommit || reader.isCommit) return false;
+  private observes(reader: Masked, writer: Masked, isComparable: () => boolean): boolean {
+    if (!hasWritten(writer) || reader.isCommit) return false;
     const { first, last } = this.counterparts.get(reader) ?? {};
     const isUnaffected = [first, last].every((each) => each !== undefined && hasSameResult(reader, each));
     if (isUnaffected && isComparable()) return false;
@@ -166,19 +204,20 @@ export class Equivalence {
   }
 
   /** A statement that skips locked rows, or fails instead of waiting, gets another result than it does alone. */
-  private hasMetLock(statement: Exchange): boolean {
+  private hasMetLock(statement: Masked): boolean {
     const { wasBlocked, isError, isRead } = statement;
     const { first } = this.counterparts.get(statement) ?? {};
-    return wasBlocked === true || isError === true || !(isRead || (first && hasSameResult(statement, first)));
+    const isAsAlone = /\b(?:skip locked|pg_try_)/i.test(statement.template) ? hasSameResult : hasSameReply;
+    return wasBlocked === true || isError === true || !(isRead || (first && isAsAlone(statement, first)));
   }
 
   /** Whether the write is the one whose effect the other request saw in a serial order. */
-  private isUsual(write: Exchange): boolean {
+  private isUsual(write: Masked): boolean {
     const { first } = this.counterparts.get(write) ?? {};
     return first !== undefined && maskTimesAndTokens(first.text) === maskTimesAndTokens(write.text);
   }
 
-  private match(actor: string, statements: readonly Exchange[]): readonly Exchange[] {
+  private match(actor: string, statements: readonly Masked[]): readonly Masked[] {
     const serial = this.serial.get(actor);
     for (const [key, statement] of byOccurrence(statements))
       this.counterparts.set(statement, { first: serial?.first.get(key), last: serial?.last.get(key) });
@@ -187,23 +226,24 @@ export class Equivalence {
 }
 
 /** The work that begins after a later jump of the clock follows both requests in every schedule. */
-function stepsOf({ events }: Pick<ServiceRun, 'events'>): Exchange[] {
-  const work = exchangesOf(events).filter(({ isSignificant }) => isSignificant);
+function stepsOf(run: ServiceRun, firstEvent = 0): Masked[] {
+  const skipped = exchangesOf(run.events.slice(0, firstEvent)).length;
+  const work = maskOwnValues(run).filter(({ isSignificant }, index) => isSignificant && index >= skipped);
   const endMs = work.findLast(({ role }) => role === 'response')?.atMs ?? Infinity;
   return work.filter(({ atMs }) => atMs <= endMs);
 }
 
-function isStatement({ role }: Exchange): boolean {
+function isStatement({ role }: Masked): boolean {
   return role === 'round-trip';
 }
 
 /** Whether one request ran after the other, and nothing else did any work. */
-function isSequential(run: ServiceRun): boolean {
-  const turns = stepsOf(run).filter(({ actor }, index, all) => actor !== all[index - 1]?.actor);
+function isSequential([run, steps]: [ServiceRun, Masked[]]): boolean {
+  const turns = steps.filter(({ actor }, index, all) => actor !== all[index - 1]?.actor);
   return turns.map(({ actor }) => actor).join() === run.schedule.order.join();
 }
 
-function byOccurrence(statements: readonly Exchange[]): Map<string, Exchange> {
+function byOccurrence(statements: readonly Masked[]): Map<string, Masked> {
   return new Map(
     [...groupBy(statements, labelOf)].flatMap(([label, same]) =>
       same.map((each, index) => [`${label} ${index}`, each]),
@@ -211,7 +251,7 @@ function byOccurrence(statements: readonly Exchange[]): Map<string, Exchange> {
   );
 }
 
-function heldOf(statements: readonly Exchange[]): Held[] {
+function heldOf(statements: readonly Masked[]): Held[] {
   const open = new Map<number | undefined, Held[]>();
   return statements.map((statement, index) => {
     const { connection, isInTransaction, isRead, isCommit } = statement;
@@ -228,33 +268,43 @@ function heldOf(statements: readonly Exchange[]): Held[] {
 }
 
 /** The points at which the held request commits a write to a table of the statement. */
-function commitsOf(all: readonly Held[], statement: Exchange): number[] {
+function commitsOf(all: readonly Held[], statement: Masked): number[] {
   const writes = all.filter((held) => !held.statement.isRead && overlaps(statement, held.statement));
   return [...new Set(writes.map(({ endPoint }) => endPoint))];
 }
 
-/** Two transactions can also deadlock on the rows that foreign keys refer to. */
-function mayBlock({ statement, transactionWrites }: Held, other: Exchange): boolean {
+/** A foreign key locks the row that it refers to. If the keys are unknown, any two transactions can deadlock. */
+function mayBlock({ statement, transactionWrites }: Held, other: Masked): boolean {
   if ([statement, other].some(({ isRead, isCommit }) => isRead || isCommit)) return false;
-  return (
-    other.writes?.some((name) => statement.writes?.includes(name)) === true ||
-    (transactionWrites.length > 1 && other.isInTransaction === true)
-  );
+  // An insert that skips a conflicting row does not lock it.
+  if (statement.hasEffect === false && /^insert\b(?!.*\bselect\b).*\bdo nothing\b/i.test(statement.template))
+    return false;
+  const isAmong = (names: readonly string[] = [], { writes }: Masked): boolean =>
+    names.some((name) => writes?.includes(name));
+  if (isAmong(other.writes, statement)) return true;
+  if (statement.parents === undefined || other.parents === undefined)
+    return transactionWrites.length > 1 && other.isInTransaction === true;
+  return statement.isInTransaction === true && (isAmong(statement.parents, other) || isAmong(other.parents, statement));
 }
 
-function overlaps(reader: Exchange, { writes = [] }: Exchange): boolean {
+function hasWritten({ isRead, isCommit, hasEffect }: Masked): boolean {
+  return !isRead && !isCommit && hasEffect !== false;
+}
+
+function overlaps(reader: Masked, { writes = [] }: Masked): boolean {
   return resourcesOf(reader).some((name) => writes.includes(name));
 }
 
-/** The arguments of a write have times and new ids, and an insert returns its id. A subquery hides what a write read. */
-function hasSameResult(own: Exchange, other: Exchange): boolean {
-  const { isRead, template, digest, text, isError } = own;
-  if (digest === undefined || isError || other.isError) return false;
-  if (isRead || /^select\b/i.test(template)) return text === other.text && digest === other.digest;
-  if (/\bselect\b/i.test(template)) return false;
-  return digest === other.digest || (isPlainInsert(own) && own.hasEffect === other.hasEffect);
+/** The arguments of a write have times and new ids. A subquery hides what a write read. */
+function hasSameResult(own: Masked, other: Masked): boolean {
+  const { isRead, template, text } = own;
+  if (isRead || /^select\b/i.test(template)) return text === other.text && hasSameReply(own, other);
+  return (!/\bselect\b/i.test(template) || CONDITIONAL_INSERT.test(template)) && hasSameReply(own, other);
 }
 
-function isPlainInsert({ template }: Exchange): boolean {
-  return /^insert\b/i.test(template) && !/\bupdate\b/i.test(template);
+/** An insert returns its new id. */
+function hasSameReply(own: Masked, other: Masked): boolean {
+  if (own.digest === undefined || own.isError || other.isError) return false;
+  const isEqual = own.content && other.content ? own.content === other.content : own.digest === other.digest;
+  return isEqual || (isPlainInsert(own) && own.hasEffect === other.hasEffect);
 }
