@@ -10,7 +10,7 @@ import { type NoteReason, noteOf } from './notes.ts';
 import type { Inquiry, Oracle } from './oracle.ts';
 import { RaceErrors } from './race-errors.ts';
 import { measureResult, orderName } from './remembered-results.ts';
-import { type Comparison, type Sample, SerialOutcomes } from './serial-outcomes.ts';
+import { type Comparison, type Sample, SerialOutcomes, type SharedVariation } from './serial-outcomes.ts';
 import { markReads } from './serial-reads.ts';
 import { hasUnhandledStop, TopologyErrors } from './topology-errors.ts';
 
@@ -23,6 +23,7 @@ export interface OracleContext {
   readonly emit: (event: OracleEvent) => void;
   /** Classifies the violations of checks that the caller has generated. */
   readonly noteOf?: ((run: ServiceRun) => NoteReason | undefined) | undefined;
+  readonly sharedVariation?: SharedVariation | undefined;
 }
 
 export class RaceOracle implements Oracle {
@@ -37,7 +38,7 @@ export class RaceOracle implements Oracle {
     this.context = context;
     this.raceErrors = new RaceErrors(context.plan);
     this.topologyErrors = new TopologyErrors(context.plan);
-    this.serial = new SerialOutcomes(context.plan);
+    this.serial = new SerialOutcomes(context.plan, context.sharedVariation);
   }
 
   async judge(run: ServiceRun, inquiry: Inquiry): Promise<ServiceRun> {

@@ -4,10 +4,11 @@ import { fingerprint, type Json } from '../../../kernel/canonical-json.ts';
 import type { Row } from '../../../kernel/testbed.ts';
 import { type Delta, type Item, type Outcome, RESPONSES, type StoredData } from '../model/outcome.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
+import type { ServicePlan } from '../model/service-plan.ts';
 import { attempt, planWith, runWith } from '../testdata/runs.ts';
 import { noteOf } from './notes.ts';
 import { outcomeOf } from './read-outcome.ts';
-import { type Sample, SerialOutcomes } from './serial-outcomes.ts';
+import { type Sample, SerialOutcomes, type SharedVariation } from './serial-outcomes.ts';
 import { markId, stateDifference } from './state-difference.ts';
 
 const START_MS = 1_800_000_000_000;
@@ -171,6 +172,45 @@ test('a minute that only a spaced order reaches is a time', async () => {
   const order = { order: ['A', 'B'], deviations: [] };
   await run(order);
   expect(await oracle.judge(sampleOf(order, true, 0), { run })).toMatchObject({ mismatch: undefined });
+});
+
+/** Judges one run of two different requests. `n` is 1 in the first serial order, and 2 in the second. */
+async function judgePair(shared: SharedVariation, identities: string, serial: Model, raced = serial) {
+  const actions = PLAN.actions.map((action, index) => ({ ...action, identity: identities[index]! }));
+  const oracle = new SerialOutcomes({ ...PLAN, actions } as ServicePlan, shared);
+  const sampleOf = (schedule: ServiceSchedule, model: Model, run: number, n: number): Sample => {
+    const startMs = START_MS + (schedule.shiftMs ?? 0);
+    return { schedule, setup: SETUP, outcome: outcome(model({ run, now: startMs + n, n }), [OK, OK], startMs) };
+  };
+  let count = 0;
+  const run = async (schedule: ServiceSchedule) =>
+    oracle.add(sampleOf(schedule, serial, ++count, schedule.order[0] === 'A' ? 1 : 2), false);
+  for (const order of ['AB', 'BA']) await run({ order: [...order], deviations: [] });
+  const comparison = await oracle.judge(sampleOf({ order: ['A', 'B'], deviations: [] }, raced, 99, 3), { run });
+  return { kind: comparison?.mismatch?.kind, repetitions: count - 2 };
+}
+
+const incidental: Model = ({ run, now }) => ({ t: [{ key: token(run), at: iso(now) }] });
+
+test('the variation of a request serves its other cases, and no case of other requests', async () => {
+  const shared: SharedVariation = new Map();
+  expect(await judgePair(shared, 'pq', incidental)).toEqual({ kind: undefined, repetitions: 1 });
+  expect(await judgePair(shared, 'pr', incidental)).toEqual({ kind: undefined, repetitions: 0 });
+  expect(await judgePair(shared, 'rs', incidental)).toEqual({ kind: undefined, repetitions: 1 });
+});
+
+test.each<[string, Model]>([
+  ['a constant token', ({ now, n }) => ({ t: [{ key: token(n === 3 ? -1 : 0), at: iso(now) }] })],
+  ['a constant time', ({ run, n }) => ({ t: [{ key: token(run), at: iso(START_MS + (n === 3 ? 500 : 0)) }] })],
+  ['a number that depends on the order', ({ now, n }) => ({ t: [{ key: n, at: iso(now) }] })],
+  [
+    'a token of the setup that depends on the order',
+    ({ now, n }) => ({ t: [{ key: token(-n), at: iso(now) }], '-u': [{ a: token(-1), b: token(-2), c: token(-3) }] }),
+  ],
+])('the variation of another case does not mask %s', async (_, model) => {
+  const shared: SharedVariation = new Map();
+  await judgePair(shared, 'pq', incidental);
+  expect((await judgePair(shared, 'pr', model)).kind).toBe('state');
 });
 
 test('a row that only a cold process writes masks nothing', async () => {

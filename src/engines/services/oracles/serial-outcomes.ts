@@ -43,13 +43,18 @@ export interface Experiments {
   readonly isSuspectConfirmed?: boolean | undefined;
 }
 
+/** By the identity of an action: the kinds of incidental values that the cases of a scan have found for it. */
+export type SharedVariation = Map<string, ReadonlySet<string>>;
+
 export class SerialOutcomes {
   private readonly plan: ServicePlan;
+  private readonly shared: SharedVariation | undefined;
   private readonly samples: Sample[] = [];
   private variation: Variation | undefined;
   private hasBackgroundWork = false;
 
-  constructor(plan: ServicePlan) {
+  constructor(plan: ServicePlan, shared?: SharedVariation) {
+    this.shared = shared;
     this.plan = plan;
   }
 
@@ -257,8 +262,21 @@ export class SerialOutcomes {
   }
 
   private learn(): Variation {
-    this.variation ??= new Variation(Object.keys(this.plan.testbed.stubs), this.repetitions(this.samples));
+    if (this.variation === undefined) {
+      this.variation = new Variation(Object.keys(this.plan.testbed.stubs), this.repetitions(this.samples));
+      if (this.shared) this.share(this.variation, this.shared);
+    }
     return this.variation;
+  }
+
+  /** A mismatch leads to a shifted run, so a case that reports one has borrowed nothing. */
+  private share(variation: Variation, shared: SharedVariation): void {
+    const identities = this.plan.actions.map(({ identity }) => identity);
+    const [a, b] = this.ordersOf({ order: [], deviations: [] }).map((order) => this.samplesOf(order).at(-1));
+    if (this.samples.some(({ schedule }) => schedule.shiftMs))
+      for (const each of identities) shared.set(each, new Set([...(shared.get(each) ?? []), ...variation.kinds()]));
+    else if (a?.setup && a.setup === b?.setup)
+      variation.borrow([a.outcome, b.outcome], (kind) => identities.some((each) => shared.get(each)?.has(kind)));
   }
 
   /** Two runs are equally warm if each request got the same status after the same number of writes. */

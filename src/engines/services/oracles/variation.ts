@@ -71,6 +71,38 @@ export class Variation {
     );
   }
 
+  /** The slots that repetitions have shown to hold times or tokens, each with the kind of its values. */
+  kinds(): string[] {
+    return [...this.slots].flatMap(([slot, varying]) =>
+      [...varying.texts]
+        .filter((text) => varying.isPerRun && (movesWithClock(varying) || this.isToken({ ...varying, slot, text })))
+        .map((text) => kindOf({ slot, text })),
+    );
+  }
+
+  /**
+   * Treats runs of two different orders as a repetition, for the slots whose `kinds` other runs have shown. A slot stays
+   * exact unless the two runs confirm it: one has a new time or token wherever the other has.
+   */
+  borrow(outcomes: Repetition['outcomes'], isKnown: (kind: string) => boolean): void {
+    const [left = [], right = []] = outcomes.map(({ added, expiring, responses }) =>
+      this.valuesOf([...added, ...expiring, ...responses]).map(({ text }) => text),
+    );
+    const old = this.valuesOf(outcomes.flatMap(({ removed }) => removed)).map(({ text }) => text);
+    const isNew = ({ slot, text }: Value, others: readonly Value[]): boolean =>
+      asTimeMs(text) === undefined
+        ? !this.repeatable.has(slot) && left.includes(text) !== right.includes(text)
+        : others.some((each) => isNear(text, each.text, 0));
+    const repetition = { outcomes, hasSameSetup: false };
+    this.learnValues(
+      align(repetition),
+      repetition,
+      (own, others) =>
+        own.length === others.length &&
+        own.every((value) => isKnown(kindOf(value)) && !old.includes(value.text) && isNew(value, others)),
+    );
+  }
+
   /** Returns whether it found a field whose structure is random. The outermost goes first, as it changes the inner ones. */
   private learnShape(sides: Sides): boolean {
     const { splitter } = this;
@@ -84,7 +116,11 @@ export class Variation {
     return outermost !== undefined;
   }
 
-  private learnValues(pairs: readonly Sides[], { outcomes: [first, second], hasSameSetup }: Repetition): void {
+  private learnValues(
+    pairs: readonly Sides[],
+    { outcomes: [first, second], hasSameSetup }: Repetition,
+    accepts = (_own: readonly Value[], _others: readonly Value[]) => true,
+  ): void {
     const shiftMs = second.startMs - first.startMs;
     const [seen, differing] = [new Set<string>(), new Set<string>()];
     const keyOf = ({ slot, text }: Value): string => `${slot} ${text}`;
@@ -93,7 +129,12 @@ export class Variation {
       const [old, current] = [subtract(left, right, keyOf), subtract(right, left, keyOf)];
       const differences = groupBy([...old, ...current], ({ slot }) => slot);
       for (const { slot } of left) seen.add(slot);
-      for (const { field, slot: name, text } of [...old, ...current]) {
+      const [before, after] = [groupBy(old, ({ slot }) => slot), groupBy(current, ({ slot }) => slot)];
+      const accepted = [...differences].filter(([slot]) => {
+        const [a = [], b = []] = [before.get(slot), after.get(slot)];
+        return accepts(a, b) && accepts(b, a);
+      });
+      for (const { field, slot: name, text } of accepted.flatMap(([, values]) => values)) {
         const slot = this.slots.get(name) ?? { field, texts: new Set(), movements: new Set(), isPerRun: false };
         slot.texts.add(text);
         slot.isPerRun ||= hasSameSetup;
@@ -118,6 +159,11 @@ export class Variation {
 
 export function movesWithClock({ movements }: Slot): boolean {
   return movements.has(true) && !movements.has(false);
+}
+
+/** The name of a response differs between cases, so the kind omits it. */
+function kindOf({ slot, text }: Pick<Value, 'slot' | 'text'>): string {
+  return `${slot.replace(/\[[^\]]+\]/, '')} ${asTimeMs(text) === undefined ? text.length : 'time'}`;
 }
 
 function isNear(from: string, to: string, shiftMs: number): boolean {

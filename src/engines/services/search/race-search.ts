@@ -18,7 +18,7 @@ import { Planner } from './planner.ts';
 import { A_DAY, Search, type SearchOptions } from './search.ts';
 import type { SearchCheckpoint } from './search-record.ts';
 
-export interface RaceOptions extends SearchOptions, Pick<OracleContext, 'noteOf'> {
+export interface RaceOptions extends SearchOptions, Pick<OracleContext, 'noteOf' | 'sharedVariation'> {
   readonly faults: readonly DeviationKind[];
   /** Every shard runs the serial orders. `index` starts at 1. */
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
@@ -35,7 +35,7 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
   readonly orders: readonly ServiceSchedule[];
 
   constructor(plan: ServicePlan, options: RaceOptions) {
-    super(plan, (emit) => new RaceOracle({ plan, emit, noteOf: options.noteOf }), options);
+    super(plan, (emit) => new RaceOracle({ ...options, plan, emit }), options);
     const orders = serialOrders(plan.actions, ({ identity }) => identity).map((order) => ({ order, deviations: [] }));
     const [only, second] = plan.actions;
     // A later request can interrupt a job only in an order in which that job goes first.
