@@ -3,7 +3,7 @@
  * (Zeller and Hildebrandt, 2002). A trial only compares the statements of two runs. The result is then confirmed in full.
  */
 
-import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
@@ -49,8 +49,8 @@ export class Reducer {
   /** The texts that the reduced tests have instead of recorded values. */
   readonly placeholders = new Set<string>();
   private readonly context: ReducerContext;
-  /** The edits that an earlier finding could not do without, and that are therefore tried alone. */
-  private readonly needed = new Set<string>();
+  /** The edits that an earlier finding could not do without, with the routes of its test. They are tried alone. */
+  private readonly needed = new Map<string, string[][]>();
 
   constructor(context: ReducerContext) {
     this.context = context;
@@ -70,13 +70,20 @@ export class Reducer {
       const [before, after] = [this.apply(whole, done), this.apply(whole, [...done, ...edits])];
       if (canonicalJson(requestsOf(before)) === canonicalJson(requestsOf(after)) || (await behavesAlike(after)))
         done.push(...edits);
-      else if (edits.length === 1) this.needed.add(itemAt(edits, 0).key);
-      else for (const half of [edits.slice(edits.length >> 1), edits.slice(0, edits.length >> 1)]) await tryAll(half);
+      else if (edits.length === 1) {
+        const { key } = itemAt(edits, 0);
+        this.needed.set(key, [...(this.needed.get(key) ?? []), routesOf(before)]);
+      } else for (const half of [edits.slice(edits.length >> 1), edits.slice(0, edits.length >> 1)]) await tryAll(half);
     };
     for (const kind of ['request', 'header', 'value'] as const) {
       const edits = this.editsOf(kind, kind === 'request' ? whole : this.apply(whole, done));
       const known = edits.filter(({ key }) => this.needed.has(key));
-      for (const group of [edits.filter((edit) => !known.includes(edit)), ...known.map((edit) => [edit])])
+      // The same routes need the same headers and values, whereas each failure needs its own requests.
+      const routes = kind === 'request' ? [] : routesOf(this.apply(whole, done));
+      const open = known.filter(
+        ({ key }) => !this.needed.get(key)?.some((all) => all.every((each) => routes.includes(each))),
+      );
+      for (const group of [edits.filter((edit) => !known.includes(edit)), ...open.map((edit) => [edit])])
         await tryAll(group);
     }
     const isComplete = hasTime();
@@ -113,7 +120,12 @@ export class Reducer {
     };
     const expected = new Map<ServiceSchedule, Behavior | undefined>();
     for (const each of schedules) expected.set(each, await observe(whole, each));
+    // Bisection can reach a rejected plan again. An accepted one is never tried twice.
+    const tried = new Set<string>();
     return async (plan) => {
+      const key = fingerprint(requestsOf(plan));
+      if (tried.has(key)) return false;
+      tried.add(key);
       for (const each of schedules) {
         const behavior = await observe(plan, each);
         if (behavior === undefined || JSON.stringify(behavior) !== JSON.stringify(expected.get(each))) return false;
@@ -208,6 +220,12 @@ export function portable(schedule: ServiceSchedule): ServiceSchedule {
 
 function requestsOf({ prelude = [], actions }: ServicePlan): ClientRequest[] {
   return [...prelude, ...actions.flatMap(({ requests }) => requests)];
+}
+
+function routesOf(plan: ServicePlan): string[] {
+  return requestsOf(plan).map((request) =>
+    'path' in request ? `${request.method} ${request.path}` : canonicalJson(request),
+  );
 }
 
 function withoutHeaders(request: ClientRequest, edits: readonly Edit[]): ClientRequest {
