@@ -35,7 +35,7 @@ export class Undecided extends Error {
 /** The requests of the case cannot race from its state. The message is a clause, or empty if that is to be expected. */
 export class Inapplicable extends Error {}
 
-export interface CaseContext extends Pick<RaceOptions, 'faults' | 'footprint' | 'isFirstUse'> {
+export interface CaseContext extends Pick<RaceOptions, 'faults' | 'footprint' | 'isFirstUse' | 'sharedVariation'> {
   readonly steps: readonly Step[];
   /** The environment and the setup of the test file. */
   readonly plan: ServicePlan;
@@ -175,6 +175,7 @@ export class CaseSearch {
     return new RaceSearch(plan, {
       faults,
       noteOf,
+      sharedVariation: context.sharedVariation,
       footprint,
       isFirstUse,
       skipsEquivalent: [subject.first, subject.second ?? subject.first].every(namesItsChanges),

@@ -14,6 +14,7 @@ import { type Cause, causeOf } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';
 import { isFault, isPassed, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
+import type { SharedVariation } from '../oracles/serial-outcomes.ts';
 import { digestOf, isRaceWithItself, PASS, type ScanCase } from '../plans/cases.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { scheduleKey } from '../search/frontier.ts';
@@ -51,6 +52,7 @@ export class Scan<Details> {
   readonly progress: ScanProgress<Details>;
   private readonly options: ScanOptions<Details>;
   private readonly tasks: Task[];
+  private readonly sharedVariation: SharedVariation = new Map();
   private hasFailed = false;
 
   constructor(options: ScanOptions<Details>) {
@@ -151,6 +153,7 @@ export class Scan<Details> {
       ...options,
       footprint,
       isFirstUse,
+      sharedVariation: this.sharedVariation,
       hasBudget: this.hasBudget,
       isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
       isKnown: (run, plan) => {
