@@ -278,6 +278,14 @@ describe('PostgreSQL', () => {
     create function add_row(id int) returns int language plpgsql as $$
       begin raise notice 'adding'; notify added; insert into t values (id, 0); return id; end $$; listen added`,
   );
+
+  test('a reply has its whole content, unless that is large', async () => {
+    const contentOf = async (rows: number) =>
+      (await run(a, `select g, null from generate_series(1, ${rows}) g`)).steps[0]?.reply?.content;
+    expect(await contentOf(4)).toBe('["1",null]\n["2",null]\n["3",null]\n["4",null]\nSELECT 4\n');
+    expect(await contentOf(1_000)).toBeUndefined();
+  });
+
   testDialect([
     ['insert into t values (3, 0)', 2],
     ['insert into t values ($1, 0) returning id', 2, [3]],
@@ -352,5 +360,27 @@ describe('MariaDB', () => {
     const { steps } = await run(a, "load data local infile 'rows' into table t", undefined, fate);
     expect(steps).toMatchObject([{ reply: { hasEffect: count > 2 } }]);
     expect(await rows()).toContain(`SELECT ${count} `);
+  });
+});
+
+describe('the foreign keys of PostgreSQL', () => {
+  useStore(
+    'postgres',
+    `create table users (id int primary key); create table carts (id int primary key references users);
+    create table lines (id int references carts on delete cascade); create table logged (id int);
+    create function skip() returns trigger language plpgsql as $$ begin return new; end $$;
+    create trigger skip before delete on logged for each row execute function skip()`,
+  );
+  beforeAll(() => testbed.snapshot());
+
+  test.each([
+    ['users', []],
+    ['lines', ['carts']],
+    // A cascade or a trigger may lock rows of any table.
+    ['carts', undefined],
+    ['logged', undefined],
+  ])('a write to %s has the parents %j', async (table, parents) => {
+    const [step] = (await run(a, `delete from ${table}`)).steps;
+    expect(step?.reply).toMatchObject({ isError: false, parents });
   });
 });
