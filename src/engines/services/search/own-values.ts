@@ -7,7 +7,7 @@ import { type Exchange, exchangesOf, type ServiceRun } from '../model/schedule.t
 import { preciseTimeMs, timesIn } from '../oracles/values.ts';
 
 /** Only the versions 4 and 7 of a UUID are random. */
-const VALUE = /\d{4}-\d\d-\d\d[T ][\d:.]+|\b\d{10,19}(?:\.\d+)?\b|[\da-f]{8}-[\da-f]{4}-[47][\da-f-]{21}/g;
+const VALUE = /\d{4}-\d\d-\d\d[T ][\d:.]+|\b\d{10,19}(?:\.\d+)?\b|([\da-f]{8}-[\da-f]{4}-[47][\da-f-]{21})/g;
 
 export interface Masked extends Exchange {
   /** The arguments have a value that the request created. */
@@ -27,9 +27,9 @@ export function maskOwnValues({ events, outcome }: ServiceRun): Masked[] {
     const nowMs = (outcome?.startMs ?? Number.NaN) + atMs + index;
     const request = (role !== 'request' && requests.get(actor)) || { startMs: nowMs, ids: new Map(), isKnown: true };
     const mask = (source: string, createsIds: boolean): string =>
-      source.replace(VALUE, (value) => {
-        const ms = preciseTimeMs(value);
-        if (ms !== undefined) return request.startMs <= ms && ms <= nowMs ? `(+${ms - request.startMs} ms)` : value;
+      source.replace(VALUE, (value, uuid: string | undefined) => {
+        const ms = preciseTimeMs(value) ?? Number.NaN;
+        if (uuid === undefined) return request.startMs <= ms && ms <= nowMs ? `(+${ms - request.startMs} ms)` : value;
         if (!request.ids.has(value)) request.ids.set(value, createsIds ? `(id ${request.ids.size})` : value);
         return request.ids.get(value);
       });
