@@ -376,6 +376,12 @@ test.each([
   ['reads the latest time, which is its own in both serial orders', 'begin touch,t1 latest,t1 commit', 'touch,t2'],
   ["compares the other's time with its own", 'touch,u1 time,t1', 'touch,t1'],
   ["compares the other's id with its own", 'begin insert,s1 id,s2 commit', 'insert,s2'],
+  ['replaces the time that a trigger set', 'begin trigger,t1 top,t1 trigger,t1 commit', 'touch,t2'],
+  [
+    'blocks the other between two times',
+    'begin since,t2 stamp,t2 trigger,t1 time,t2 commit',
+    'since,t2 begin stamp,t2 top,t2 commit stamp,t1',
+  ],
   ['reads the row with the greatest id', 'begin insert,s1 top,s1 commit', 'insert,s2'],
 ])('a request that %s has a result that no serial order has', (_, A, B) => {
   const { missed, serialResults, results } = compare({ A: parse(A), B: parse(B) }, false);

@@ -181,9 +181,9 @@ export class Equivalence {
   /** Whether both statements take a value from one increasing source: the clock, or the sequence of a table. */
   private isOrderedWith(statement: Masked, write: Masked): boolean {
     const inserts = [statement, write].every((each) => hasWritten(each) && /\binsert\b/i.test(each.template));
-    return (
-      (statement.readsClock && (write.readsClock || this.isStamped(write))) || (inserts && overlaps(statement, write))
-    );
+    // A trigger or a default may store a time that a later write replaces.
+    const readClock = [statement, write].every((each) => each.readsClock || (hasWritten(each) && this.isStamped(each)));
+    return readClock || (inserts && overlaps(statement, write));
   }
 
   private isStamped({ writes = [], hasOwnValue }: Masked): boolean {
