@@ -54,7 +54,7 @@ export interface RunOptions {
   readonly isConfirming?: boolean;
   /** Until this time, the exact clock follows all timers even while the checks pass. */
   readonly suspectUntilMs?: number;
-  /** The budget of the exact clock after that time, while the actors are idle and the checks pass. */
+  /** The budget of the exact clock after that time, while the actors are idle. The default depends on the checks. */
   readonly restBudget?: RestBudget;
   /** The run only looks for jobs that jumps skip, so the exact clock follows few periods while the checks pass. */
   readonly isProbe?: boolean;
@@ -67,6 +67,7 @@ export interface RunOptions {
 
 export class Execution {
   private readonly supervisor: Supervisor;
+  private readonly housekeeping: Housekeeping;
   private readonly schedule: ServiceSchedule;
   private readonly options: RunOptions;
   private readonly scheduler: Scheduler;
@@ -81,7 +82,7 @@ export class Execution {
   private sleptMs = 0;
   private hasOverdueTimers = false;
   private hasDividedJumps = false;
-  private pacing = { version: 0, clock: new Pacing() };
+  private pacing = { version: 0, roundTrips: 0, clock: new Pacing() };
   /** The first jump of the exact clock that could have let a lease expire. */
   private skip: { readonly actors: readonly string[]; readonly failingCheck: string | undefined } | undefined;
 
@@ -92,6 +93,7 @@ export class Execution {
     options: RunOptions,
   ) {
     this.supervisor = supervisor;
+    this.housekeeping = housekeeping;
     this.schedule = schedule;
     this.options = options;
     this.scheduler = new Scheduler(supervisor, schedule, housekeeping, options.suspended);
@@ -127,7 +129,10 @@ export class Execution {
     this.injector.isClosed = true;
     const run = this.resultOf(this.unlessSkipped(end));
     const { finalData } = this.completion;
-    const outcome = initialData && finalData && outcomeOf(plan, run, [initialData, finalData], startMs);
+    const requests = exchangesOf(run.events).filter(({ actor }) => !plan.workers.includes(actor));
+    const compared = (data: StoredData): StoredData => this.housekeeping.withoutQueues(data, requests);
+    const outcome =
+      initialData && finalData && outcomeOf(plan, run, [compared(initialData), compared(finalData)], startMs);
     return { ...run, outcome, consumed: await readConsumed(testbed) };
   }
 
@@ -180,6 +185,8 @@ export class Execution {
     // A response is not a scheduling decision, so it leaves the next choice as free as its own was.
     if (point.role !== 'response') this.running = point.actor;
     this.pacing.clock.onRoundTrip(scheduler.processAt(point));
+    // A confirmation must reach the thousandth periodic job, whatever its queue costs.
+    if (!this.options.isConfirming || !this.housekeeping.isBookkeeping(point)) this.pacing.roundTrips += 1;
     if (deviation === undefined) return injector.deliver(point, choice);
     const position = this.positionOf(point);
     const located = { ...deviation, position, occurrence: 1 + this.matchesOf(deviation) };
@@ -277,21 +284,32 @@ export class Execution {
     this.hasOverdueTimers ||= held.length > 0;
     if (!this.schedule.isExact) return this.jump(ms, suspended);
     if (this.pacing.version !== progress.workVersion)
-      this.pacing = { version: progress.workVersion, clock: new Pacing() };
-    const { clock } = this.pacing;
+      this.pacing = { version: progress.workVersion, roundTrips: 0, clock: new Pacing() };
+    const { clock, roundTrips } = this.pacing;
     // A long job makes no progress, but renews its lease.
     const isAtRest =
       options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
     const isPastSuspect = isAtRest && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
     const isWaiting = progress.quietMs >= (scheduler.waitMs < Infinity ? QUIET_MS.withFault.end : QUIET_MS_MAX);
-    const restBudget = (clock.roundTrips < SPARSE_ROUND_TRIPS_MAX && options.restBudget) || 'brief';
-    const budget = isWaiting ? 'brief' : isPastSuspect && this.completion.isPassing ? restBudget : 'full';
+    const restBudget = (roundTrips < SPARSE_ROUND_TRIPS_MAX && options.restBudget) || 'brief';
+    const budget = isWaiting
+      ? 'brief'
+      : isPastSuspect && (options.restBudget || this.completion.isPassing)
+        ? restBudget
+        : 'full';
     // Tracing would double the cost of the thousands of polls that follow.
-    const isUnreported = budget === 'brief' && options.isProbe;
+    const isUnreported = budget === 'sparse' || (budget === 'brief' && options.isProbe);
     if (isUnreported || (isPastSuspect && this.completion.failingCheck !== undefined)) testbed.traceSources(false);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
-    const stepMs = clock.limit(ms, deadlines, now, BUDGETS[budget]);
+    // The polls before the rest count like those after it.
+    const { pollsPerWakeup } = BUDGETS[options.restBudget ?? budget];
+    const stepMs = clock.limit(
+      ms,
+      deadlines,
+      now,
+      budget === 'full' ? { ...BUDGETS.full, pollsPerWakeup } : BUDGETS[budget],
+    );
     const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
     if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
     await this.jump(stepMs, suspended);

@@ -105,6 +105,24 @@ test('a producer only writes what another actor takes', () => {
   expect(producersOf(...ticks, ...pops, ...every(60_000, 'get', { actor: 'beat' }))).toEqual([]);
 });
 
+test('a hold waits for a producer only if a second consumer can take its job', () => {
+  const fast = (exchanges: Exchange[], fields = {}) =>
+    exchanges.map((each) => ({ ...each, atMs: each.atMs / 60, ...fields }));
+  const idle = [...fast(ticks), ...fast(pops)];
+  expect([...new Housekeeping(idle).polls.keys()]).toEqual([]);
+  expect([...new Housekeeping([...idle, ...fast(pops, { actor: 'w2' })]).polls.keys()]).toEqual(['beat']);
+});
+
+test('the keys of a queue with periodic jobs are compared only if a request writes them', () => {
+  const acks = every(60_000, 'ack', { writes: ['unacked'] });
+  const entries = ['q', 'unacked', 'stock'].map((key) => ({ view: 'redis', key, value: 1, expires: false }));
+  const keysOf = (idle: Exchange[], ...statements: Exchange[]) =>
+    new Housekeeping(idle).withoutQueues({ tables: {}, entries }, statements).entries.map(({ key }) => key);
+  expect(keysOf([...ticks, ...pops, ...acks])).toEqual(['stock']);
+  expect(keysOf([...ticks, ...pops, ...acks], sent('push', queue('push')))).toEqual(['q', 'stock']);
+  expect(keysOf([...pops, ...acks])).toEqual(['q', 'unacked', 'stock']);
+});
+
 test.each([
   ['the same jobs', purges('2030-01-01T00:10:00'), true],
   ['jobs with its date', purges('2030-01-01T09:00:00'), false],

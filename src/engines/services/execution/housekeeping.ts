@@ -2,6 +2,7 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import { affects, isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
+import type { StoredData } from '../model/outcome.ts';
 import { type Exchange, effectsOf, labelOf, type Message, senderOf } from '../model/schedule.ts';
 import { timesIn } from '../oracles/values.ts';
 
@@ -37,7 +38,8 @@ export class Housekeeping {
   readonly senders: Set<string>;
   /** The actors whose periodic statements only enqueue jobs for others. Their clock may stay ahead, which saves a restart. */
   readonly producers = new Set<string>();
-  private readonly queueKeys = new Set<string>();
+  /** The keys of each store that a queue with periodic jobs writes by itself. */
+  private readonly queueKeys = new Map<string, ReadonlySet<string>>();
   private readonly patterns = new Map<string, Pattern>();
   private readonly startupWork = new Set<string>();
 
@@ -68,11 +70,12 @@ export class Housekeeping {
           variants: recurring(exchanges, ({ text }) => maskValues(text)),
         });
     }
-    this.learnQueues(idle.filter((each) => this.isPeriodic(each)));
+    const consumers = this.learnQueues(idle.filter((each) => this.isPeriodic(each)));
     const early = idle.filter(({ atMs, wasBlocked }) => atMs <= RECURRENCES_MIN * POLL_WAIT_MS && !wasBlocked);
     const frequent = recurring(early, keyOf);
     this.polls = groupBy(
-      early.filter((exchange) => frequent.delete(keyOf(exchange))),
+      // A tick cannot interrupt the only consumer of its queue.
+      early.filter((exchange) => frequent.delete(keyOf(exchange)) && consumers.get(senderOf(exchange)) !== 1),
       ({ actor }) => actor,
     );
   }
@@ -103,9 +106,16 @@ export class Housekeeping {
   }
 
   /** Whether the statement only maintains a queue that has periodic jobs. */
-  isBookkeeping(exchange: Exchange): boolean {
-    const keys = keysOf(exchange.target, resourcesOf(exchange));
-    return keys.length > 0 && keys.every((key) => this.queueKeys.has(key));
+  isBookkeeping(message: Message): boolean {
+    const [keys, own] = [resourcesOf(message), this.queueKeys.get(message.target)];
+    return keys.length > 0 && keys.every((key) => own?.has(maskValues(key)));
+  }
+
+  /** Removes the keys of such queues, whose content depends on the time, unless one of the statements wrote them. */
+  withoutQueues(data: StoredData, statements: readonly Exchange[]): StoredData {
+    const keys = new Set([...this.queueKeys.values()].flatMap((own) => [...own]));
+    for (const { writes = [] } of effectsOf(statements)) for (const key of writes) keys.delete(maskValues(key));
+    return { ...data, entries: data.entries.filter(({ key, isDocument }) => isDocument || !keys.has(maskValues(key))) };
   }
 
   /** Whether the idle period had this reply to this statement. */
@@ -126,7 +136,9 @@ export class Housekeeping {
     return variants !== undefined && variants.size > 1 && variants.has(text) ? text : '';
   }
 
-  private learnQueues(periodic: readonly Exchange[]): void {
+  /** Returns the number of consumers of each producer. */
+  private learnQueues(periodic: readonly Exchange[]): Map<string, number> {
+    const consumers = new Map<string, number>();
     const writes = effectsOf(periodic).filter((each) => !isOpaque(each));
     const fetchesOf = (job: Exchange): Exchange[] =>
       writes.includes(job) && !job.wasBlocked
@@ -135,11 +147,14 @@ export class Housekeeping {
     for (const [actor, own] of groupBy(periodic, senderOf)) {
       if (!own.every((each) => fetchesOf(each).length > 0)) continue;
       this.producers.add(actor);
+      consumers.set(actor, new Set(own.flatMap(fetchesOf).map(senderOf)).size);
       // A queue without a blocking read may share its store with the data of periodic jobs.
-      const stores = own.flatMap(fetchesOf).flatMap(({ wasBlocked, target }) => (wasBlocked ? target : []));
-      for (const { target, writes: names = [] } of writes)
-        for (const key of stores.includes(target) ? keysOf(target, names) : []) this.queueKeys.add(key);
+      for (const { target } of own.flatMap(fetchesOf).filter(({ wasBlocked }) => wasBlocked)) {
+        const keys = writes.flatMap((each) => (each.target === target ? (each.writes ?? []) : []));
+        this.queueKeys.set(target, new Set(keys.map(maskValues)));
+      }
     }
+    return consumers;
   }
 }
 
@@ -148,10 +163,6 @@ function hasLaterTimes(exchanges: readonly Exchange[], earlier: readonly Exchang
   const latestOf = (same: readonly Exchange[] = []): number => Math.max(...same.flatMap(({ text }) => timesIn(text)));
   const known = groupBy(earlier, keyOf);
   return [...groupBy(exchanges, keyOf)].some(([key, same]) => latestOf(same) > latestOf(known.get(key)) + HOUR_MS);
-}
-
-function keysOf(store: string, names: readonly string[]): string[] {
-  return names.map((name) => `${store} ${maskValues(name)}`);
 }
 
 /** The actors with a statement that recurs in the first idle period, and is missing from the second. */

@@ -39,7 +39,6 @@ const HOUR_MS = 60 * MINUTE_MS;
 export class Pacing {
   /** The actors that have reached their limit of polls, so that the current step may skip some. */
   readonly skipped = new Set<string>();
-  roundTrips = 0;
   private readonly wakeups = new Counter<number>();
   private readonly silentWakeups = new Counter<number>();
   private readonly polls = new Counter();
@@ -99,7 +98,6 @@ export class Pacing {
   }
 
   onRoundTrip(process: string): void {
-    this.roundTrips += 1;
     if (this.pollsOfWakeup.add(process) <= this.budget.pollsPerWakeup) this.polls.add(process);
   }
 

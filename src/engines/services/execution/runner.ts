@@ -258,14 +258,15 @@ export class Runner {
     const isMaintenance = (each: Exchange): boolean =>
       housekeeping.isPeriodic(each) && (!each.hasEffect || this.serialWrites.has(each.name));
     const suspectUntilMs = all.findLast((each) => each.isSignificant && !isMaintenance(each))?.atMs ?? 0;
-    if (violation?.kind === 'check') return { suspectUntilMs };
+    // A user's check gets the longest wait, because one violation ends its test.
+    if (violation?.kind === 'check')
+      return { suspectUntilMs, ...(options.acceptsProvisional && { restBudget: 'sparse' }) };
     const end = all.findLastIndex(({ role }) => role === 'response');
     const [work, afterwards] = [workOf({ events: all.slice(0, end) }), all.slice(end + 1)];
     const isKill = violation?.kind === 'partial';
     const isAccessed = effectsOf(work).some((write) => afterwards.some((each) => affects(write, each)));
-    // No check fails while a killed request awaits its recovery.
     if (isAccessed || (await executor.isPolled({ work, delta: outcome }, isKill)))
-      return isKill ? { suspectUntilMs: Infinity, footprint: undefined } : { suspectUntilMs };
+      return { suspectUntilMs, ...(isKill && { restBudget: 'sparse', footprint: undefined }) };
     return { suspectUntilMs, isProbe: effectsOf(workOf({ events: afterwards })).length === 0 };
   }
 
