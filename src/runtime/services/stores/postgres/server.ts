@@ -56,7 +56,7 @@ class Postgres implements Database {
   readonly replica: PostgresReplica | undefined;
   private readonly context: StoreContext;
   private readonly cluster: Cluster;
-  /** Those of the migrated database. */
+  /** The codec's knowledge of the migrated database. */
   private readonly pureFunctions = new Set<string>();
   private readonly parentTables = new Map<string, readonly string[]>();
   private migrated: Schema | undefined;
