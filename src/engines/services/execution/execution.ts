@@ -25,7 +25,7 @@ import { Client } from './client.ts';
 import { Completion, type End, QUIET_MS } from './completion.ts';
 import type { Housekeeping } from './housekeeping.ts';
 import { Injector } from './injector.ts';
-import { BUDGETS, Pacing } from './pacing.ts';
+import { BUDGETS, type Budget, Pacing } from './pacing.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { Restarts } from './restarts.ts';
 import { type Arrival, Scheduler } from './scheduler.ts';
@@ -285,35 +285,30 @@ export class Execution {
     if (!this.schedule.isExact) return this.jump(ms, suspended);
     if (this.pacing.version !== progress.workVersion)
       this.pacing = { version: progress.workVersion, roundTrips: 0, clock: new Pacing() };
-    const { clock, roundTrips } = this.pacing;
-    // A long job makes no progress, but renews its lease.
-    const isAtRest =
-      options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
-    const isPastSuspect = isAtRest && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
-    const isWaiting = progress.quietMs >= (scheduler.waitMs < Infinity ? QUIET_MS.withFault.end : QUIET_MS_MAX);
-    const restBudget = (roundTrips < SPARSE_ROUND_TRIPS_MAX && options.restBudget) || 'brief';
-    const budget = isWaiting
-      ? 'brief'
-      : isPastSuspect && (options.restBudget || this.completion.isPassing)
-        ? restBudget
-        : 'full';
-    // Tracing would double the cost of the thousands of polls that follow.
-    const isUnreported = budget === 'sparse' || (budget === 'brief' && options.isProbe);
-    if (isUnreported || (isPastSuspect && this.completion.failingCheck !== undefined)) testbed.traceSources(false);
+    const { clock } = this.pacing;
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
-    const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
-    // The polls before the rest count like those after it.
-    const { pollsPerWakeup } = BUDGETS[options.restBudget ?? budget];
-    const stepMs = clock.limit(
-      ms,
-      deadlines,
-      now,
-      budget === 'full' ? { ...BUDGETS.full, pollsPerWakeup } : BUDGETS[budget],
-    );
+    const stepMs = clock.limit(ms, deadlines, { wallMs: testbed.wallMs(), quietMs: progress.quietMs }, this.budget());
     const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
     if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
     await this.jump(stepMs, suspended);
     clock.onWake(scheduler.heldProcesses().filter((each) => !suspended.includes(each)));
+  }
+
+  /** Chooses the budget of the exact clock. It also ends the tracing, which would double the cost of the remaining polls. */
+  private budget(): Budget {
+    const { scheduler, completion } = this;
+    const { progress, testbed, nowMs } = scheduler;
+    const { isProbe, restBudget, suspectUntilMs = 0 } = this.options;
+    // A long job makes no progress, but renews its lease.
+    const isAtRest = isProbe || Math.min(progress.quietMs, nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
+    const isPastSuspect = isAtRest && nowMs >= suspectUntilMs;
+    const isUnreported = restBudget || completion.failingCheck !== undefined || (isProbe && completion.isPassing);
+    if (isPastSuspect && isUnreported) testbed.traceSources(false);
+    if (progress.quietMs >= (scheduler.waitMs < Infinity ? QUIET_MS.withFault.end : QUIET_MS_MAX)) return BUDGETS.brief;
+    // The polls before the rest count like those after it.
+    if (!isPastSuspect || !(restBudget || completion.isPassing))
+      return { ...BUDGETS.full, pollsPerWakeup: BUDGETS[restBudget ?? 'full'].pollsPerWakeup };
+    return BUDGETS[(this.pacing.roundTrips < SPARSE_ROUND_TRIPS_MAX && restBudget) || 'brief'];
   }
 
   private jump(ms: number, suspended: string[]): Promise<void> {

@@ -8,7 +8,7 @@ import type { RoundTrip } from '../../../kernel/testbed.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
 import { type Delta, subjectsOf } from '../model/outcome.ts';
-import { type Exchange, effectsOf } from '../model/schedule.ts';
+import { type Exchange, effectsOf, labelOf } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
 import type { Housekeeping } from './housekeeping.ts';
@@ -33,7 +33,9 @@ export class IdleWork {
   private readonly tables: ReadonlySet<string>;
 
   constructor(plan: ServicePlan, exchanges: readonly Exchange[], tables: readonly string[]) {
-    const distinct = new Map(exchanges.map((each) => [`${each.actor} ${each.name} ${each.hasEffect}`, each]));
+    const keyOf = (each: Exchange): string =>
+      [each.actor, labelOf(each), each.hasEffect, ...resourcesOf(each).map(nameOf)].join();
+    const distinct = new Map(exchanges.map((each) => [keyOf(each), each]));
     this.plan = plan;
     this.byActor = groupBy([...distinct.values()], ({ actor }) => actor);
     this.tables = new Set(tables.map(nameOf));

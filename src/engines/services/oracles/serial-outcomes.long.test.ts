@@ -4,7 +4,6 @@ import { fingerprint, type Json } from '../../../kernel/canonical-json.ts';
 import type { Row } from '../../../kernel/testbed.ts';
 import { type Delta, type Item, type Outcome, RESPONSES, type StoredData } from '../model/outcome.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
-import type { ServicePlan } from '../model/service-plan.ts';
 import { attempt, planWith, runWith } from '../testdata/runs.ts';
 import { noteOf } from './notes.ts';
 import { outcomeOf } from './read-outcome.ts';
@@ -177,7 +176,7 @@ test('a minute that only a spaced order reaches is a time', async () => {
 /** Judges one run of two different requests. `n` is 1 in the first serial order, and 2 in the second. */
 async function judgePair(shared: SharedVariation, identities: string, serial: Model, raced = serial) {
   const actions = PLAN.actions.map((action, index) => ({ ...action, identity: identities[index]! }));
-  const oracle = new SerialOutcomes({ ...PLAN, actions } as ServicePlan, shared);
+  const oracle = new SerialOutcomes({ ...PLAN, actions }, shared);
   const sampleOf = (schedule: ServiceSchedule, model: Model, run: number, n: number): Sample => {
     const startMs = START_MS + (schedule.shiftMs ?? 0);
     return { schedule, setup: SETUP, outcome: outcome(model({ run, now: startMs + n, n }), [OK, OK], startMs) };
@@ -185,7 +184,11 @@ async function judgePair(shared: SharedVariation, identities: string, serial: Mo
   let count = 0;
   const run = async (schedule: ServiceSchedule) =>
     oracle.add(sampleOf(schedule, serial, ++count, schedule.order[0] === 'A' ? 1 : 2), false);
-  for (const order of ['AB', 'BA']) await run({ order: [...order], deviations: [] });
+  for (const order of [
+    ['A', 'B'],
+    ['B', 'A'],
+  ])
+    await run({ order, deviations: [] });
   const comparison = await oracle.judge(sampleOf({ order: ['A', 'B'], deviations: [] }, raced, 99, 3), { run });
   return { kind: comparison?.mismatch?.kind, repetitions: count - 2 };
 }
