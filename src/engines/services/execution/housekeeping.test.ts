@@ -120,6 +120,9 @@ test('the keys of a queue with periodic jobs are compared only if a request writ
     new Housekeeping(idle).withoutQueues({ tables: {}, entries }, statements).entries.map(({ key }) => key);
   expect(keysOf([...ticks, ...pops, ...acks])).toEqual(['stock']);
   expect(keysOf([...ticks, ...pops, ...acks], sent('push', queue('push')))).toEqual(['q', 'stock']);
+  const numbered = every(60_000, 'lease', { writes: ['lease1'] });
+  const stock = { tables: {}, entries: [{ ...entries[0]!, key: 'stock1' }] };
+  expect(new Housekeeping([...ticks, ...pops, ...numbered]).withoutQueues(stock, [])).toEqual(stock);
   expect(keysOf([...pops, ...acks])).toEqual(['q', 'unacked', 'stock']);
 });
 

@@ -108,14 +108,14 @@ export class Housekeeping {
   /** Whether the statement only maintains a queue that has periodic jobs. */
   isBookkeeping(message: Message): boolean {
     const [keys, own] = [resourcesOf(message), this.queueKeys.get(message.target)];
-    return keys.length > 0 && keys.every((key) => own?.has(maskValues(key)));
+    return keys.length > 0 && keys.every((key) => own?.has(key));
   }
 
   /** Removes the keys of such queues, whose content depends on the time, unless one of the statements wrote them. */
   withoutQueues(data: StoredData, statements: readonly Exchange[]): StoredData {
     const keys = new Set([...this.queueKeys.values()].flatMap((own) => [...own]));
-    for (const { writes = [] } of effectsOf(statements)) for (const key of writes) keys.delete(maskValues(key));
-    return { ...data, entries: data.entries.filter(({ key, isDocument }) => isDocument || !keys.has(maskValues(key))) };
+    for (const { writes = [] } of effectsOf(statements)) for (const key of writes) keys.delete(key);
+    return { ...data, entries: data.entries.filter(({ key, isDocument }) => isDocument || !keys.has(key)) };
   }
 
   /** Whether the idle period had this reply to this statement. */
@@ -151,7 +151,7 @@ export class Housekeeping {
       // A queue without a blocking read may share its store with the data of periodic jobs.
       for (const { target } of own.flatMap(fetchesOf).filter(({ wasBlocked }) => wasBlocked)) {
         const keys = writes.flatMap((each) => (each.target === target ? (each.writes ?? []) : []));
-        this.queueKeys.set(target, new Set(keys.map(maskValues)));
+        this.queueKeys.set(target, new Set(keys));
       }
     }
     return consumers;

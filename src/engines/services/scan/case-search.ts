@@ -175,7 +175,7 @@ export class CaseSearch {
     return new RaceSearch(plan, {
       faults,
       noteOf,
-      sharedVariation: context.sharedVariation,
+      sharedVariation: executor.context.options.isReference ? undefined : context.sharedVariation,
       footprint,
       isFirstUse,
       skipsEquivalent: [subject.first, subject.second ?? subject.first].every(namesItsChanges),

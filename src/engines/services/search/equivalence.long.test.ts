@@ -11,7 +11,7 @@ const START_MS = 1_800_000_000_000;
 /** The rows of table `c` refer to those of table `p` with the same number. */
 const PARENTS: Record<string, string[]> = { c: ['p'] };
 
-/** What a statement can use. `row` has the value of its key, and `rows` those of its table. */
+/** A statement can use these values. `row` has the value of its key, and `rows` those of its table. */
 interface Scope {
   readonly row: number;
   readonly rows: readonly number[];
@@ -30,7 +30,7 @@ interface Effect {
   readonly argument?: number | string;
   readonly reply?: number | string;
   readonly write?: number;
-  /** What the request learns. A value that was created counts by its name and by its order. */
+  /** The request learns this result. A value that was created counts by its name and by its order. */
   readonly sees?: number;
 }
 
