@@ -222,13 +222,19 @@ class Walk {
     return command.includes('ACTOR') ? actor : `${command} ${maskTimesAndTokens(text.replaceAll(actor, ''))}`;
   }
 
-  /** Whether the actor's next turn found no work, and nothing before that turn writes to the stores that it used. */
+  /**
+   * Whether the actor's next turn found no work, and nothing before that turn writes to the stores that it used. A
+   * statement that still waits when that turn begins has not written yet.
+   */
   private isUnaffectedPoll(actor: string): boolean {
     const { exchanges } = this;
     const start = this.nextIndexOf(actor);
     let end = start;
     while (exchanges[end]?.actor === actor && exchanges[end]?.atMs === exchanges[start]?.atMs) end += 1;
-    const between = exchanges.slice(this.index, start).filter(({ isSignificant, isRead }) => isSignificant && !isRead);
+    const isWaiting = start === this.index + 1 && exchanges[this.index]?.wasBlocked === true;
+    const between = exchanges
+      .slice(this.index + Number(isWaiting), start)
+      .filter(({ isSignificant, isRead }) => isSignificant && !isRead);
     return exchanges
       .slice(start, end)
       .every((poll) => !poll.isSignificant && !between.some(({ target }) => target === poll.target));

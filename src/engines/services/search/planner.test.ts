@@ -98,6 +98,14 @@ test('the likely preemptions depend on the rival and the replicas', () => {
   expect(points(planOf(CHECKOUT, [], { rival: 'w' }).likely)).toBe('commit, get /rate, POST');
 });
 
+test.each([true, false])('a fetch that waits for an idle scheduler needs no hold: %s', (wasBlocked) => {
+  const choice = { rivals: ['w'], siblings: [], isFree: true };
+  const fetch = statement('A', 'update jobs', 'jobs', { wasBlocked, choice });
+  const tick = statement('w', 'insert jobs', 'jobs', { isSignificant: false });
+  const { likely, rest } = planOf([fetch, tick], [], { rival: 'B' });
+  expect([...likely, ...rest].some(({ kind }) => kind === 'switch')).toBe(!wasBlocked);
+});
+
 test('a client timeout needs a retry, and is unlikely next to a copy of the action', () => {
   const copies = planOf(CHECKOUT, ['client-timeout'], { actions: [action('A', {}), action('B', {})] });
   const single = planOf(CHECKOUT, ['client-timeout'], { retry: { attempts: 1, statuses: [] } });
