@@ -103,7 +103,7 @@ export async function runScan(
     only,
     shard,
     saved,
-    execution: executorOptions(programs, request.reference),
+    execution: { ...executorOptions(programs, request.reference), idleDays: { ...saved?.resume?.idleDays } },
     accepted: file.scan?.accepted.filter((id) => !id.startsWith(UNSAFE_UPGRADE)) ?? [],
   };
   const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));

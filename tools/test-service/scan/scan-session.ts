@@ -243,7 +243,8 @@ export class ScanSession {
     if (progress !== undefined)
       for (const { code, missing, remedy } of escapeRequirements(this.testbeds.escapes()))
         addUndecided(progress, { code, message: this.mask(`${missing}: ${remedy}`) });
-    return (await this.settings.saved?.save(progress)) ?? '';
+    const { saved, execution } = this.settings;
+    return (await saved?.save(progress && { ...progress, idleDays: maskDeep(execution.idleDays, this.mask) })) ?? '';
   }
 }
 

@@ -6,9 +6,10 @@ import type { ServicePlan } from '../model/service-plan.ts';
 import type { BootOptions } from './boot.ts';
 import type { RestBudget, RunOptions } from './execution.ts';
 import { Housekeeping } from './housekeeping.ts';
-import type { IdleWork } from './idle-work.ts';
+import type { IdleDay, IdleWork } from './idle-work.ts';
 import type { Journal, Ledger } from './ledger.ts';
 import { ProcessMemory } from './process-memory.ts';
+import { Turns } from './turns.ts';
 
 export interface RunRequest extends RunOptions {
   readonly plan: ServicePlan;
@@ -18,12 +19,14 @@ export interface RunRequest extends RunOptions {
 export interface Deployment {
   readonly testbed: Testbed;
   readonly journal: Journal;
-  /** Reaches the start of the run on fresh processes. */
+  /** Reaches the start of the run on fresh processes. The suspended workers may keep running. */
   deploy(request: RunRequest): Promise<void>;
   /** Reaches it on the running processes, or returns a clause that says why that is impossible. */
   restore(request: RunRequest): Promise<string | undefined>;
   run(request: RunRequest): Promise<ServiceRun>;
 }
+
+export type IdleDays = Partial<Record<RestBudget, IdleDay>>;
 
 export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
   readonly ledger: Ledger;
@@ -31,11 +34,15 @@ export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
   readonly isReference?: boolean | undefined;
   /** Runs may use stale caches at first, because the caller repeats a search that `isProvisional`. */
   readonly acceptsProvisional?: boolean;
+  /** The idle days of an earlier call with the same inputs. The executor adds those that it observes. */
+  readonly idleDays?: IdleDays;
 }
 
 export class ExecutorContext {
   readonly options: ExecutorOptions;
   readonly memory: ProcessMemory = new ProcessMemory(() => this.housekeeping);
+  /** Two testbeds that confirm similar violations at once would mostly repeat each other's work. */
+  readonly confirmations = new Turns();
   housekeeping = new Housekeeping();
   /** In an upgrade, the tables that the requests change on one version alone. */
   writtenTables: readonly string[] = [];

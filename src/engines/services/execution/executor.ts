@@ -13,7 +13,7 @@ import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
 import { type Deployment, ExecutorContext, type ExecutorOptions, type RunRequest } from './deployment.ts';
 import type { RestBudget, RunOptions } from './execution.ts';
-import { type Footprint, FootprintExceeded, IdleWork } from './idle-work.ts';
+import { type Footprint, FootprintExceeded, type IdleDay, IdleWork, idleDayOf } from './idle-work.ts';
 import { Journal, type LedgerEvent, type Purpose } from './ledger.ts';
 import type { Trace } from './process-memory.ts';
 import { QUIET_MS_MAX } from './progress.ts';
@@ -208,20 +208,23 @@ export class Executor {
   }
 
   private prepare(request: Request): Promise<Pick<Executed, 'isFresh' | 'restartReason'>> {
-    const { plan, purpose, isFirstUse, isConfirming = false } = request;
+    const { plan, purpose, isFirstUse, isConfirming = false, suspended = [] } = request;
     const { deployment, unused, lastWork, context } = this;
     const needsFresh = (isFirstUse || context.options.isReference === true) && unused !== 'traced';
     const obstacle = this.whyNoReuse() ?? this.discardReason ?? context.memory.obstacleOf(lastWork, plan);
+    const ofSuspended = lastWork.filter(({ actor }) => suspended.includes(actor));
+    const areSuspendedFit = (this.discardReason ?? context.memory.obstacleOf(ofSuspended, plan)) === undefined;
     [this.unused, this.lastWork, this.discardReason] = [undefined, [], undefined];
     this.testbed.traceSources(isConfirming);
     return this.measure('preparation', purpose, async () => {
       try {
-        const restartReason = needsFresh
-          ? undefined
-          : ((unused ? undefined : obstacle) ?? (await deployment.restore(request)));
-        const deploys = needsFresh || restartReason !== undefined;
-        if (deploys) await deployment.deploy(request);
-        return { isFresh: deploys || unused !== undefined, restartReason };
+        if (needsFresh || (obstacle !== undefined && !unused)) {
+          await deployment.deploy(areSuspendedFit ? request : { ...request, suspended: [] });
+          return { isFresh: true, restartReason: needsFresh ? undefined : obstacle };
+        }
+        const restartReason = await deployment.restore(request);
+        if (restartReason !== undefined) await deployment.deploy({ ...request, suspended: [] });
+        return { isFresh: restartReason !== undefined || unused !== undefined, restartReason };
       } catch (error) {
         if (!(error instanceof PreludeError)) this.discardReason = 'a deployment had failed';
         throw error;
@@ -248,8 +251,10 @@ export class Executor {
 
   /** Observes a day without requests, once for all testbeds. Returns undefined if the timers cannot be followed. */
   private idleWork(restBudget: RestBudget): Promise<IdleWork | undefined> {
-    const observe = async (): Promise<IdleWork | undefined> => {
-      const plan = this.service().firstPlan;
+    const plan = this.service().firstPlan;
+    const { idleWork, options } = this.context;
+    const { idleDays = {} } = options;
+    const observe = async (): Promise<IdleDay | undefined> => {
       const requestCounts = Object.fromEntries(plan.actions.map(({ actor }) => [actor, 0]));
       const schedule = { ...NO_ACTIONS, requestCounts, isExact: true } as const;
       const request = { plan, schedule, restBudget, horizonMs: QUIET_MS_MAX, purpose: 'idle' } as const;
@@ -258,10 +263,12 @@ export class Executor {
         this.deployment.run(request),
       );
       if (pending !== undefined || realTimePrograms.length > 0) return undefined;
-      return new IdleWork(plan, exchangesOf(events), Object.keys(await this.testbed.changes()));
+      idleDays[restBudget] = idleDayOf(exchangesOf(events), Object.keys(await this.testbed.changes()));
+      return idleDays[restBudget];
     };
-    const { idleWork } = this.context;
-    idleWork[restBudget] ??= observe();
+    idleWork[restBudget] ??= Promise.resolve(idleDays[restBudget] ?? observe()).then(
+      (day) => day && new IdleWork(plan, day),
+    );
     return idleWork[restBudget];
   }
 

@@ -27,17 +27,28 @@ export type Footprint = readonly Trace[];
 /** A run did more than its footprint. The earlier runs with that footprint are void too. */
 export class FootprintExceeded extends Error {}
 
+/** The distinct statements of a day without their arguments and replies, as JSON for a checkpoint. */
+export interface IdleDay {
+  readonly exchanges: readonly Exchange[];
+  readonly tables: readonly string[];
+}
+
+export function idleDayOf(exchanges: readonly Exchange[], tables: readonly string[]): IdleDay {
+  const keyOf = (each: Exchange): string =>
+    [each.actor, labelOf(each), each.hasEffect, ...resourcesOf(each).map(nameOf)].join();
+  const distinct = new Map(exchanges.map((each) => [keyOf(each), each]));
+  const blank = { template: '', text: '', reply: '', content: '', position: '' };
+  return { exchanges: [...distinct.values()].map((each) => ({ ...each, ...blank })), tables };
+}
+
 export class IdleWork {
   private readonly plan: ServicePlan;
   private readonly byActor: ReadonlyMap<string, readonly Exchange[]>;
   private readonly tables: ReadonlySet<string>;
 
-  constructor(plan: ServicePlan, exchanges: readonly Exchange[], tables: readonly string[]) {
-    const keyOf = (each: Exchange): string =>
-      [each.actor, labelOf(each), each.hasEffect, ...resourcesOf(each).map(nameOf)].join();
-    const distinct = new Map(exchanges.map((each) => [keyOf(each), each]));
+  constructor(plan: ServicePlan, { exchanges, tables }: IdleDay) {
     this.plan = plan;
-    this.byActor = groupBy([...distinct.values()], ({ actor }) => actor);
+    this.byActor = groupBy(exchanges, ({ actor }) => actor);
     this.tables = new Set(tables.map(nameOf));
   }
 

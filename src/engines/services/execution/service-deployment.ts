@@ -17,6 +17,7 @@ import type { Deployment, ExecutorContext, RunRequest } from './deployment.ts';
 import { Execution } from './execution.ts';
 import { HOURLY_JUMPS_MS, Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from './housekeeping.ts';
 import { Journal } from './ledger.ts';
+import { Scheduler } from './scheduler.ts';
 import { Supervisor } from './supervisor.ts';
 
 /** A request of the plan's prelude failed. */
@@ -55,6 +56,8 @@ interface RestoreOptions {
   readonly hasJumps?: boolean;
   /** The workers that the next run does not wake. */
   readonly suspended?: readonly string[];
+  /** All other processes restart, and a new snapshot keeps what their startup writes. */
+  readonly keepsOnlySuspended?: boolean;
 }
 
 export class ServiceDeployment implements Deployment {
@@ -127,7 +130,7 @@ export class ServiceDeployment implements Deployment {
 
   /** Keeps a snapshot after the first plan's setup, so that a later plan can start there on the same processes. */
   async deploy(request: RunRequest): Promise<void> {
-    await this.start({ ...request.plan, setup: this.firstPlan.setup });
+    if (!(await this.restartAwake(request))) await this.start({ ...request.plan, setup: this.firstPlan.setup });
     if ((await this.restore(request)) === undefined) return;
     await this.start(request.plan);
     await this.restore(request);
@@ -156,6 +159,19 @@ export class ServiceDeployment implements Deployment {
       snapshot: state.snapshot,
       ...(request.hasSamples && { samples: [before, await sampleData(testbed)] }),
     };
+  }
+
+  /** Returns false if all processes must start, as when they have to serve the first plan's setup again. */
+  private async restartAwake(request: RunRequest): Promise<boolean> {
+    const { firstPlan: plan, state } = this;
+    const hasSetup = [plan, ...plan.actions].some(({ setup }) => setup?.length);
+    if (!request.suspended?.length || hasSetup || wakesWorkers(requestsBefore(request.plan)) || this.options.isLazy)
+      return false;
+    state.supervisor.plan = request.plan;
+    if ((await this.reset({ ...request, plan }, true)) !== undefined) return false;
+    const { requests, session } = state.snapshot;
+    this.state = { supervisor: state.supervisor, snapshot: await takeSnapshot(this.testbed, { requests, session }) };
+    return true;
   }
 
   private async setUp(supervisor: Supervisor): Promise<void> {
@@ -196,7 +212,10 @@ export class ServiceDeployment implements Deployment {
   }
 
   /** Returns to the latest snapshot that the plan continues. */
-  private async reset({ plan, schedule, suspended = [] }: RunRequest): Promise<string | undefined> {
+  private async reset(
+    { plan, schedule, suspended = [] }: RunRequest,
+    keepsOnlySuspended = false,
+  ): Promise<string | undefined> {
     const { state } = this;
     const path = requestsBefore(plan);
     const undone = [...(state.prelude?.work ?? [])];
@@ -207,15 +226,17 @@ export class ServiceDeployment implements Deployment {
       undone.unshift(...work);
       state.snapshot = previous.snapshot;
     }
-    const obstacle = this.context.memory.obstacleOf(undone, plan);
+    const remembered = undone.filter(({ actor }) => !keepsOnlySuspended || suspended.includes(actor));
+    const obstacle = this.context.memory.obstacleOf(remembered, plan);
     if (obstacle !== undefined) return obstacle;
-    const asleep = path.slice(state.snapshot.requests.length).some(({ waitMs }) => waitMs) ? [] : suspended;
-    if (state.last === undefined) return this.rollBack({ hasJumps: !schedule.isExact, suspended: asleep });
+    const asleep = wakesWorkers(path.slice(state.snapshot.requests.length)) ? [] : suspended;
+    const options = { hasJumps: !schedule.isExact, suspended: asleep, keepsOnlySuspended };
+    if (state.last === undefined) return this.rollBack(options);
     const { run, execution } = state.last;
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
     if (isUnfinished) return 'a schedule left work unfinished';
     const broken = this.unrecoveredActors(run, execution).map((actor) => execution.processOf(actor));
-    return this.rollBack({ broken, hasJumps: !schedule.isExact, suspended: asleep });
+    return this.rollBack({ ...options, broken });
   }
 
   /** Restarts the broken processes and the schedulers that the next run needs, including those that this attempt reveals. */
@@ -223,8 +244,13 @@ export class ServiceDeployment implements Deployment {
     broken = [],
     hasJumps = false,
     suspended = [],
+    keepsOnlySuspended,
   }: RestoreOptions = {}): Promise<string | undefined> {
     const { schedulers, senders, producers } = this.context.housekeeping;
+    if (keepsOnlySuspended) {
+      const asleep = subtract(suspended, broken);
+      return this.restartWith(subtract([...this.plan.processes.keys()], asleep), asleep, [], asleep);
+    }
     for (;;) {
       const known = [...schedulers];
       const kept = known.filter((actor) => (senders.has(actor) ? suspended.includes(actor) : hasJumps));
@@ -243,11 +269,22 @@ export class ServiceDeployment implements Deployment {
     }
   }
 
-  /** The `restarted` processes start with the data and time of the snapshot, and what they write is then undone. */
+  /** Undoes what the `restarted` processes write at their startup. */
   private async restoreWith(
     restarted: readonly string[],
     mayBeStale: readonly string[],
     ahead: readonly string[],
+  ): Promise<string | undefined> {
+    const obstacle = await this.restartWith(restarted, mayBeStale, ahead);
+    return obstacle === undefined && restarted.length > 0 ? this.restartWith([], mayBeStale, ahead) : obstacle;
+  }
+
+  /** The `restarted` processes start with the data and time of the snapshot. */
+  private async restartWith(
+    restarted: readonly string[],
+    mayBeStale: readonly string[],
+    ahead: readonly string[],
+    suspended: readonly string[] = [],
   ): Promise<string | undefined> {
     const { testbed } = this;
     const { supervisor } = this.state;
@@ -262,12 +299,12 @@ export class ServiceDeployment implements Deployment {
     if (restarted.some((process) => this.plan.workers.includes(process))) testbed.shiftWallClock(-supervisor.startupMs);
     for (const process of new Set(restarted)) await supervisor.restart(process);
     try {
-      await awaitStartup(supervisor, this.options);
+      await awaitStartup(supervisor, this.options, new Scheduler(supervisor, undefined, undefined, suspended));
     } catch (error) {
       if (error instanceof FailureError) return 'a process did not start with the data of the setup';
       throw error;
     }
-    return this.restoreWith([], mayBeStale, ahead);
+    return undefined;
   }
 
   /** A process may have a broken connection after a fault, unless its program is known to use the store again. */
@@ -313,6 +350,10 @@ async function takeSnapshot(testbed: Testbed, snapshot: Snapshot): Promise<Snaps
 
 function requestsBefore({ setup, prelude = [] }: ServicePlan): ClientRequest[] {
   return [...setup, ...prelude];
+}
+
+function wakesWorkers(requests: readonly ClientRequest[]): boolean {
+  return requests.some(({ waitMs }) => waitMs);
 }
 
 async function entriesOf(testbed: Testbed): Promise<string[]> {

@@ -53,6 +53,7 @@ export class CaseSearch {
   private readonly plan: ServicePlan;
   private readonly context: CaseContext;
   private quota = 0;
+  private isLastVisit = false;
 
   constructor(subject: ScanCase, context: CaseContext) {
     this.subject = subject;
@@ -61,8 +62,9 @@ export class CaseSearch {
   }
 
   /** Runs up to `quota` schedules after the serial orders, and returns whether none is left. */
-  async visit(executor: Executor, quota: number): Promise<boolean> {
+  async visit(executor: Executor, quota: number, isLastVisit: boolean): Promise<boolean> {
     this.quota = quota;
+    this.isLastVisit = isLastVisit;
     this.search ??= await this.begin(executor);
     await this.search.explore(executor);
     return this.search.record.level(1).isExhausted;
@@ -188,6 +190,10 @@ export class CaseSearch {
       hasBudget: () => this.search === undefined || (this.quota > 0 && context.hasBudget()),
       isWanted: (schedule) => schedule.deviations.some(isFault) === faults.length > 0 && !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
+      postpone: () => {
+        if (!this.isLastVisit) this.quota = 0;
+        return !this.isLastVisit;
+      },
       onEvent: (event) => {
         if (event.type === 'schedule' && event.candidate) this.quota -= 1;
         context.onEvent(event, plan);

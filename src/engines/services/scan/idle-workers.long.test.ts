@@ -77,11 +77,50 @@ test('a race is searched and confirmed with only the workers that read its data'
   const polls: Record<string, number> = {};
   const workers = { reader: counting('n', polls), other: counting('other', polls) };
   const finish = await prepareScan([increment], { workers });
-  const before = { ...polls };
+  const [before, starts] = [{ ...polls }, finish.testbed.starts.length];
   expect((await finish()).symptoms).toHaveLength(1);
   expect(polls.reader! - before.reader!).toBeGreaterThan(30);
-  // The fresh processes of the confirmation poll during their startup.
-  expect(polls.other! - before.other!).toBeLessThan(5);
+  expect(polls.other).toBe(before.other);
+  expect(finish.testbed.starts.slice(starts)).toEqual(['A', 'B', 'reader']);
+});
+
+test('a confirmation beside a suspended worker keeps what the startup of its fresh processes writes', async () => {
+  let starts = 0;
+  const background: Program = function* ({ memory, name }) {
+    memory.id = ++starts;
+    yield ['set', name, memory.id];
+  };
+  const handler: Program = function* (process) {
+    if ((yield ['get', process.name]) !== process.memory.id) return 503;
+    yield* increment(process);
+    return 200;
+  };
+  const finish = await prepareScan([handler], { background, workers: { worker: counting('other', {}) } });
+  expect(await finish()).toMatchObject({ symptoms: [{ kind: 'race' }], undecided: [] });
+  expect(finish.testbed.starts.filter((actor) => actor === 'worker')).toHaveLength(1);
+});
+
+test('a resumed scan takes the idle day from its checkpoint', async () => {
+  const idleDays = {};
+  const workers = { reader: every(HOUR, JOBS['resets the counter']!), other: counting('other', {}) };
+  const first = await prepareScan([increment], { workers, idleDays });
+  const second = await prepareScan([increment], { workers, idleDays: JSON.parse(JSON.stringify(idleDays)) });
+  expect(await second()).toEqual(await first());
+  const runsOf = ({ ledger }: typeof first) =>
+    ledger.events.flatMap(({ type, purpose, roundTrips }) => (type === 'run' ? `${purpose} ${roundTrips}` : []));
+  const isIdle = (run: string): boolean => run.startsWith('idle');
+  expect([first, second].map((each) => runsOf(each).filter(isIdle).length)).toEqual([2, 1]);
+  expect(second.testbed.starts).toEqual(first.testbed.starts);
+});
+
+test('two testbeds confirm one violation once', async () => {
+  const confirmations = async (threads: number) => {
+    const finish = await prepareScan([increment, increment, increment]);
+    const { symptoms } = await finish(threads);
+    const { events } = finish.ledger;
+    return [symptoms, events.filter(({ purpose, starts }) => purpose === 'confirmation' && starts > 0).length];
+  };
+  expect(await confirmations(3)).toEqual(await confirmations(1));
 });
 
 test('a scheduler that only enqueues jobs restarts for the exact clock, but not for each schedule', async () => {

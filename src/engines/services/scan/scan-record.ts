@@ -3,6 +3,7 @@
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
+import type { IdleDays } from '../execution/deployment.ts';
 import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
 import type { Violation } from '../model/violation.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';
@@ -45,6 +46,8 @@ export interface ScanProgress<Details> {
   targets: string[];
   /** The routines and batches that ran as one step. */
   singleSteps: string[];
+  /** Only a checkpoint has them. */
+  readonly idleDays?: IdleDays | undefined;
 }
 
 export type ScanEvent<Details> = { readonly index: number } & (

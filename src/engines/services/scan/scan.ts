@@ -96,8 +96,8 @@ export class Scan<Details> {
     const quota = pass >= LATE_PASS.rest ? Infinity : pass === PASS.likely || isCostly() ? QUOTA.best : QUOTA.further;
     let [problems, isApplicable]: [Reason[], boolean] = [[], true];
     try {
-      if (!(await search.visit(executor, quota))) {
-        if (isCostly()) return void this.tasks.push({ ...task, pass: LATE_PASS.costlyRest });
+      if (!(await search.visit(executor, quota, pass === LATE_PASS.costlyRest))) {
+        if (isCostly() || pass >= LATE_PASS.rest) return void this.tasks.push({ ...task, pass: LATE_PASS.costlyRest });
         // Further violations of one case mostly have the same cause.
         const isPromising = pass === PASS.likely && search.search?.record.failure === undefined;
         return void this.tasks.push({ ...task, pass: isPromising ? PASS.other : LATE_PASS.rest });

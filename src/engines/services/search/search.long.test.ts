@@ -16,7 +16,7 @@ import {
   steps,
   succeeds,
 } from '../testdata/programs.ts';
-import { type Service, search } from '../testdata/search-in-memory.ts';
+import { executionInMemory, type Service, search } from '../testdata/search-in-memory.ts';
 import type { SearchRecord } from './search-record.ts';
 
 describe.each(['quick', 'full'] as const)('a %s search finds', (depth) => {
@@ -324,6 +324,25 @@ describe('the plan', () => {
     // Both shards run the serial order on separate replicas and on a shared one.
     expect(shards[0]!.schedules + shards[1]!.schedules).toBe(whole.schedules + 2);
     expect(sorted(whole)).toEqual(expect.arrayContaining(sorted(await run({ depth: 'quick' }))));
+  });
+
+  test('several threads confirm no failure after the first', async () => {
+    const run = async (threads: number) => {
+      const execution = executionInMemory();
+      const handler = steps(...Array.from({ length: 30 }, () => ['push', 'n'] as const));
+      // The other testbeds have joined the search when it reaches the failing schedules.
+      const isPreemptedLate = ({ trace }: State) => {
+        const turn = trace.findIndex(({ actor }) => actor !== trace[0]!.actor);
+        return turn > 15 && turn < 30;
+      };
+      const service = { actions: [handler, handler], finally: isPreemptedLate };
+      const { failure } = await search(service, { ...execution, threads });
+      const confirmations = execution.ledger.events.filter(
+        ({ type, purpose }) => type === 'run' && purpose === 'confirmation',
+      );
+      return [failure!.run.schedule.deviations, confirmations.length];
+    };
+    expect(await run(4)).toEqual(await run(1));
   });
 
   test('a fault lands on the poll that finds the job, however many polls precede it', async () => {

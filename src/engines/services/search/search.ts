@@ -7,9 +7,11 @@
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Executor } from '../execution/executor.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
-import { Runner, type RunnerOptions } from '../execution/runner.ts';
+import { type JudgedRun, Runner, type RunnerOptions } from '../execution/runner.ts';
+import { subjectOf } from '../model/outcome.ts';
 import { isPassed, type ServiceRun, type ServiceSchedule, topologyFaultOf } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
+import { differencesOf } from '../model/violation.ts';
 import type { Oracle } from '../oracles/oracle.ts';
 import type { Equivalence } from './equivalence.ts';
 import type { Emit, SearchEvent } from './events.ts';
@@ -18,6 +20,8 @@ import type { Planner } from './planner.ts';
 import { SearchRecord } from './search-record.ts';
 
 const COST_MAX = 2;
+/** The key of the confirmations in a search that ends at its first finding. No schedule begins during one. */
+const ENDS_SEARCH = '';
 export const A_DAY = { horizonMs: QUIET_MS_MAX };
 
 export interface SearchOptions extends Pick<RunnerOptions, 'footprint' | 'isFirstUse' | 'spare'> {
@@ -30,6 +34,8 @@ export interface SearchOptions extends Pick<RunnerOptions, 'footprint' | 'isFirs
   readonly isWanted?: (schedule: ServiceSchedule) => boolean;
   /** Makes the search continue after a finding. A known violation is not confirmed. */
   readonly isKnown?: (run: ServiceRun) => boolean;
+  /** Another testbed is confirming a similar violation. Returns true if this search has ended its budget instead of waiting. */
+  readonly postpone?: () => boolean;
 }
 
 export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions = SearchOptions> {
@@ -77,8 +83,11 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
       const queue = frontier.generation(options.depth === 'quick' ? STAGE.likely : STAGE.beyond).reverse();
       if (!mayStart(queue.at(-1))) break;
       const work = async (executor: Executor | undefined): Promise<undefined> => {
-        while (executor !== undefined && mayStart(queue.at(-1)))
+        while (executor !== undefined) {
+          await executor.context.confirmations.ended(ENDS_SEARCH);
+          if (!mayStart(queue.at(-1))) return;
           await this.runCandidate(executor, itemAt(queue.splice(-1), 0));
+        }
       };
       const main = work(first);
       await Promise.all([main, ...others.map(async (other) => work(await Promise.race([other, main])))]);
@@ -94,17 +103,30 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
   protected readonly isWanted = ({ schedule }: Candidate): boolean => this.options.isWanted?.(schedule) ?? true;
 
   private async runCandidate(executor: Executor, candidate: Candidate): Promise<void> {
-    const { record, runner, options, planner } = this;
-    const { frontier } = record;
+    const { record, runner } = this;
+    const { isKnown } = this.options;
     const { schedule } = candidate;
-    if (this.equivalence?.covers(schedule)) return frontier.remove(candidate);
+    if (this.equivalence?.covers(schedule)) return record.frontier.remove(candidate);
     const index = this.started++;
-    const run = await runner.run(
-      executor,
-      schedule,
-      { purpose: 'schedule', ...(schedule.deviations.length === 0 && A_DAY) },
-      options.isKnown,
-    );
+    const run = await runner.decide(executor, schedule, {
+      purpose: 'schedule',
+      ...(schedule.deviations.length === 0 && A_DAY),
+    });
+    const { violation } = run;
+    if (violation === undefined || isKnown?.(run)) return this.conclude(executor, candidate, index, run);
+    const { confirmations } = executor.context;
+    const subjects = new Set(differencesOf(violation).map(subjectOf));
+    const key = isKnown ? [violation.kind, violation.check, ...subjects].join() : ENDS_SEARCH;
+    if (confirmations.isTaken(key) && this.options.postpone?.()) return;
+    return confirmations.take(key, async () => {
+      if (isKnown === undefined && (record.failure?.index ?? index) < index) return;
+      await this.conclude(executor, candidate, index, isKnown?.(run) ? run : await runner.confirm(executor, run));
+    });
+  }
+
+  private async conclude(executor: Executor, candidate: Candidate, index: number, run: JudgedRun): Promise<void> {
+    const { record, options, planner } = this;
+    const { frontier } = record;
     if (run.violation !== undefined && options.isKnown !== undefined) {
       if (!options.isKnown(run)) await this.report(executor, run);
       // A recurrence is not confirmed, so it must not come from a provisional run.

@@ -1,4 +1,5 @@
 /** Prepares a scan on a `MemoryTestbed`. */
+import type { IdleDays } from '../execution/deployment.ts';
 import { Executor } from '../execution/executor.ts';
 import { planCases } from '../plans/cases.ts';
 import { Player } from '../recording/replay.ts';
@@ -8,10 +9,11 @@ import type { ScanEvent } from '../scan/scan-record.ts';
 import type { Program } from './memory-testbed.ts';
 import { deployInMemory, executionInMemory, type Service } from './search-in-memory.ts';
 
-interface Options extends Pick<Service, 'workers' | 'testbed' | 'plan'> {
+interface Options extends Pick<Service, 'workers' | 'background' | 'testbed' | 'plan'> {
   readonly suspends?: boolean;
   readonly isReference?: boolean;
   readonly hasKills?: boolean;
+  readonly idleDays?: IdleDays;
   /** Selects cases by name, as a shard or a resumed scan does. */
   readonly only?: string;
   /** The user of each request. */
@@ -19,11 +21,11 @@ interface Options extends Pick<Service, 'workers' | 'testbed' | 'plan'> {
 }
 
 /** Replays one request for each handler, and returns a function that runs the cases. */
-export async function prepareScan(handlers: Program[], { suspends = true, isReference = false, hasKills = false, users = [], only = '', ...service }: Options = {}) {
+export async function prepareScan(handlers: Program[], { suspends = true, isReference = false, hasKills = false, users = [], only = '', idleDays = {}, ...service }: Options = {}) {
   const deployed = deployInMemory({ ...service, actions: [handlers, handlers] });
   // The keys of this store are not tables.
   Object.assign(deployed.plan.testbed.stores.db!, { isSql: false });
-  const executor = await Executor.open(deployed.plan, deployed, { ...executionInMemory(), acceptsProvisional: true, isReference });
+  const executor = await Executor.open(deployed.plan, deployed, { ...executionInMemory(), acceptsProvisional: true, isReference, idleDays });
   const open = async () => executor.openAnother(await deployed.open());
   const { housekeeping } = executor.context;
   const { steps, failures } = await executor.play((start) => new Player(start).replay(
@@ -57,5 +59,5 @@ export async function prepareScan(handlers: Program[], { suspends = true, isRefe
     const { findings, undecided } = scan.progress;
     return { symptoms: findings.flatMap(({ symptoms }) => symptoms), undecided };
   };
-  return Object.assign(run, { testbed: deployed.testbeds[0]!, housekeeping, events, failures, cases: scan.progress.cases });
+  return Object.assign(run, { testbed: deployed.testbeds[0]!, housekeeping, ledger: executor.context.options.ledger, events, failures, cases: scan.progress.cases });
 }

@@ -34,7 +34,9 @@ export class SourceTracer {
 
   /** A hook stops when its log is gone. */
   setOn(isOn: boolean): void {
+    const wasOn = this.isOn;
     this.isOn = isOn;
+    if (isOn && !wasOn) this.setStarting(true);
     if (isOn) return;
     for (const { path } of this.logs.values()) rmSync(path, { force: true });
     this.close();
