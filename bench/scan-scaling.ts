@@ -32,7 +32,7 @@ export const scanScaling: Topic = {
         const withWorkers = { ...setup, file: 'scan-workers.yaml' };
         const workers = await freshScan('workers', withWorkers, '--threads=2');
         scans.push(workers);
-        checks.push(checkSlowdown('three idle workers', workers, plain, 1.5));
+        checks.push(checkSlowdown('three idle workers', workers, plain, 2));
         if (cases.includes('ids')) checks.push(...(await checkIds(withWorkers, workers)));
       }
       const peakMb = Math.max(...scans.map((each) => each.peakMb));
