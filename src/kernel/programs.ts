@@ -30,6 +30,8 @@ export interface Programs {
   /** Absent if servers cannot be started. */
   readonly servers?: ServerServices | undefined;
   readonly testbeds?: TestbedServices | undefined;
+  /** Present if another call is likely to follow. */
+  readonly warm?: WarmStore | undefined;
   /**
    * Prepares a command for deterministic simulation, under the same rules as `start`, except that its first word need not
    * be executable and may be a directory. Rejects with `NotSimulatable`. The pool is closed at the end of the call.
@@ -75,3 +77,17 @@ export interface RunningProgram {
 
 export const STOP_SIGNALS = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const;
 export type StopSignal = (typeof STOP_SIGNALS)[number];
+
+export interface WarmEntry {
+  /** Stops its processes, and never rejects. */
+  close(): Promise<void>;
+}
+
+/** Keeps the running processes of one entry from one call to the next. Its owner serves one call at a time. */
+export interface WarmStore {
+  /** Creates programs that outlive the call, and that have no deadline. */
+  createPrograms(): Programs & { close(): void };
+  /** Removes the entry, and returns it if it has this key. Any other entry is closed. */
+  take<Entry extends WarmEntry>(key: string): Promise<Entry | undefined>;
+  keep(key: string, entry: WarmEntry): void;
+}

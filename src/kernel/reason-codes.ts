@@ -168,6 +168,10 @@ export const REASON_CODES = {
     cause: 'A case had no result.',
     fix: 'Look up its code, listed under "Undecided".',
   },
+  'scan/no_baseline': {
+    cause: 'The revision of `since` did not start, so a finding may be new or existing.',
+    fix: 'Correct the error in the summary. A revision with other packages or a build needs [`upgrade.install`](upgrades.md).',
+  },
   'scan/case_failed': {
     cause: 'An error, such as a failed restart, ended a case.',
     fix: 'Correct the error listed under "Undecided".',

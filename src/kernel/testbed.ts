@@ -3,7 +3,9 @@
  * clock. An actor is a replica of the service with its client, or a worker. Nothing moves until the caller releases a
  * round trip or advances the clock.
  */
+
 import type { Json } from './canonical-json.ts';
+import type { ChangeTracer, CodeChange } from './code-change.ts';
 import type { Project } from './project.ts';
 import type { ReasonCode } from './reason-codes.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
@@ -38,6 +40,10 @@ export interface TestbedSpec {
   readonly isTrial?: true;
   /** A refusal or an unsupported call after the startup affects only the run that causes it, as in a scan. */
   readonly scopesObstacles?: boolean;
+  /** The queries of the checks come from a caller that may not run commands, so they can only read the data. */
+  readonly restrictsQueries?: boolean;
+  /** The first testbed gets a `changeTracer`. */
+  readonly change?: CodeChange | undefined;
   /** The `oldActors` run in the folder of the old version. The stores begin with the `schema` of one version. */
   readonly upgrade?: {
     readonly old: OldVersion;
@@ -181,6 +187,8 @@ export interface Statement {
   readonly standby?: 'replica' | 'old primary';
   /** The line of the application that sent the statement, if sources are traced and it is certain. */
   readonly source?: SourceLocation;
+  /** The application's callers of that line, the innermost first. */
+  readonly callers?: readonly SourceLocation[];
 }
 
 export interface Reply {
@@ -424,6 +432,9 @@ export interface TestbedProcesses {
   /** The processes have started. */
   onStarted?(): void;
   readonly fileCaches?: FileCaches;
+  readonly changeTracer?: ChangeTracer | undefined;
+  /** Runs `start`, and returns a test of whether every file that its processes have used is unchanged. */
+  traceInputs?(start: () => Promise<void>): Promise<() => boolean>;
 }
 
 /** A shared file may be a cache entry if a schedule creates it, and it always has the same content. */
@@ -507,6 +518,11 @@ export interface TestbedServices {
   readonly isConfined: boolean;
   /** A variable that the tested processes inherit. */
   variable(name: string): string | undefined;
+  /** Both arguments are absolute, or relative to the working directory. */
+  relativePath(directory: string, path: string): string;
+  /** The names of the saved tests in a folder of findings, without their suffix. */
+  listFindings(folder: string): readonly string[];
+  readChange(directory: string, revision: string): Promise<CodeChange>;
   /** Parses a list of requests, or a HAR file. The entries of that go to `onEntry`, and are not in the result. */
   readRecording(directory: string, path: string, onEntry: (entry: unknown) => void): Promise<unknown>;
   /** Reads the file that `field` of the test file names. */
@@ -577,6 +593,8 @@ export interface IsolatedTestbeds extends Testbeds {
   cacheFiles(): readonly string[];
   redirects(): readonly Redirect[];
   usage(): Usage;
+  /** Whether new stores would get the same data and settings. */
+  areCurrent(): boolean;
   /** In an upgrade, whether a new process has used a file that differs from the old version. */
   hasSeenChange(): boolean;
   /** The secret values of the environment and of `.env` files. */

@@ -1,51 +1,107 @@
-/** Handles `test_service`: runs the service mode of `test_implementation`, with a quick search by default. */
+/** Handles `test_service`: a trial, a scan, the verification of a finding, or a test with a quick search by default. */
+import { FINDINGS_FOLDER } from '../../src/engines/services/model/service-plan.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
+import { checkDocument } from '../../src/runtime/registry/check-input.ts';
 import type { TestContext } from '../testing/context.ts';
 import { requireServers } from '../testing/context.ts';
-import { type TestReport, testRequestSchema } from '../testing/schema.ts';
-import { withEnvironment } from './file/load-environment.ts';
+import { type Scenario, type TestReport, testRequestSchema } from '../testing/schema.ts';
+import { type ResolvedFile, withEnvironment } from './file/load-environment.ts';
 import { withMailLogin } from './mail-login.ts';
+import type { VerifyReport } from './review/verify.ts';
 import type { ScanReport } from './scan/report.ts';
-import type { ServiceRequest } from './schema.ts';
-import { runServiceTest, upgradeSource } from './service-test.ts';
+import { INLINE_ARGUMENTS, type ServiceRequest } from './schema.ts';
+import { runResolvedTest, upgradeSource } from './service-test.ts';
 import type { TrialReport } from './trial/run-trials.ts';
 
 const INLINE_DOCUMENT = /\n|^\s*(?:\{.*:|\w+: )/;
+const FINDINGS_PATH = new RegExp(`(^|/)${FINDINGS_FOLDER}/?$`);
 
 export async function handleTestService(
   input: ServiceRequest,
   context: TestContext,
-): Promise<TestReport | ScanReport | TrialReport> {
-  const { scan, only: _, try: isTrial, ...test } = input;
-  const { file } = test;
-  if (INLINE_DOCUMENT.test(file)) failOnInlineTest(file);
-  if (isTrial) {
+): Promise<TestReport | ScanReport | TrialReport | VerifyReport> {
+  const { file, scan, since, verify: id } = input;
+  const ignoring = (used: readonly string[], what: string): string[] => {
     const unused = (context.providedArguments ?? []).filter(
-      (name) => !['file', 'try', 'response_format'].includes(name),
+      (name) => !['file', 'response_format', ...used].includes(name),
     );
-    const report = await (await import('./trial/run-trials.ts')).runTrials(file, context);
-    return withNotes(report, unused.length === 0 ? [] : [`${formatList(unused)} had no effect on the trial.`]);
+    return unused.length === 0 ? [] : [`${formatList(unused)} had no effect on the ${what}.`];
+  };
+  if (INLINE_DOCUMENT.test(file)) failOnInlineFile(file);
+  if (input.try)
+    return withNotes(
+      await (await import('./trial/run-trials.ts')).runTrials(file, context),
+      ignoring(['try'], 'trial'),
+    );
+  if (id !== undefined || FINDINGS_PATH.test(file)) {
+    const { verify } = await import('./review/verify.ts');
+    const source = await readSource(file.replace(FINDINGS_PATH, '$1quorate.yaml'), context);
+    const notes = ignoring(['verify', 'threads', 'seconds', 'reference'], 'verification');
+    return withNotes(await verify(id, source, input, context), notes);
   }
-  const servers = requireServers(context.programs);
-  const source = await servers.readTestFile({ file });
-  if (scan && upgradeSource(source, input) === undefined) {
+  const { source, scenario } = await withSavedScenario(input, context);
+  const isInline = INLINE_ARGUMENTS.some((name) => input[name] !== undefined);
+  if (since !== undefined && (isInline || upgradeSource(source, input) !== undefined)) failOnSince(since);
+  if ((scan || since !== undefined) && !isInline && upgradeSource(source, input) === undefined) {
     const { runScan } = await import('./scan/run-scan.ts');
-    return withMailLogin(await withEnvironment(source, servers), (each) => runScan(each, input, context));
+    return withMailLogin(source, (each) => runScan(each, input, context));
   }
-  const hasDepth = 'depth' in Object(source.document);
-  const request = testRequestSchema.parse({ ...test, depth: input.depth ?? (hasDepth ? undefined : 'quick') });
-  return runServiceTest(source, { ...request, scan }, context);
+  const test = isInline ? await (await import('./review/inline-test.ts')).inlineTest(source, input, context) : source;
+  const own: readonly string[] = [...INLINE_ARGUMENTS, 'scan', 'only', 'try'];
+  const request = testRequestSchema.parse({
+    ...Object.fromEntries(Object.entries(input).filter(([name]) => !own.includes(name))),
+    file: source.name,
+    scenario,
+    depth: input.depth ?? ('depth' in Object(source.own.document) ? undefined : 'quick'),
+  });
+  const providedArguments = (context.providedArguments ?? []).filter(
+    (name) => !isInline || ![...INLINE_ARGUMENTS, 'scan'].includes(name),
+  );
+  return runResolvedTest(test, { ...request, scan: isInline ? undefined : scan }, { ...context, providedArguments });
 }
 
-/** An inline test would let a caller without write access choose the commands and their environment. */
-function failOnInlineTest(text: string): never {
+async function readSource(file: string, { programs }: TestContext): Promise<ResolvedFile> {
+  const servers = requireServers(programs);
+  return withEnvironment(await servers.readTestFile({ file }), servers);
+}
+
+/** A scenario file names its test file, and may be passed as `file` or as `scenario`. */
+async function withSavedScenario(
+  { file, scenario }: ServiceRequest,
+  context: TestContext,
+): Promise<{ readonly source: ResolvedFile; readonly scenario: Scenario | undefined }> {
+  const source = await readSource(typeof scenario === 'string' ? scenario : file, context);
+  if (typeof scenario !== 'string' && !('steps' in Object(source.document))) return { source, scenario };
+  const { file: named, ...steps } = Object(source.document);
+  const isChosen = typeof scenario === 'string' && context.providedArguments?.includes('file');
+  return {
+    source: await readSource(isChosen || typeof named !== 'string' ? file : named, context),
+    scenario: checkDocument(testRequestSchema.shape.scenario, steps, {
+      name: source.name,
+      nextStep: 'For example: steps: [{ do: hold, node: A, at: update }]',
+    }),
+  };
+}
+
+/** An inline file would let a caller without write access choose the commands and their environment. */
+function failOnInlineFile(text: string): never {
   return fail('input/invalid', {
-    message: 'a test must be in a file',
+    message: 'the environment of a test must be in a file',
     path: 'file',
     received: renderReceived(text),
     expected: 'a path',
     nextStep: 'Write this text to quorate.yaml, and pass "file":"quorate.yaml".',
+  });
+}
+
+function failOnSince(revision: string): never {
+  return fail('input/conflict', {
+    message: 'since applies only to a scan of one version',
+    path: 'since',
+    received: renderReceived(revision),
+    expected: 'no actions, checks or upgrade',
+    nextStep: 'For example: "scan":"requests.yaml","since":"origin/main"',
   });
 }

@@ -22,7 +22,9 @@ const REPORT_RESERVE_MS = 1_500;
 const SAVE_INTERVAL_MS = 5_000;
 
 export type SearchSettings = Pick<TestOptions, 'onSerialResults' | 'faults' | 'depth' | 'shard' | 'scenario' | 'runs'> &
-  Pick<TestRequest, 'seconds' | 'schedules' | 'threads' | 'reference'>;
+  Pick<TestRequest, 'seconds' | 'schedules' | 'threads' | 'reference'> & {
+    readonly warmth?: Pick<TestOptions, 'sleep' | 'prestarted' | 'onBackground'> | undefined;
+  };
 
 interface SearchOutcome extends Pick<ServiceResult, 'record' | 'stoppedBy'> {
   readonly notes: readonly string[];
@@ -32,7 +34,7 @@ interface SearchOutcome extends Pick<ServiceResult, 'record' | 'stoppedBy'> {
 export async function runSearch(
   plan: ServicePlan,
   testbeds: IsolatedTestbeds,
-  { seconds, schedules, threads = TESTBEDS_DEFAULT_MAX, ...options }: SearchSettings,
+  { seconds, schedules, threads = TESTBEDS_DEFAULT_MAX, warmth, ...options }: SearchSettings,
   saved: SavedSearch | undefined,
   context: TestContext,
 ): Promise<SearchOutcome> {
@@ -65,6 +67,7 @@ export async function runSearch(
         return started + (latest?.resumed ?? 0) < (schedules ?? Infinity) && programs.nowMs() - startMs < 1_000 * limit;
       },
       ...execution,
+      ...warmth,
       onProgress: (current) => {
         latest = current;
         // The time of a confirmation would distort the estimate.
@@ -94,8 +97,12 @@ export function executorOptions(programs: Pick<Programs, 'nowMs' | 'after'>, isR
   return {
     isReference,
     ledger: new Ledger(() => programs.nowMs()),
-    sleep: (ms) => new Promise((resolve) => programs.after(ms, resolve)),
+    sleep: sleeperOf(programs),
   };
+}
+
+export function sleeperOf(programs: Pick<Programs, 'after'>): ExecutorOptions['sleep'] {
+  return (ms) => new Promise((resolve) => programs.after(ms, resolve));
 }
 
 function deadlineNote({ programs }: TestContext): string {

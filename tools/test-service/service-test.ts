@@ -28,7 +28,7 @@ import { type ResolvedFile, withEnvironment } from './file/load-environment.ts';
 import { loadPlan } from './file/load-plan.ts';
 import { rethrowWithField } from './file/refused-command.ts';
 import { EXAMPLE } from './file/reject-field.ts';
-import { serviceFileSchema } from './file/service-file-schema.ts';
+import { type ServiceFile, serviceFileSchema } from './file/service-file-schema.ts';
 import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
 import { withMailLogin } from './mail-login.ts';
 import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
@@ -36,8 +36,10 @@ import { withCost } from './report/cost.ts';
 import { reportService } from './report/report.ts';
 import { runSearch, type SearchSettings } from './run-search.ts';
 import { SavedSearch } from './saved-search.ts';
+import { recordedSecrets } from './scan/recorded-secrets.ts';
 import { toSchedule } from './scenario.ts';
 import type { ServiceRequest } from './schema.ts';
+import { leaseTestbeds } from './warm-testbeds.ts';
 
 /** The old version, if the call or the test file asks for an upgrade. */
 export function upgradeSource({ document }: TestFile, request: Pick<TestRequest, 'upgrade_from'>): string | undefined {
@@ -49,7 +51,14 @@ export async function runServiceTest(
   request: TestRequest & Pick<ServiceRequest, 'scan'>,
   context: TestContext,
 ): Promise<TestReport> {
-  const source = await withEnvironment(given, requireServers(context.programs));
+  return runResolvedTest(await withEnvironment(given, requireServers(context.programs)), request, context);
+}
+
+export async function runResolvedTest(
+  source: ResolvedFile,
+  request: TestRequest & Pick<ServiceRequest, 'scan'>,
+  context: TestContext,
+): Promise<TestReport> {
   const from = upgradeSource(source, request);
   if (from === undefined) return withMailLogin(source, (each) => runTestFile(each, request, context));
   rejectArguments(SERVICE_MODE, request, context.providedArguments ?? []);
@@ -59,9 +68,7 @@ export async function runServiceTest(
 
 async function runTestFile(source: ResolvedFile, request: TestRequest, context: TestContext): Promise<TestReport> {
   const { programs, providedArguments = [] } = context;
-  const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
-  invariant(programs.testbeds !== undefined, 'a call that can read a test file can open testbeds');
-  const plan = await loadPlan({ ...file, strict: request.strict ?? file.strict }, source.directory, programs.testbeds);
+  const { file, plan, secrets } = await loadTest(source, request, context);
   const written = request.scenario ?? request.replay?.scenario;
   const scenario = written && toSchedule(written, plan);
   const isSearch = scenario === undefined;
@@ -95,11 +102,17 @@ async function runTestFile(source: ResolvedFile, request: TestRequest, context: 
     reference: request.reference,
   };
   const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
-  const testbeds = await programs.testbeds
-    .openTestbeds(plan.testbed)
-    .catch((error: unknown) => rethrowWithField(error, file));
+  const lease = await leaseTestbeds(plan, programs).catch((error: unknown) => rethrowWithField(error, file));
+  const testbeds = { ...lease.testbeds, secrets: () => [...lease.testbeds.secrets(), ...secrets] };
+  let isClean = false;
   try {
-    const { record, stoppedBy, ledger, notes: searchNotes } = await runSearch(plan, testbeds, settings, saved, context);
+    const {
+      record,
+      stoppedBy,
+      ledger,
+      notes: searchNotes,
+    } = await runSearch(plan, testbeds, { ...settings, warmth: lease.warmth }, saved, context);
+    isClean = record.obstacle === undefined;
     if (
       !isSearch &&
       file.finding &&
@@ -109,7 +122,7 @@ async function runTestFile(source: ResolvedFile, request: TestRequest, context: 
       hasDiverged(record.shown)
     ) {
       testbeds.close();
-      return await searchInstead(source.own, request, context);
+      return await searchInstead(source, request, context);
     }
     const result = {
       plan,
@@ -128,13 +141,35 @@ async function runTestFile(source: ResolvedFile, request: TestRequest, context: 
   } catch (error) {
     throw explainError(error, testbeds);
   } finally {
-    testbeds.close();
+    lease.release(isClean);
   }
 }
 
+async function loadTest(
+  source: ResolvedFile,
+  request: TestRequest,
+  { programs }: TestContext,
+): Promise<{ readonly file: ServiceFile; readonly plan: ServicePlan; readonly secrets: readonly string[] }> {
+  const { testbeds: services } = programs;
+  const { isInline = false, maskedValues = [] } = source;
+  invariant(services !== undefined, 'a call that can read a test file can open testbeds');
+  const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
+  const recorded = await recordedSecrets(source, file, services, requireServers(programs));
+  const plan = await loadPlan({ ...file, strict: request.strict ?? file.strict }, source.directory, {
+    ...services,
+    variable: (name) => services.variable(name) ?? recorded[name],
+  });
+  const inheritsStubs = isInline || !('stubs' in Object(source.own.document));
+  return {
+    file,
+    plan: { ...plan, inheritsStubs, testbed: { ...plan.testbed, restrictsQueries: isInline } },
+    secrets: [...Object.values(recorded), ...maskedValues],
+  };
+}
+
 /** A fix usually changes the statement that the scenario of a finding names. */
-async function searchInstead(source: TestFile, request: TestRequest, context: TestContext): Promise<TestReport> {
-  const report = await runServiceTest(source, { ...request, scenario: undefined, replay: undefined }, context);
+async function searchInstead(source: ResolvedFile, request: TestRequest, context: TestContext): Promise<TestReport> {
+  const report = await runResolvedTest(source, { ...request, scenario: undefined, replay: undefined }, context);
   return withNotes(report, ['The scenario no longer applies to the code, so its test was searched instead.']);
 }
 

@@ -9,8 +9,8 @@ export const testService = defineTool({
   name: 'test_service',
   title: 'Test a service for races and faults',
   description:
-    'Runs an unchanged web service or worker on private databases and API stubs, searches race conditions, lost responses, crashes and rolling upgrades, ' +
-    'and returns conflicting statements. Start with try; repeat a stopped call to resume.',
+    'Runs an unchanged web service or worker on private databases and API stubs, and searches race conditions, lost responses, crashes and rolling upgrades. ' +
+    'Start with try; repeat a stopped call to resume.',
   useWhen: 'a payment or webhook handler, idempotency key, outbox, job queue, cache, lock or migration changed',
   notFor: 'cluster nodes (test_implementation)',
   input: serviceRequestSchema,
@@ -28,8 +28,8 @@ export const testService = defineTool({
     },
   ],
   run: handleTestService,
-  brief: ({ scan, trial, ...result }) =>
-    scan || trial
-      ? { reason_codes: result.reason_codes, scan, trial }
+  brief: ({ scan, trial, verified, ...result }) =>
+    scan || trial || verified
+      ? { reason_codes: result.reason_codes, scan, trial, verified }
       : briefTestResult(result as Parameters<typeof briefTestResult>[0]),
 });

@@ -86,17 +86,15 @@ const schedules = z.int().min(1).max(SCHEDULES_MAX);
 
 /** The arguments that determine the cluster and its workload. */
 const setup = z.strictObject({
-  program: commandLine
-    .optional()
-    .describe('Command of a Maelstrom-protocol node, e.g. ["./raft.py"]; each node is one process.'),
-  server: commandLine.optional().describe('Or a server command, with {port}, {peers}, {name} and {folder}.'),
-  client: commandLine.optional().describe('Its client, with {address}; reads one operation per line.'),
+  program: commandLine.optional().describe('Command of a Maelstrom-protocol node, e.g. ["./raft.py"].'),
+  server: commandLine.optional().describe('Or a server, with {port}, {peers}, {name} and {folder}.'),
+  client: commandLine.optional().describe('Its client, with {address}; one operation per line.'),
   file: z
     .string()
     .max(WORD_LENGTH_MAX)
     .optional()
     .describe(
-      'Or the path of a quorate.yaml with servers, roles of nodes or a service. Crash consistency (fsync): command and recover, which take {folder}.',
+      'Or a quorate.yaml with servers, roles of nodes or a service. Crash consistency (fsync): command and recover, which take {folder}.',
     ),
   store: z.string().max(WORD_LENGTH_MAX).optional().describe('Or a recipe, e.g. etcd.'),
   settings: terse(
@@ -139,7 +137,7 @@ const setup = z.strictObject({
   nodes: terse(z.int().min(1).max(NODES_MAX).default(5).describe('1 to 100.')),
   faults: faultNames
     .optional()
-    .describe('E.g. partition, pause; each must take effect. Default: those that the program should tolerate.'),
+    .describe('E.g. partition, pause; each must take effect. Default: those it should tolerate.'),
   skip_faults: terse(
     faultNames.optional().describe('Default faults that the nodes need not tolerate, e.g. ["duplicate"].'),
   ),
@@ -165,12 +163,7 @@ const setup = z.strictObject({
       .optional()
       .describe("The largest error of a clock's rate that the program assumes; default 0.01."),
   ),
-  seconds: z
-    .number()
-    .min(1)
-    .max(SECONDS_MAX)
-    .optional()
-    .describe('Search budget, or real run time; default about 7, except for a service.'),
+  seconds: z.number().min(1).max(SECONDS_MAX).optional().describe('Search budget, or real run time; default about 7.'),
   clients: terse(
     z
       .int()
@@ -223,8 +216,8 @@ const setup = z.strictObject({
   availability: terse(
     z.number().min(0).max(1).default(0).describe('Fraction of requests that must succeed, e.g. 1 for all.'),
   ),
-  runs: z.int().min(1).max(RUNS_MAX).default(1).describe('Runs with different seeds; counts the failures.'),
-  shrink: z.boolean().default(false).describe('Minimize a failing real run or scenario.'),
+  runs: z.int().min(1).max(RUNS_MAX).default(1).describe('Runs with different seeds.'),
+  shrink: z.boolean().default(false).describe('Minimize a failing run or scenario.'),
   include: unlisted(
     z
       .array(z.enum(['history', 'log', 'page_html', 'timeline_svg', 'coverage']))
@@ -298,21 +291,21 @@ export const testRequestSchema = setup.extend({
   mode: z
     .enum(['auto', 'simulated', 'real'])
     .default('auto')
-    .describe('auto simulates JavaScript, TypeScript, Go and Python nodes, and runs the rest in real time.'),
+    .describe('auto simulates JavaScript, TypeScript, Go and Python nodes.'),
   scenario: scenarioSchema.optional().describe(SCENARIO_LANGUAGE),
-  trace: traceQuerySchema.optional().describe("Returns a page of the simulated run's messages and logs."),
+  trace: traceQuerySchema.optional().describe('A page of the simulated messages and logs.'),
   invariants: z
     .string()
     .max(WORD_LENGTH_MAX)
     .optional()
     .describe(
-      'A JS or TS file that exports onMessage({src,dest,body}) or onState(node, loggedJson); a returned string is a violation.',
+      'JS or TS file that exports onMessage({src,dest,body}) or onState(node, loggedJson); a returned string is a violation.',
     ),
   spec: z
     .string()
     .max(WORD_LENGTH_MAX)
     .optional()
-    .describe('A TLA+ file that stderr lines {"action","args","state"} must conform to.'),
+    .describe('TLA+ file that stderr lines {"action","args","state"} must conform to.'),
   spec_config: terse(
     z
       .string()
@@ -331,7 +324,7 @@ export const testRequestSchema = setup.extend({
   schedules: terse(
     schedules.optional().describe('A number of schedules instead of a time budget, for a repeatable result.'),
   ),
-  depth: depth.optional().describe('quick: only the likely schedules of a service.'),
+  depth: depth.optional().describe("quick: a service's likely schedules."),
   shard: z.string().max(WORD_LENGTH_MAX).optional().describe('E.g. "2/8".'),
   restart: terse(
     z.boolean().optional().describe('true to start over instead of resuming the stopped search of a service.'),
@@ -360,7 +353,7 @@ export const testRequestSchema = setup.extend({
       .optional()
       .describe('Simulation threads, or copies of a service and its stores; default one per core.'),
   ),
-  replay: copied(replaySchema.optional().describe('From an earlier result, to repeat its faults.')),
+  replay: copied(replaySchema.optional().describe('From a result, to repeat its faults.')),
   seed: seedField,
   response_format: responseFormatField,
 });

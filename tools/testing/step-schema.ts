@@ -22,7 +22,7 @@ const milliseconds = z.number().min(0).max(STEP_MS_MAX);
 
 /** The tool list omits the descriptions of nested fields, so this text must be enough to write a scenario. */
 export const SCENARIO_LANGUAGE = [
-  'Steps to execute instead of a search, with up to 100 seeds, e.g. {"steps":[{"do":"elect","node":"n0"},{"do":"write","key":1,"value":5},',
+  'Steps instead of a search, with up to 100 seeds, e.g. {"steps":[{"do":"elect","node":"n0"},{"do":"write","key":1,"value":5},',
   '{"do":"partition","groups":[["n0"]]},{"do":"elect","node":"n1"},{"do":"write","key":1,"value":6},{"do":"read","node":"n0","key":1}]}.',
   'Nodes: n0, n1, …, a role, leader (default), follower. Latency is 1 ms, and time passes only while a step waits. do:',
   'elect(node; ms 0 returns before its first messages arrive), timeout(node) fires its timer once, wait_for_leader(as, followers, nodes);',

@@ -7,6 +7,7 @@ import { setFlagsFromString } from 'node:v8';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { createTextFiles, rootsOfDirectory } from '../../runtime/files/text-files.ts';
 import { createPrograms } from '../../runtime/programs/programs.ts';
+import { createWarmStore, type OwnedWarmStore } from '../../runtime/programs/warm-store.ts';
 import { createFileCheckpointStore } from '../../runtime/store/checkpoint-store.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/store/state-directory.ts';
@@ -29,19 +30,21 @@ const LONG_COMMANDS = ['test', 'scan'];
 const V8_LONG_COMMAND_FLAGS = '--interrupt-budget=200000 --max-inlined-bytecode-size-cumulative=150';
 
 export function createProcessContext(program: string): CliContext {
-  // V8 prints an error for unknown flags, and the interrupt budget was removed after Node 20.
-  if (process.versions.node.startsWith('20.'))
-    setFlagsFromString(
-      LONG_COMMANDS.includes(process.argv[2] ?? '')
-        ? V8_LONG_COMMAND_FLAGS
-        : `--interrupt-budget=${V8_INTERRUPT_BUDGET}`,
-    );
+  tuneV8();
   const state = stateDirectory(process.env);
   const nowMs = (): number => performance.now();
   const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
   const checkpoints = createFileCheckpointStore({ directory: runDirectory(state), nowMs: Date.now });
   const workingRoots = rootsOfDirectory(process.cwd());
   const runParts = createThreadedParts({ script: program, runDirectory: runDirectory(state), fileRoots: workingRoots });
+  // A user with shell access can start any program anyway, so programs are not confined.
+  const scope = {
+    directory: process.cwd(),
+    isConfined: false,
+    path: process.env.PATH ?? '',
+    simulator: { script: program },
+  };
+  let warm: OwnedWarmStore | undefined;
   return {
     version: packageJson.version,
     nodeVersion: process.versions.node,
@@ -60,10 +63,8 @@ export function createProcessContext(program: string): CliContext {
     createExecutor: (namedRoots = [], timeLimitMs, limitsResultSize = true) => {
       const fileRoots = [...workingRoots, ...namedRoots];
       const files = createTextFiles(fileRoots, process.cwd());
-      // A user with shell access can start any program anyway, so programs are not confined.
-      const scope = { directory: process.cwd(), isConfined: false, path: process.env.PATH ?? '' };
       // The command started with the process, at time 0.
-      const programs = createPrograms({ ...scope, simulator: { script: program } }, 0);
+      const programs = { ...createPrograms(scope, 0), warm };
       const threads = { script: program, fileRoots, workingDirectory: process.cwd() };
       return createInterruptibleExecutor(
         {
@@ -88,6 +89,7 @@ export function createProcessContext(program: string): CliContext {
         }),
       );
     },
+    keepWarm: () => (warm = createWarmStore(scope)),
     createPooledExecutor: (fileRoots = [], programsFolder) =>
       createPooledExecutor({
         workerScript: program,
@@ -107,6 +109,16 @@ export function createProcessContext(program: string): CliContext {
       await serveInProcess(options, program);
     },
   };
+}
+
+function tuneV8(): void {
+  // V8 prints an error for unknown flags, and the interrupt budget was removed after Node 20.
+  if (process.versions.node.startsWith('20.'))
+    setFlagsFromString(
+      LONG_COMMANDS.includes(process.argv[2] ?? '')
+        ? V8_LONG_COMMAND_FLAGS
+        : `--interrupt-budget=${V8_INTERRUPT_BUDGET}`,
+    );
 }
 
 /** Ctrl-C, a request from `kill`, a CI runner or a container runtime, and the end of the terminal session. */

@@ -48,6 +48,7 @@ export async function serveInProcess(
     fileRoots: [...roots, ...(settings?.readFolders ?? [])],
     programsFolder,
     stores,
+    warmTools: ['test_service'],
     longTools: listedTools.tools.filter(({ isLongRunning }) => isLongRunning === true).map(({ name }) => name),
   });
   const listsTests = programsFolder !== undefined || settings?.alwaysListsTests === true;

@@ -211,6 +211,7 @@ async function quorate(args: readonly string[], options: RunOptions = {}): Promi
       nowMs,
     },
     createExecutor,
+    keepWarm: () => ({ clear: async () => {} }),
     createPooledExecutor: createExecutor,
     createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: createMemoryRunStore(),

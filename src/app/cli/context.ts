@@ -25,6 +25,8 @@ export interface CliContext {
     timeLimitMs?: number,
     limitsResultSize?: boolean,
   ) => ToolExecutor;
+  /** Lets the calls of later executors leave processes running for each other, until `clear`. */
+  readonly keepWarm: () => { clear(): Promise<void> };
   /** Creates an executor that runs tools in a worker pool, as the server does. */
   readonly createPooledExecutor: (fileRoots?: readonly string[], programsFolder?: string) => ToolExecutor;
   /**

@@ -4,10 +4,11 @@
  * No group outlives this process. A watchdog shell reads from a pipe; when the pipe closes, even after SIGKILL, the
  * watchdog kills the groups and removes their files.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { accessSync, constants, mkdirSync, mkdtempSync, rm, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { attempt, fail } from '../../kernel/failure.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../kernel/programs.ts';
@@ -26,6 +27,7 @@ import { createTestFiles, type TestFiles } from '../processes/servers/test-files
 import { type ProcessSpec, startProcess } from '../processes/start-process.ts';
 import { isStoreClient, startStoreClient } from '../processes/store-clients.ts';
 import type { BuiltinGuard } from '../sandboxes/javascript/user-module.ts';
+import { listFindings } from '../services/findings-folder.ts';
 import { guardCheckBuiltin } from '../services/host/isolation/module-guard.ts';
 import type { Host } from '../services/host/launcher.ts';
 import { projectState } from './project-state.ts';
@@ -244,6 +246,11 @@ function createTestbedServices(host: Host): TestbedServices {
   return {
     isConfined: host.scope.isConfined,
     variable: (name) => programEnvironment(process.env)[name],
+    relativePath: (directory, path) =>
+      relative(resolve(host.scope.directory, directory), resolve(host.scope.directory, path)),
+    listFindings: (folder) => listFindings(folder, host.scope),
+    readChange: async (directory, revision) =>
+      (await import('../services/changes/read-change.ts')).readChange(directory, revision),
     readRecording: async (directory, path, onEntry) =>
       (await import('../services/recording-file.ts')).readRecordingFile(
         resolve(host.scope.directory, directory, path),

@@ -41,7 +41,7 @@ export function outputSchemaOf(tool: ListedTool): ObjectSchema {
 export function inputOutlineOf(tool: ListedTool): ObjectSchema {
   const { type, properties, required } = inputSchemaOf(tool);
   const outlines = listedFields(properties).map(([name, schema]) => {
-    if (schema.$comment === COPIED) return [name, { description: schema.description, type: schema.type }];
+    if (schema.$comment === COPIED) return [name, { description: schema.description, type: 'object' }];
     const outline = innerOutline(schema);
     if (name === 'response_format') return [name, outline];
     const text = schema.$comment === TERSE ? '' : listedDescription(schema);

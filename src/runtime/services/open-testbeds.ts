@@ -11,7 +11,7 @@ import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } 
 import { programEnvironment } from '../processes/program-environment.ts';
 import { PRELOAD } from './host/clock/page-layout.ts';
 import { setUpIsolation } from './host/isolation/setup.ts';
-import { readVariables } from './host/isolation/variables.ts';
+import { envFilesIn, readVariables } from './host/isolation/variables.ts';
 import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
 import { readProc } from './host/proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
@@ -19,6 +19,7 @@ import { Recorder } from './recorder.ts';
 import { schemaFiles } from './schema-files.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
+import { signaturesOf } from './stores/migration-inputs.ts';
 import type { SharedMigrations } from './stores/store-sets.ts';
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {
@@ -45,13 +46,14 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   const testbeds: ProcessTestbed[] = [];
   let recorder: Recorder | undefined;
   const migrations: SharedMigrations = new Map();
+  const settings = signaturesOf(settingFiles(spec));
   let isClosed = false;
   return {
     cores: Math.min(availableParallelism(), host.scope.simulator?.threadsMax ?? Infinity),
     open: async () => {
       if (isClosed) throw new Inconclusive('search/stopped', 'The test was stopped.');
       const testbed = new ProcessTestbed(host, spec, preload, readableFolder(), isolation);
-      testbeds.push(testbed);
+      if (testbeds.push(testbed) === 1 && spec.change) testbed.traceChange(spec.change);
       await testbed.open(migrations).catch(explainFullDisk);
       return testbed;
     },
@@ -70,6 +72,9 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       ports: testbeds.flatMap((testbed) => testbed.otherPorts(spec.actors[0] ?? '')),
       databaseFiles: testbeds.flatMap((testbed) => testbed.isolation.files.databaseFiles()),
     }),
+    areCurrent: () =>
+      testbeds[0]?.areStoresCurrent === true &&
+      JSON.stringify(signaturesOf(settingFiles(spec))) === JSON.stringify(settings),
     hasSeenChange: () => testbeds.some((testbed) => testbed.isolation.versions?.hasSeenChange),
     secrets: () =>
       readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
@@ -81,6 +86,14 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       isClosed = true;
     },
   };
+}
+
+/** The files that quorate itself reads when it opens the stores. */
+function settingFiles(spec: TestbedSpec): string[] {
+  return [spec, ...Object.values(spec.services ?? {})].flatMap(({ directory, stores }) => [
+    ...envFilesIn(directory),
+    ...Object.values(stores).flatMap(({ path }) => (path === undefined ? [] : resolve(directory, path))),
+  ]);
 }
 
 function requireFiles(spec: TestbedSpec, host: Host, env: NodeJS.ProcessEnv): void {

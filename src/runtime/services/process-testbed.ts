@@ -1,6 +1,7 @@
 /** Implements `Testbed` with real processes. */
 
 import { join } from 'node:path';
+import type { CodeChange } from '../../kernel/code-change.ts';
 import { variableText } from '../../kernel/expand-variables.ts';
 import { storeName } from '../../kernel/service-names.ts';
 import type {
@@ -17,16 +18,19 @@ import type {
   Testbed,
   TestbedSpec,
 } from '../../kernel/testbed.ts';
+import { FunctionTracer } from './changes/function-tracer.ts';
 import { Endpoints } from './endpoints.ts';
 import { Activity } from './host/activity.ts';
 import { TimeController } from './host/clock/time-controller.ts';
 import { VirtualClock } from './host/clock/virtual-clock.ts';
+import { InputTrace } from './host/input-trace.ts';
 import { Isolation } from './host/isolation/isolation.ts';
 import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { Proxies } from './proxy/proxies.ts';
+import { areUnchanged, type Inputs } from './stores/migration-inputs.ts';
 import { requireVirtualTime } from './stores/store.ts';
 import { type SharedMigrations, StoreSets } from './stores/store-sets.ts';
 import { StubSet } from './stubs/stub-set.ts';
@@ -38,6 +42,8 @@ export class ProcessTestbed implements Testbed {
   readonly spec: TestbedSpec;
   readonly isolation: Isolation;
   readonly topology: Topology;
+  changeTracer: FunctionTracer | undefined;
+  private readonly inputs: InputTrace;
   private readonly preload: string;
   private readonly activity: Activity;
   private readonly launcher: Launcher;
@@ -64,6 +70,7 @@ export class ProcessTestbed implements Testbed {
     this.proxies = new Proxies(this.activity, () => this.wallMs());
     this.endpoints = new Endpoints(this.launcher, this.proxies);
     this.sources = new SourceTracer(this.launcher);
+    this.inputs = new InputTrace(this.isolation);
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
     this.time = new TimeController({
       clock: this.clock,
@@ -97,6 +104,23 @@ export class ProcessTestbed implements Testbed {
       return this.directVariables(service);
     });
     await requireVirtualTime(this.stores.all, this.clock);
+  }
+
+  get areStoresCurrent(): boolean {
+    return this.stores.areCurrent;
+  }
+
+  traceChange(change: CodeChange): void {
+    this.changeTracer = new FunctionTracer(change, this.launcher, this.inputs, () => this.stores.inputs);
+  }
+
+  async traceInputs(start: () => Promise<void>): Promise<() => boolean> {
+    this.inputs.begin();
+    let inputs: Inputs | undefined;
+    await start().finally(() => {
+      inputs = this.inputs.end();
+    });
+    return () => inputs !== undefined && areUnchanged(inputs);
   }
 
   async recreate(): Promise<void> {
@@ -180,7 +204,9 @@ export class ProcessTestbed implements Testbed {
       if (this.lines.push({ actor, text }) > LOG_LINES_MAX) this.lines.shift();
     };
     this.isolation.files.store.onStart(actor);
-    void this.launcher.start(actor, this.sources.instrument(actor, this.stubs.instrument(spec)), onLine).then(onExit);
+    const hooked = this.sources.instrument(actor, this.stubs.instrument(spec));
+    const traced = this.inputs.instrument(this.changeTracer?.instrument(actor, hooked) ?? hooked);
+    void this.launcher.start(actor, traced, onLine).then(onExit);
   }
 
   kill(actor: string): void {
@@ -355,6 +381,7 @@ export class ProcessTestbed implements Testbed {
     this.activity.close();
     this.clock.close();
     this.sources.close();
+    this.changeTracer?.close();
   }
 
   /** The environment of migrations and checks, which use no proxy. */

@@ -16,6 +16,7 @@ import { confinedTo, type ProgramScope } from '../files/find-program.ts';
 import { createInputRecorder, type InputFile } from '../files/input-files.ts';
 import { createTextFiles } from '../files/text-files.ts';
 import { createPrograms } from '../programs/programs.ts';
+import { createWarmStore, type OwnedWarmStore } from '../programs/warm-store.ts';
 import { callTool } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import { type FindTool, tryFindTool } from '../registry/tool-registry.ts';
@@ -41,6 +42,8 @@ export interface WorkerCall {
   readonly programsLeftMs?: number;
   /** Wall-clock time from which the time limit counts; defaults to when the tool starts. */
   readonly sinceEpochMs?: number | undefined;
+  /** The thread gets the later calls of this tool too, so the call may leave processes running. */
+  readonly isWarm?: boolean;
   readonly wantsProgress: boolean;
   /** See `ToolContext.showPage`. */
   readonly wantsPage: boolean;
@@ -84,6 +87,7 @@ interface ProgressEvent {
  */
 const IDLE_BYTES_MAX = 96 * 1024 ** 2;
 const IDLE_MS = 1_000;
+const WARM_IDLE_MS = 600_000;
 
 /**
  * Registers this thread as a worker that calls tools by name. Call it from the thread's entry point; it returns
@@ -101,6 +105,7 @@ export function startToolWorker(findTool: FindTool): void {
   let abort = new AbortController();
   let listening = false;
   let idleTimer: NodeJS.Timeout | undefined;
+  let warm: OwnedWarmStore | undefined;
 
   /** workerpool removes abort listeners only after calling them, so register at most one at a time. */
   function listenForAbort(this: PooledMethod): void {
@@ -125,10 +130,11 @@ export function startToolWorker(findTool: FindTool): void {
     const report = (done: number, total: number, message: string): void => workerEmit({ done, total, message });
     const showPage = wantsPage ? (page: string): void => workerEmit({ page } satisfies WorkerEvent) : undefined;
     const scope = programScopeOf(start, request.programsLeftMs);
-    const programs = scope && createPrograms({ ...scope, simulator: { script, threadsMax: threadsPerCall } });
-    const recorder = request.wantsInputs
-      ? createInputRecorder({ files, programsDirectory: scope?.directory, isConfined: scope?.isConfined })
-      : undefined;
+    const simulator = { script, threadsMax: threadsPerCall };
+    if (request.isWarm && scope) warm ??= createWarmStore({ ...scope, simulator });
+    const programs = scope && { ...createPrograms({ ...scope, simulator }), warm };
+    const sources = { files, programsDirectory: scope?.directory, isConfined: scope?.isConfined };
+    const recorder = request.wantsInputs ? createInputRecorder(sources) : undefined;
     // Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it.
     let mayShareMemory = false;
     const onStart = (): void => {
@@ -164,7 +170,9 @@ export function startToolWorker(findTool: FindTool): void {
     } finally {
       programs?.close();
       if (recorder !== undefined) workerEmit({ inputs: recorder.inputs() } satisfies WorkerEvent);
-      if (mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX) idleTimer = setTimeout(() => process.exit(), IDLE_MS);
+      if (warm?.isEmpty() === false) idleTimer = setTimeout(() => void warm?.clear(), WARM_IDLE_MS);
+      else if (mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX)
+        idleTimer = setTimeout(() => process.exit(), IDLE_MS);
       else if (usesCache) idleTimer = setTimeout(collectGarbage, IDLE_MS);
     }
   }

@@ -67,6 +67,8 @@ export interface PooledExecutorOptions {
   readonly stores?: readonly string[] | undefined;
   /** Names of the tools that are marked as long-running in their definition. */
   readonly longTools?: readonly string[];
+  /** Names of the tools that keep processes between calls. They share one further thread, unless that is busy. */
+  readonly warmTools?: readonly string[];
   /** Maximum number of threads; all but one may run long calls. */
   readonly workersMax?: number | undefined;
   readonly waitingMax?: number | undefined;
@@ -97,13 +99,19 @@ export function createPooledExecutor(options: PooledExecutorOptions): ToolExecut
   // Every call adds a listener.
   setMaxListeners(0, closing.signal);
   const cache = new CacheStore();
-  let pool: Pool | undefined;
+  /** By whether the pool is the warm one. */
+  const pools = new Map<boolean, Pool>();
+  let isWarmBusy = false;
 
   const call: ToolExecutor['call'] = async (toolName, args, callOptions = {}) => {
     if (closing.signal.aborted) return cancelledCall(toolName);
-    pool ??= startPool(options, workersMax);
+    const isWarm = !isWarmBusy && options.warmTools?.includes(toolName) === true;
+    isWarmBusy ||= isWarm;
+    const pool = pools.get(isWarm) ?? startPool(options, isWarm ? 1 : workersMax);
+    pools.set(isWarm, pool);
     const queue = {
       pool,
+      isWarm,
       cache,
       lanes,
       longTools,
@@ -117,12 +125,14 @@ export function createPooledExecutor(options: PooledExecutorOptions): ToolExecut
       return await runInLane(queue, toolName, args, callOptions);
     } catch (error) {
       return closing.signal.aborted ? cancelledCall(toolName) : crashedCall(toolName, reasonOf(error));
+    } finally {
+      if (isWarm) isWarmBusy = false;
     }
   };
   const close = async (): Promise<void> => {
     closing.abort();
     cache.clear();
-    await stopThreads(pool);
+    await Promise.all([...pools.values()].map(stopThreads));
   };
   return { call, close };
 }
@@ -152,6 +162,7 @@ function toFileUrl(script: URL | string): URL {
 
 interface Queue {
   readonly pool: Pool;
+  readonly isWarm: boolean;
   readonly cache: CacheStore;
   readonly lanes: Lanes;
   readonly longTools: ReadonlySet<string>;
@@ -193,7 +204,14 @@ async function runInLane(
   ];
   for (const each of [signal, closing]) each?.addEventListener('abort', cancel, { once: true });
   try {
-    const request = { toolName, argsText: argsText.value, progress, showPage, cache: queue.cache };
+    const request = {
+      toolName,
+      argsText: argsText.value,
+      progress,
+      showPage,
+      cache: queue.cache,
+      isWarm: queue.isWarm,
+    };
     return await runWhenScheduled(
       ticket,
       earlyExit,

@@ -25,6 +25,10 @@ export interface ResolvedFile extends TestFile {
   readonly environment: string;
   /** The file as written. */
   readonly own: TestFile;
+  /** The call has supplied actions or checks. */
+  readonly isInline?: true;
+  /** The secrets of the recording that the document contains. */
+  readonly maskedValues?: readonly string[];
 }
 
 /** A key of the test replaces that of its environment. */

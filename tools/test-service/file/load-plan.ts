@@ -15,7 +15,7 @@ import type { ServiceFile } from './service-file-schema.ts';
 import { hasOneReplica, storeSpecsOf } from './store-specs.ts';
 
 const RESERVED_NAMES = ['database', 'service', 'client', 'request', 'response'];
-const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
+export const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
 
 export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
   const { stubs, stubOptions } = stubsOf(file);

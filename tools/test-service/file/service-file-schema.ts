@@ -114,6 +114,9 @@ const finding = z.strictObject({
     .record(z.string(), z.record(z.string(), z.record(z.string(), json)))
     .optional()
     .describe('The results that a fix must keep, by serial order, table and field.'),
+  cases: z.array(text).optional().describe('The cases of the scan that have this finding, if there are several.'),
+  recording: text.optional().describe('The scanned file; default scan.recording of the environment.'),
+  secrets: z.record(variable, text).optional().describe('The place of each secret in the recording.'),
 });
 const sequence = z.array(request).min(1).max(REQUESTS_MAX);
 const setup = z

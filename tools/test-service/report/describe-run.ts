@@ -13,6 +13,7 @@ import {
   senderOf,
 } from '../../../src/engines/services/model/schedule.ts';
 import { isWebhook } from '../../../src/engines/services/model/service-plan.ts';
+import { linesIn, parseLine } from '../../../src/engines/services/model/source-lines.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { parseReplicaName } from '../../../src/kernel/service-names.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
@@ -265,5 +266,16 @@ export function describeIncomplete(run: ServiceRun): string {
     ({ actor, at, occurrence }) =>
       `${actor}'s "${shorten(at, LENGTH_MAX.name)}"${occurrence > 1 ? ` number ${occurrence}` : ''}`,
   );
-  return `the step at ${formatList(points)} did not happen`;
+  const hints = run.missed.flatMap(({ actor, at }) => {
+    const file = parseLine(at)?.file;
+    if (file === undefined) return [];
+    const lines = linesIn(
+      file,
+      exchangesOf(run.events).filter((each) => each.actor === actor),
+    );
+    return lines.length === 0
+      ? `; no statement of ${actor} has a known line in ${file}`
+      : `; ${actor} sent statements at ${lines.length === 1 ? 'line' : 'lines'} ${formatList(lines.map(String))}`;
+  });
+  return `the step at ${formatList(points)} did not happen${hints.join('')}`;
 }

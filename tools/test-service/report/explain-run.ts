@@ -3,6 +3,7 @@
 import { type Conflict, checkedResources, findConflict } from '../../../src/engines/services/findings/conflict.ts';
 import type { Exchange, RowChanges, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import type { Check } from '../../../src/engines/services/model/service-plan.ts';
+import { distinctiveLines } from '../../../src/engines/services/model/source-lines.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { Row } from '../../../src/kernel/testbed.ts';
@@ -53,6 +54,7 @@ function describeConflict(
 ): TestReport['conflict'] {
   const numberOf = (exchange: Exchange): number => steps.find(({ event }) => event === exchange)?.number ?? 0;
   const [first, second] = statements;
+  const sourceOf = sourcesOf(steps);
   const describe = (exchange: Exchange): NonNullable<TestReport['conflict']>['statements'][number] => ({
     step: numberOf(exchange),
     text: describeEvent(exchange, LENGTHS.conflict),
@@ -87,6 +89,7 @@ export function conflictLines({ text, statements, write }: NonNullable<TestRepor
 }
 
 export function pageSteps({ all, key, conflict }: Explanation): PageStep[] {
+  const sourceOf = sourcesOf(all);
   return all.map((step) => {
     const { number, event } = step;
     return {
@@ -100,8 +103,8 @@ export function pageSteps({ all, key, conflict }: Explanation): PageStep[] {
   });
 }
 
-function sourceOf({ source }: Exchange): string {
-  return source === undefined ? '' : `${source.file}:${source.line}`;
+function sourcesOf(steps: readonly Step[]): (exchange: Exchange) => string {
+  return distinctiveLines(steps.flatMap(({ event }) => (event.kind === 'exchange' ? event : [])));
 }
 
 /** An update of a row with an id or key shows only the columns that changed. */

@@ -78,7 +78,7 @@ export function serviceRequirements(
 }
 
 export function unusedServiceInput(
-  { testbed, checks }: ServicePlan,
+  { testbed, checks, inheritsStubs }: ServicePlan,
   { coverage, comparisons }: SearchRecord,
 ): CodedUnusedInput[] {
   const stubs = Object.keys(testbed.stubs);
@@ -132,7 +132,7 @@ export function unusedServiceInput(
         harmlessBecause: 'only the actions are tested',
       })),
     ...routes,
-    ...undeliveredWebhooks(testbed, coverage),
+    ...undeliveredWebhooks(testbed, coverage, inheritsStubs === true && !mayRead('events')),
     ...uncompared(comparisons),
   ];
 }
@@ -148,13 +148,18 @@ function mayReadTables(checks: ServicePlan['checks'], service: string | undefine
 function undeliveredWebhooks(
   { stubOptions }: ServicePlan['testbed'],
   coverage: SearchRecord['coverage'],
+  isUnneeded: boolean,
 ): CodedUnusedInput[] {
   return [...(stubOptions ?? [])]
     .filter(([stub, { webhook }]) => webhook !== undefined && !coverage.has('webhook', stub))
     .map(([stub]) => ({
       what: `No schedule delivered a webhook of ${stub}`,
-      code: 'stub/no_webhook',
-      remedy: 'add an action that causes one, such as pay, or correct or remove the webhook of the stub',
+      ...(isUnneeded
+        ? { harmlessBecause: 'it belongs to the shared environment, and no action caused one' }
+        : {
+            code: 'stub/no_webhook',
+            remedy: 'add an action that causes one, such as pay, or correct or remove the webhook of the stub',
+          }),
     }));
 }
 

@@ -11,7 +11,7 @@ import { loadUploads } from '../file/load-uploads.ts';
 import { reject } from '../file/reject-field.ts';
 import { type FileRequest, type ServiceFile, serverNames, serviceFileSchema } from '../file/service-file-schema.ts';
 
-const FILE_NAME = /\.(?:har|har\.gz|json|ya?ml)$/i;
+export const FILE_NAME = /\.(?:har|har\.gz|json|ya?ml)$/i;
 export const USAGE =
   'Record a browser with quorate record, or run quorate scan session.har, quorate scan requests.yaml, or quorate scan -- sh smoke.sh.';
 
@@ -19,7 +19,10 @@ export const USAGE =
 export async function loadRecording(
   argument: string | readonly string[] | undefined,
   file: ServiceFile,
-  { testbed: { directory }, uploads }: ServicePlan,
+  {
+    testbed: { directory },
+    uploads,
+  }: Pick<ServicePlan, 'uploads'> & { readonly testbed: { readonly directory: string } },
   services: TestbedServices,
 ): Promise<Recording | { readonly command: ServiceCommand }> {
   const read = (requests: readonly ClientRequest[]): Promise<Uploads> =>

@@ -3,6 +3,7 @@
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ClientRequest } from '../../../src/engines/services/model/service-plan.ts';
 import { digestOf, planCases } from '../../../src/engines/services/plans/cases.ts';
+import { scopeOfChange } from '../../../src/engines/services/plans/change-scope.ts';
 import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
 import { usageOf } from '../../../src/engines/services/recording/usage.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
@@ -22,7 +23,7 @@ export interface PlanContext {
 }
 
 export interface ScanPlan extends Pick<ScanOptions<never>, 'plan' | 'cases'> {
-  readonly replay: Pick<ScanResult, 'steps' | 'notReplayed' | 'ignored' | 'coverage' | 'planDigest'>;
+  readonly replay: Pick<ScanResult, 'steps' | 'notReplayed' | 'ignored' | 'coverage' | 'planDigest' | 'scope'>;
 }
 
 export async function planScan(
@@ -30,6 +31,8 @@ export async function planScan(
   { plan, faults }: Pick<ScanOptions<never>, 'plan' | 'faults'>,
   { testbeds, detector, executor, onRequests, notice }: PlanContext,
 ): Promise<ScanPlan> {
+  const { changeTracer } = executor.testbed;
+  const startup = (await changeTracer?.takeCalls()) ?? [];
   const { steps, failures, silent, ignored, tables, operations } = await replayRecording(
     input,
     testbeds,
@@ -55,10 +58,13 @@ export async function planScan(
   ];
   const coverage = coverageOf(steps, (step) => names.get(step) ?? '', tables, operations);
   for (const line of [...coverage.writes.map(describeWrite), ...describeGaps(coverage)]) notice(line);
-  const planDigest = digestOf(cases);
+  const { change } = plan.testbed;
+  const scope =
+    change && changeTracer && scopeOfChange(cases, change, { ...(await changeTracer.finish()), startup, steps });
+  const selected = scope?.cases ?? cases;
   return {
     plan: { ...plan, usage },
-    cases,
-    replay: { steps, notReplayed, ignored: [...ignored], coverage, planDigest },
+    cases: selected,
+    replay: { steps, notReplayed, ignored: [...ignored], coverage, planDigest: digestOf(selected), scope },
   };
 }

@@ -3,7 +3,9 @@
 import { covers, findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
+import type { ChangeScope } from '../../../src/engines/services/plans/change-scope.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
+import { type Label, labelOf } from '../../../src/engines/services/scan/baseline.ts';
 import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
 import type { Finding, Occurrence, ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { emptyProgress } from '../../../src/engines/services/scan/scan-record.ts';
@@ -26,6 +28,7 @@ import { singleStepNotes } from '../report/vacuity.ts';
 import type { SavedFinding } from './save-finding.ts';
 import type { ScanCoverage, ScanDetails } from './schema.ts';
 import type { Selection } from './select-cases.ts';
+import { describeScope, notRunNames } from './since.ts';
 
 const ASSUMPTIONS = [
   'two requests race at a time, in the likely schedules with one preemption',
@@ -43,6 +46,9 @@ export interface ScanResult extends Selection {
   coverage?: ScanCoverage | undefined;
   /** Covers the cases of all shards. */
   planDigest?: string;
+  /** The value of `since`, and the cases that its change can affect. */
+  readonly revision?: string | undefined;
+  scope?: ChangeScope | undefined;
   progress?: ScanProgress<SavedFinding> | undefined;
   /** The reason why the scan ended early. */
   obstacle?: Reason | undefined;
@@ -54,9 +60,13 @@ export type ScanReport = CodedVerdict &
 export function reportScan(result: ScanResult, accepted: readonly string[], escapes: readonly Escape[]): ScanReport {
   const scan = detailsOf(result, accepted);
   const { findings } = scan;
-  const isWhole = (result.obstacle ?? result.only ?? result.shard) === undefined;
+  const isWhole = result.obstacle === undefined && !isPartial(result);
   const stale = isWhole ? accepted.filter((id) => !scan.accepted.includes(id)) : [];
   const notes = [
+    ...(result.scope ? describeScope(result.scope, result.revision ?? '') : []),
+    scan.since?.existing.length
+      ? `${result.revision} has ${plural(scan.since.existing.length, 'finding')} of these cases too.`
+      : '',
     describeGaps(scan.coverage),
     ...singleStepNotes(result.progress?.singleSteps ?? []),
     scan.notes.length > 0 ? `${plural(scan.notes.length, 'note')} would fail only a strict scan.` : '',
@@ -76,7 +86,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
       findings.length === 0
         ? []
         : [
-            'After a fix, run the saved test of the finding, or all of them with quorate test quorate-findings. To accept a finding, list its id under scan.accepted in the test file.',
+            'After a fix, pass the id as verify, or run quorate scan --verify ID. To accept a finding, list its id under scan.accepted in the test file.',
           ],
   };
 }
@@ -101,6 +111,7 @@ function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails
       requests: cases,
       ...details,
     })),
+    ...(result.revision !== undefined && { since: sinceOf(result, result.revision) }),
     accepted: accepted.filter((id) => progress.accepted.some((each) => each.id === id)),
     broad_ids: [...groupBy(broad, ({ id }) => id)].map(([id, group]) => ({
       id,
@@ -121,8 +132,31 @@ function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails
   };
 }
 
-function rankedFindings({ progress }: ScanResult): Finding<SavedFinding>[] {
-  return (progress?.findings ?? []).toSorted((a, b) => a.rank - b.rank || b.cases.length - a.cases.length);
+function sinceOf(result: ScanResult, revision: string): ScanDetails['since'] {
+  const listed = (label: Label | undefined): NonNullable<ScanDetails['since']>['existing'] =>
+    labeled(result, label).map(({ kind, subject, symptoms, details }) => ({
+      id: findingId(kind, subject, symptoms),
+      text: details.text,
+    }));
+  return {
+    revision,
+    existing: listed('existing'),
+    not_compared: listed(undefined),
+    not_run: result.scope ? notRunNames(result.scope) : [],
+  };
+}
+
+/** Without a revision, every finding is new. */
+function labeled({ progress }: ScanResult, label: Label | undefined): Finding<SavedFinding>[] {
+  return progress?.findings.filter((each) => (progress.baseline ? labelOf(each, progress) : 'new') === label) ?? [];
+}
+
+function isPartial({ only, names, shard, revision }: ScanResult): boolean {
+  return (only ?? names ?? shard ?? revision) !== undefined;
+}
+
+function rankedFindings(result: ScanResult): Finding<SavedFinding>[] {
+  return labeled(result, 'new').toSorted((a, b) => a.rank - b.rank || b.cases.length - a.cases.length);
 }
 
 function shardOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[]): ScanDetails['shard'] {
@@ -134,7 +168,7 @@ function shardOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape
       rank,
       keys: [...keys, ...(read === undefined ? [] : [read])].map(fingerprint),
     })),
-    unused: result.only === undefined ? idleTargets(result) : [],
+    unused: (result.only ?? result.revision) === undefined ? idleTargets(result) : [],
   };
 }
 
@@ -159,7 +193,7 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
   const { plan, steps, progress, obstacle, only, shard } = result;
   const { inapplicable = 0, schedules = 0, faults = 0 } = progress ?? {};
   const [cases = 0, finished = 0] = [progress?.cases.length, progress?.finished.length];
-  const idle = unusedTargets((only ?? shard) === undefined ? idleTargets(result) : []);
+  const idle = unusedTargets(isPartial(result) ? [] : idleTargets(result));
   const writes = steps.filter(isWriting).length;
   const exercised = {
     requests: steps.length,
@@ -210,13 +244,17 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
     remedy: 'record a session that changes data',
   };
   const hasCase: CodedRequirement = {
-    isMet: !needsCase || writes === 0 || exercised.cases > 0,
+    // A change may affect no case that applies.
+    isMet: !needsCase || writes === 0 || exercised.cases > 0 || (result.scope !== undefined && !result.scope.unknown),
     code: 'scan/no_case',
     missing: 'No case applied',
     remedy: shard === undefined ? 'record an HTTP request that changes data' : 'use fewer shards',
   };
   const scope = `${only === undefined ? '' : ` of ${only}`}${shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`}`;
-  const summary = `No new finding in a quick search${scope}: two requests at a time on ${plan.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption${faults > 0 ? ' or fault' : ''}.`;
+  const summary =
+    exercised.cases === 0 && result.scope
+      ? 'The recording replays, and no race of its requests involves the change.'
+      : `No new finding in a quick search${scope}: two requests at a time on ${plan.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption${faults > 0 ? ' or fault' : ''}.`;
   return withNotes(
     holdsOrUnknown(
       {

@@ -20,13 +20,16 @@ import { EXAMPLE } from '../file/reject-field.ts';
 import { type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
 import { explainError, isolationNotes } from '../isolation.ts';
 import { executorOptions, TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
-import { SavedSearch } from '../saved-search.ts';
+import { SavedSearch, type SearchInputs } from '../saved-search.ts';
 import type { ServiceRequest } from '../schema.ts';
 import { faultDeviations, parseShard } from '../service-test.ts';
+import { runInBackground, type ScanTask } from './background-scan.ts';
 import { loadOpenApi } from './coverage.ts';
-import { loadRecording, USAGE } from './load-recording.ts';
+import { FILE_NAME, loadRecording, USAGE } from './load-recording.ts';
+import { valuesByPlace } from './recorded-secrets.ts';
+import type { RecordingInput } from './replay-recording.ts';
 import type { ScanReport } from './report.ts';
-import type { SavedFinding } from './save-finding.ts';
+import type { Destination, SavedFinding } from './save-finding.ts';
 import { environmentAndSetup, fingerprintInput, TEST_KEYS } from './scan-input.ts';
 import { ScanSession } from './scan-session.ts';
 
@@ -41,58 +44,51 @@ const ARGUMENTS = [
   'strict',
   'reference',
   'only',
+  'since',
   'shard',
   'threads',
   'response_format',
 ];
 
+/** `names` selects the cases of a finding. Such a scan accepts nothing and saves nothing. */
 export async function runScan(
   source: ResolvedFile,
   request: ServiceRequest,
   context: TestContext,
+  names?: readonly string[],
 ): Promise<ScanReport> {
-  const { programs, checkpoints, outputPaths = [], providedArguments = [] } = context;
+  const { programs, outputPaths = [], providedArguments = [] } = context;
   const { testbeds: services, servers } = programs;
   invariant(services !== undefined && servers !== undefined, 'a call that can read a test file can open testbeds');
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
   const requested = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
   const faults = requested.filter((kind) => !isTopologyFault(kind));
-  const { only, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
+  const { only, since, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
-  const plan = await loadEnvironment(
+  const environment = await loadEnvironment(
     { ...file, strict, finding: undefined },
     source.directory,
     services,
     faults.length > 0,
   );
-  const recording = await loadRecording(argument, file, plan, services);
+  const recording = await loadRecording(argument, file, environment, services);
+  const change = since === undefined ? undefined : await services.readChange(source.directory, since);
+  const plan = { ...environment, testbed: { ...environment.testbed, change } };
   if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
   const operations = await loadOpenApi(file, source.directory, services);
-  const slot = checkpoints?.slot(
-    JSON.stringify([
-      'service scan 1',
-      source.directory,
-      source.name.split('/').at(-1),
-      argument,
-      ...[only, shard, strict, request.reference && 'reference'].filter(Boolean),
-    ]),
-  );
-  const saved =
-    slot &&
-    (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, (earlierOutputs) => ({
-      ...services.projectState(source.environment, [...earlierOutputs, ...outputPaths]),
-      file: fingerprintInput(source.document, recording),
-      faults: faults.join(),
-    })));
-  const keys = Object.entries(source.document as object);
-  const unused = [
-    ...providedArguments.filter((name) => !ARGUMENTS.includes(name)),
-    ...keys.flatMap(([key]) => (TEST_KEYS.includes(key) ? key : [])),
-    ...[...new Set([...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)])].map(
-      (kind) => `the fault ${kind}`,
-    ),
-  ];
+  const key = JSON.stringify([
+    'service scan 1',
+    source.directory,
+    source.name.split('/').at(-1),
+    argument,
+    ...[only, shard, strict, request.reference && 'reference', since && { since }].filter(Boolean),
+  ]);
+  const inputsWithout = (earlierOutputs: readonly string[]): SearchInputs => ({
+    ...services.projectState(source.environment, [...earlierOutputs, ...outputPaths]),
+    file: fingerprintInput(change ? [source.document, change.commit] : source.document, recording),
+    faults: faults.join(),
+  });
   const { seconds = file.seconds ?? SECONDS_DEFAULT, schedules = Infinity } = request;
   const settings = {
     plan,
@@ -101,28 +97,63 @@ export async function runScan(
     schedules,
     threads,
     only,
+    names,
     shard,
-    saved,
-    execution: { ...executorOptions(programs, request.reference), idleDays: { ...saved?.resume?.idleDays } },
-    accepted: file.scan?.accepted.filter((id) => !id.startsWith(UNSAFE_UPGRADE)) ?? [],
+    accepted: (names ? undefined : file.scan)?.accepted.filter((id) => !id.startsWith(UNSAFE_UPGRADE)) ?? [],
+    source: environmentAndSetup(source),
+    writeFile: names ? () => {} : servers.writeFile.bind(servers),
+    origin: originOf(recording, argument, { file, source, services }),
   };
-  const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
-  try {
-    const session = new ScanSession(
-      { ...settings, source: environmentAndSetup(source), writeFile: servers.writeFile.bind(servers) },
-      testbeds,
-      context,
-    );
-    const notes = unused.length === 0 ? [] : [`${formatList(unused)} had no effect on the scan.`];
-    return withNotes(await session.run({ recording, operations, uploads: plan.uploads }), [
-      ...notes,
-      ...isolationNotes(testbeds),
-    ]);
-  } catch (error) {
-    throw explainError(error, testbeds);
-  } finally {
-    testbeds.close();
-  }
+  const task: ScanTask = async (own, onOpen) => {
+    const { testbeds: lasting = services } = own.programs;
+    const slot = names ? undefined : own.checkpoints?.slot(key);
+    const saved =
+      slot && (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, inputsWithout));
+    const execution = { ...executorOptions(own.programs, request.reference), idleDays: { ...saved?.resume?.idleDays } };
+    const revision =
+      since === undefined ? undefined : { revision: since, install: file.upgrade?.install, services: lasting };
+    const testbeds = await lasting.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
+    try {
+      const session = new ScanSession({ ...settings, saved, execution, since: revision }, testbeds, own);
+      onOpen(() => session.reportProgress());
+      return withNotes(await session.run({ recording, operations, uploads: plan.uploads }), isolationNotes(testbeds));
+    } catch (error) {
+      throw explainError(error, testbeds);
+    } finally {
+      testbeds.close();
+    }
+  };
+  const fingerprint = (): (() => string | undefined) => {
+    const { code, file: input } = inputsWithout([]);
+    return () => code()?.concat(input, JSON.stringify([faults, seconds, schedules, threads, names]));
+  };
+  const { warm, deadlineMs } = programs;
+  const report = await (warm === undefined || deadlineMs === undefined
+    ? task(context, () => {})
+    : runInBackground({ key, fingerprint, task, mayJoin: request.restart !== true }, warm, context));
+  const ignoredFaults = [...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)];
+  return withNotes(report, describeUnused(source, providedArguments, ignoredFaults));
+}
+
+function describeUnused({ document }: ResolvedFile, provided: readonly string[], faults: readonly string[]): string[] {
+  const unused = [
+    ...provided.filter((name) => !ARGUMENTS.includes(name)),
+    ...Object.keys(document as object).filter((key) => TEST_KEYS.includes(key)),
+    ...[...new Set(faults)].map((kind) => `the fault ${kind}`),
+  ];
+  return unused.length === 0 ? [] : [`${formatList(unused)} had no effect on the scan.`];
+}
+
+function originOf(
+  recording: RecordingInput['recording'],
+  argument: string | readonly string[] | undefined,
+  { file, source, services }: { file: ServiceFile; source: ResolvedFile; services: TestbedServices },
+): Destination['origin'] {
+  const isFile = typeof argument === 'string' && FILE_NAME.test(argument);
+  return {
+    recording: isFile ? services.relativePath(source.directory, argument) : undefined,
+    values: recording instanceof Recording ? valuesByPlace(recording, file) : new Map(),
+  };
 }
 
 /** The placeholders give the plan two replicas, and a database for the checks on outside calls. */

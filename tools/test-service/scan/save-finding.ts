@@ -1,6 +1,6 @@
 /** Describes a finding, and saves it in the folder of the findings as an ordinary test with its scenario. */
 
-import { stringify } from 'yaml';
+import { parseDocument, stringify } from 'yaml';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { Counter } from '../../../src/engines/services/model/counter.ts';
@@ -19,6 +19,7 @@ import { basicCredentials, OpaqueValues, plainText } from '../../../src/engines/
 import { variablesOf } from '../../../src/engines/services/recording/step.ts';
 import { portable, type Reduction } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence } from '../../../src/engines/services/scan/scan.ts';
+import type { Finding } from '../../../src/engines/services/scan/scan-record.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
@@ -44,6 +45,10 @@ export interface Destination {
   readonly values: OpaqueValues;
   readonly placeholders: ReadonlySet<string>;
   readonly writeFile: ServerServices['writeFile'];
+  /** The recording of a scan: its file unless the test file names it, and its opaque values by their place. */
+  readonly origin?:
+    | { readonly recording: string | undefined; readonly values: ReadonlyMap<string, string> }
+    | undefined;
 }
 
 export type SavedTest = Pick<ScanFinding, 'secrets' | 'kept' | 'reduced' | 'test_file' | 'scenario_file'>;
@@ -94,7 +99,7 @@ export function saveTest(
     isSecret: (text: string) => boolean,
   ) => { description: string; oracle: object; scenario?: object },
 ): SavedTest {
-  const { source, values, placeholders } = destination;
+  const { source, values, placeholders, origin } = destination;
   const {
     setup: ownSetup = [],
     secrets: ownSecrets = [],
@@ -133,6 +138,15 @@ export function saveTest(
     setup: [...ownSetup, ...setup.map(written)],
     actions: plan.actions.map(({ requests: all }) => (all.length === 1 ? written(itemAt(all, 0)) : all.map(written))),
     ...oracle,
+    ...(origin && {
+      finding: {
+        ...Object(oracle).finding,
+        ...originOf(
+          origin,
+          hidden.filter(({ name }) => used.has(name)),
+        ),
+      },
+    }),
   };
   const uploads = requests.flatMap(uploadsOf).filter((path) => path.startsWith(`${FINDINGS_FOLDER}/`));
   const kept = [
@@ -148,6 +162,33 @@ export function saveTest(
     uploads: new Map([...(plan.uploads ?? [])].filter(([path]) => uploads.includes(path))),
   });
   return { secrets: secrets.map(nameOf), kept: [...new Set(kept)], reduced, ...files };
+}
+
+function originOf(
+  { recording, values }: NonNullable<Destination['origin']>,
+  secrets: readonly (OpaqueValue & { readonly name: string })[],
+): object {
+  const places = secrets.flatMap((secret) => {
+    const [place] = [...values].find(([, text]) => text === plainText(secret)) ?? [];
+    return place === undefined ? [] : [[secret.name, place]];
+  });
+  return { recording, ...(places.length > 0 && { secrets: Object.fromEntries(places) }) };
+}
+
+/** Lists the cases of a finding in its saved test, for `verify`. */
+export async function saveCases(
+  { cases, details: { test_file: file } }: Finding<SavedFinding>,
+  { readTestFile, writeFile }: Pick<ServerServices, 'readTestFile' | 'writeFile'>,
+): Promise<void> {
+  if (file === undefined || cases.length < 2) return;
+  try {
+    const { directory, text } = await readTestFile({ file });
+    const edited = parseDocument(text);
+    edited.setIn(['finding', 'cases'], cases);
+    writeFile(directory, file.replace(/.*\//s, ''), edited.toString({ lineWidth: 0 }));
+  } catch {
+    // The user may have deleted the test before the scan resumed.
+  }
 }
 
 /** An environment cannot have one of its own, so the test repeats the keys by which the scanned file differs from it. */
@@ -226,7 +267,7 @@ function oracleOf({ plan, run, serialResults }: Evidence, isSecret: (text: strin
   };
 }
 
-function fileRequestOf({ save, waitMs, ...request }: ClientRequest): object {
+export function fileRequestOf({ save, waitMs, ...request }: ClientRequest): object {
   const common = { ...(Object.keys(save).length > 0 && { save }), wait_seconds: waitMs && waitMs / 1_000 };
   if ('command' in request) return { run: request.command, ...common };
   if ('message' in request) {

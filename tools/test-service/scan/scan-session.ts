@@ -7,23 +7,33 @@ import { findingId } from '../../../src/engines/services/findings/finding-id.ts'
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { type OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
+import { labelOf } from '../../../src/engines/services/scan/baseline.ts';
 import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
 import { type Evidence, Scan, type ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import { addUndecided, type ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { plural } from '../../../src/kernel/format.ts';
+import type { Reason } from '../../../src/kernel/reason-codes.ts';
 import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
-import type { TestContext } from '../../testing/context.ts';
+import { requireServers, type TestContext } from '../../testing/context.ts';
 import { withCost } from '../report/cost.ts';
 import { onStop } from '../run-search.ts';
 import type { SavedSearch } from '../saved-search.ts';
 import { planScan } from './plan-scan.ts';
 import { openForReplay, type RecordingInput } from './replay-recording.ts';
 import { reportScan, type ScanReport, type ScanResult } from './report.ts';
-import { type Destination, describeFinding, opaqueValuesOf, type SavedFinding, saveFinding } from './save-finding.ts';
+import {
+  type Destination,
+  describeFinding,
+  opaqueValuesOf,
+  type SavedFinding,
+  saveCases,
+  saveFinding,
+} from './save-finding.ts';
 import { type Selection, selectCases } from './select-cases.ts';
+import { Baseline, type Revision } from './since.ts';
 
 const SAVE_INTERVAL_MS = 20_000;
 /** After the budget, no schedule begins. A running one, or its confirmation, gets this much longer. */
@@ -33,13 +43,14 @@ const OUT_OF_BUDGET = 'The budget ended before the last case: scan again, or rai
 const CASES_PER_TESTBED = 8;
 
 interface Settings
-  extends Pick<Destination, 'source' | 'writeFile'>,
+  extends Pick<Destination, 'source' | 'writeFile' | 'origin'>,
     Pick<ScanOptions<SavedFinding>, 'plan' | 'faults' | 'accepted'>,
     Selection {
   readonly seconds: number;
   readonly schedules: number;
   readonly threads: number;
   readonly execution: ExecutorOptions;
+  readonly since: Revision | undefined;
   readonly saved: SavedSearch<ScanProgress<SavedFinding>> | undefined;
 }
 
@@ -54,16 +65,18 @@ export class ScanSession {
   private readonly unreduced: { readonly cause: Cause; readonly evidence: Evidence; readonly details: SavedFinding }[] =
     [];
   private readonly startMs: number;
+  private readonly baseline: Baseline | undefined;
   /** A clause that says what the scan is doing. */
   private status = 'starting the service and replaying the recording';
   private mask = createSecretMask([]);
 
   constructor(settings: Settings, testbeds: IsolatedTestbeds, context: TestContext) {
-    const { plan, source, only, shard } = settings;
+    const { plan, source, only, names, shard, since, execution } = settings;
     this.settings = settings;
     this.testbeds = testbeds;
     this.context = context;
-    this.result = { plan, only, shard, steps: [], notReplayed: [], ignored: [] };
+    this.baseline = since && new Baseline(since, execution);
+    this.result = { plan, only, names, shard, revision: since?.revision, steps: [], notReplayed: [], ignored: [] };
     this.detector = new SecretDetector(plan.testbed.secretNames);
     this.values = opaqueValuesOf(source, this.detector);
     this.startMs = context.programs.nowMs();
@@ -71,7 +84,7 @@ export class ScanSession {
 
   async run(input: RecordingInput): Promise<ScanReport> {
     const { result, testbeds } = this;
-    const { saved, accepted, execution } = this.settings;
+    const { saved } = this.settings;
     const earlier = saved?.resume?.finished.length;
     const stopWatching = this.watch();
     try {
@@ -81,7 +94,11 @@ export class ScanSession {
       else if (result.obstacle === undefined) throw error;
     } finally {
       stopWatching();
+      this.baseline?.close();
     }
+    // The scan of a verification leaves the saved tests as they are.
+    for (const finding of (!result.names && result.progress?.findings) || [])
+      await saveCases(finding, requireServers(this.context.programs));
     // Only a reduction was stopped.
     if (result.obstacle?.message === OUT_OF_BUDGET && isFinished(result.progress)) result.obstacle = undefined;
     if (result.obstacle === undefined) await saved?.discard();
@@ -90,23 +107,33 @@ export class ScanSession {
       saved?.resume?.planDigest === digest
         ? `It resumed after ${plural(earlier ?? 0, 'case')}.`
         : saved?.describeStart(digest);
-    const { notReplayed, ignored, obstacle, coverage } = result;
+    const { obstacle } = result;
+    return withNotes(this.report(obstacle), [
+      // The summary of a violation would not say why a request failed.
+      obstacle === undefined && result.progress?.findings.length
+        ? this.mask(findEscapeObstacle(testbeds.escapes())?.message ?? '')
+        : '',
+      start ?? '',
+      obstacle === undefined ? '' : await this.save(),
+    ]);
+  }
+
+  /** The result so far of a scan that continues. */
+  reportProgress(): ScanReport {
+    const message = 'The call reached its time limit, and the scan continues: repeat the call for the rest.';
+    return this.report({ code: 'search/stopped', message });
+  }
+
+  private report(obstacle: Reason | undefined): ScanReport {
+    const { result, testbeds, settings } = this;
+    const { notReplayed, ignored, coverage } = result;
     const masked = {
       ...result,
       ...maskDeep({ notReplayed, ignored, obstacle, coverage }, this.mask),
       progress: this.maskedProgress(),
     };
-    return withNotes(
-      withCost(reportScan(masked, accepted, testbeds.escapes()), execution.ledger, obstacle?.code === 'search/stopped'),
-      [
-        // The summary of a violation would not say why a request failed.
-        obstacle === undefined && result.progress?.findings.length
-          ? this.mask(findEscapeObstacle(testbeds.escapes())?.message ?? '')
-          : '',
-        start ?? '',
-        obstacle === undefined ? '' : await this.save(),
-      ],
-    );
+    const report = reportScan(masked, settings.accepted, testbeds.escapes());
+    return withCost(report, settings.execution.ledger, obstacle?.code === 'search/stopped');
   }
 
   /** Reports and saves the progress at intervals, and stops the scan at its limits. Returns a function that ends both. */
@@ -117,6 +144,7 @@ export class ScanSession {
       // A case must run again if the testbed closed during it.
       result.progress = structuredClone(result.progress);
       testbeds.close();
+      this.baseline?.close();
     };
     const stopListening = onStop(context, (reason) =>
       stop(reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.'),
@@ -145,7 +173,7 @@ export class ScanSession {
         executors.push(openAdditional(async () => executor.openAnother(await testbeds.open())));
     };
     // The other testbeds start during the replay. A recording has about one case per request, or more.
-    if (input.recording instanceof Recording && settings.only === undefined)
+    if (input.recording instanceof Recording && (settings.only ?? settings.names ?? settings.since) === undefined)
       openTestbedsFor(input.recording.entries.length);
     const { plan, cases } = await this.plan(input, executor);
     context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
@@ -156,7 +184,10 @@ export class ScanSession {
       steps: result.steps,
       resume: settings.saved?.resume,
       hasBudget: () => this.hasTime() && scan.progress.schedules < settings.schedules,
-      onEvent: ({ index }) => this.onProgress(scan.progress, index),
+      onEvent: ({ type, index }) => {
+        this.onProgress(scan.progress, index);
+        if (type === 'violation') void compare();
+      },
       describe: (cause, evidence, name) => {
         const details = {
           ...describeFinding(evidence, this.mask),
@@ -167,6 +198,10 @@ export class ScanSession {
         return details;
       },
     });
+    const compare = async (): Promise<void> =>
+      this.baseline?.update(scan.progress, { ...settings, plan, cases, steps: result.steps, hasBudget: this.hasTime });
+    if (this.baseline) scan.progress.baseline ??= [];
+    void compare();
     result.progress = scan.progress;
     this.onProgress(scan.progress);
 
@@ -174,8 +209,14 @@ export class ScanSession {
     const reducer = new Reducer({ setup: settings.plan.setup, values: this.values });
     await onEach(executors, async (each) => {
       await scan.work(each);
+      await compare();
       await this.reduceTests(each, reducer);
     });
+    if (this.baseline?.problem !== undefined)
+      throw new Inconclusive(
+        'scan/no_baseline',
+        `${settings.since?.revision} could not be scanned: ${this.baseline.problem}`,
+      );
     if (!isFinished(scan.progress)) throw new Inconclusive('search/stopped', OUT_OF_BUDGET);
   }
 
@@ -201,14 +242,16 @@ export class ScanSession {
   /** The most severe finding goes first, and one that was merged into another goes last. */
   private async reduceTests(executor: Executor, reducer: Reducer): Promise<void> {
     const { context, unreduced } = this;
-    while (this.hasTime()) {
-      const reported = new Set(this.result.progress?.findings.map(({ details }) => details));
+    while (this.hasTime() && this.settings.names === undefined) {
+      const { findings = [], baseline } = this.result.progress ?? {};
+      const reported = new Set(findings.map(({ details }) => details));
       const next = unreduced
         .sort(
           (a, b) => Number(reported.has(b.details)) - Number(reported.has(a.details)) || a.cause.rank - b.cause.rank,
         )
         .shift();
       if (next === undefined) return;
+      if (labelOf({ symptoms: [next.cause.symptom] }, { baseline }) === 'existing') continue;
       context.notice?.(this.mask(`Reducing the test of ${idOf(next.cause)}.`));
       const reduction = await reducer.reduce(executor, next.evidence, this.hasTime);
       if (reduction !== undefined)
@@ -249,7 +292,8 @@ export class ScanSession {
 }
 
 function isFinished(progress: ScanProgress<unknown> | undefined): boolean {
-  return progress !== undefined && progress.finished.length === progress.cases.length;
+  const isCompared = progress?.baseline?.every(({ occurs }) => occurs !== undefined) ?? true;
+  return progress !== undefined && progress.finished.length === progress.cases.length && isCompared;
 }
 
 function idOf({ symptom, subject }: Cause): string {

@@ -36,8 +36,17 @@ const shard = z.object({
   unused: lines.describe('The stubs and stores that this shard did not use.'),
 });
 
+const listed = z.array(z.object({ id: findingSchema.shape.id, text: findingSchema.shape.text }));
+const since = z.object({
+  revision: z.string().describe('The value of since.'),
+  existing: listed.describe('The findings that the revision has too.'),
+  not_compared: listed.describe('The findings that have not been tried on the revision.'),
+  not_run: lines.describe('The changed functions that no request ran.'),
+});
+
 export const scanSchema = z.object({
   findings: z.array(findingSchema).describe('The new findings, the most severe first.'),
+  since: since.optional().describe('The comparison with a revision.'),
   accepted: lines.describe('The accepted findings that occurred.'),
   broad_ids: z
     .array(

@@ -6,12 +6,15 @@ import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 export interface Selection extends Pick<RaceOptions, 'shard'> {
   /** A part of an operation's name, or the whole name of a case. */
   readonly only: string | undefined;
+  /** The whole names of the cases of a finding. */
+  readonly names?: readonly string[] | undefined;
 }
 
 export function selectCases(
   cases: readonly ScanCase[],
-  { only, shard = { index: 1, count: 1 } }: Selection,
+  { only, names: wanted, shard = { index: 1, count: 1 } }: Selection,
 ): ScanCase[] {
+  if (wanted !== undefined) return cases.filter(({ name }) => wanted.includes(name));
   const namesOf = ({ operations }: ScanCase): string[] => Object.values(operations).flat();
   const matching = cases.filter(
     (each) => each.name === only || namesOf(each).some((name) => name.includes(only ?? '')),

@@ -112,6 +112,8 @@ class UpgradeSession {
     const { file, request, context, services, result, opened } = this;
     const { scan, depth = file.depth ?? (scan ? 'quick' : 'full') } = request;
     let plan = await loadPlan({ ...file, ...(scan && RECORDED) }, source.directory, services);
+    if (source.isInline) plan = { ...plan, testbed: { ...plan.testbed, restrictsQueries: true } };
+    this.recordedSecrets.push(...(source.maskedValues ?? []));
     const recording = scan ? await loadRecording(scan === true ? undefined : scan, file, plan, services) : undefined;
     context.progress(0, 1_000, 'preparing the old version');
     const { old, ...settings } = await loadUpgrade(result.from, file, plan, services);

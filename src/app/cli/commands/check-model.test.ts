@@ -31,6 +31,7 @@ async function quorate(args: readonly string[], stepMs: number, isTerminal = fal
       nowMs,
     },
     createExecutor,
+    keepWarm: () => ({ clear: async () => {} }),
     createPooledExecutor: createExecutor,
     createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: createMemoryRunStore(),

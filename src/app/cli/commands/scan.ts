@@ -6,8 +6,9 @@ import { addCommand, DETAILED, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { runCall } from './run-call.ts';
-import { addReportOptions, type ReportFlags, withScanReports } from './scan-reports.ts';
+import { addReportOptions, type ReportFlags, reportPaths, withScanReports } from './scan-reports.ts';
 import { faultsOf } from './test.ts';
+import { repeatOnChange, WATCH } from './watch.ts';
 
 const FIELDS = {
   file: 'file',
@@ -17,6 +18,8 @@ const FIELDS = {
   strict: 'strict',
   reference: 'reference',
   only: 'only',
+  since: 'since',
+  verify: 'verify',
   upgradeFrom: 'upgrade_from',
   shard: 'shard',
   threads: 'threads',
@@ -25,6 +28,7 @@ const FIELDS = {
 interface ScanFlags extends FieldFlags<typeof FIELDS> {
   readonly faults?: string;
   readonly json?: true;
+  readonly watch?: true;
 }
 
 const DESCRIPTION =
@@ -38,6 +42,8 @@ const EXAMPLES: Examples = [
   ['quorate scan session.har', 'a session that quorate record or your browser saved'],
   ['quorate scan requests.yaml', 'a list of requests, written as in setup'],
   ['quorate scan -- sh smoke.sh', 'any command that calls $SERVICE_URL'],
+  ['quorate scan requests.yaml --since origin/main', 'only the races that a change has added'],
+  ['quorate scan --verify race-orders-58e1a57', 'whether a finding is fixed'],
 ];
 
 export function addScanCommand(program: Command, cli: CommandContext): void {
@@ -54,6 +60,12 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--faults <list>', 'the faults to inject, or none')
     .option('--strict', 'also fail for the notes, which are probably harmless')
     .option('--only <route>', 'scan only the routes that contain this text, or the case with this name')
+    .option(
+      '--since <revision>',
+      'scan the cases that the change since this git revision can affect, and fail only for new findings',
+    )
+    .option('--verify <id>', 'search the cases of a saved finding again, instead of a scan')
+    .option('--watch', WATCH)
     .option('--reference', 'take no shortcut and prune nothing, which is much slower')
     .option('--upgrade-from <version>', 'test a rolling upgrade from this git revision or folder')
     .option('--threads <n>', 'the number of copies of the service; default one per core')
@@ -62,16 +74,21 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
   addReportOptions(command)
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON')
-    .action(async (words: string[], flags: ScanFlags & ReportFlags) => {
-      const tool = cli.registry.find('test_service');
-      const code = await withScanReports(flags, cli, (options) => {
-        const input = {
-          ...(applyAssignments({}, fieldAssignments(FIELDS, flags), inputSchemaOf(tool)) as object),
-          ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
-          scan: words.length > 1 ? words : (words[0] ?? true),
-        };
-        return runCall(cli, tool, input, { ...options, json: flags.json === true, limitsResultSize: false });
-      });
-      cli.setExitCode(code);
+    .action((words: string[], flags: ScanFlags & ReportFlags) => {
+      const run = (): Promise<void> => runScan(cli, words, flags);
+      return flags.watch ? repeatOnChange(cli, flags.file ?? '.', reportPaths(flags), run) : run();
     });
+}
+
+async function runScan(cli: CommandContext, words: readonly string[], flags: ScanFlags & ReportFlags): Promise<void> {
+  const tool = cli.registry.find('test_service');
+  const code = await withScanReports(flags, cli, (options) => {
+    const input = {
+      ...(applyAssignments({}, fieldAssignments(FIELDS, flags), inputSchemaOf(tool)) as object),
+      ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
+      ...((words.length > 0 || flags.verify === undefined) && { scan: words.length > 1 ? words : (words[0] ?? true) }),
+    };
+    return runCall(cli, tool, input, { ...options, json: flags.json === true, limitsResultSize: false });
+  });
+  cli.setExitCode(code);
 }

@@ -7,6 +7,7 @@ import { formatList } from '../../../kernel/format.ts';
 import { DETAILED } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
 import { bindingOf } from '../tool-binding.ts';
+import { WATCH } from './watch.ts';
 
 const FAULT_LIST = FAULT_KINDS.filter((kind) => kind !== 'command')
   .map(preferredFaultName)
@@ -54,6 +55,7 @@ function addGeneralOptions(command: Command): void {
       'where to save a failing scenario; default quorate-scenario-ID.yaml, unless --json is given',
     )
     .option('--runs <count>', 'repeat with different seeds, and report how many runs fail')
+    .option('--watch', WATCH)
     .option('--seed <number>', 'random seed for workload and faults')
     .option('--shrink', 'minimize a failing real run or scenario; a simulated search always does')
     .option('--replay <file>', 'rerun a test with the same faults, from a result saved with --json')

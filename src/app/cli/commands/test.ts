@@ -22,6 +22,7 @@ import { runCall } from './run-call.ts';
 import { failingScenarioOf, loadScenarioFile, overrideScenarioFile, saveScenario } from './scenario-file.ts';
 import { specificationFiles } from './spec-files.ts';
 import { addTestOptions } from './test-options.ts';
+import { repeatOnChange } from './watch.ts';
 
 const FIELDS = {
   mode: 'mode',
@@ -80,6 +81,7 @@ interface TestFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
   readonly unlogged: readonly string[];
   readonly junit?: string;
   readonly json?: true;
+  readonly watch?: true;
 }
 
 const TEST_FILE_DEFAULT = 'quorate.yaml';
@@ -142,7 +144,11 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     '[program...]',
     'the command that starts a node, e.g. ./raft.mjs, or test files or their folder; default ./quorate.yaml',
   );
-  addTestOptions(command).action((programArgs: string[], flags: TestFlags) => runTest(cli, programArgs, flags));
+  addTestOptions(command).action((programArgs: string[], flags: TestFlags) => {
+    const run = (): Promise<void> => runTest(cli, programArgs, flags);
+    const outputs = [...outputFiles(FILES, flags).map(({ path }) => path), flags.junit ?? [], flags.save ?? []].flat();
+    return flags.watch ? repeatOnChange(cli, programArgs.find((path) => existsSync(path)) ?? '.', outputs, run) : run();
+  });
 }
 
 async function runTest(cli: CommandContext, programArgs: readonly string[], flags: TestFlags): Promise<void> {

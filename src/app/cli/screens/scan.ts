@@ -22,6 +22,7 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
     not_reached: notReached,
     not_compared: notCompared,
     coverage,
+    since,
   } = scan as ScanDetails;
   const inner = narrower(page);
   const section = (heading: string, lines: readonly string[]): Section[] =>
@@ -32,6 +33,12 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
   return joinSections([
     ...resultSections({ summary, verdict }, page),
     ...findings.flatMap((finding, index) => section(`${index + 1}. ${finding.id}`, findingLines(finding, inner))),
+    ...section(`Also in ${since?.revision}`, list(since?.existing.map(({ id }) => id) ?? [])),
+    ...section(
+      `Not tried on ${since?.revision}`,
+      list(since?.not_compared.map(({ id, text }) => `${text} [${id}]`) ?? []),
+    ),
+    ...section('Changed functions that no request ran', list(since?.not_run ?? [])),
     ...section('Notes', list(notes)),
     ...broad.flatMap(({ id, covers, narrower: ids }) =>
       section(`The accepted id ${id} covers`, list(covers.map((text, index) => `${text} [${ids[index]}]`))),
@@ -55,7 +62,9 @@ function findingLines(finding: ScanFinding, page: Page): string[] {
     ...wrap(text),
     ...bullets([...shorten(rows, ITEMS_MAX.finding), ...(exception ? [withoutControls(exception)] : [])], page),
     ...(conflict === undefined ? [] : conflictLines(conflict, page)),
-    ...(secrets.length === 0 ? [] : wrap(`The saved test needs the recorded values in ${secrets.join(', ')}.`)),
+    ...(secrets.length === 0
+      ? []
+      : wrap(`The saved test reads ${secrets.join(', ')} from the environment, or else from the recording.`)),
     ...(kept.length === 0 ? [] : wrap(`The saved test keeps the recorded ${kept.join(', ')}.`)),
     ...(reduced ? [] : wrap('The saved test is not reduced: scan its route again with --only.')),
     scenario === undefined ? 'The test could not be written.' : `quorate test --scenario ${shellQuote(scenario)}`,

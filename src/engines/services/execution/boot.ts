@@ -5,15 +5,16 @@ import { itemAt } from '../../../kernel/invariant.ts';
 import { parseReplicaName } from '../../../kernel/service-names.ts';
 import type { Testbed } from '../../../kernel/testbed.ts';
 import { type Exchange, exchangesOf } from '../model/schedule.ts';
-import type { ClientRequest } from '../model/service-plan.ts';
-import { addressVariables } from '../model/store-views.ts';
+import type { ClientRequest, ServicePlan } from '../model/service-plan.ts';
+import { addressVariables, storeViews } from '../model/store-views.ts';
 import { describeUndefinedVariables } from '../oracles/undefined-variables.ts';
 import type { Session } from './build-request.ts';
 import { Client } from './client.ts';
+import type { Journal } from './ledger.ts';
 import { BUDGETS, Pacing } from './pacing.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { Scheduler } from './scheduler.ts';
-import type { Supervisor } from './supervisor.ts';
+import { Supervisor } from './supervisor.ts';
 
 const STEPS_MAX = 20_000;
 const STARTUP_MS_MAX = 10 * MINUTE_MS;
@@ -33,6 +34,48 @@ export interface BootOptions {
   /** Stops as soon as the replicas listen, so that all background work belongs to the schedules. */
   readonly isLazy: boolean;
   readonly sleep: (ms: number) => Promise<void>;
+}
+
+/** Processes that have started on new data, and have served nothing. */
+export interface Started {
+  readonly supervisor: Supervisor;
+  /** The entries of the stores before the startup. */
+  readonly seeds: readonly string[];
+}
+
+export async function startFresh(
+  plan: ServicePlan,
+  testbed: Testbed,
+  options: BootOptions,
+  journal?: Journal,
+): Promise<Started> {
+  await testbed.recreate();
+  const seeds = await entriesOf(testbed);
+  return { seeds, supervisor: await awaitStartup(new Supervisor(plan, testbed, journal), options) };
+}
+
+/** Starts the processes for a later call, which may use them only while `isCurrent`. */
+export async function prestart(
+  plan: ServicePlan,
+  testbed: Testbed,
+  sleep: BootOptions['sleep'],
+): Promise<(Started & { readonly isCurrent: () => boolean }) | undefined> {
+  let started: Started | undefined;
+  const areUnchanged = await testbed.traceInputs?.(async () => {
+    started = await startFresh(plan, testbed, { isLazy: false, sleep });
+  });
+  // A program with real timers would continue meanwhile.
+  if (started === undefined || areUnchanged === undefined || testbed.realTimePrograms().length > 0) return undefined;
+  const { exits } = started.supervisor;
+  return { ...started, isCurrent: () => exits.size === 0 && areUnchanged() };
+}
+
+export async function entriesOf(testbed: Testbed): Promise<string[]> {
+  const views = await testbed.views();
+  const entries = storeViews(testbed.spec).flatMap(([name, { entry }]) =>
+    (views[name] ?? []).map((row) => [row[entry.key], row[entry.value]]),
+  );
+  return entries.map((row) => JSON.stringify(row));
 }
 
 /** Round trips are released one actor at a time, so one replica finishes a migration at startup before another begins it. */

@@ -3,7 +3,7 @@
 import type { Testbed } from '../../../kernel/testbed.ts';
 import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
-import type { BootOptions } from './boot.ts';
+import type { BootOptions, Started } from './boot.ts';
 import type { RestBudget, RunOptions } from './execution.ts';
 import { Housekeeping } from './housekeeping.ts';
 import type { IdleDay, IdleWork } from './idle-work.ts';
@@ -36,6 +36,8 @@ export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
   readonly acceptsProvisional?: boolean;
   /** The idle days of an earlier call with the same inputs. The executor adds those that it observes. */
   readonly idleDays?: IdleDays;
+  /** Returns, at most once, the processes that have started on the testbed before this call. */
+  readonly prestarted?: (testbed: Testbed) => Started | undefined;
 }
 
 export class ExecutorContext {

@@ -6,19 +6,27 @@ import { isOutage } from '../model/deviations.ts';
 import type { StoredData } from '../model/outcome.ts';
 import { type Exchange, exchangesOf, type ServiceRun } from '../model/schedule.ts';
 import type { ClientRequest, ServicePlan } from '../model/service-plan.ts';
-import { storeViews } from '../model/store-views.ts';
 import { sampleData } from '../oracles/data-changes.ts';
 import { readStoredData } from '../oracles/read-outcome.ts';
 import { findViolation } from '../oracles/run-checks.ts';
 import { subtract } from '../oracles/state-difference.ts';
-import { awaitStartup, type BootOptions, continueSetup, runIdlePeriod, runSetup } from './boot.ts';
+import {
+  awaitStartup,
+  type BootOptions,
+  continueSetup,
+  entriesOf,
+  runIdlePeriod,
+  runSetup,
+  type Started,
+  startFresh,
+} from './boot.ts';
 import type { Session } from './build-request.ts';
 import type { Deployment, ExecutorContext, RunRequest } from './deployment.ts';
 import { Execution } from './execution.ts';
 import { HOURLY_JUMPS_MS, Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from './housekeeping.ts';
 import { Journal } from './ledger.ts';
 import { Scheduler } from './scheduler.ts';
-import { Supervisor } from './supervisor.ts';
+import type { Supervisor } from './supervisor.ts';
 
 /** A request of the plan's prelude failed. */
 export class PreludeError extends Error {}
@@ -95,9 +103,7 @@ export class ServiceDeployment implements Deployment {
   /** The first start decides how the later ones treat the workers. */
   async open(): Promise<void> {
     const { firstPlan: plan, testbed } = this;
-    await testbed.recreate();
-    const seeds = await entriesOf(testbed);
-    const supervisor = await awaitStartup(new Supervisor(plan, testbed, this.journal), this.options);
+    const { supervisor, seeds } = await this.boot(plan);
     // Workers that consume seeded jobs at startup would leave nothing to test.
     const isLazy =
       Object.values(await testbed.changes()).some(({ removed }) => removed.length > 0) ||
@@ -109,8 +115,7 @@ export class ServiceDeployment implements Deployment {
   }
 
   async start(plan = this.firstPlan): Promise<void> {
-    await this.testbed.recreate();
-    await this.setUp(await awaitStartup(new Supervisor(plan, this.testbed, this.journal), this.options));
+    await this.setUp((await this.boot(plan)).supervisor);
   }
 
   async learnHousekeeping(): Promise<void> {
@@ -159,6 +164,14 @@ export class ServiceDeployment implements Deployment {
       snapshot: state.snapshot,
       ...(request.hasSamples && { samples: [before, await sampleData(testbed)] }),
     };
+  }
+
+  private async boot(plan: ServicePlan): Promise<Started> {
+    const { testbed, options, journal } = this;
+    const started = this.context.options.prestarted?.(testbed);
+    if (started === undefined || options.isLazy) return startFresh(plan, testbed, options, journal);
+    Object.assign(started.supervisor, { plan, journal });
+    return started;
   }
 
   /** Returns false if all processes must start, as when they have to serve the first plan's setup again. */
@@ -354,14 +367,6 @@ function requestsBefore({ setup, prelude = [] }: ServicePlan): ClientRequest[] {
 
 function wakesWorkers(requests: readonly ClientRequest[]): boolean {
   return requests.some(({ waitMs }) => waitMs);
-}
-
-async function entriesOf(testbed: Testbed): Promise<string[]> {
-  const views = await testbed.views();
-  const entries = storeViews(testbed.spec).flatMap(([name, { entry }]) =>
-    (views[name] ?? []).map((row) => [row[entry.key], row[entry.value]]),
-  );
-  return entries.map((row) => JSON.stringify(row));
 }
 
 /** A `finally` module or command may assume that the work is done, so only queries are tried early. */

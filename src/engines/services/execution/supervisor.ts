@@ -12,7 +12,7 @@ export class Supervisor {
   startupMs = 0;
   plan: ServicePlan;
   readonly testbed: Testbed;
-  readonly journal: Journal;
+  journal: Journal;
 
   constructor(plan: ServicePlan, testbed: Testbed, journal = new Journal()) {
     this.journal = journal;

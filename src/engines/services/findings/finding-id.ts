@@ -32,6 +32,10 @@ export function findingId(kind: string, subject: string, symptoms: readonly Symp
   );
 }
 
+export function hashesOf(id: string): string[] {
+  return /(?:-[\da-f]{7})+$/.exec(id)?.[0].slice(1).split('-') ?? [];
+}
+
 export function covers(id: string, symptom: Symptom<string>): boolean {
   return id.split('-').includes(hashOf(symptom));
 }

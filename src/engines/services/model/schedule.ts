@@ -11,6 +11,7 @@ import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError 
 import type { AttemptRow } from './client-views.ts';
 import type { Outcome } from './outcome.ts';
 import type { Rollout } from './rollout.ts';
+import { isSentAt } from './source-lines.ts';
 import type { Violation } from './violation.ts';
 
 /**
@@ -44,7 +45,7 @@ export type DeviationKind =
 export interface Deviation {
   readonly kind: DeviationKind;
   readonly actor: string;
-  /** A part of the statement. */
+  /** A part of the statement, or a line that sends it, as in `orders.py:40`. */
   readonly at: string;
   /** Selects the nth of the actor's statements that match, from 1. */
   readonly occurrence: number;
@@ -241,6 +242,7 @@ export function labelOf({ role, target, name }: Message): string {
 
 export function isMatch({ actor, at }: Pick<Deviation, 'actor' | 'at'>, message: Message): boolean {
   if (actor !== message.actor) return false;
+  if (isSentAt(message, at)) return true;
   const wanted = at.toLowerCase();
   const labels = [message.name, message.text].map((name) => labelOf({ ...message, name }).toLowerCase());
   // A client's message needs its prefix, because the service often calls a stub with the same path.

@@ -20,6 +20,8 @@ export interface ServicePlan {
   /** The long-running command of each actor that has one. */
   readonly processes: ReadonlyMap<string, ServiceCommand>;
   readonly workers: readonly string[];
+  /** The stubs are those of a shared environment, which other tests use too. */
+  readonly inheritsStubs?: boolean;
   readonly setup: readonly ClientRequest[];
   /** Continues the setup. The next plan can start without it, on the same processes. */
   readonly prelude?: readonly ClientRequest[];

@@ -21,7 +21,12 @@ import { hasMainEffect } from '../recording/usage.ts';
 import { changedRows } from './changed-rows.ts';
 
 /** The likely bugs come first, and cases that need a restart or conflict only on bookkeeping come last. */
-export const PASS = { likely: 0, other: 1, last: 2 };
+export const PASS = {
+  likely: 0,
+  other: 1,
+  last: 2,
+  /** In the scan of a change: it runs no changed function. */ unchanged: 3,
+};
 
 export interface ScanCase {
   /**

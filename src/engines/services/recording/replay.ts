@@ -22,7 +22,7 @@ import { isWriting, routeOf, type Step } from './step.ts';
 import { hasMainEffect, usageOf } from './usage.ts';
 
 /** The virtual time in which workers can process the jobs of a request. */
-const WAIT_MS = 10_000;
+export const WAIT_MS = 10_000;
 const BODY_LENGTH_MAX = 160;
 const NO_CHANGE: Delta = { added: [], removed: [] };
 
@@ -153,6 +153,7 @@ export class Player {
       headers,
       delta: delta ?? NO_CHANGE,
       writesFiles,
+      calls: await supervisor.testbed.changeTracer?.takeCalls(),
       jobs,
       work: [...own, ...jobs],
     };

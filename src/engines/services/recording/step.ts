@@ -1,5 +1,6 @@
 /** A request of the recording after its replay, with the tables, keys and stubs that it accessed. */
 
+import type { FunctionRange } from '../../../kernel/code-change.ts';
 import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
@@ -25,6 +26,8 @@ export interface Step {
   readonly writesFiles?: boolean;
   /** It did not behave as recorded, so it only prepares later requests. */
   readonly hasFailed?: true;
+  /** The functions of the changed files that the request and its jobs ran. */
+  readonly calls?: readonly FunctionRange[] | undefined;
   /** The part of `work` that followed the response. */
   readonly jobs: readonly Exchange[];
   /** The round trips of the request and of its background jobs, without polling. */

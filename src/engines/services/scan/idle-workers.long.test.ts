@@ -90,9 +90,9 @@ test('a confirmation beside a suspended worker keeps what the startup of its fre
     memory.id = ++starts;
     yield ['set', name, memory.id];
   };
-  const handler: Program = function* (process) {
-    if ((yield ['get', process.name]) !== process.memory.id) return 503;
-    yield* increment(process);
+  const handler: Program = function* ({ name, memory }) {
+    if ((yield ['get', name]) !== memory.id) return 503;
+    yield* increment();
     return 200;
   };
   const finish = await prepareScan([handler], { background, workers: { worker: counting('other', {}) } });

@@ -46,6 +46,8 @@ export interface ScanProgress<Details> {
   targets: string[];
   /** The routines and batches that ran as one step. */
   singleSteps: string[];
+  /** Each symptom of the findings with its first case, and whether an earlier revision has it too. */
+  baseline?: { readonly symptom: Symptom; readonly index: number; occurs?: boolean | undefined }[] | undefined;
   /** Only a checkpoint has them. */
   readonly idleDays?: IdleDays | undefined;
 }
@@ -84,7 +86,7 @@ export function isKnown({ findings }: ScanProgress<unknown>, cause: Cause): bool
 export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: ScanEvent<Details>): void {
   const name = itemAt(progress.cases, event.index);
   const occurrenceOf = ({ symptom, subject }: Cause): Occurrence => ({ symptom, subject, case: name });
-  const lacks = (list: readonly Occurrence[], { symptom }: Cause): boolean =>
+  const lacks = (list: readonly Pick<Cause, 'symptom'>[], { symptom }: Cause): boolean =>
     list.every((each) => canonicalJson(each.symptom) !== canonicalJson(symptom));
   switch (event.type) {
     case 'schedule':
@@ -94,6 +96,8 @@ export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: 
       break;
     case 'violation':
       addViolation(progress, event.cause, name, event.details);
+      if (progress.baseline && lacks(progress.baseline, event.cause))
+        progress.baseline.push({ symptom: event.cause.symptom, index: event.index });
       break;
     case 'accepted':
       if (lacks(progress.accepted, event.cause)) progress.accepted.push({ ...occurrenceOf(event.cause), id: event.id });

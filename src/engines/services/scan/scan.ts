@@ -22,7 +22,7 @@ import { type CaseContext, CaseSearch, Inapplicable, Undecided } from './case-se
 import { applyScanEvent, emptyProgress, isKnown, type ScanEvent, type ScanProgress } from './scan-record.ts';
 
 /** The passes of the plan come first. Then follow the best schedules of the costly cases, the rest, and the costly rest. */
-const LATE_PASS = { costlyBest: PASS.last + 1, rest: PASS.last + 2, costlyRest: PASS.last + 3 };
+const LATE_PASS = { costlyBest: PASS.unchanged + 1, rest: PASS.unchanged + 2, costlyRest: PASS.unchanged + 3 };
 /** The schedules of a visit. Most races show in the first two, and no case gets its tenth before `rest`. */
 const QUOTA = { best: 2, further: 7 };
 

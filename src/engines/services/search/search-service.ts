@@ -24,6 +24,8 @@ export interface TestOptions
   readonly runs: number;
   readonly threads: number;
   readonly onProgress: (record: SearchRecord) => void;
+  /** Gets the work on further testbeds, which may outlast the search. */
+  readonly onBackground?: (work: Promise<unknown>) => void;
   /** Gets the current serial results, which are then not compared with the remembered ones. */
   readonly onSerialResults?: ((results: Record<string, SerialResult>) => void) | undefined;
 }
@@ -51,9 +53,14 @@ export async function searchService(
       },
     );
     record = search.record;
-    const opening = Array.from({ length: scenario === undefined ? options.threads - 1 : 0 }, (_, index) =>
+    // A scenario needs another testbed only for its confirmation.
+    const others = Math.min(
+      options.threads - 1,
+      scenario === undefined ? Infinity : Number(options.prestarted !== undefined),
+    );
+    const opening = Array.from({ length: others }, (_, index) =>
       openAdditional(async () => {
-        await sleep(HEAD_START_MS);
+        if (index > 0 || options.prestarted === undefined) await sleep(HEAD_START_MS);
         if (record.unconfirmed.size > 0 || record.failure !== undefined) return undefined;
         const testbed = await testbeds.open();
         const deployment = openAdditional(() => executor.openAnother(testbed, index === 0));
@@ -61,20 +68,21 @@ export async function searchService(
         return deployment;
       }),
     );
+    for (const each of opening) options.onBackground?.(each);
     const first = await search.runFirst(executor);
     const obstacle = findObstacle(plan, first, executor.testbed.demandsTls());
     if (obstacle !== undefined) throw new Inconclusive(obstacle.code, obstacle.message);
     onSerialResults?.(await search.measure(executor, (order) => plan.serialResults?.[order]));
     if (scenario !== undefined) await search.replay(executor, first, scenario, options.runs);
     else {
-      const others = opening.map((each, index) =>
+      const joining = opening.map((each, index) =>
         openAdditional(async () => {
           const other = await each;
           if (index === 0) await spare.released;
           return other;
         }),
       );
-      if (await search.runSerialOrders(executor, first)) await search.explore(executor, others);
+      if (await search.runSerialOrders(executor, first)) await search.explore(executor, joining);
       if (record.failure !== undefined) await search.report(executor, record.failure.run);
     }
     if (record.failure === undefined) await identifyFileCaches(executor, search.runner, first.schedule);

@@ -16,6 +16,8 @@ export interface Image {
   readonly wallMs: number;
   /** Equal for the images of several services that one run created. */
   readonly batch?: string | undefined;
+  /** The files that its migration used. Absent if they are unknown. */
+  readonly inputs?: Inputs | undefined;
 }
 
 interface Manifest extends Omit<Image, 'folder'> {
@@ -32,7 +34,9 @@ export function loadImage(key: string, folder: string): Image | undefined {
     const { wallMs, batch, bytes, inputs } = readManifest(entry);
     if (isExpired(wallMs) || !areUnchanged(inputs)) return undefined;
     syncFolder(join(entry, 'image'), folder);
-    return readManifest(entry).wallMs === wallMs && sizeOf(folder) === bytes ? { folder, wallMs, batch } : undefined;
+    return readManifest(entry).wallMs === wallMs && sizeOf(folder) === bytes
+      ? { folder, wallMs, batch, inputs }
+      : undefined;
   } catch {
     // The entry is missing or damaged.
     return undefined;

@@ -1,4 +1,4 @@
-/** Records the files that a migration command used, as a build system does, so that a later run can tell if any changed. */
+/** Records the files that a command used, as a build system does, so that a later run can tell if any changed. */
 import { readdirSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { isOutputName } from '../../files/output-names.ts';
@@ -8,6 +8,7 @@ import type { ProcessSpec } from '../../processes/start-process.ts';
 const IRRELEVANT = /^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)|\/(?:__pycache__|_logs)(?:\/|$)/;
 /** A log differs in each run, and would prevent every reuse. */
 export const LOG = /\.log$/;
+const MARKDOWN = /\.md$/i;
 
 /** A signature for each path. For a folder, it covers its existence; with `/`, its list; and with `/.`, its times. */
 export type Inputs = readonly (readonly [path: string, signature: string])[];
@@ -49,8 +50,21 @@ export class FileTrace {
   }
 }
 
+/** A new Markdown file changes the list of its folder, which matters only to a program that reads such files. */
 export function areUnchanged(inputs: Inputs): boolean {
-  return inputs.every(([path, signature]) => signatureOf(path) === signature);
+  const readsMarkdown = inputs.some(([path]) => MARKDOWN.test(path));
+  const relevant = (path: string, signature: string): string =>
+    path.endsWith('/') && !readsMarkdown
+      ? signature
+          .split('/')
+          .filter((name) => !MARKDOWN.test(name))
+          .join('/')
+      : signature;
+  return inputs.every(([path, signature]) => relevant(path, signatureOf(path)) === relevant(path, signature));
+}
+
+export function signaturesOf(paths: readonly string[]): Inputs {
+  return paths.map((path) => [path, signatureOf(path)]);
 }
 
 /** The status change time reveals an edit that preserves the size and the modification time. */

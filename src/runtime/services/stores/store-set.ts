@@ -1,12 +1,14 @@
 /** Starts, migrates, resets and reads all stores of one testbed. */
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Views } from '../../../kernel/testbed.ts';
 import type { Variables } from '../host/launcher.ts';
+import { schemaFiles } from '../schema-files.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
 import { explainFullDisk } from './disk-space.ts';
 import { migrate, migrationKey, schemasOf } from './migration.ts';
 import { type Image, loadImage, saveImage } from './migration-cache.ts';
+import { areUnchanged, type Inputs, signaturesOf } from './migration-inputs.ts';
 import type { Database, Store, StoreContext } from './store.ts';
 
 /** A schema file that loads faster is not worth an entry in the cache. */
@@ -29,6 +31,7 @@ export class StoreSet {
   obstacle: string | undefined;
   private loaded: Image | undefined;
   private batch: string | undefined;
+  private key: string | undefined;
   private isUnused = true;
   private readonly context: StoreContext;
 
@@ -53,6 +56,21 @@ export class StoreSet {
     return schemasOf(this.context.launcher).length > 0;
   }
 
+  /** The files on which the data depends. Only the first testbed of a run knows them, and only if it could trace them. */
+  get inputs(): Inputs | undefined {
+    const { launcher } = this.context;
+    const inputs = this.key === undefined ? undefined : this.loaded?.inputs;
+    const files = schemasOf(launcher).flatMap((schema) =>
+      'file' in schema ? schemaFiles(launcher.spec.directory, schema.file) : [],
+    );
+    return inputs && [...inputs, ...signaturesOf(files.map((file) => resolve(launcher.spec.directory, file)))];
+  }
+
+  get isCurrent(): boolean {
+    const { inputs } = this;
+    return inputs !== undefined && this.key === migrationKey(this.context.launcher, this.all) && areUnchanged(inputs);
+  }
+
   async start(): Promise<void> {
     const { launcher } = this.context;
     const names = STORE_NAMES.filter((name) => name in launcher.spec.stores);
@@ -69,6 +87,7 @@ export class StoreSet {
     const { launcher } = this.context;
     this.batch = shared.batch;
     const key = shared.image === undefined ? migrationKey(launcher, this.all) : undefined;
+    this.key = key;
     if (key === undefined) await this.openFrom(await shared.image, connect);
     else {
       const opening = this.openFrom(shared.cached, connect, key);
@@ -134,7 +153,7 @@ export class StoreSet {
     const isWorthCaching = schemasOf(launcher).some(
       (schema) => 'command' in schema || this.batch !== undefined || Date.now() - startMs >= CACHED_SCHEMA_MS_MIN,
     );
-    this.loaded = image;
+    this.loaded = { ...image, inputs };
     await this.load(stores);
     // A schema file may have been edited while it loaded.
     if (key === undefined || inputs === undefined || key !== migrationKey(launcher, stores)) return undefined;

@@ -4,6 +4,7 @@ import { invariant } from '../../../kernel/invariant.ts';
 import { parseStoreName, sqlName, storeName, viewName } from '../../../kernel/service-names.ts';
 import type { Observations, Row, Table, Views } from '../../../kernel/testbed.ts';
 import type { Variables } from '../host/launcher.ts';
+import type { Inputs } from './migration-inputs.ts';
 import type { Database, ForeignTable, Store, StoreContext } from './store.ts';
 import { type SharedMigration, StoreSet } from './store-set.ts';
 
@@ -32,6 +33,15 @@ export class StoreSets {
   get wallMs(): number {
     const sets = this.migrated.length > 0 ? this.migrated : [this.shared];
     return Math.max(...sets.map(({ image }) => image.wallMs));
+  }
+
+  get inputs(): Inputs | undefined {
+    const all = this.sets.map(([, set]) => set.inputs);
+    return all.every((each) => each !== undefined) ? all.flat() : undefined;
+  }
+
+  get areCurrent(): boolean {
+    return this.sets.every(([, set]) => set.isCurrent);
   }
 
   private get databases(): (readonly [Service, Database])[] {

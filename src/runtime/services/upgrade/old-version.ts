@@ -15,9 +15,9 @@ import { failOnExit, type Host, resolveCommand } from '../host/launcher.ts';
 import { schemaFiles } from '../schema-files.ts';
 import { failOnRevision, Repository } from './repository.ts';
 
-const LOCK_FILE = /(?:\.lockb?|-lock\.(?:json|yaml)|npm-shrinkwrap\.json|requirements[\w/.-]*\.txt)$/;
+export const LOCK_FILE = /(?:\.lockb?|-lock\.(?:json|yaml)|npm-shrinkwrap\.json|requirements[\w/.-]*\.txt)$/;
 /** These pin the packages of a project without a lock file. */
-const MANIFEST = /(?:^|\/)(?:package\.json|pyproject\.toml|Gemfile|composer\.json)$/;
+export const MANIFEST = /(?:^|\/)(?:package\.json|pyproject\.toml|Gemfile|composer\.json)$/;
 const PACKAGE_FOLDERS = ['node_modules', 'vendor'];
 
 export async function prepareOldVersion(

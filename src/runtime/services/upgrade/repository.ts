@@ -9,39 +9,62 @@ const SETTINGS = [
   'core.splitIndex=false',
   'core.sparseCheckout=false',
   'core.hooksPath=/dev/null',
+  'diff.autoRefreshIndex=true',
 ];
+const PLAIN_DIFF = ['--no-ext-diff', '--no-textconv', '--no-color', '--no-renames', '--inter-hunk-context=0'];
+
+/** The input that names a revision, for messages. */
+export interface RevisionField {
+  readonly path: string;
+  readonly expected: string;
+  /** A sentence with the remedy. */
+  readonly withoutRepository: string;
+  readonly example: string;
+}
+
+const UPGRADE_FROM: RevisionField = {
+  path: 'field upgrade.from',
+  expected: 'a git revision, or a folder relative to the test file, with the version that is deployed',
+  withoutRepository: 'Put the old version into a folder, and name it, as in upgrade: { from: ../previous }.',
+  example: 'upgrade: { from: HEAD~1 }',
+};
 
 export class Repository {
   readonly root: string;
+  private readonly field: RevisionField;
 
-  static async containing(directory: string, revision: string): Promise<Repository> {
+  static async containing(directory: string, revision: string, field = UPGRADE_FROM): Promise<Repository> {
     const root = await git(directory, ['rev-parse', '--show-toplevel']).catch((error: CommandError) =>
       failOnRevision(
         revision,
         `there is no such folder, and git found no repository (${describeCommandError(error)})`,
-        'Put the old version into a folder, and name it, as in upgrade: { from: ../previous }.',
+        field.withoutRepository,
+        field,
       ),
     );
-    return new Repository(root);
+    return new Repository(root, field);
   }
 
-  private constructor(root: string) {
+  private constructor(root: string, field: RevisionField) {
     this.root = root;
+    this.field = field;
   }
 
   async commitOf(revision: string): Promise<string> {
-    const { root } = this;
+    const { root, field } = this;
     return git(root, ['rev-parse', '--verify', '--end-of-options', `${revision}^{commit}`]).catch(async () =>
       (await git(root, ['rev-parse', '--is-shallow-repository'])) === 'true'
         ? failOnRevision(
             revision,
             'this shallow clone does not have the revision',
             'Fetch it, as with git fetch --unshallow origin "+refs/heads/*:refs/remotes/origin/*". In GitHub Actions, give actions/checkout fetch-depth: 0.',
+            field,
           )
         : failOnRevision(
             revision,
             'there is no such revision or folder',
-            'Run git fetch, or name another one, as in upgrade: { from: HEAD~1 }.',
+            `Run git fetch, or name another one, as in ${field.example}.`,
+            field,
           ),
     );
   }
@@ -49,6 +72,20 @@ export class Repository {
   /** The files of the work tree that are not ignored. */
   currentFiles(): Promise<string[]> {
     return this.list('ls-files', '--cached', '--others', '--exclude-standard');
+  }
+
+  untrackedFiles(): Promise<string[]> {
+    return this.list('ls-files', '--others', '--exclude-standard');
+  }
+
+  /** The tracked files that differ from the commit. */
+  changedFiles(commit: string): Promise<string[]> {
+    return this.list('diff', ...PLAIN_DIFF, '--name-only', commit, '--');
+  }
+
+  /** A diff without context lines. */
+  diff(commit: string, path: string): Promise<string> {
+    return git(this.root, ['diff', ...PLAIN_DIFF, '--text', '--unified=0', commit, '--', `:(literal)${path}`]);
   }
 
   /** The untracked and ignored entries. A folder without a tracked file is one entry. */
@@ -72,18 +109,23 @@ export class Repository {
   }
 }
 
-export function failOnRevision(revision: string, message: string, nextStep: string): never {
+export function failOnRevision(
+  revision: string,
+  message: string,
+  nextStep: string,
+  { path, expected } = UPGRADE_FROM,
+): never {
   return fail('input/invalid', {
     message,
-    path: 'field upgrade.from',
+    path,
     received: renderReceived(revision),
-    expected: 'a git revision, or a folder relative to the test file, with the version that is deployed',
+    expected,
     nextStep,
   });
 }
 
 async function git(cwd: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<string> {
-  const options = { cwd, env: { ...process.env, ...env }, maxBuffer: Infinity };
+  const options = { cwd, env: { ...process.env, GIT_OPTIONAL_LOCKS: '0', ...env }, maxBuffer: Infinity };
   const { stdout } = await promisify(execFile)('git', [...SETTINGS.flatMap((each) => ['-c', each]), ...args], options);
   return stdout.replace(/\n$/, '');
 }

@@ -19,7 +19,7 @@ const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW } = constants;
 const DATABASE_NAME = /\.(?:db3?|sqlite3?)$/i;
 const PSEUDO_FILE = /^\/(?:dev\/(?!shm(?:\/|$))|sys\/|proc\/)/;
 /** Each of these variables names a file in a folder that quorate shares with its libraries in the process. */
-const HOOK_VARIABLES = ['VIRTUAL_CLOCK', 'VIRTUAL_WALL_CLOCK', 'SOURCE_TRACE_LOG'];
+const HOOK_VARIABLES = ['VIRTUAL_CLOCK', 'VIRTUAL_WALL_CLOCK', 'SOURCE_TRACE_LOG', 'FUNCTION_TRACE_LOG'];
 
 /** Generated names differ in each schedule, so the candidates for a cache need a limit. */
 const CANDIDATES_MAX = 5_000;

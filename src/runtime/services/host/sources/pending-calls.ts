@@ -8,28 +8,33 @@ const PLACEHOLDER = /%(?:\(\w+\))?[sbt]|%%|\$\d+|\?/;
 interface Call {
   /** The text between the placeholders. */
   readonly fragments: readonly string[];
-  readonly source: SourceLocation | undefined;
+  /** The innermost first. */
+  readonly frames: readonly SourceLocation[];
 }
 
 export class PendingCalls {
   private calls: Call[] = [];
 
   /** `call` is SQL, an HTTP method with a path, or the first words of a Redis command. */
-  add(call: string | readonly string[], source: SourceLocation | undefined): void {
+  add(call: string | readonly string[], frames: readonly SourceLocation[]): void {
     const fragments = typeof call === 'string' ? normalize(call).split(PLACEHOLDER) : [normalize(redisTemplate(call))];
-    if (this.calls.push({ fragments, source }) > CALLS_MAX) this.calls.shift();
+    if (this.calls.push({ fragments, frames }) > CALLS_MAX) this.calls.shift();
   }
 
-  /** Returns a location only if all calls that could have sent the statement agree on it. */
-  take({ text, template }: Pick<Statement, 'text' | 'template'>): SourceLocation | undefined {
+  /** Returns the innermost frames on which all calls that could have sent the statement agree. */
+  take({ text, template }: Pick<Statement, 'text' | 'template'>): readonly SourceLocation[] {
     // The bound values follow the SQL in brackets.
     const forms = [text, text.replace(/ \[.*/, ''), template].map(normalize);
     const matches = this.calls.filter(({ fragments }) => forms.some((form) => containsInOrder(form, fragments)));
-    const isCertain = new Set(matches.map(({ source }) => JSON.stringify(source))).size === 1;
+    const agreeAt = (depth: number): boolean =>
+      new Set(matches.map(({ frames }) => JSON.stringify(frames[depth]))).size === 1;
+    const isCertain = agreeAt(0);
     const onePerCommand = new Map(matches.map((call) => [call.fragments.join(), call]));
     const used = new Set(isCertain ? onePerCommand.values() : matches);
     this.calls = this.calls.filter((call) => !used.has(call));
-    return isCertain ? matches[0]?.source : undefined;
+    const { frames = [] } = matches[0] ?? {};
+    const end = frames.findIndex((_, depth) => !agreeAt(depth));
+    return end < 0 ? frames : frames.slice(0, end);
   }
 }
 

@@ -6,16 +6,15 @@ import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } 
 import { isAbsolute, join, relative } from 'node:path';
 import * as z from 'zod';
 import { jsonOrText } from '../../../../kernel/json-or-text.ts';
-import type { RoundTrip } from '../../../../kernel/testbed.ts';
+import type { RoundTrip, SourceLocation } from '../../../../kernel/testbed.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Launcher } from '../launcher.ts';
-import { HOOK_SOURCES } from './hook-sources.generated.ts';
+import { withHooks, writeHooks } from './install-hooks.ts';
 import { PendingCalls } from './pending-calls.ts';
 
 const ENTRY = z.object({
   call: z.union([z.string(), z.array(z.string())]),
-  file: z.string().default(''),
-  line: z.number().default(0),
+  frames: z.array(z.object({ file: z.string().default(''), line: z.number().nullable().default(0) })).default([]),
 });
 
 export class SourceTracer {
@@ -42,31 +41,25 @@ export class SourceTracer {
     this.close();
   }
 
-  /** Adds the hooks to a process that is about to start, and keeps the user's own options. */
+  /** Adds the hooks to a process that is about to start. */
   instrument(actor: string, spec: ProcessSpec): ProcessSpec {
     if (!this.isOn) return spec;
-    this.folder ??= this.writeHooks();
+    this.folder ??= writeHooks(this.launcher.host);
     const path = join(this.folder, `sources-${this.launcher.spec.actors.indexOf(actor)}.log`);
     if (!this.logs.has(actor)) this.logs.set(actor, { path, file: openSync(path, 'w+'), calls: new PendingCalls() });
-    const env = {
-      ...spec.env,
-      SOURCE_TRACE_LOG: path,
-      NODE_OPTIONS: `--require ${JSON.stringify(join(this.folder, 'node-hook.cjs'))} ${spec.env.NODE_OPTIONS ?? ''}`,
-      PYTHONPATH: [this.folder, spec.env.PYTHONPATH].filter(Boolean).join(':'),
-    };
-    return { ...spec, env };
+    return withHooks(spec, this.folder, 'node-hook.cjs', { SOURCE_TRACE_LOG: path });
   }
 
   /** The Node.js hook traces no promises during the startup and the setup, which no report shows. */
   setStarting(isStarting: boolean): void {
     if (!this.isOn) return;
-    this.folder ??= this.writeHooks();
+    this.folder ??= writeHooks(this.launcher.host);
     const marker = join(this.folder, 'starting');
     if (isStarting) writeFileSync(marker, '');
     else rmSync(marker, { force: true });
   }
 
-  /** Sets `source` in place, because a round trip keeps its identity. The actors must be idle. */
+  /** Sets `source` and `callers` in place, because a round trip keeps its identity. The actors must be idle. */
   annotate(trips: readonly RoundTrip[]): readonly RoundTrip[] {
     for (const trip of trips) {
       const log = this.logs.get(trip.actor);
@@ -74,8 +67,8 @@ export class SourceTracer {
       this.annotated.add(trip);
       // A read from a descriptor continues where the previous one ended.
       for (const line of readFileSync(log.file, 'utf8').split('\n').filter(Boolean)) this.addCall(log.calls, line);
-      const source = log.calls.take(trip);
-      if (source !== undefined) Object.assign(trip, { source });
+      const [source, ...callers] = log.calls.take(trip);
+      if (source !== undefined) Object.assign(trip, { source, callers });
     }
     return trips;
   }
@@ -91,22 +84,21 @@ export class SourceTracer {
     for (const actor of this.logs.keys()) this.forget(actor);
   }
 
-  private writeHooks(): string {
-    const folder = this.launcher.host.folder('sources');
-    for (const [name, text] of Object.entries(HOOK_SOURCES)) writeFileSync(join(folder, name), text);
-    return folder;
-  }
-
   private addCall(calls: PendingCalls, json: string): void {
     const { data } = ENTRY.safeParse(jsonOrText(json));
     if (data === undefined) return;
-    const { call, file, line } = data;
+    const frames = data.frames.map(({ file, line }) => this.locate(file, line));
+    calls.add(data.call, frames[0] === undefined ? [] : frames.filter((each) => each !== undefined));
+  }
+
+  private locate(file: string, line: number | null): SourceLocation | undefined {
     const { directory, upgrade } = this.launcher.spec;
     const local = relative(
       upgrade && file.startsWith(`${upgrade.old.root}/`) ? upgrade.old.directory : directory,
       file,
     );
-    const isKnown = isAbsolute(file) && existsSync(file);
-    calls.add(call, isKnown ? { file: local.startsWith('../') ? file : local, line } : undefined);
+    return line && isAbsolute(file) && existsSync(file)
+      ? { file: local.startsWith('../') ? file : local, line }
+      : undefined;
   }
 }

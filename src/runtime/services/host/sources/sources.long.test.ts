@@ -35,6 +35,7 @@ test('round trips get their original lines on request, and the user keeps NODE_O
   const testbed = await openTestbed(files, ['postgres', 'redis'], env);
   const plain = await runToExit(testbed, 'node app.cjs && python3 app.py');
   testbed.traceSources(true);
+  await testbed.snapshot();
   const traced = await runToExit(testbed, 'node app.cjs && python3 app.py');
   expect(traced.map(({ source }) => source && `${source.file}:${source.line}`)).toEqual([
     ...[3, 4, 5, 6, 7].map((line) => `app.ts:${line}`),
@@ -52,7 +53,14 @@ test.each([
   [[['evalsha', 'digest', '1', 'key']], 'EVAL key', 1],
 ])('of the calls %j, %s comes from line %s', (logged, text, line) => {
   const calls = new PendingCalls();
-  for (const [index, call] of logged.entries()) calls.add(call, { file: 'app', line: index + 1 });
-  expect(calls.take({ text, template: text })?.line).toBe(line);
-  expect(calls.take({ text, template: text })).toBeUndefined();
+  for (const [index, call] of logged.entries()) calls.add(call, [{ file: 'app', line: index + 1 }]);
+  expect(calls.take({ text, template: text })[0]?.line).toBe(line);
+  expect(calls.take({ text, template: text })).toEqual([]);
+});
+
+test('a statement keeps the frames on which all its calls agree', () => {
+  const calls = new PendingCalls();
+  const helper = { file: 'db', line: 1 };
+  for (const line of [1, 2]) calls.add('commit', [helper, { file: 'app', line }]);
+  expect(calls.take({ text: 'commit', template: 'commit' })).toEqual([helper]);
 });

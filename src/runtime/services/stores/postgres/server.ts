@@ -40,7 +40,15 @@ import {
   setPasswords,
   USER,
 } from './roles.ts';
-import { COPY_PREFIX, createViews, literal, SEEDED_TABLES, setHintBits, TABLE_LOCKS } from './sql.ts';
+import {
+  COPY_PREFIX,
+  CREATE_RESTRICTED_RUNNER,
+  createViews,
+  literal,
+  SEEDED_TABLES,
+  setHintBits,
+  TABLE_LOCKS,
+} from './sql.ts';
 import { describeSchema, type Schema, TableReader } from './tables.ts';
 
 const UNDEFINED_TABLE = '42P01';
@@ -184,6 +192,7 @@ class Postgres implements Database {
     for (const [name, parents] of await cluster.queryJson<[string, string[]]>(DATABASE, LIST_PARENT_TABLES))
       this.parentTables.set(name, parents);
     await this.run(createViews(viewColumns(this.context.launcher.spec)) + createForeignViews(this.foreign));
+    if (this.context.launcher.spec.restrictsQueries) await this.run(CREATE_RESTRICTED_RUNNER);
     for (const { name } of await cluster.databases())
       this.hasRowSecurity ||= (await cluster.query(name, FORCED_POLICIES)).length > 0;
     if (this.hasRowSecurity) await cluster.admin(dropSuperuser(cluster.server.password));
@@ -226,10 +235,10 @@ class Postgres implements Database {
     const settings = Object.entries({ ...observations, ...(await readForeignTables(this.foreign, sql)) }).map(
       ([name, rows]) => `set local quorate.${name} = ${literal(toJsonb(rows))};`,
     );
+    const query = `select to_json(q.*) from (${sql}\n) q limit ${ROWS_MAX}`;
     try {
-      const rows = await this.run(
-        `set transaction read only; ${settings.join('')} select to_json(q.*) from (${sql}\n) q limit ${ROWS_MAX}`,
-      );
+      const select = this.context.launcher.spec.restrictsQueries ? `select quorate.run(${literal(query)})` : query;
+      const rows = await this.run(`set transaction read only; ${settings.join('')} ${select}`);
       return rows.map((row) => JSON.parse(row) as Row);
     } catch (error) {
       if (!(error instanceof DatabaseError)) throw error;

@@ -7,6 +7,12 @@ export function createViews(views: ViewColumns): string {
   return `create schema quorate; ${views.map(([name, columns]) => createView(`quorate.${name}`, name, columns)).join('')}`;
 }
 
+/** Inside such a function, a query cannot return to the superuser, who may read files and start programs. */
+export const CREATE_RESTRICTED_RUNNER = `
+  create function quorate.run(query text) returns setof json language plpgsql security definer set row_security = off
+    as 'begin return query execute query; end';
+  alter function quorate.run owner to pg_read_all_data`;
+
 export function createView(name: string, setting: string, columns: ViewColumns[number][1]): string {
   const definitions = Object.entries(columns).map(([column, type]) => `${identifier(column)} ${type}`);
   return `create view ${name} as select * from jsonb_to_recordset(current_setting('quorate.${setting}')::jsonb) as r(${definitions.join(', ')});`;

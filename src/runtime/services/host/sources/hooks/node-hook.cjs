@@ -1,6 +1,6 @@
 /**
- * Loaded with --require. Logs the application's location of each call of a driver, in the format of source-tracer.ts.
- * Stack traces end at thenables and at calls without `await`, so each promise remembers the location that led to it.
+ * Loaded with --require. Logs the application's frames of each call of a driver, in the format of source-tracer.ts.
+ * Stack traces end at thenables and at calls without `await`, so each promise remembers the frames that led to it.
  */
 'use strict';
 const { existsSync, openSync, readFileSync, writeSync } = require('node:fs');
@@ -10,6 +10,7 @@ const { fileURLToPath, pathToFileURL } = require('node:url');
 const { promiseHooks } = require('node:v8');
 
 const FRAMES_MAX = 30;
+const LOGGED_FRAMES_MAX = 8;
 /** A process that calls no driver must also notice the end of tracing. */
 const PROMISES_PER_CHECK = 100;
 /** This file exists until the schedule begins. A framework creates too many promises at startup to trace them. */
@@ -112,10 +113,10 @@ function isTracing() {
   return stopTracing !== undefined;
 }
 
-function log(call, site) {
+function log(call, sites = []) {
   if (!isTracing()) return;
   logFile ??= openSync(process.env.SOURCE_TRACE_LOG, 'a');
-  writeSync(logFile, `${JSON.stringify({ call, ...(site && locate(site)) })}\n`);
+  writeSync(logFile, `${JSON.stringify({ call, frames: sites.map((site) => locate(site) ?? {}) })}\n`);
 }
 
 function callSites() {
@@ -133,13 +134,18 @@ function callSites() {
   }
 }
 
+/** Returns the innermost frame of the application, and its callers. */
 function originOf(sites) {
-  for (const site of sites) {
+  for (const [index, site] of sites.entries()) {
     if (site.isAsync()) return currentOrigin;
-    const file = site.getFileName();
-    if (file && file !== __filename && !LIBRARY.test(file)) return site;
+    if (isOwn(site)) return sites.slice(index).filter(isOwn).slice(0, LOGGED_FRAMES_MAX);
   }
   return sites.length < FRAMES_MAX ? currentOrigin : undefined;
+}
+
+function isOwn(site) {
+  const file = site.getFileName();
+  return Boolean(file) && file !== __filename && !LIBRARY.test(file);
 }
 
 /** A loader that compiles in memory registers source maps (tsx), or formats stack traces itself (ts-node). */

@@ -1,6 +1,7 @@
-"""Logs the application's location of each call of a driver, in the format of source-tracer.ts."""
+"""Logs the application's frames of each call of a driver, in the format of source-tracer.ts."""
 import functools
 import gc
+import itertools
 import json
 import os
 import re
@@ -13,6 +14,7 @@ LIBRARY = re.compile(
     r"|requests|urllib3|httpx|stripe|gevent|sentry_sdk|opentelemetry|ddtrace|wrapt|sitecustomize)(\.|$)"
 )
 STANDARD_LIBRARY = re.compile(r"<|%s/(?!(site|dist)-packages/)" % re.escape(os.path.dirname(os.__file__)))
+LOGGED_FRAMES_MAX = 8
 CO_COROUTINE = 0x80
 CO_RESUMABLE = 0x20 | CO_COROUTINE | 0x200
 
@@ -122,8 +124,8 @@ def observe(method, describe):
 
 def log_call(describe, args, kwargs):
     try:
-        location = locate()
-        lines = [json.dumps({"call": call, **location}) + "\n" for call in describe(*args, **kwargs)]
+        own = list(itertools.islice(own_frames(), LOGGED_FRAMES_MAX))
+        lines = [json.dumps({"call": call, "frames": own}) + "\n" for call in describe(*args, **kwargs)]
         # Forking servers close inherited descriptors, so the file does not stay open.
         with open(LOG, "ab", buffering=0) as log:
             log.write("".join(lines).encode())
@@ -131,7 +133,7 @@ def log_call(describe, args, kwargs):
         pass  # An unknown version of a driver costs a location, and must not affect the application.
 
 
-def locate():
+def own_frames():
     is_in_task = False
     for frame in frames():
         code, module = frame.f_code, frame.f_globals.get("__name__", "")
@@ -140,8 +142,7 @@ def locate():
             break
         is_in_task = is_in_task or code.co_flags & CO_COROUTINE
         if not LIBRARY.match(module) and not STANDARD_LIBRARY.match(code.co_filename):
-            return {"file": os.path.abspath(code.co_filename), "line": frame.f_lineno}
-    return {}
+            yield {"file": os.path.abspath(code.co_filename), "line": frame.f_lineno}
 
 
 def frames():
@@ -169,5 +170,8 @@ def load_shadowed_module():
         sys.modules.setdefault(__name__, own)
 
 
-sys.meta_path.insert(0, DriverFinder())
+if LOG:
+    sys.meta_path.insert(0, DriverFinder())
+if "FUNCTION_TRACE_LOG" in os.environ:
+    __import__("quorate_function_hook")
 load_shadowed_module()

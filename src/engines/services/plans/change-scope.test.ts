@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import type { FunctionRange, LineEdit } from '../../../kernel/code-change.ts';
+import type { Step } from '../recording/step.ts';
+import type { ScanCase } from './cases.ts';
+import { type Observation, scopeOfChange } from './change-scope.ts';
+
+const range = (name: string, from: number, to: number, file = 'a.py'): FunctionRange => ({
+  file,
+  name,
+  from,
+  to,
+  indent: 0,
+});
+const [PAY, INNER, LIST, RARE] = [
+  range('pay', 5, 12),
+  range('inner', 7, 8),
+  range('list', 15, 17),
+  range('rare', 20, 22),
+];
+const STEPS = [[LIST], [PAY], []].map((calls, index) => ({ number: index + 1, calls }) as unknown as Step);
+const CASES = STEPS.map(
+  (first): ScanCase => ({ kind: 'race', name: `${first.number}`, operations: {}, first, prelude: [], pass: 0 }),
+);
+
+function scopeOf(edit: LineEdit, observation: Partial<Observation> = {}) {
+  const files = ['a.py', 'README.md'].map((path) => ({ path, isManifest: false, edits: [edit] }));
+  const functions = new Map([['a.py', [PAY, INNER, LIST, RARE]]]);
+  const scope = scopeOfChange(
+    CASES,
+    { commit: '', root: '/', files, sources: [] },
+    { functions, inputs: [], startup: [], steps: STEPS, ...observation },
+  );
+  const order = scope.cases.toSorted((a, b) => a.pass - b.pass).map(({ name }) => name);
+  return [order.join(), scope.unknown?.reason, scope.notRun.map(({ name }) => name).join()];
+}
+
+test.each<[string, LineEdit, unknown[]]>([
+  ['a line of a function', { line: 10 }, ['2,1', undefined, '']],
+  ['a nested function that did not run', { line: 8 }, ['1,2', undefined, 'inner']],
+  ['a function that no request ran', { line: 21 }, ['1,2', undefined, 'rare']],
+  ['a removed decorator', { line: 4, removed: ['@atomic'] }, ['2,1', undefined, '']],
+  ['a removed last line', { line: 12, removed: ['    commit()'] }, ['2,1', undefined, '']],
+  ['a removed constant after a function', { line: 12, removed: ['LIMIT = 3'] }, ['1,2,3', 'top-level', '']],
+  ['a removed constant before a function', { line: 4, removed: ['LIMIT = 3'] }, ['1,2,3', 'top-level', '']],
+  ['a constant', { line: 2 }, ['1,2,3', 'top-level', '']],
+])('the cases for %s', (_, edit, expected) => {
+  expect(scopeOf(edit)).toEqual(expected);
+});
+
+test('every case counts if the startup runs a changed function, or a process reads another changed file', () => {
+  expect(scopeOf({ line: 21 }, { startup: [RARE] })).toEqual(['1,2,3', 'startup', '']);
+  expect(scopeOf({ line: 10 }, { inputs: ['README.md'] })).toEqual(['2,1,3', 'input', '']);
+});

@@ -1,0 +1,64 @@
+/** Loaded with --require. Logs the functions of the changed files from V8's coverage, in the format of function-tracer.ts. */
+'use strict';
+const { appendFileSync, readFileSync } = require('node:fs');
+const { fileURLToPath } = require('node:url');
+const { isMainThread } = require('node:worker_threads');
+
+const EPOCH_OFF = 255;
+let changed;
+let session;
+
+if (isMainThread && !process.versions.bun && process.features.inspector && isOn()) install();
+
+function install() {
+  changed = new Set(JSON.parse(readFileSync(`${__dirname}/changed.json`, 'utf8')));
+  session = new (require('node:inspector').Session)();
+  session.connect();
+  session.post('Profiler.enable');
+  session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: false });
+  process.on('SIGWINCH', report).on('exit', report);
+  log([{ pid: process.pid, needsSignal: true }]);
+}
+
+function isOn() {
+  try {
+    return readFileSync(`${__dirname}/epoch`)[0] !== EPOCH_OFF;
+  } catch {
+    return false;
+  }
+}
+
+function report() {
+  session?.post('Profiler.takePreciseCoverage', (_, coverage) => log(coverage?.result.flatMap(entriesOf) ?? []));
+  if (isOn()) return;
+  session?.post('Profiler.stopPreciseCoverage');
+  session?.disconnect();
+  session = undefined;
+}
+
+/** V8 lists the functions that have run, and those that they define. */
+function entriesOf({ url, functions }) {
+  const file = url.startsWith('file:') ? fileURLToPath(url) : url;
+  if (!changed.has(file)) return [];
+  const text = readFileSync(file, 'utf8');
+  const lineOf = (offset) => text.slice(0, offset).split('\n').length;
+  const [first] = functions;
+  const isLoading = first.functionName === '' && first.ranges[0].startOffset === 0;
+  // The offsets of a file that a loader has compiled do not apply to its source.
+  if (isLoading && first.ranges[0].endOffset !== text.length) changed.delete(file);
+  if (!changed.has(file)) return [];
+  const all = functions
+    .slice(Number(isLoading))
+    .map(({ functionName, ranges: [{ startOffset, endOffset, count }] }) => ({
+      count,
+      range: { name: functionName, from: lineOf(startOffset), to: lineOf(endOffset) },
+    }));
+  return [
+    { file, functions: all.map(({ range }) => range) },
+    ...all.filter(({ count }) => count > 0).map(({ range }) => ({ file, call: range })),
+  ];
+}
+
+function log(entries) {
+  appendFileSync(`${__dirname}/functions.log`, entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''));
+}

@@ -1,0 +1,171 @@
+import { existsSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { callerIn } from '../testdata/project.ts';
+import { createShop, LOCK, TOKEN } from '../testdata/shop.ts';
+
+const headers = { Authorization: `Bearer ${TOKEN}` };
+const LOST = {
+  'lost sale': 'select from counters where id = 1 and n < (select count(*) from quorate.responses where ok)',
+};
+const open = (files = {}) => {
+  const shop = createShop(files);
+  // biome-ignore lint/suspicious/noExplicitAny: the tool has several kinds of results.
+  return { ...shop, ...callerIn<any>(shop.root, true, 'test_service') };
+};
+
+describe('an inline test', () => {
+  test('gets its verdict from the environment of the file, and names the callers of a query helper', async () => {
+    const { resultOf, edit } = open();
+    const question = { actions: [{ post: '/sell', headers, times: 2 }], finally: LOST, faults: [] };
+    expect((await resultOf(question)).verdict).toBe('holds');
+    edit('stock.cjs', LOCK, '');
+    const { verdict, conflict } = await resultOf(question);
+    expect([verdict, ...conflict.statements.map(({ source }: { source: string }) => source)]).toEqual([
+      'violated',
+      'stock.cjs:2',
+      'stock.cjs:3',
+    ]);
+  });
+
+  test('takes a recorded request with its predecessors, and shows none of its secrets', async () => {
+    const { resultOf, failureOf } = open();
+    const never = { 'not sold': 'select from counters where id = 1 and n = 0' };
+    const question = { scan: 'requests.yaml', actions: [{ recorded: 'POST /like', times: 2 }], never, faults: [] };
+    const result = await resultOf({ ...question, finally: { lost: 'select from likes where total < 2' } });
+    expect(result.summary).toMatch(/^lost: /);
+    expect(JSON.stringify(result)).not.toContain(TOKEN);
+    expect((await failureOf({ ...question, actions: [{ recorded: 9 }] })).expected).toContain('1 (POST /sell)');
+  });
+
+  test('holds a request at a line, and lists the lines if that one sends nothing', async () => {
+    const { resultOf } = open();
+    const at = (line: string) =>
+      resultOf({
+        actions: [{ post: '/like', headers, times: 2 }],
+        scenario: { steps: [{ do: 'hold', node: 'A', at: line, nodes: ['B'] }] },
+      });
+    expect((await at('likes.cjs:3')).verdict).toBe('violated');
+    expect((await at('likes.cjs:2')).verdict).toBe('holds');
+    expect((await at('likes.cjs:1')).summary).toContain('A sent statements at lines 2 and 3');
+  });
+
+  test('runs no command, and its queries cannot leave the data', async () => {
+    const { failureOf } = open();
+    const actions = [{ post: '/like', headers }];
+    const inputs = [
+      { actions: [{ run: 'node app.cjs' }] },
+      { actions: [{ steps: [{ run: 'node app.cjs' }] }] },
+      { actions: [{ ...actions[0], setup: [{ run: 'node app.cjs' }] }] },
+      { actions, setup: [{ run: 'node app.cjs' }] },
+      { actions, never: { module: 'twice.ts' } },
+      { actions, never: { program: "select 1) q; copy (select 1) to program 'true'; select (1" } },
+    ];
+    for (const input of inputs) expect((await failureOf(input)).code).toBe('input/invalid');
+    for (const [sql, error] of [
+      ["select pg_read_file('PG_VERSION')", 'permission denied'],
+      ["select set_config('role', 'postgres', true)", 'security-definer'],
+    ])
+      expect(JSON.stringify(await failureOf({ actions, never: { escape: sql } }))).toContain(error);
+  });
+});
+
+test('a finding is verified with the secrets of its recording, and each returned path is an argument', async () => {
+  const { resultOf, failureOf, edit, read, reset } = open();
+  const [finding] = (await resultOf({ scan: 'requests.yaml', threads: 1 })).scan.findings;
+  const { id, test_file: file, scenario_file: scenario, secrets } = finding;
+  expect([secrets.length, read(file).includes(TOKEN)]).toEqual([1, false]);
+  for (const input of [{ verify: id }, { file }, { file: scenario }, { scenario }, { file: 'quorate-findings' }]) {
+    const result = await resultOf(input);
+    expect([result.verdict, JSON.stringify(result).includes(TOKEN)]).toEqual(['violated', false]);
+  }
+  edit('likes.cjs', 'total + 1', '1');
+  expect((await resultOf({ verify: id })).summary).toMatch(/is not fixed.*total/);
+  reset();
+  edit('likes.cjs', 'from likes', `from likes${LOCK}`);
+  expect((await resultOf({ verify: id })).verdict).toBe('holds');
+  expect((await failureOf({ verify: 'race-likes-0000000' })).expected).toContain(id);
+});
+
+test('a finding is not fixed while one of its other cases fails', async () => {
+  const recording = ['/like', '/dislike'].map((post) => ({ post, headers }));
+  const likes = `const add = async (sql, step, lock) => {
+  const [{ total }] = await sql('select total from likes' + lock);
+  await sql('update likes set total = $1', total + step);
+};
+exports.like = (sql) => add(sql, 1, '' /* like */);
+exports.dislike = (sql) => add(sql, -2, '' /* dislike */);`;
+  const { resultOf, edit } = open({ 'likes.cjs': likes, 'requests.yaml': JSON.stringify(recording) });
+  const [{ id, requests }, other] = (await resultOf({ scan: 'requests.yaml', threads: 1 })).scan.findings;
+  expect([requests.length, other]).toEqual([3, undefined]);
+  edit('likes.cjs', "'' /* like */", `'${LOCK}'`);
+  expect((await resultOf({ verify: id })).summary).toMatch(/is not fixed.*dislike/);
+  edit('likes.cjs', "'' /* dislike */", `'${LOCK}'`);
+  expect((await resultOf({ verify: id })).verdict).toBe('holds');
+});
+
+describe('a scan since a revision', () => {
+  const since = { scan: 'requests.yaml', since: 'HEAD', threads: 1 };
+
+  test('fails only for the findings that the change has added', async () => {
+    const { resultOf, edit } = open();
+    edit('likes.cjs', 'total + 1', '1 + total');
+    const harmless = await resultOf(since);
+    expect([harmless.verdict, harmless.scan.since.existing.length]).toEqual(['holds', 1]);
+    edit('stock.cjs', LOCK, '');
+    const { verdict, scan } = await resultOf(since);
+    expect([verdict, scan.since.existing.length]).toEqual(['violated', 1]);
+    expect(scan.findings.map(({ requests }: { requests: string[] }) => requests)).toEqual([['POST /sell twice']]);
+  });
+
+  test('searches the cases of the changed files, or all if their effect is unknown', async () => {
+    const { resultOf, edit, write, reset, root } = open();
+    const planned = async () => {
+      const { scan, summary } = await resultOf({ ...since, schedules: 1, restart: true });
+      reset();
+      return [scan.cases.planned, summary];
+    };
+    write('NOTES.md', 'text');
+    expect(await planned()).toEqual([0, expect.stringContaining('No process read the changed NOTES.md')]);
+    edit('stock.cjs', 'n = 0', 'n = 5');
+    expect(await planned()).toEqual([2, expect.stringContaining('No request ran the changed restock (stock.cjs:5)')]);
+    expect(existsSync(`${root}/quorate-findings`)).toBe(false);
+    edit('schema.sql', '(0)', '(1)');
+    expect(await planned()).toEqual([4, expect.stringContaining('any request may depend on schema.sql')]);
+    edit('app.cjs', 'const routes', 'let routes');
+    expect(await planned()).toEqual([4, expect.stringContaining('outside a function in app.cjs')]);
+  });
+
+  test('follows the functions of a Python service', async () => {
+    const app = `import http.server, os, urllib.request
+
+def call(path):
+    urllib.request.urlopen(os.environ['API_URL'] + path, b'{}').read()
+
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        import routes
+        getattr(routes, self.path[1:], call)(call if self.path == '/pay' else '/other')
+        self.send_response(200)
+        self.end_headers()
+
+http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler).serve_forever()
+`;
+    const routes = "def pay(call):\n    call('/pay')\n\ndef refund(call):\n    call('/refund')\n";
+    const { resultOf, edit } = open({
+      'app.py': app,
+      'routes.py': routes,
+      'python.yaml': JSON.stringify({ service: 'python3 app.py', stubs: ['api'], faults: [] }),
+      'requests.yaml': '[{ post: /other }, { post: /pay }]',
+    });
+    edit('routes.py', '/refund', '/refunds');
+    const { scan } = await resultOf({ ...since, file: 'python.yaml' });
+    expect([scan.cases.planned, scan.since.not_run]).toEqual([3, ['refund (routes.py:4)']]);
+  });
+
+  test('names an unknown revision', async () => {
+    expect(await open().failureOf({ ...since, since: 'nowhere' })).toMatchObject({
+      code: 'input/invalid',
+      path: 'since',
+    });
+  });
+});
