@@ -8,7 +8,7 @@ inputs:
   args:
     description: >-
       The arguments of quorate, such as "test ./node.mjs --schedules 2000". Quotes group words; nothing else is expanded.
-      Without args and upgrade-from, the action only puts quorate on the PATH.
+      Without args, since and upgrade-from, the action only puts quorate on the PATH.
     default: ''
   working-directory:
     description: The directory in which quorate runs.
@@ -24,6 +24,14 @@ inputs:
       A git revision, such as origin/main, from which test or scan tests a rolling upgrade.
       The checkout must have it, as with fetch-depth 0.
     default: ''
+  since:
+    description: >-
+      A git revision, such as origin/main. scan then searches only what the change since it can affect, and fails only for new findings.
+      The checkout must have it, as with fetch-depth 0.
+    default: ''
+  cache:
+    description: Whether scan keeps its compiled helpers, compile caches and installed revisions between runs.
+    default: 'true'
 
 outputs:
   exit-code:
@@ -57,22 +65,36 @@ runs:
         INPUT_STORES: ${{ inputs.stores }}
       run: tr , ' ' <<<"$INPUT_STORES" | xargs sh "$GITHUB_ACTION_PATH/scripts/install-service-tools.sh"
 
+    - name: Restore the cache
+      id: cache
+      if: inputs.cache == 'true' && (inputs.since != '' || startsWith(inputs.args, 'scan'))
+      uses: actions/cache/restore@v4
+      with:
+        path: |
+          ~/.cache/quorate/*
+          !~/.cache/quorate/migrations
+        key: quorate-${{ runner.os }}-${{ github.job }}-${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: quorate-${{ runner.os }}-${{ github.job }}-
+
     - name: Run quorate
       id: run
-      if: inputs.args != '' || inputs.upgrade-from != ''
+      if: inputs.args != '' || inputs.since != '' || inputs.upgrade-from != ''
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env:
         INPUT_ARGS: ${{ inputs.args }}
+        INPUT_SINCE: ${{ inputs.since }}
         INPUT_UPGRADE_FROM: ${{ inputs.upgrade-from }}
       run: |
         # xargs splits at unquoted whitespace, and evaluates nothing.
         words=$(mktemp)
-        xargs printf '%s\0' <<<"${INPUT_ARGS:-test}" >"$words"
+        command=${INPUT_SINCE:+scan}
+        xargs printf '%s\0' <<<"${INPUT_ARGS:-${command:-test}}" >"$words"
         args=()
         while IFS= read -r -d '' word; do args+=("$word"); done <"$words"
 
         if [ -n "${INPUT_UPGRADE_FROM:-}" ]; then args=("${args[0]}" "--upgrade-from=$INPUT_UPGRADE_FROM" "${args[@]:1}"); fi
+        if [ -n "${INPUT_SINCE:-}" ]; then args=("${args[0]}" "--since=$INPUT_SINCE" "${args[@]:1}"); fi
         annotations=$(mktemp)
         if [ "${args[0]}" = scan ]; then args=(scan --annotations "$annotations" "${args[@]:1}"); fi
 
@@ -88,3 +110,14 @@ runs:
         # Indentation makes a code block that the report cannot close. A job summary is limited to 1 MiB.
         { printf '### quorate: exit code %s\n\n' "$code"; head -c 100000 "$report" | sed 's/^/    /'; } >>"$GITHUB_STEP_SUMMARY"
         exit "$code"
+
+    # A scan with a finding fails its step, after which actions/cache would save nothing.
+    - name: Save the cache
+      if: ${{ !cancelled() && steps.cache.outputs.cache-primary-key != '' }}
+      uses: actions/cache/save@v4
+      continue-on-error: true
+      with:
+        path: |
+          ~/.cache/quorate/*
+          !~/.cache/quorate/migrations
+        key: ${{ steps.cache.outputs.cache-primary-key }}

@@ -21,6 +21,8 @@ export interface ScanOutcome {
 
 export interface Problem {
   readonly id: string;
+  /** Unlike the id, it stays the same when a later request of the recording joins the finding. */
+  readonly identity: string;
   readonly kind: ReportedFinding['kind'] | typeof INCOMPLETE;
   readonly title: string;
   readonly message: string;
@@ -36,6 +38,7 @@ export function problemsOf({ verdict, summary, scan, upgrade }: ScanOutcome, loc
   if (verdict !== 'unknown' && gaps.length === 0) return findings;
   const incomplete: Problem = {
     id: INCOMPLETE,
+    identity: INCOMPLETE,
     kind: INCOMPLETE,
     title: 'The scan is incomplete',
     message: [`Verdict: ${verdict}. ${summary}`, ...gaps].join('\n'),
@@ -47,7 +50,12 @@ export function problemsOf({ verdict, summary, scan, upgrade }: ScanOutcome, loc
 
 export function gapsOf(scan: ScanDetails | undefined): Record<string, readonly string[]> {
   if (scan === undefined) return {};
-  return { 'Not replayed': scan.not_replayed, Undecided: scan.undecided, 'Not reached': scan.not_reached };
+  return {
+    'Not replayed': scan.not_replayed,
+    Undecided: scan.undecided,
+    'Not reached': scan.not_reached,
+    'Not compared': scan.since?.not_compared.map(({ id }) => id) ?? [],
+  };
 }
 
 export function titleOf({ kind, requests }: ReportedFinding): string {
@@ -92,6 +100,7 @@ function problemOf(finding: ReportedFinding, locator: Locator): Problem {
   ];
   return {
     id,
+    identity: `${id.replace(/(?:-[\da-f]{7})+$/, '')} ${finding.requests[0]}`,
     kind,
     title: titleOf(finding),
     message: lines.filter(Boolean).join('\n'),

@@ -1,5 +1,6 @@
 /** Renders the problems of a scan as SARIF 2.1.0. */
 import { UNSAFE_UPGRADE } from '../../../engines/services/findings/upgrade-symptom.ts';
+import { fingerprint } from '../../../kernel/canonical-json.ts';
 import type { SourceLine } from './locator.ts';
 import { INCOMPLETE, type Problem } from './problems.ts';
 
@@ -22,13 +23,23 @@ const RULES: Readonly<Record<Problem['kind'], string>> = {
   [INCOMPLETE]: 'The scan is incomplete.',
 };
 
+const HELP = {
+  finding: 'Replay the finding with the command in its message. After a fix, run quorate scan --verify with its id.',
+  incomplete: 'The message names the cases without a result. Correct them or raise --seconds, and scan again.',
+};
+
 export function renderSarif(problems: readonly Problem[], version: string): string {
   const kinds = new Set(problems.map(({ kind }) => kind));
-  const rules = [...kinds].map((id) => ({ id, shortDescription: { text: RULES[id] } }));
+  const rules = [...kinds].map((id) => ({
+    id,
+    shortDescription: { text: RULES[id] },
+    fullDescription: { text: RULES[id] },
+    help: { text: id === INCOMPLETE ? HELP.incomplete : HELP.finding },
+  }));
   const run = {
     tool: { driver: { name: 'quorate', version, rules } },
     invocations: [{ executionSuccessful: !kinds.has(INCOMPLETE) }],
-    results: problems.map(({ id, kind, message, location, related }) => ({
+    results: problems.map(({ id, identity, kind, message, location, related }) => ({
       ruleId: kind,
       level: 'error',
       message: messageOf(message),
@@ -38,7 +49,8 @@ export function renderSarif(problems: readonly Problem[], version: string): stri
         ...locationOf(each),
         message: messageOf(each.text),
       })),
-      partialFingerprints: { 'findingId/v1': id },
+      // GitHub uses only the second key. Without it, it hashes the line, which distinct findings may share.
+      partialFingerprints: { 'findingId/v1': id, primaryLocationLineHash: `${fingerprint(identity)}:1` },
     })),
   };
   return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs: [run] }, undefined, 2)}\n`;
