@@ -62,6 +62,7 @@ describe('the Claude Code plugin', () => {
       ['agent.md', 'distributed-systems-engineer'],
       ['skills/distributed-systems/SKILL.md', 'distributed-systems'],
       ['skills/testing-distributed-code/SKILL.md', 'testing-distributed-code'],
+      ['skills/review-change/SKILL.md', 'review-change'],
     ] as const) {
       const { head } = parseFrontMatter(path, read(path));
       expect(head).toMatchObject({ name, description: expect.stringMatching(/^.{40,1024}$/) });
