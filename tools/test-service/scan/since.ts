@@ -103,7 +103,7 @@ export function describeScope(scope: ChangeScope, revision: string): string[] {
     ]);
   return [
     unknown === undefined
-      ? `Since ${revision}, ${cases.length === 0 ? 'no case runs a changed function or its file' : `only ${plural(cases.length, 'case')} can run a changed function or its file`}.`
+      ? `Since ${revision}, ${cases.length === 0 ? 'no case runs a changed function or its file' : `${plural(cases.length, 'case')} can run a changed function or its file`}.`
       : `All cases count, because ${REASONS[unknown.reason]} ${unknown.file}.`,
     scope.notRun.length === 0 ? '' : `No request ran the changed ${list(notRunNames(scope))}: extend the recording.`,
     unread.length === 0 ? '' : `No process read the changed ${list(unread)}.`,

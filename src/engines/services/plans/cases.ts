@@ -20,13 +20,11 @@ import { credentialNames, isGet, isWriting, routeOf, type Step, variablesOf } fr
 import { hasMainEffect } from '../recording/usage.ts';
 import { changedRows } from './changed-rows.ts';
 
-/** The likely bugs come first, and cases that need a restart or conflict only on bookkeeping come last. */
-export const PASS = {
-  likely: 0,
-  other: 1,
-  last: 2,
-  /** In the scan of a change: it runs no changed function. */ unchanged: 3,
-};
+/**
+ * The plan puts the likely bugs first, and cases that need a restart or conflict only on bookkeeping `last`. A scan then
+ * runs the best schedules of the costly cases, and the rest. The `unchanged` cases run no function that `since` has changed.
+ */
+export const PASS = { likely: 0, other: 1, last: 2, costlyBest: 3, rest: 4, unchanged: 5, costlyRest: 6 };
 
 export interface ScanCase {
   /**

@@ -21,8 +21,6 @@ import { scheduleKey } from '../search/frontier.ts';
 import { type CaseContext, CaseSearch, Inapplicable, Undecided } from './case-search.ts';
 import { applyScanEvent, emptyProgress, isKnown, type ScanEvent, type ScanProgress } from './scan-record.ts';
 
-/** The passes of the plan come first. Then follow the best schedules of the costly cases, the rest, and the costly rest. */
-const LATE_PASS = { costlyBest: PASS.unchanged + 1, rest: PASS.unchanged + 2, costlyRest: PASS.unchanged + 3 };
 /** The schedules of a visit. Most races show in the first two, and no case gets its tenth before `rest`. */
 const QUOTA = { best: 2, further: 7 };
 
@@ -91,16 +89,16 @@ export class Scan<Details> {
     const subject = itemAt(this.options.cases, index);
     const isCostly = (): boolean => executor.isCostly([...subject.first.work, ...(subject.second?.work ?? [])]);
     // A race with itself has a single serial order, which makes it the cheapest of the costly cases.
-    if (pass < LATE_PASS.costlyBest && !isRaceWithItself(subject) && isCostly())
-      return void this.tasks.push({ ...task, pass: LATE_PASS.costlyBest });
-    const quota = pass >= LATE_PASS.rest ? Infinity : pass === PASS.likely || isCostly() ? QUOTA.best : QUOTA.further;
+    if (pass < PASS.costlyBest && !isRaceWithItself(subject) && isCostly())
+      return void this.tasks.push({ ...task, pass: PASS.costlyBest });
+    const quota = pass >= PASS.rest ? Infinity : pass === PASS.likely || isCostly() ? QUOTA.best : QUOTA.further;
     let [problems, isApplicable]: [Reason[], boolean] = [[], true];
     try {
-      if (!(await search.visit(executor, quota, pass === LATE_PASS.costlyRest))) {
-        if (isCostly() || pass >= LATE_PASS.rest) return void this.tasks.push({ ...task, pass: LATE_PASS.costlyRest });
+      if (!(await search.visit(executor, quota, pass === PASS.costlyRest))) {
+        if (isCostly() || pass >= PASS.rest) return void this.tasks.push({ ...task, pass: PASS.costlyRest });
         // Further violations of one case mostly have the same cause.
         const isPromising = pass === PASS.likely && search.search?.record.failure === undefined;
-        return void this.tasks.push({ ...task, pass: isPromising ? PASS.other : LATE_PASS.rest });
+        return void this.tasks.push({ ...task, pass: isPromising ? PASS.other : PASS.rest });
       }
       problems = search.problems();
     } catch (error) {
@@ -119,7 +117,7 @@ export class Scan<Details> {
     }
     const record = search.search?.record;
     if (!isFirstUse && record?.shown && executor.isProvisional(record.shown))
-      return void this.tasks.push({ ...this.taskOf(index, this.footprintOf(index), true), pass: LATE_PASS.costlyRest });
+      return void this.tasks.push({ ...this.taskOf(index, this.footprintOf(index), true), pass: PASS.costlyRest });
     for (const reason of problems) this.emit({ type: 'undecided', index, reason });
     if (record?.comparisons.skipped)
       this.emit({
