@@ -39,6 +39,7 @@ export class Normalizer {
     const samples = references.map((outcome) => ({
       newIds: newIdsOf(outcome),
       values: variation.valuesOf([...outcome.added, ...outcome.expiring, ...outcome.responses]),
+      created: variation.valuesOf([...insertedRowsOf(outcome), ...outcome.expiring, ...outcome.responses]),
     }));
     const old = variation.valuesOf(references.flatMap(({ removed }) => removed));
     const occurrences = groupBy(
@@ -54,6 +55,7 @@ export class Normalizer {
     this.learnReferences(
       samples.map(({ newIds, values }) => ({ newIds, slots: textsBySlot(values) })),
       newIdsOf(own),
+      textsBySlot(samples.flatMap(({ created }) => created)),
     );
   }
 
@@ -93,6 +95,7 @@ export class Normalizer {
   private learnReferences(
     samples: readonly { newIds: NewIds; slots: ReadonlyMap<string, ReadonlySet<string>> }[],
     ownIds: NewIds,
+    created: ReadonlyMap<string, ReadonlySet<string>>,
   ): void {
     // An id that is the same in every run needs no renaming.
     const mayDiffer = (serial: string): boolean => {
@@ -108,7 +111,11 @@ export class Normalizer {
             return { all, used: all.filter((id) => slots.get(slot)?.has(id)) };
           });
         const ids = [...new Set(uses.flatMap(({ used }) => used))];
-        if (ids.length === 0 || uses.some(({ all, used }) => used.length < (ids.length > 1 ? 1 : all.length))) continue;
+        // The counters of several updated rows can equal several ids, but they are the same in every order.
+        const follows =
+          ids.filter((id) => created.get(slot)?.has(id)).length > 1 ||
+          uses.some(({ used }) => used.length < ids.length);
+        if (ids.length === 0 || uses.some(({ all, used }) => used.length < (follows ? 1 : all.length))) continue;
         const earlier = this.references.get(slot);
         this.references.set(slot, {
           serials: [...(earlier?.serials ?? []), serial],
@@ -160,13 +167,35 @@ function textsBySlot(values: readonly Value[]): Map<string, Set<string>> {
   );
 }
 
+/** The rows with a new serial number. A table without that column counts as a whole, if it has grown. */
+function insertedRowsOf(outcome: Outcome): Item[] {
+  const newIds = newIdsOf(outcome);
+  const removed = groupBy(outcome.removed, ({ source }) => source);
+  return [...groupBy(outcome.added, ({ source }) => source)].flatMap(([source, items]) => {
+    const own = ownSerialsOf(outcome, source);
+    if (own.length === 0) return items.length > (removed.get(source)?.length ?? 0) ? items : [];
+    return items.filter(({ row }) =>
+      own.some(([column, serial]) => newIds.get(serial)?.has(`${row[column] as string}`)),
+    );
+  });
+}
+
+/** The serial columns of a table, without its foreign keys. */
+function ownSerialsOf({ serials }: Outcome, source: string): [column: string, serial: string][] {
+  return Object.entries(serials[source] ?? {}).filter(([column, serial]) =>
+    `.${source}.${column}`.endsWith(`.${serial}`),
+  );
+}
+
 /** The serial numbers of the inserted rows, by `table.column`. */
-function newIdsOf({ added, removed, serials }: Outcome): NewIds {
+function newIdsOf(outcome: Outcome): NewIds {
   const idsOf = (items: readonly Item[]): Value[] =>
     items.flatMap(({ source, row }) =>
-      Object.entries(serials[source] ?? {})
-        .filter(([column, serial]) => `.${source}.${column}`.endsWith(`.${serial}`))
-        .map(([column, serial]) => ({ field: serial, slot: serial, text: `${row[column] as string}` })),
+      ownSerialsOf(outcome, source).map(([column, serial]) => ({
+        field: serial,
+        slot: serial,
+        text: `${row[column] as string}`,
+      })),
     );
-  return textsBySlot(subtract(idsOf(added), idsOf(removed), JSON.stringify));
+  return textsBySlot(subtract(idsOf(outcome.added), idsOf(outcome.removed), JSON.stringify));
 }

@@ -257,6 +257,22 @@ test('a counter that equals a new id is no reference, whatever its name', async 
   expect((await judge(state(2), state(1))).mismatch).toBeDefined();
 });
 
+test.each([
+  ['only has updates', 'stock', []],
+  ['also has inserts', 'orders', [{ id: 1 }, { id: 2 }, { id: 3 }, { id: 4 }]],
+])('several counters that equal new ids are no references, in a table that %s', async (_, table, inserted) => {
+  const rowsOf = (counts: number[]): Row[] => counts.map((count, index) => ({ id: 90 + index, count }));
+  const state =
+    (...counts: number[]): Model =>
+    () => ({
+      orders: [{ id: 1 }, { id: 2 }, { id: 3 }, { id: 4 }],
+      [`-${table}`]: rowsOf([0, 0]),
+      [table]: [...inserted, ...rowsOf(counts)],
+    });
+  expect((await judge(state(4, 2), state(3, 1))).mismatch).toBeDefined();
+  expect((await judge(state(4, 2), state(4, 2))).mismatch).toBeUndefined();
+});
+
 test('the comparison of ids agrees with brute force on all small states', () => {
   const ids = [0, 1, 2];
   const edges = ids.flatMap((a) => ids.map((b) => [a, b]));
