@@ -44,12 +44,13 @@ export async function resolveRecorded(
   const used = [...before, ...named].flatMap((each) => each?.request ?? []);
   const values = new OpaqueValues(new SecretDetector(file.secret_names), () => false).find(used);
   return {
-    actions: actions.map(({ recorded: _, ...action }, index) => {
+    actions: actions.map((action, index) => {
+      const { recorded: _, ...overrides } = action;
       const request = named[index]?.request;
       // A request that was refused in the recording may win the race.
       return {
         ...(request && writtenAs({ ...request, save: {}, waitMs: undefined, ...withoutRefusal(request) })),
-        ...action,
+        ...overrides,
       };
     }),
     setup: [...(Object(source.document).setup ?? []), ...before.map(({ request }) => writtenAs(request)), ...setup],
