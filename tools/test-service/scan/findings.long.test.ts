@@ -62,7 +62,7 @@ test('a saved test has only what its failure needs, fails a wrong fix, and passe
     { ...view, headers: { ...view.headers, 'x-other': 'unneeded' } },
   ]);
   const finding = (await scanIn(directory, { only: '/view' })).scan.findings[0]!;
-  const line = 1 + SERVER.split('\n').findIndex((each) => each.includes('db.execute'));
+  const line = 1 + SERVER.split('\n').findIndex((each) => each.includes('# the stale write'));
   expect(finding).toMatchObject({
     reduced: true,
     secrets: ['SECRET_PIN_1'],
