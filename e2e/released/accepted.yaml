@@ -95,4 +95,6 @@ c8bd43fd:
     because: the requests of a workload file may contain any JSON. Those of the released workloads are unchanged.
 d08a1168: []
 8ace0ccf: []
-77d62f9c: []
+77d62f9c:
+  - change: 'names skill: was distributed-systems testing-distributed-code, is distributed-systems * testing-distributed-code'
+    because: the released skills keep their names, and another skill was added.
