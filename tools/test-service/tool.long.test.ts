@@ -39,5 +39,5 @@ test('the refusal of a command names its field and suggests a wrapper script', a
 });
 
 test.each(['service: node app.js', '{"service":"node app.js"}'])('the inline test %s is refused', async (file) => {
-  expect((await confinedCaller({}).failureOf({ file })).message).toBe('a test must be in a file');
+  expect((await confinedCaller({}).failureOf({ file })).message).toBe('the environment of a test must be in a file');
 });
