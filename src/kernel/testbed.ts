@@ -7,6 +7,7 @@
 import type { Json } from './canonical-json.ts';
 import type { ChangeTracer, CodeChange } from './code-change.ts';
 import type { Project } from './project.ts';
+import type { ProjectState } from './project-state.ts';
 import type { ReasonCode } from './reason-codes.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
 import type { UserModule } from './user-module.ts';
@@ -534,17 +535,6 @@ export interface TestbedServices {
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
   projectState(testFile: string, outputPaths: readonly string[], old?: OldVersion): ProjectState;
-}
-
-export interface ProjectState {
-  /** The version of quorate. */
-  readonly version: string;
-  /** Fingerprints the files as of the creation of this state, which may take seconds. Undefined if there are too many. */
-  readonly code: () => string | undefined;
-  /** A fingerprint of the variables that its processes inherit. */
-  readonly environment: string;
-  /** The paths that quorate itself writes, which `code` leaves out. */
-  readonly outputs: readonly string[];
 }
 
 export interface Testbeds {

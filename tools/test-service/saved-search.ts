@@ -5,7 +5,7 @@
 import type { SearchCheckpoint } from '../../src/engines/services/search/search-record.ts';
 import type { CheckpointSlot } from '../../src/kernel/call-services.ts';
 import { FailureError } from '../../src/kernel/failure.ts';
-import type { ProjectState } from '../../src/kernel/testbed.ts';
+import type { ProjectState } from '../../src/kernel/project-state.ts';
 
 export interface SearchInputs extends ProjectState {
   readonly file: string;
