@@ -161,8 +161,8 @@ export const REASON_CODES = {
     fix: 'Correct the first entry under "Not replayed".',
   },
   'scan/no_case': {
-    cause: 'No request wrote, or no case applied.',
-    fix: 'Record an HTTP request that changes data, or use fewer shards.',
+    cause: 'No request wrote, no case applied, or no request ran a changed function.',
+    fix: 'Record an HTTP request that changes data or runs the function, or use fewer shards.',
   },
   'scan/undecided': {
     cause: 'A case had no result.',

@@ -129,7 +129,7 @@ class WarmTestbeds implements Lease, WarmEntry {
     this.programs.close();
   }
 
-  /** What a test has observed about its isolation belongs to that test and its code. */
+  /** A later test must not inherit the escapes or cache files of an earlier one. */
   private isUntainted(): boolean {
     const { testbeds } = this;
     return !this.isClosed && testbeds.escapes().length + testbeds.cacheFiles().length === 0;

@@ -158,8 +158,18 @@ http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler)
       'requests.yaml': '[{ post: /other }, { post: /pay }]',
     });
     edit('routes.py', '/refund', '/refunds');
-    const { scan } = await resultOf({ ...since, file: 'python.yaml' });
+    const { scan, verdict } = await resultOf({ ...since, file: 'python.yaml' });
+    expect(verdict).toBe('unknown');
     expect([scan.cases.planned, scan.since.not_run]).toEqual([3, ['refund (routes.py:4)']]);
+  });
+
+  test('counts every finding if the test file has changed', async () => {
+    const { resultOf, edit } = open();
+    edit('quorate.yaml', 'app.cjs', './app.cjs');
+    expect(await resultOf(since)).toMatchObject({
+      verdict: 'violated',
+      summary: expect.stringContaining('The test file has changed since HEAD'),
+    });
   });
 
   test('names an unknown revision', async () => {

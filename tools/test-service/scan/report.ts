@@ -189,6 +189,15 @@ export function unusedTargets(idle: readonly string[]): CodedUnusedInput[] {
   ];
 }
 
+function runsChange({ scope }: ScanResult): CodedRequirement {
+  return {
+    isMet: !scope?.notRun.length,
+    code: 'scan/no_case',
+    missing: 'A changed function was not exercised',
+    remedy: 'record a request that runs it',
+  };
+}
+
 function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[], needsCase = true): CodedVerdict {
   const { plan, steps, progress, obstacle, only, shard } = result;
   const { inapplicable = 0, schedules = 0, faults = 0 } = progress ?? {};
@@ -260,7 +269,7 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
       {
         ...evidence,
         summary,
-        requires: [hasWrite, hasCase, ...escapeRequirements(escapes)],
+        requires: [hasWrite, hasCase, runsChange(result), ...escapeRequirements(escapes)],
         unused: [...unused, ...idle],
       },
       related,

@@ -32,6 +32,7 @@ import type { ScanReport } from './report.ts';
 import type { Destination, SavedFinding } from './save-finding.ts';
 import { environmentAndSetup, fingerprintInput, TEST_KEYS } from './scan-input.ts';
 import { ScanSession } from './scan-session.ts';
+import { loadChange } from './since.ts';
 
 const SECONDS_DEFAULT = 240;
 const ARGUMENTS = [
@@ -64,7 +65,7 @@ export async function runScan(
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
   const requested = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
   const faults = requested.filter((kind) => !isTopologyFault(kind));
-  const { only, since, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
+  const { only, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
   const environment = await loadEnvironment(
     { ...file, strict, finding: undefined },
@@ -73,7 +74,7 @@ export async function runScan(
     faults.length > 0,
   );
   const recording = await loadRecording(argument, file, environment, services);
-  const change = since === undefined ? undefined : await services.readChange(source.directory, since);
+  const { since, change, notes } = await loadChange(request.since, source, services);
   const plan = { ...environment, testbed: { ...environment.testbed, change } };
   if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
   const operations = await loadOpenApi(file, source.directory, services);
@@ -132,7 +133,7 @@ export async function runScan(
     ? task(context, () => {})
     : runInBackground({ key, fingerprint, task, mayJoin: request.restart !== true }, warm, context));
   const ignoredFaults = [...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)];
-  return withNotes(report, describeUnused(source, providedArguments, ignoredFaults));
+  return withNotes(report, [...notes, ...describeUnused(source, providedArguments, ignoredFaults)]);
 }
 
 function describeUnused({ document }: ResolvedFile, provided: readonly string[], faults: readonly string[]): string[] {

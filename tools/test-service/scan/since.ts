@@ -7,6 +7,7 @@ import type { ChangeScope } from '../../../src/engines/services/plans/change-sco
 import { occursIn } from '../../../src/engines/services/scan/baseline.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
+import type { CodeChange } from '../../../src/kernel/code-change.ts';
 import { FailureError } from '../../../src/kernel/failure.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { createSecretMask } from '../../../src/kernel/secret-mask.ts';
@@ -16,6 +17,7 @@ import {
   type ServiceCommand,
   type TestbedServices,
 } from '../../../src/kernel/testbed.ts';
+import type { ResolvedFile } from '../file/load-environment.ts';
 import { openForReplay } from './replay-recording.ts';
 
 const NAMES_MAX = 5;
@@ -87,6 +89,22 @@ export class Baseline {
     const text = error instanceof FailureError ? `${error.failure.message}. ${error.failure.nextStep}` : error.message;
     this.problem = createSecretMask(this.testbeds?.secrets() ?? [])(text);
   }
+}
+
+/** The revision runs with the current test file, so it is no baseline for a change of that file. */
+export async function loadChange(
+  since: string | undefined,
+  source: ResolvedFile,
+  services: TestbedServices,
+): Promise<{ readonly since?: string; readonly change?: CodeChange; readonly notes: readonly string[] }> {
+  if (since === undefined) return { notes: [] };
+  const change = await services.readChange(source.directory, since);
+  // Only the names are compared, because a path may lead through a symbolic link.
+  const nameOf = (path: string): string | undefined => path.split('/').at(-1);
+  const testFiles = [source.name, source.environment].map(nameOf);
+  return change.files.some(({ path }) => testFiles.includes(nameOf(path)))
+    ? { notes: [`The test file has changed since ${since}, so all cases and findings count.`] }
+    : { since, change, notes: [] };
 }
 
 export function notRunNames({ notRun }: ChangeScope): string[] {
