@@ -45,6 +45,14 @@ test('a warm call starts no process, and sees each edit of the code or the schem
   expect(await ask()).not.toMatch(/violated|warm/);
 });
 
+test('a warm scenario runs on the spare processes', async () => {
+  const { resultOf } = open<TestReport>().callerWith();
+  const scenario = { steps: [{ do: 'hold', node: 'A', at: 'stock.cjs:2', nodes: ['B'] }] };
+  await resultOf({ ...QUESTION, scenario });
+  const { verdict, cost } = await resultOf({ ...QUESTION, scenario });
+  expect([verdict, cost!.starts]).toEqual(['holds', 0]);
+});
+
 test('a call recovers from a store that died, and from an edit that does not compile', async () => {
   const { callerWith, edit, reset, root } = open<TestReport>();
   const { resultOf, failureOf } = callerWith();

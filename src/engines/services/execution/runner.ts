@@ -135,7 +135,7 @@ export class Runner {
     options: AttemptOptions,
     needsConfirmation: boolean,
   ): Promise<JudgedRun> {
-    const run = await this.attempt(executor, scenario, { ...options, isFirstUse: true });
+    const run = await this.attemptFresh(executor, scenario, options);
     return needsConfirmation && hasJumped(run) ? this.confirm(executor, run) : run;
   }
 
@@ -156,6 +156,17 @@ export class Runner {
     if (cause === 'reuse') this.withdrawn.add(cause);
     this.hasClockArtifact ||= cause === 'clock';
     return cause === 'clock' ? this.preferExact(run) : run;
+  }
+
+  /** The spare testbed saves a restart, once. */
+  private async attemptFresh(
+    executor: Executor,
+    schedule: ServiceSchedule,
+    options: AttemptOptions,
+  ): Promise<JudgedRun> {
+    const attempt = (each: Executor): Promise<JudgedRun> =>
+      this.attempt(each, schedule, { ...options, isFirstUse: true });
+    return (await this.options.spare?.use(attempt)) ?? attempt(executor);
   }
 
   /** The oracle must not learn from a run that used processes or a jump have falsified. */
@@ -228,9 +239,7 @@ export class Runner {
       ...(deviations.length === 0 && { horizonMs: QUIET_MS_MAX }),
     };
     const runExactly = async (): Promise<JudgedRun> => {
-      const attempt = (fresh: Executor): Promise<JudgedRun> =>
-        this.attempt(fresh, exact, { ...options, isFirstUse: true, isConfirming: true });
-      const run = (await this.options.spare?.use(attempt)) ?? (await attempt(executor));
+      const run = await this.attemptFresh(executor, exact, { ...options, isConfirming: true });
       return run.violation === undefined ? run : withPlainestClock(run, suspect);
     };
 

@@ -53,7 +53,7 @@ export async function searchService(
       },
     );
     record = search.record;
-    // A scenario needs another testbed only for its confirmation.
+    // A scenario needs another testbed only for its fresh processes.
     const others = Math.min(
       options.threads - 1,
       scenario === undefined ? Infinity : Number(options.prestarted !== undefined),
