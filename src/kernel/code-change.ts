@@ -21,6 +21,7 @@ export interface ChangedFile {
 export interface LineEdit {
   readonly line: number;
   readonly removed?: readonly string[];
+  readonly isImport?: boolean;
 }
 
 export interface FunctionRange {

@@ -585,6 +585,10 @@ export interface IsolatedTestbeds extends Testbeds {
   usage(): Usage;
   /** Whether new stores would get the same data and settings. */
   areCurrent(): boolean;
+  /** Whether a process or the migration may have opened a Markdown file. */
+  readsMarkdown(): boolean;
+  /** Whether the migration of a revision with the same packages would give the same data. */
+  sharesMigrationWith(old: OldVersion): boolean;
   /** In an upgrade, whether a new process has used a file that differs from the old version. */
   hasSeenChange(): boolean;
   /** The secret values of the environment and of `.env` files. */

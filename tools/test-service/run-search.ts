@@ -49,7 +49,12 @@ export async function runSearch(
   const save = async (): Promise<string> => {
     savedMs = programs.nowMs();
     const isReliable = stoppedBy === undefined && testbeds.escapes().length === 0;
-    return (await saved?.save(isReliable ? maskSecrets(latest?.checkpoint(), testbeds) : undefined)) ?? '';
+    return (
+      (await saved?.save(
+        isReliable ? maskSecrets(latest?.checkpoint(), testbeds) : undefined,
+        testbeds.readsMarkdown(),
+      )) ?? ''
+    );
   };
   const stopListening = onStop(context, (reason) => {
     void save();

@@ -15,7 +15,7 @@ export interface SearchInputs extends ProjectState {
 type Progress = Pick<SearchCheckpoint, 'planDigest' | 'covered'>;
 
 interface Stored<Checkpoint = Progress> {
-  readonly inputs: Omit<SearchInputs, 'code'> & { readonly code: string | undefined };
+  readonly inputs: Omit<SearchInputs, 'code'> & { readonly code: string | undefined; readonly skipsMarkdown?: boolean };
   readonly checkpoint: Checkpoint;
 }
 
@@ -34,6 +34,8 @@ export class SavedSearch<Checkpoint extends Progress = SearchCheckpoint> {
   private readonly inputs: SearchInputs;
   private readonly changed: string | undefined;
   private resolved: Stored['inputs'] | undefined;
+  /** No process of the saved search has read a Markdown file, so a change to one cannot affect it. */
+  private skipsMarkdown: boolean;
   private writing = Promise.resolve('');
 
   /** `inputsWithout` must leave the output files of earlier calls out of the fingerprint. */
@@ -49,8 +51,10 @@ export class SavedSearch<Checkpoint extends Progress = SearchCheckpoint> {
   private constructor(slot: CheckpointSlot, inputs: SearchInputs, stored: Stored<Checkpoint> | undefined) {
     this.slot = slot;
     this.inputs = inputs;
+    this.skipsMarkdown = stored?.inputs.skipsMarkdown === true;
     this.changed = stored && COMPARED.find(([name]) => stored.inputs[name] !== this.resolveInputs()[name])?.[1];
     this.resume = this.changed === undefined ? stored?.checkpoint : undefined;
+    this.skipsMarkdown ||= this.resume === undefined;
   }
 
   /** Says what became of the earlier checkpoint, once the plan is known. */
@@ -62,7 +66,8 @@ export class SavedSearch<Checkpoint extends Progress = SearchCheckpoint> {
   }
 
   /** Returns a note on the latest checkpoint. Without a new one, the previous one remains valid. */
-  save(checkpoint: Checkpoint | undefined): Promise<string> {
+  save(checkpoint: Checkpoint | undefined, readsMarkdown = true): Promise<string> {
+    this.skipsMarkdown &&= !readsMarkdown;
     if (checkpoint !== undefined) this.writing = this.writing.then(() => this.write(checkpoint));
     return this.writing;
   }
@@ -74,7 +79,9 @@ export class SavedSearch<Checkpoint extends Progress = SearchCheckpoint> {
 
   /** A short search never pays for the fingerprint of the code. */
   private resolveInputs(): Stored['inputs'] {
-    this.resolved ??= { ...this.inputs, code: this.inputs.code() };
+    const { inputs, skipsMarkdown } = this;
+    if (this.resolved?.skipsMarkdown !== skipsMarkdown)
+      this.resolved = { ...inputs, skipsMarkdown, code: inputs.code(skipsMarkdown) };
     return this.resolved;
   }
 

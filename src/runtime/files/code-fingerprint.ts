@@ -6,6 +6,7 @@ import { dirname, join, relative } from 'node:path';
 /** Logs and caches, which running the code changes. */
 const BYPRODUCT = /^(?:\.git|\.quorate|__pycache__|\.(?:\w+_)?cache|nohup\.out)$|\.(?:log|pid)$/;
 const PACKAGE_FOLDER = /^(?:node_modules|site-packages|vendor)$/;
+export const MARKDOWN = /\.md$/;
 const CONTENT_BYTES_MAX = 1_000_000;
 const FILES_MAX = 300_000;
 

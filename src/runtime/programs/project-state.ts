@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import type { ProjectState } from '../../kernel/project-state.ts';
-import { codeFingerprint } from '../files/code-fingerprint.ts';
+import { codeFingerprint, MARKDOWN } from '../files/code-fingerprint.ts';
 import { isDirectory, isFile } from '../files/find-program.ts';
 import { isOutputName } from '../files/output-names.ts';
 import { findProjectRoot } from '../files/source-tree.ts';
@@ -27,9 +27,10 @@ export function projectState(testFile: string, outputPaths: readonly string[], o
   const variables = Object.entries(programEnvironment(process.env)).filter(([name]) => !SESSION_VARIABLE.test(name));
   return {
     version: packageJson.version,
-    code: () => {
-      const isOutput = (path: string): boolean => outputs.has(path) || isOutputName(basename(path));
-      const parts = [root, oldRoot ?? []].flat().map((folder) => codeFingerprint(folder, isOutput, startMs));
+    code: (skipsMarkdown = false) => {
+      const isIgnored = (path: string): boolean =>
+        outputs.has(path) || isOutputName(basename(path)) || (skipsMarkdown && MARKDOWN.test(path));
+      const parts = [root, oldRoot ?? []].flat().map((folder) => codeFingerprint(folder, isIgnored, startMs));
       return parts.includes(undefined) ? undefined : parts.join() + (oldRoot ?? '');
     },
     environment: fingerprint(Object.fromEntries(variables)),

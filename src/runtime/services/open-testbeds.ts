@@ -19,7 +19,7 @@ import { Recorder } from './recorder.ts';
 import { schemaFiles } from './schema-files.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
-import { signaturesOf } from './stores/migration-inputs.ts';
+import { areSharedWith, readsMarkdown, signaturesOf } from './stores/migration-inputs.ts';
 import type { SharedMigrations } from './stores/store-sets.ts';
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {
@@ -75,6 +75,14 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     areCurrent: () =>
       testbeds[0]?.areStoresCurrent === true &&
       JSON.stringify(signaturesOf(settingFiles(spec))) === JSON.stringify(settings),
+    sharesMigrationWith: (old) => {
+      const inputs = testbeds[0]?.migrationInputs;
+      return inputs !== undefined && areSharedWith([...inputs, ...settings], old);
+    },
+    readsMarkdown: () =>
+      isolation.supervisor === undefined ||
+      isolation.observed.readsMarkdown ||
+      readsMarkdown(testbeds[0]?.migrationInputs ?? []),
     hasSeenChange: () => testbeds.some((testbed) => testbed.isolation.versions?.hasSeenChange),
     secrets: () =>
       readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>

@@ -110,6 +110,10 @@ export class ProcessTestbed implements Testbed {
     return this.stores.areCurrent;
   }
 
+  get migrationInputs(): Inputs | undefined {
+    return this.stores.inputs;
+  }
+
   traceChange(change: CodeChange): void {
     this.changeTracer = new FunctionTracer(change, this.launcher, this.inputs, () => this.stores.inputs);
   }
@@ -381,7 +385,6 @@ export class ProcessTestbed implements Testbed {
     this.activity.close();
     this.clock.close();
     this.sources.close();
-    this.changeTracer?.close();
   }
 
   /** The environment of migrations and checks, which use no proxy. */

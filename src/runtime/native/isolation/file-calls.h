@@ -55,7 +55,18 @@ static long on_bad_path(void) { return errno == EPERM ? on_unreadable() : -errno
 
 static long ask_path(const char *operation, long number, const char *path) { return ask(operation, number, path, strlen(path), "", 0); }
 
-static long on_unchanged(const char *path, int is_open) { return traces_files ? ask_path("trace", is_open, path) : PROCEED; }
+/* Each report waits for quorate's event loop, so repeated ones are dropped. Only the opens of Python sources are counted. */
+static long on_unchanged(const char *path, int is_open) {
+  static uint64_t reported[1 << 16];
+  if (!traces_files) return PROCEED;
+  uint64_t hash = 0xcbf29ce484222325 + is_open;
+  for (const char *each = path; *each; each++) hash = (hash ^ (unsigned char)*each) * 0x100000001b3;
+  uint64_t *slot = &reported[(hash ^ hash >> 32) & 0xffff];
+  const char *suffix = strrchr(path, '.');
+  if (*slot == hash && !(is_open && suffix && strcmp(suffix, ".py") == 0)) return PROCEED;
+  *slot = hash;
+  return ask_path("trace", is_open, path);
+}
 
 static long on_open(int folder, uintptr_t pointer, int flags, int mode) {
   char path[PATH_BYTES];
@@ -65,7 +76,8 @@ static long on_open(int folder, uintptr_t pointer, int flags, int mode) {
   if (flags & O_PATH) flags &= O_CLOEXEC | O_DIRECTORY | O_NOFOLLOW;
   int is_read = !(flags & (O_WRONLY | O_RDWR | O_CREAT | O_TRUNC));
   if (!read_path(folder, pointer, path)) return is_read ? PROCEED : on_bad_path();
-  if (is_read && !strstr(strrchr(path, '/'), ".env") && !is_watched(path, 1)) return on_unchanged(path, 1);
+  const char *name = strrchr(path, '/');
+  if (is_read && !strstr(name, ".env") && !strstr(name, ".md") && !is_watched(path, 1)) return on_unchanged(path, 1);
   long result = ask_path("open", flags, path);
   if (decision.action != 'o') return result;
   int file = syscall(__NR_openat, AT_FDCWD, decision.data, flags & ~(O_CREAT | O_EXCL), 0);

@@ -1,37 +1,23 @@
-/**
- * Implements `ChangeTracer`. Hooks in Node.js and Python append JSON lines to one log: their process, the functions of each
- * changed file that they load, and the calls of those. They log a function once for each value of the epoch file.
- */
-import { closeSync, openSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+/** Implements `ChangeTracer`. Each request is one epoch of the function log. */
+import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import * as z from 'zod';
 import type { ChangeTracer, CodeChange, CodeUsage, FunctionRange } from '../../../kernel/code-change.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import { isFile } from '../../files/find-program.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import { isWithin } from '../host/files/entries.ts';
 import type { InputTrace } from '../host/input-trace.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
 import type { Launcher } from '../host/launcher.ts';
-import { withHooks, writeHooks } from '../host/sources/install-hooks.ts';
+import { EPOCH_OFF, FunctionLog } from '../host/sources/function-log.ts';
 import type { Inputs } from '../stores/migration-inputs.ts';
 import { PACKAGES } from './read-change.ts';
-
-const RANGE = z.object({ name: z.string(), from: z.number(), to: z.number() });
-const ENTRY = z.union([
-  z.object({ pid: z.number(), needsSignal: z.boolean() }),
-  z.object({ file: z.string(), functions: z.array(RANGE) }),
-  z.object({ file: z.string(), call: RANGE }),
-]);
-const EPOCH_OFF = 255;
 
 export class FunctionTracer implements ChangeTracer {
   private readonly change: CodeChange;
   private readonly launcher: Launcher;
   private readonly trace: InputTrace;
   private readonly migrationInputs: () => Inputs | undefined;
-  private readonly folder: string;
-  private log: number | undefined;
+  private readonly log: FunctionLog;
   private epoch = 0;
   private readonly started = new Set<string>();
   private readonly hooked = new Set<string>();
@@ -43,20 +29,17 @@ export class FunctionTracer implements ChangeTracer {
     this.launcher = launcher;
     this.trace = trace;
     this.migrationInputs = migrationInputs;
-    this.folder = writeHooks(launcher.host);
-    const paths = change.files.map(({ path }) => join(change.root, path));
-    writeFileSync(join(this.folder, 'changed.json'), JSON.stringify(paths));
-    writeFileSync(join(this.folder, 'epoch'), Buffer.of(0));
-    this.log = openSync(join(this.folder, 'functions.log'), 'w+');
+    this.log = new FunctionLog(
+      launcher.host,
+      change.files.map(({ path }) => join(change.root, path)),
+    );
     trace.begin();
   }
 
   instrument(actor: string, spec: ProcessSpec): ProcessSpec {
-    if (this.log === undefined) return spec;
+    if (this.epoch === EPOCH_OFF) return spec;
     this.started.add(actor);
-    return withHooks(spec, this.folder, 'function-hook.cjs', {
-      FUNCTION_TRACE_LOG: join(this.folder, 'functions.log'),
-    });
+    return this.log.instrument(spec);
   }
 
   takeCalls(): Promise<FunctionRange[]> {
@@ -65,7 +48,6 @@ export class FunctionTracer implements ChangeTracer {
 
   async finish(): Promise<CodeUsage> {
     await this.advance(EPOCH_OFF);
-    this.close();
     const { change, functions, started, hooked } = this;
     const traces = [this.trace.end(), this.migrationInputs()];
     const read = new Set(traces.flatMap((each = []) => each.map(([path]) => path)));
@@ -78,29 +60,20 @@ export class FunctionTracer implements ChangeTracer {
     };
   }
 
-  close(): void {
-    if (this.log !== undefined) closeSync(this.log);
-    this.log = undefined;
-  }
-
   /** Node.js reports its calls only at a signal. */
   private async advance(epoch: number): Promise<FunctionRange[]> {
-    if (this.log === undefined) return [];
+    if (this.epoch === EPOCH_OFF) return [];
     const { activity } = this.launcher;
     const calls = this.readLog();
     this.epoch = epoch;
-    // Python maps the file, which must therefore never be empty.
-    writeFileSync(join(this.folder, 'epoch'), Buffer.of(epoch), { flag: 'r+' });
+    this.log.setEpoch(epoch);
     for (const pid of this.signaled) activity.signal(pid, 'SIGWINCH');
     await activity.idle();
     return [...calls, ...this.readLog()];
   }
 
   private readLog(): FunctionRange[] {
-    const lines = this.log === undefined ? [] : readFileSync(this.log, 'utf8').split('\n');
-    return lines.flatMap((line) => {
-      const { data } = ENTRY.safeParse(jsonOrText(line));
-      if (data === undefined) return [];
+    return this.log.take().flatMap((data) => {
       if ('pid' in data) {
         this.hooked.add(this.launcher.activity.monitor.owners.get(data.pid) ?? '');
         if (data.needsSignal) this.signaled.add(data.pid);

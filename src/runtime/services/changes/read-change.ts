@@ -1,7 +1,8 @@
 /** Lists the files and lines in which a work tree differs from a revision. */
-import { realpathSync } from 'node:fs';
-import { extname } from 'node:path';
+import { readFileSync, realpathSync } from 'node:fs';
+import { extname, join } from 'node:path';
 import type { CodeChange, LineEdit } from '../../../kernel/code-change.ts';
+import { isFile } from '../../files/find-program.ts';
 import { isOutputName } from '../../files/output-names.ts';
 import { LOCK_FILE, MANIFEST } from '../upgrade/old-version.ts';
 import { Repository, type RevisionField } from '../upgrade/repository.ts';
@@ -18,6 +19,9 @@ const COMMENT: Readonly<Record<string, RegExp>> = {
   '.py': /^\s*(?:#|$)/,
   ...Object.fromEntries(['.js', '.cjs', '.mjs', '.ts', '.cts', '.mts'].map((each) => [each, /^\s*(?:\/\/|$)/])),
 };
+/** A top-level statement that imports names, in Python, as an ES module or in CommonJS. It may have several lines. */
+const IMPORT =
+  /^(?:import [\w., ]+|from \S+ import (?:\([^)]*\)|[\w, ]+)|import [\w\s{},*$]+ from \S+|const [\w\s{},:$]+= require\([^()]+\);?)$/gm;
 
 export async function readChange(directory: string, revision: string): Promise<CodeChange> {
   const repository = await Repository.containing(realpathSync(directory), revision, SINCE);
@@ -33,10 +37,25 @@ export async function readChange(directory: string, revision: string): Promise<C
     const edits =
       comment === undefined || untracked.includes(path)
         ? [{ line: 0 }]
-        : editsOf(await repository.diff(commit, path), comment);
+        : markImports(editsOf(await repository.diff(commit, path), comment), join(repository.root, path));
     files.push({ path, isManifest: LOCK_FILE.test(path) || MANIFEST.test(path), edits });
   }
   return { commit, root: repository.root, files, sources: await repository.currentFiles() };
+}
+
+function markImports(edits: readonly LineEdit[], path: string): LineEdit[] {
+  const text = isFile(path) ? readFileSync(path, 'utf8').replaceAll('\r', '') : '';
+  const lineAt = (offset: number): number => text.slice(0, offset).split('\n').length;
+  const spans = [...text.matchAll(IMPORT)].map(
+    ({ 0: { length }, index }) => [lineAt(index), lineAt(index + length)] as const,
+  );
+  return edits.map(({ line, removed }) => ({
+    line,
+    ...(removed && { removed }),
+    isImport:
+      spans.some(([from, to]) => from <= line && line + Number(removed !== undefined) <= to) ||
+      removed?.join('\n').replaceAll(IMPORT, '').trim() === '',
+  }));
 }
 
 /** `diff` has no context lines. */

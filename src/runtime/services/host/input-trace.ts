@@ -33,6 +33,8 @@ export class InputTrace {
   end(): Inputs | undefined {
     const all = (this.traces ?? []).map(({ trace, temporaryFolder }) => trace.finish(temporaryFolder)?.inputs);
     this.traces = undefined;
-    return this.isolation.isOn && all.every((each) => each !== undefined) ? [...new Map(all.flat())] : undefined;
+    return this.isolation.isOn && all.every((each) => each !== undefined)
+      ? [...new Map(all.flat().map(([path, signature]) => [path, signature]))]
+      : undefined;
   }
 }

@@ -2,7 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { areUnchanged, FileTrace } from './migration-inputs.ts';
+import { createProject } from '../../sweeps/testdata/project.ts';
+import { areSharedWith, areUnchanged, FileTrace } from './migration-inputs.ts';
+import { outlineOf } from './python-outline.ts';
 
 test('a recording or a saved finding does not invalidate a migration that listed the project', () => {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-project-'));
@@ -15,4 +17,24 @@ test('a recording or a saved finding does not invalidate a migration that listed
   expect(areUnchanged(inputs)).toBe(true);
   writeFileSync(join(directory, '0002.sql'), '');
   expect(areUnchanged(inputs)).toBe(false);
+});
+
+const FILES = { 'models.py': 'N = 1\ndef view():\n  pass\n', 'seed.sql': '', 'views.py': '' };
+
+test.each([
+  ['views.py', 'other', true],
+  ['models.py', 'N = 1\ndef view():\n  return 1\n', true],
+  ['models.py', 'N = 2\ndef view():\n  pass\n', false],
+  ['seed.sql', 'other', false],
+  ['removed.sql', '', false],
+  ['NOTES.md', '', true],
+])('whether a revision with another %s shares the migration', (name, text, isShared) => {
+  const [newRoot, root] = [createProject(FILES), createProject({ ...FILES, [name]: text })];
+  const outline = outlineOf(join(newRoot, 'models.py'), [{ name: 'view', from: 2, to: 3, body: [3, 2] }]);
+  const inputs = [
+    [`${newRoot}/`, ''],
+    [join(newRoot, 'seed.sql'), ''],
+    [join(newRoot, 'models.py'), '', outline],
+  ] as const;
+  expect(areSharedWith(inputs, { directory: root, root, newRoot, changedFiles: [name] })).toBe(isShared);
 });

@@ -57,6 +57,27 @@ test('testbeds and runs share a migration and its time of day until one of its i
   expect(await run()).toMatchObject([{ value: 'bcde' }]);
 });
 
+test('an edit of a Python function keeps the migration, unless that ran the function or read its text', async () => {
+  const models = (seed: string, view: string, constant = 1) =>
+    project.write(
+      'models.py',
+      `LIMIT = ${constant}\n\ndef seed():\n    return '${seed}'\n\ndef view():\n    ${view}\n`,
+    );
+  migrateWith('python3 -c "import models; print(models.seed(), models.LIMIT)"');
+  models('a', 'pass');
+  const first = await run();
+  models('a', 'x = 1\n    return x');
+  expect(await run()).toEqual(first);
+  models('b', 'pass');
+  expect(await run()).toMatchObject([{ value: 'b 1' }]);
+  models('b', 'pass', 2);
+  expect(await run()).toMatchObject([{ value: 'b 2' }]);
+  migrateWith('python3 -c "import inspect, models; print(inspect.getsource(models.view).split()[-1])"');
+  await run();
+  models('b', 'return 7', 2);
+  expect(await run()).toMatchObject([{ value: '7' }]);
+});
+
 test('the files of a migration stay private, and are cached with its result', async () => {
   migrateWith('rm old; mkdir client; cat /proc/sys/kernel/random/uuid > client/id');
   project.write('old', '');

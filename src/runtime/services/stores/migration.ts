@@ -8,6 +8,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { StoreSpec } from '../../../kernel/testbed.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
+import { FunctionLog } from '../host/sources/function-log.ts';
 import { schemaFiles } from '../schema-files.ts';
 import { FileTrace, type Inputs, LOG } from './migration-inputs.ts';
 import { type Database, readSchema, type Store } from './store.ts';
@@ -92,9 +93,15 @@ async function applySchema(
     if (!launcher.isolation.files.isStoreFile(path)) trace.onFile(path, ...access);
   };
   const remedy = `It must set up the empty database at ${schema.urlVariable}, without TLS; env maps other variable names, and sets missing ones.`;
-  await launcher.prepare('The migration', isTraced ? { ...spec, onFile } : spec, remedy, database?.findUnsupported);
+  const functions = isTraced ? new FunctionLog(launcher.host) : undefined;
+  await launcher.prepare(
+    'The migration',
+    functions ? { ...functions.instrument(spec), onFile } : spec,
+    remedy,
+    database?.findUnsupported,
+  );
   if (!isTraced || launcher.isolation.recorded().length > 0) return undefined;
-  const files = trace.finish(spec.env.TMPDIR ?? '');
+  const files = trace.finish(spec.env.TMPDIR ?? '', functions);
   const outputs = launcher.isolation.files.migrationOutputs()?.filter((path) => !LOG.test(path));
   if (files === undefined || outputs === undefined) return undefined;
   const ports = Object.values(variables)

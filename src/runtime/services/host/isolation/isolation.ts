@@ -3,6 +3,7 @@ import { constants } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { expandVariables } from '../../../../kernel/expand-variables.ts';
 import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
+import { MARKDOWN } from '../../../files/code-fingerprint.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Activity } from '../activity.ts';
 import { FilePolicy } from '../files/file-policy.ts';
@@ -151,6 +152,7 @@ export class Isolation {
       return { error: 'EPERM' };
     }
     if (operation === 'open' && ENV_FILE.test(first.toString())) this.setup.envFiles.add(resolve(first.toString()));
+    if (operation === 'open' && MARKDOWN.test(first.toString())) this.observed.readsMarkdown = true;
     return this.files.decide(call, caller);
   }
 }

@@ -38,6 +38,7 @@ export interface Observed {
   readonly redirects: Map<string, Redirect>;
   /** The stores to which an actor has connected. */
   readonly stores: Set<string>;
+  readsMarkdown: boolean;
 }
 
 export async function setUpIsolation(
@@ -55,7 +56,7 @@ export async function setUpIsolation(
     created: new Set(),
     nodeCache: openNodeCompileCache(folder),
     caches: new Map(),
-    observed: { redirects: new Map(), stores: new Set() },
+    observed: { redirects: new Map(), stores: new Set(), readsMarkdown: false },
     envFiles: new Set([spec, ...Object.values(spec.services ?? {})].flatMap(({ directory }) => envFilesIn(directory))),
   };
 }

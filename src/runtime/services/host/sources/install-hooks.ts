@@ -13,11 +13,18 @@ export function writeHooks(host: Host): string {
 }
 
 /** Keeps the user's own options. Python selects its hook by the `variables`. */
-export function withHooks(spec: ProcessSpec, folder: string, nodeHook: string, variables: Variables): ProcessSpec {
+export function withHooks(
+  spec: ProcessSpec,
+  folder: string,
+  nodeHook: string | undefined,
+  variables: Variables,
+): ProcessSpec {
   const env = {
     ...spec.env,
     ...variables,
-    NODE_OPTIONS: `--require ${JSON.stringify(join(folder, nodeHook))} ${spec.env.NODE_OPTIONS ?? ''}`,
+    ...(nodeHook && {
+      NODE_OPTIONS: `--require ${JSON.stringify(join(folder, nodeHook))} ${spec.env.NODE_OPTIONS ?? ''}`,
+    }),
     PYTHONPATH: [folder, spec.env.PYTHONPATH].filter(Boolean).join(':'),
   };
   return { ...spec, env };

@@ -1,4 +1,4 @@
-/** Loaded with --require. Logs the functions of the changed files from V8's coverage, in the format of function-tracer.ts. */
+/** Loaded with --require. Logs the functions of the changed files from V8's coverage, in the format of function-log.ts. */
 'use strict';
 const { appendFileSync, readFileSync } = require('node:fs');
 const { fileURLToPath } = require('node:url');
@@ -11,7 +11,7 @@ let session;
 if (isMainThread && !process.versions.bun && process.features.inspector && isOn()) install();
 
 function install() {
-  changed = new Set(JSON.parse(readFileSync(`${__dirname}/changed.json`, 'utf8')));
+  changed = new Set(JSON.parse(readFileSync(`${__dirname}/watched.json`, 'utf8')));
   session = new (require('node:inspector').Session)();
   session.connect();
   session.post('Profiler.enable');

@@ -1,66 +1,113 @@
-"""Logs the functions of the changed files, in the format of function-tracer.ts."""
-import dis
+"""Logs the functions of the watched files, in the format of function-log.ts.
+
+The loader inserts a call into each of these functions, because sys.settrace makes the start of a large application five times slower.
+"""
+import ast
+import builtins
 import json
 import mmap
 import os
+import re
 import sys
 import threading
+from importlib.machinery import SourceFileLoader
 
 FOLDER = os.path.dirname(__file__)
 EPOCH_OFF = 255
-CO_OPTIMIZED = 0x1
+PROBE = "__quorate_call__"
+INSTALLED = re.compile(r".*/(site|dist)-packages/|%s/" % re.escape(os.path.dirname(os.__file__)))
+FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 
-with open(os.path.join(FOLDER, "changed.json"), encoding="utf-8") as listing:
-    CHANGED = set(json.load(listing))
+with open(os.path.join(FOLDER, "watched.json"), encoding="utf-8") as listing:
+    WATCHED = json.load(listing)
 with open(os.path.join(FOLDER, "epoch"), "rb") as page:
     EPOCH = mmap.mmap(page.fileno(), 1, access=mmap.ACCESS_READ)
+WATCHED_NAMES = {os.path.basename(path) for path in WATCHED or []}
 
-changed_paths = {}
 logged_epochs = {}
+get_plain_code = SourceFileLoader.get_code
 
 
-def on_call(frame, _event, _argument):
-    epoch, code = EPOCH[0], frame.f_code
-    if epoch == EPOCH_OFF:
-        sys.settrace(None)
-        return
-    name = code.co_filename
-    if name not in changed_paths:
-        path = os.path.realpath(name)
-        changed_paths[name] = path if path in CHANGED else None
-    path = changed_paths[name]
-    if path is None or logged_epochs.get((path, code)) == epoch:
-        return
-    logged_epochs[path, code] = epoch
-    if code.co_name == "<module>":
-        log({"file": path, "functions": [range_of(each) for each in nested(code) if is_function(each)]})
-    elif is_function(code):
-        log({"file": path, "call": range_of(code)})
+def is_watched(path):
+    if WATCHED is None:
+        return not INSTALLED.match(path)
+    return os.path.basename(path) in WATCHED_NAMES and os.path.realpath(path) in WATCHED
 
 
-def is_function(code):
-    """The body of a class and a comprehension belong to the code around them."""
-    return code.co_flags & CO_OPTIMIZED and not code.co_name.startswith("<")
+def get_code(loader, name):
+    parsed = type(loader) is SourceFileLoader and is_watched(loader.path) and parse(loader.path)
+    if not parsed:
+        return get_plain_code(loader, name)
+    tree, functions = parsed
+    for node, _, entry in functions:
+        call = ast.Expr(ast.Call(ast.Name(PROBE, ast.Load()), [ast.Constant(entry)], []))
+        for each in ast.walk(call):
+            ast.copy_location(each, node.body[0])
+        node.body.insert(int(ast.get_docstring(node, False) is not None), call)
+    return compile(tree, loader.path, "exec", dont_inherit=True)
 
 
-def nested(code):
-    yield code
-    for constant in code.co_consts:
-        if isinstance(constant, type(code)):
-            yield from nested(constant)
+def parse(path):
+    """Logs the functions of the file. Returns its tree, and each function with its first line and the entry of a call."""
+    try:
+        with open(path, "rb") as file:
+            source = file.read()
+        tree = ast.parse(source, path)
+    except (OSError, SyntaxError, ValueError):
+        return None
+    # Numba compiles the bytecode of a function, and rejects the inserted call.
+    if b"numba" in source:
+        return None
+    file, found = os.path.realpath(path), list(functions_in(tree, ""))
+    log(json.dumps({"file": file, "functions": [each for _, each in found]}))
+    return tree, [(node, each["from"], json.dumps({"file": file, "call": each})) for node, each in found]
 
 
-def range_of(code):
-    last = max(line or 0 for each in nested(code) for _, line in dis.findlinestarts(each))
-    return {"name": getattr(code, "co_qualname", code.co_name), "from": code.co_firstlineno, "to": last}
+def functions_in(parent, prefix):
+    for field in ("body", "orelse", "finalbody", "handlers", "cases"):
+        for node in getattr(parent, field, ()):
+            is_scope = isinstance(node, (ast.ClassDef, *FUNCTIONS))
+            if isinstance(node, FUNCTIONS):
+                each = {"name": prefix + node.name, "from": first_line(node), "to": node.end_lineno}
+                yield node, {**each, "body": [first_line(node.body[0]), node.body[0].col_offset]}
+            yield from functions_in(node, prefix + node.name + "." if is_scope else prefix)
 
 
-def log(entry):
+def first_line(node):
+    return min(each.lineno for each in [node, *getattr(node, "decorator_list", ())])
+
+
+def on_call(entry):
+    epoch = EPOCH[0]
+    if epoch != EPOCH_OFF and logged_epochs.get(entry) != epoch:
+        logged_epochs[entry] = epoch
+        log(entry)
+
+
+def trace_script(path):
+    """The interpreter compiles its script without a loader."""
+    entries = {line: entry for _, line, entry in (parse(path) or (None, []))[1]}
+
+    def trace(frame, _event, _argument):
+        code = frame.f_code
+        if EPOCH[0] == EPOCH_OFF:
+            sys.settrace(None)
+        elif code.co_firstlineno in entries and code.co_filename in paths and code.co_name != "<module>":
+            on_call(entries[code.co_firstlineno])
+
+    paths = {path, os.path.abspath(path), os.path.join(os.getcwd(), path)}
+    threading.settrace(trace)
+    sys.settrace(trace)
+
+
+def log(line):
     # Forking servers close inherited descriptors, so the file does not stay open.
     with open(os.path.join(FOLDER, "functions.log"), "ab", buffering=0) as file:
-        file.write((json.dumps(entry) + "\n").encode())
+        file.write((line + "\n").encode())
 
 
-log({"pid": os.getpid(), "needsSignal": False})
-threading.settrace(on_call)
-sys.settrace(on_call)
+log(json.dumps({"pid": os.getpid(), "needsSignal": False}))
+setattr(builtins, PROBE, on_call)
+SourceFileLoader.get_code = get_code
+if WATCHED and is_watched(sys.argv[0]):
+    trace_script(sys.argv[0])

@@ -172,6 +172,6 @@ def load_shadowed_module():
 
 if LOG:
     sys.meta_path.insert(0, DriverFinder())
-if "FUNCTION_TRACE_LOG" in os.environ:
+if "FUNCTION_TRACE_LOG" in os.environ and sys.version_info >= (3, 8):
     __import__("quorate_function_hook")
 load_shadowed_module()

@@ -1,0 +1,60 @@
+/**
+ * Hooks in Node.js and Python append JSON lines to one log: their process, the functions of each watched file that they
+ * load, and the calls of those. They log a function once for each epoch.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { jsonOrText } from '../../../../kernel/json-or-text.ts';
+import type { ProcessSpec } from '../../../processes/start-process.ts';
+import type { Host } from '../launcher.ts';
+import { withHooks, writeHooks } from './install-hooks.ts';
+
+const RANGE = z.object({
+  name: z.string(),
+  from: z.number(),
+  to: z.number(),
+  /** In Python, the line and column of the first statement. */
+  body: z.tuple([z.number(), z.number()]).optional(),
+});
+const ENTRY = z.union([
+  z.object({ pid: z.number(), needsSignal: z.boolean() }),
+  z.object({ file: z.string(), functions: z.array(RANGE) }),
+  z.object({ file: z.string(), call: RANGE }),
+]);
+export const EPOCH_OFF = 255;
+
+export type LoggedFunction = z.infer<typeof RANGE>;
+
+export class FunctionLog {
+  private readonly folder: string;
+  private readonly nodeHook: string | undefined;
+  private bytesRead = 0;
+
+  /** Without `paths`, it watches all Python files outside the installed packages. */
+  constructor(host: Host, paths?: readonly string[]) {
+    this.folder = writeHooks(host);
+    this.nodeHook = paths && 'function-hook.cjs';
+    writeFileSync(join(this.folder, 'watched.json'), JSON.stringify(paths ?? null));
+    writeFileSync(join(this.folder, 'epoch'), Buffer.of(0));
+    writeFileSync(join(this.folder, 'functions.log'), '');
+  }
+
+  instrument(spec: ProcessSpec): ProcessSpec {
+    return withHooks(spec, this.folder, this.nodeHook, { FUNCTION_TRACE_LOG: join(this.folder, 'functions.log') });
+  }
+
+  setEpoch(epoch: number): void {
+    // Python maps the file, which must therefore never be empty.
+    writeFileSync(join(this.folder, 'epoch'), Buffer.of(epoch), { flag: 'r+' });
+  }
+
+  /** Returns the entries since the last call. */
+  take(): z.infer<typeof ENTRY>[] {
+    const bytes = readFileSync(join(this.folder, 'functions.log'));
+    const start = this.bytesRead;
+    this.bytesRead = bytes.lastIndexOf('\n') + 1;
+    const lines = bytes.toString('utf8', start, this.bytesRead).split('\n');
+    return lines.flatMap((line) => ENTRY.safeParse(jsonOrText(line)).data ?? []);
+  }
+}
