@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { createFileCheckpointStore } from '../../../src/runtime/store/checkpoint-store.ts';
+import { createProject } from '../../../src/runtime/sweeps/testdata/project.ts';
 import { callerIn } from '../testdata/project.ts';
 import { createShop, LOCK, TOKEN } from '../testdata/shop.ts';
 
@@ -7,10 +9,11 @@ const headers = { Authorization: `Bearer ${TOKEN}` };
 const LOST = {
   'lost sale': 'select from counters where id = 1 and n < (select count(*) from quorate.responses where ok)',
 };
-const open = (files = {}) => {
+const open = (files = {}, clock = {}) => {
+  const checkpoints = createFileCheckpointStore({ directory: createProject(), nowMs: Date.now });
   const shop = createShop(files);
   // biome-ignore lint/suspicious/noExplicitAny: the tool has several kinds of results.
-  return { ...shop, ...callerIn<any>(shop.root, true, 'test_service') };
+  return { ...shop, ...callerIn<any>(shop.root, true, 'test_service', { checkpoints }, clock) };
 };
 
 describe('an inline test', () => {
@@ -103,6 +106,18 @@ exports.dislike = (sql) => add(sql, -2, '' /* dislike */);`;
   expect((await resultOf({ verify: id })).verdict).toBe('holds');
 });
 
+test.each([
+  ['', 'resumed'],
+  ["require('node:fs').readFileSync('NOTES.md');", 'started over'],
+])('after an edit of a Markdown file, the scan of a service with "%s" has %s', async (code, expected) => {
+  const { resultOf, write, read } = open({ 'NOTES.md': 'first' });
+  write('db.cjs', read('db.cjs') + code);
+  const scan = { scan: 'requests.yaml', threads: 1, schedules: 1 };
+  await resultOf(scan);
+  write('NOTES.md', 'second');
+  expect((await resultOf(scan)).summary).toContain(expected);
+});
+
 describe('a scan since a revision', () => {
   const since = { scan: 'requests.yaml', since: 'HEAD', threads: 1 };
 
@@ -115,6 +130,41 @@ describe('a scan since a revision', () => {
     const { verdict, scan } = await resultOf(since);
     expect([verdict, scan.since.existing.length]).toEqual(['violated', 1]);
     expect(scan.findings.map(({ requests }: { requests: string[] }) => requests)).toEqual([['POST /sell twice']]);
+    const reference = await resultOf({ ...since, reference: true });
+    const ids = (each: typeof scan) => [...each.findings, ...each.since.existing].map(({ id }) => id);
+    expect(ids(reference.scan)).toEqual(ids(scan));
+  });
+
+  test('stops at a new finding after 45 s, unless it has a budget', async () => {
+    let calls = 0;
+    const recording = Array.from({ length: 20 }, (_, index) => ({ post: '/sell', headers, json: { index } }));
+    const files = { 'requests.yaml': JSON.stringify(recording) };
+    const { resultOf, edit } = open(files, { nowMs: () => (calls++ === 0 ? 0 : 50_000) });
+    edit('stock.cjs', LOCK, '');
+    const stopped = await resultOf(since);
+    expect([stopped.verdict, stopped.summary]).toEqual(['violated', expect.stringContaining('stopped early')]);
+    calls = 0;
+    expect((await resultOf({ ...since, seconds: 200 })).scan.not_reached).toEqual([]);
+  });
+
+  test('searches all cases if a process keeps the result of the changed function', async () => {
+    const stock = `exports.sell = async function sell(sql) {
+  const [{ n }] = await sql('select n from counters where id = 1' + globalThis.lock);
+  await sql('update counters set n = $1 where id = 1', n + 1);
+};`;
+    const { resultOf, edit } = open({
+      'stock.cjs': stock,
+      'likes.cjs': "exports.like = () => (globalThis.lock ??= require('./lock.cjs')());",
+      'lock.cjs': `module.exports = function lock() {\n  return '${LOCK}';\n};`,
+      'requests.yaml': JSON.stringify([
+        { post: '/like', headers, status: 200 },
+        { post: '/sell', headers },
+      ]),
+    });
+    edit('lock.cjs', LOCK, ' ');
+    expect((await resultOf({ ...since, schedules: 1 })).summary).toContain(
+      'keeps the result of a changed function of lock.cjs',
+    );
   });
 
   test('searches the cases of the changed files, or all if their effect is unknown', async () => {
@@ -131,6 +181,9 @@ describe('a scan since a revision', () => {
     expect(existsSync(`${root}/quorate-findings`)).toBe(false);
     edit('schema.sql', '(0)', '(1)');
     expect(await planned()).toEqual([4, expect.stringContaining('any request may depend on schema.sql')]);
+    edit('stock.cjs', 'exports.sell', "const {\n  ok,\n} = require('node:assert');\nexports.sell");
+    edit('stock.cjs', 'n + 1', '1 + n');
+    expect(await planned()).toEqual([2, expect.stringContaining('2 cases can run')]);
     edit('app.cjs', 'const routes', 'let routes');
     expect(await planned()).toEqual([4, expect.stringContaining('outside a function in app.cjs')]);
   });
@@ -151,7 +204,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler).serve_forever()
 `;
     const routes = "def pay(call):\n    call('/pay')\n\ndef refund(call):\n    call('/refund')\n";
-    const { resultOf, edit } = open({
+    const { resultOf, edit, reset } = open({
       'app.py': app,
       'routes.py': routes,
       'python.yaml': JSON.stringify({ service: 'python3 app.py', stubs: ['api'], faults: [] }),
@@ -161,6 +214,10 @@ http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler)
     const { scan, verdict } = await resultOf({ ...since, file: 'python.yaml' });
     expect(verdict).toBe('unknown');
     expect([scan.cases.planned, scan.since.not_run]).toEqual([3, ['refund (routes.py:4)']]);
+    reset();
+    edit('app.py', "b'{}'", "b'[]'");
+    const script = await resultOf({ ...since, file: 'python.yaml' });
+    expect([script.verdict, script.summary]).toEqual(['holds', expect.stringContaining('cases can run a changed')]);
   });
 
   test('counts every finding if the test file has changed', async () => {

@@ -33,7 +33,7 @@ export async function planScan(
 ): Promise<ScanPlan> {
   const { changeTracer } = executor.testbed;
   const startup = (await changeTracer?.takeCalls()) ?? [];
-  const { steps, failures, silent, ignored, tables, operations } = await replayRecording(
+  const { steps, warmSteps, failures, silent, ignored, tables, operations } = await replayRecording(
     input,
     testbeds,
     executor,
@@ -60,7 +60,9 @@ export async function planScan(
   for (const line of [...coverage.writes.map(describeWrite), ...describeGaps(coverage)]) notice(line);
   const { change } = plan.testbed;
   const scope =
-    change && changeTracer && scopeOfChange(cases, change, { ...(await changeTracer.finish()), startup, steps });
+    change &&
+    changeTracer &&
+    scopeOfChange(cases, change, { ...(await changeTracer.finish()), startup, steps, warmSteps });
   const selected = scope?.cases ?? cases;
   return {
     plan: { ...plan, usage },

@@ -37,6 +37,8 @@ export async function replayRecording(
   onRequests: (requests: readonly ClientRequest[]) => void,
 ): Promise<
   Replay & {
+    /** The steps of the last repetition. */
+    readonly warmSteps: Replay['steps'];
     readonly ignored: readonly string[];
     readonly tables: string[];
     readonly operations: readonly Operation[] | undefined;
@@ -54,12 +56,16 @@ export async function replayRecording(
       .filter((step) => writers.includes(step.number) && !isWriting(step) && !step.hasFailed)
       .map(({ number }) => `${number}. The request wrote only when it was recorded`),
   ];
+  let warmSteps: Replay['steps'] = [];
   const replay = await executor.play(async (start) => {
     const player = new Player(start);
-    return { ...(await player.replay(entries)), tables: player.tables(), operations: await operations?.(player) };
+    const each = await player.replay(entries);
+    warmSteps = each.steps;
+    return { ...each, tables: player.tables(), operations: await operations?.(player) };
   });
   return {
     ...replay,
+    warmSteps,
     failures: [...recording.unused, ...failuresOf(replay)],
     ignored: recording.describeIgnored(),
   };

@@ -35,6 +35,7 @@ import { ScanSession } from './scan-session.ts';
 import { loadChange } from './since.ts';
 
 const SECONDS_DEFAULT = 240;
+const DECIDED_SECONDS_DEFAULT = 45;
 const ARGUMENTS = [
   'file',
   'scan',
@@ -95,6 +96,7 @@ export async function runScan(
     plan,
     faults,
     seconds,
+    decidedSeconds: (request.seconds ?? file.seconds) === undefined ? DECIDED_SECONDS_DEFAULT : undefined,
     schedules,
     threads,
     only,

@@ -39,6 +39,8 @@ const SAVE_INTERVAL_MS = 20_000;
 /** After the budget, no schedule begins. A running one, or its confirmation, gets this much longer. */
 const GRACE_MS = 10_000;
 const OUT_OF_BUDGET = 'The budget ended before the last case: scan again, or raise the budget.';
+const DECIDED =
+  'The scan stopped early, because the change has a new finding: repeat it, or set seconds, for the rest.';
 /** A shorter scan ends before another testbed could help. */
 const CASES_PER_TESTBED = 8;
 
@@ -47,6 +49,8 @@ interface Settings
     Pick<ScanOptions<SavedFinding>, 'plan' | 'faults' | 'accepted'>,
     Selection {
   readonly seconds: number;
+  /** The budget once there is a finding that the revision lacks. */
+  readonly decidedSeconds: number | undefined;
   readonly schedules: number;
   readonly threads: number;
   readonly execution: ExecutorOptions;
@@ -75,7 +79,7 @@ export class ScanSession {
     this.settings = settings;
     this.testbeds = testbeds;
     this.context = context;
-    this.baseline = since && new Baseline(since, execution);
+    this.baseline = since && new Baseline(since, execution, testbeds);
     this.result = { plan, only, names, shard, revision: since?.revision, steps: [], notReplayed: [], ignored: [] };
     this.detector = new SecretDetector(plan.testbed.secretNames);
     this.values = opaqueValuesOf(source, this.detector);
@@ -138,19 +142,14 @@ export class ScanSession {
 
   /** Reports and saves the progress at intervals, and stops the scan at its limits. Returns a function that ends both. */
   private watch(): () => void {
-    const { context, result, settings, testbeds } = this;
-    const stop = (message: string): void => {
-      result.obstacle ??= { code: 'search/stopped', message };
-      // A case must run again if the testbed closed during it.
-      result.progress = structuredClone(result.progress);
-      testbeds.close();
-      this.baseline?.close();
-    };
+    const { context, settings } = this;
     const stopListening = onStop(context, (reason) =>
-      stop(reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.'),
+      this.stop(
+        reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.',
+      ),
     );
     const cancelLimit = context.programs.after(1_000 * settings.seconds + GRACE_MS, () => {
-      if (!this.hasTime()) stop(OUT_OF_BUDGET);
+      if (!this.hasTime()) this.stop(OUT_OF_BUDGET);
     });
     const report = (): void => {
       context.notice?.(`Progress: ${this.status}.`);
@@ -161,6 +160,22 @@ export class ScanSession {
     return () => {
       for (const cancel of [stopListening, cancelLimit, cancelReport]) cancel();
     };
+  }
+
+  private stop(message: string): void {
+    const { result } = this;
+    result.obstacle ??= { code: 'search/stopped', message };
+    // A case must run again if the testbed closed during it.
+    result.progress = structuredClone(result.progress);
+    this.testbeds.close();
+    this.baseline?.close();
+  }
+
+  /** Further cases cannot change the verdict. */
+  private stopIfDecided(progress: ScanProgress<SavedFinding>): void {
+    const { decidedSeconds = Infinity } = this.settings;
+    if (this.result.obstacle !== undefined || isFinished(progress) || this.seconds() < decidedSeconds) return;
+    if (progress.findings.some((each) => labelOf(each, progress) === 'new')) this.stop(DECIDED);
   }
 
   private async scan(input: RecordingInput): Promise<void> {
@@ -187,6 +202,7 @@ export class ScanSession {
       onEvent: ({ type, index }) => {
         this.onProgress(scan.progress, index);
         if (type === 'violation') void compare();
+        this.stopIfDecided(scan.progress);
       },
       describe: (cause, evidence, name) => {
         const details = {
@@ -264,7 +280,11 @@ export class ScanSession {
   }
 
   private readonly hasTime = (): boolean =>
-    this.result.obstacle === undefined && this.context.programs.nowMs() - this.startMs < 1_000 * this.settings.seconds;
+    this.result.obstacle === undefined && this.seconds() < this.settings.seconds;
+
+  private seconds(): number {
+    return (this.context.programs.nowMs() - this.startMs) / 1_000;
+  }
 
   private onProgress({ cases, finished }: ScanProgress<SavedFinding>, index?: number): void {
     const current = index === undefined ? '' : `; now ${cases[index]}`;
@@ -287,7 +307,8 @@ export class ScanSession {
       for (const { code, missing, remedy } of escapeRequirements(this.testbeds.escapes()))
         addUndecided(progress, { code, message: this.mask(`${missing}: ${remedy}`) });
     const { saved, execution } = this.settings;
-    return (await saved?.save(progress && { ...progress, idleDays: maskDeep(execution.idleDays, this.mask) })) ?? '';
+    const checkpoint = progress && { ...progress, idleDays: maskDeep(execution.idleDays, this.mask) };
+    return (await saved?.save(checkpoint, this.testbeds.readsMarkdown())) ?? '';
   }
 }
 

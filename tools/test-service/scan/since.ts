@@ -25,6 +25,7 @@ const REASONS: Readonly<Record<NonNullable<ChangeScope['unknown']>['reason'], st
   input: 'any request may depend on',
   'top-level': 'the change is outside a function in',
   startup: 'the startup runs a changed function of',
+  'first-use': 'a process keeps the result of a changed function of',
 };
 
 export interface Revision {
@@ -41,13 +42,16 @@ export class Baseline {
   problem: string | undefined;
   private readonly settings: Revision;
   private readonly execution: ExecutorOptions;
+  /** Those of the scan. */
+  private readonly current: IsolatedTestbeds;
   private testbeds: IsolatedTestbeds | undefined;
   private opened: { readonly plan: ServicePlan; readonly executor: Executor } | undefined;
   private work = Promise.resolve();
   private isClosed = false;
 
-  constructor(settings: Revision, execution: ExecutorOptions) {
+  constructor(settings: Revision, execution: ExecutorOptions, current: IsolatedTestbeds) {
     this.settings = settings;
+    this.current = current;
     this.execution = { ...execution, idleDays: {} };
   }
 
@@ -77,7 +81,9 @@ export class Baseline {
     const { revision: from, install, services } = this.settings;
     const { change: _, ...spec } = current.testbed;
     const old = await services.prepareOldVersion({ directory: spec.directory, from, install, schemas: [] });
-    const plan = { ...current, testbed: { ...spec, upgrade: { old, oldActors: spec.actors, schema: 'old' as const } } };
+    // The data of the current migration is in the cache.
+    const schema = install === undefined && this.current.sharesMigrationWith(old) ? 'new' : 'old';
+    const plan: ServicePlan = { ...current, testbed: { ...spec, upgrade: { old, oldActors: spec.actors, schema } } };
     this.testbeds = await services.openTestbeds(plan.testbed);
     if (this.isClosed) this.testbeds.close();
     return { plan, executor: await openForReplay(plan, this.testbeds, this.execution) };

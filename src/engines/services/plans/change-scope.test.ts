@@ -22,19 +22,19 @@ const CASES = STEPS.map(
   (first): ScanCase => ({ kind: 'race', name: `${first.number}`, operations: {}, first, prelude: [], pass: 0 }),
 );
 
-function scopeOf(edit: LineEdit, observation: Partial<Observation> = {}) {
-  const files = ['a.py', 'README.md'].map((path) => ({ path, isManifest: false, edits: [edit] }));
+function scopeOf(edit: LineEdit | LineEdit[], observation: Partial<Observation> = {}) {
+  const files = ['a.py', 'README.md'].map((path) => ({ path, isManifest: false, edits: [edit].flat() }));
   const functions = new Map([['a.py', [PAY, INNER, LIST, RARE]]]);
   const scope = scopeOfChange(
     CASES,
     { commit: '', root: '/', files, sources: [] },
-    { functions, inputs: [], startup: [], steps: STEPS, ...observation },
+    { functions, inputs: [], startup: [], steps: STEPS, warmSteps: STEPS, ...observation },
   );
   const order = scope.cases.toSorted((a, b) => a.pass - b.pass).map(({ name }) => name);
   return [order.join(), scope.unknown?.reason, scope.notRun.map(({ name }) => name).join()];
 }
 
-test.each<[string, LineEdit, unknown[]]>([
+test.each<[string, LineEdit | LineEdit[], unknown[]]>([
   ['a line of a function', { line: 10 }, ['2,1', undefined, '']],
   ['a nested function that did not run', { line: 8 }, ['1,2', undefined, 'inner']],
   ['a function that no request ran', { line: 21 }, ['1,2', undefined, 'rare']],
@@ -43,11 +43,14 @@ test.each<[string, LineEdit, unknown[]]>([
   ['a removed constant after a function', { line: 12, removed: ['LIMIT = 3'] }, ['1,2,3', 'top-level', '']],
   ['a removed constant before a function', { line: 4, removed: ['LIMIT = 3'] }, ['1,2,3', 'top-level', '']],
   ['a constant', { line: 2 }, ['1,2,3', 'top-level', '']],
+  ['an import alone', { line: 1, isImport: true }, ['1,2,3', 'top-level', '']],
+  ['an import and a function', [{ line: 1, isImport: true }, { line: 10 }], ['2,1', undefined, '']],
 ])('the cases for %s', (_, edit, expected) => {
   expect(scopeOf(edit)).toEqual(expected);
 });
 
-test('every case counts if the startup runs a changed function, or a process reads another changed file', () => {
+test('every case counts if the startup or only a first request runs a changed function, or a process reads another changed file', () => {
   expect(scopeOf({ line: 21 }, { startup: [RARE] })).toEqual(['1,2,3', 'startup', '']);
+  expect(scopeOf({ line: 10 }, { warmSteps: [] })).toEqual(['2,1,3', 'first-use', '']);
   expect(scopeOf({ line: 10 }, { inputs: ['README.md'] })).toEqual(['2,1,3', 'input', '']);
 });
