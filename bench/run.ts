@@ -11,6 +11,7 @@
  * npm run bench -- scan [--cases=CASE…] [--seconds=SECONDS] [--baseline=OTHER/dist/quorate.mjs] [--baseline-seconds=SECONDS]
  * npm run bench -- scan-scaling [--cases=views,workers,ids] [--seconds=SECONDS]
  * npm run bench -- scan-races [--cases=CASE…]
+ * npm run bench -- review [--parts=proofs,verify,calls,changes,warm] [--cases=CASE…]
  * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]
  *   [--baseline=OTHER/dist/quorate.mjs] [--cache=cold,warm] [--seconds=SECONDS]
  *
@@ -30,6 +31,7 @@ import { modelChecking } from './model-checking.ts';
 import { partitioning } from './partitioning.ts';
 import { quorum } from './quorum.ts';
 import { retry } from './retry.ts';
+import { review } from './review.ts';
 import { scan } from './scan.ts';
 import { scanRaces } from './scan-races.ts';
 import { scanScaling } from './scan-scaling.ts';
@@ -59,6 +61,7 @@ const TOPICS: readonly Topic[] = [
   scan,
   scanScaling,
   scanRaces,
+  review,
   crash,
   knownBugs,
   knownBugChecks,

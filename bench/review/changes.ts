@@ -9,6 +9,10 @@ export interface Project {
   /** Each removes a lock, a transaction or a constraint. */
   readonly harmful: Readonly<Record<string, readonly Edit[]>>;
   readonly harmless: Readonly<Record<string, readonly Edit[]>>;
+  /** The part of the scan that is run in short calls. */
+  readonly shard: string;
+  /** A route of the release that races with itself, an edit that does not fix that, and a further one that does. */
+  readonly fix: { readonly route: string; readonly attempts: readonly (readonly Edit[])[] };
 }
 
 function migration(folder: string, app: string, previous: string, operation: string): Edit {
@@ -24,6 +28,26 @@ class Migration(migrations.Migration):
 
 const OSCAR: Project = {
   name: 'oscar',
+  shard: '1/4',
+  fix: {
+    route: 'POST /accounts/wishlists/add/:id/',
+    attempts: [
+      [
+        [
+          'oscar/apps/customer/wishlists/views.py',
+          'wishlists = request.user.wishlists.all()[:1]',
+          'wishlists = request.user.wishlists.select_for_update()[:1]',
+        ],
+      ],
+      [
+        [
+          'oscar/apps/customer/wishlists/views.py',
+          'wishlists = request.user.wishlists.select',
+          'type(request.user._wrapped).objects.select_for_update().get(pk=request.user.pk)\n            wishlists = request.user.wishlists.select',
+        ],
+      ],
+    ],
+  },
   harmful: {
     'counter-update': [
       [
@@ -75,6 +99,26 @@ const OSCAR: Project = {
 
 const PRETALX: Project = {
   name: 'pretalx',
+  shard: '1/10',
+  fix: {
+    route: 'POST /api/events/conf/tags/',
+    attempts: [
+      [
+        [
+          'pretalx/api/serializers/submission.py',
+          'existing_tags.filter(tag=value).exists()',
+          'existing_tags.filter(tag=value).count()',
+        ],
+      ],
+      [
+        [
+          'pretalx/api/serializers/submission.py',
+          '        return super().create(validated_data)',
+          '        tag, created = self.event.tags.get_or_create(tag=validated_data["tag"], defaults=validated_data)\n        if not created:\n            raise exceptions.ValidationError({"tag": ["Tag already exists in event."]})\n        return tag',
+        ],
+      ],
+    ],
+  },
   harmful: {
     'release-transaction': [['pretalx/schedule/services.py', 'with transaction.atomic():', 'if True:']],
     'mail-transaction': [['pretalx/mail/models.py', '    @transaction.atomic\n', '']],

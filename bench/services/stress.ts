@@ -58,6 +58,7 @@ export interface StressResult {
   readonly kills: number;
   /** Includes startup. */
   readonly wallMs: number;
+  readonly startupMs: number;
 }
 
 /** The budget starts after the first round, which warms up the processes. `recoveryMs` excludes a restart. */
@@ -66,6 +67,7 @@ export async function stress(path: string, budgetMs: number, recoveryMs = 5 * LE
   const cleanups: (() => unknown)[] = [];
   try {
     const deployment = await deploy(path, recoveryMs, (cleanup) => cleanups.unshift(cleanup));
+    const startupMs = performance.now() - startMs;
     let round = await runRound(deployment);
     const durationsMs = [round.busyMs];
     const warmMs = performance.now();
@@ -78,7 +80,7 @@ export async function stress(path: string, budgetMs: number, recoveryMs = 5 * LE
     let kills = 0;
     for (; isRunning(1); kills++) round = await runRound(deployment, Math.random() * median(durationsMs));
     const wallMs = performance.now() - startMs;
-    return { violation: round.violation, rounds: durationsMs.length + kills, kills, wallMs };
+    return { violation: round.violation, rounds: durationsMs.length + kills, kills, wallMs, startupMs };
   } finally {
     for (const cleanup of cleanups) await cleanup();
   }

@@ -1,0 +1,1 @@
+psql -Atc "select identifier from verification"
