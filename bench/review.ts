@@ -17,7 +17,7 @@ const PARTS = {
 export const review: Topic = {
   name: 'review',
   compares: 'the calls of a review with a stress test, a process start, one long call and cold calls',
-  options: ['parts', 'cases'],
+  options: ['parts', 'cases', 'changes'],
   run: (note, options) =>
     Plugin.build(async (plugin) => {
       const context: Record<string, string> = {};

@@ -11,7 +11,7 @@
  * npm run bench -- scan [--cases=CASE…] [--seconds=SECONDS] [--baseline=OTHER/dist/quorate.mjs] [--baseline-seconds=SECONDS]
  * npm run bench -- scan-scaling [--cases=views,workers,ids] [--seconds=SECONDS]
  * npm run bench -- scan-races [--cases=CASE…]
- * npm run bench -- review [--parts=proofs,verify,calls,changes,warm] [--cases=CASE…]
+ * npm run bench -- review [--parts=proofs,verify,calls,changes,warm] [--cases=CASE…] [--changes=CHANGE…]
  * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]
  *   [--baseline=OTHER/dist/quorate.mjs] [--cache=cold,warm] [--seconds=SECONDS]
  *

@@ -55,34 +55,37 @@ export const measureShortCalls = forEachProject(async ({ name, shard }, folder, 
 });
 
 /** The harmless changes go first, while the cache has the migration of the release. */
-export const measureChanges = forEachProject(async ({ name, harmful, harmless }, folder, { plugin, record }) => {
-  const answers = new Map<string, Answer>();
-  for (const [change, edits] of Object.entries({ ...harmless, ...harmful })) {
-    applyOnly(folder, edits);
-    const answer = await plugin.session(folder, (call) => call({ ...SCAN, since: 'HEAD' }));
-    answers.set(change, answer);
-    record(
-      `${name} ${change}`,
-      `${describe(answer)}\n    ${answer.summary} ${answer.scan?.findings.map(({ id }) => id).join(' ')}`,
-    );
-  }
-  const count = (changes: object, verdict: string): number =>
-    Object.keys(changes).filter((change) => answers.get(change)?.verdict === verdict).length;
-  const [found, alarms] = [count(harmful, 'violated'), count(harmless, 'violated')];
-  const seconds = median([...answers.values()].map((each) => each.seconds));
-  return [
-    {
-      claim: `${name}: since fails at least four of five harmful changes, and no harmless one`,
-      measured: `${found} and ${alarms}; ${count(harmless, 'holds')} harmless changes hold`,
-      holds: found >= 4 && alarms === 0,
-    },
-    {
-      claim: `${name}: since takes a median of at most ${SINCE_SECONDS_MAX} s`,
-      measured: `${seconds.toFixed(0)} s`,
-      holds: seconds <= SINCE_SECONDS_MAX,
-    },
-  ];
-});
+export const measureChanges = forEachProject(
+  async ({ name, harmful, harmless }, folder, { plugin, options, record }) => {
+    const answers = new Map<string, Answer>();
+    for (const [change, edits] of Object.entries({ ...harmless, ...harmful })) {
+      if (options.get('changes')?.split(',').includes(change) === false) continue;
+      applyOnly(folder, edits);
+      const answer = await plugin.session(folder, (call) => call({ ...SCAN, since: 'HEAD' }));
+      answers.set(change, answer);
+      record(
+        `${name} ${change}`,
+        `${describe(answer)}\n    ${answer.summary} ${answer.scan?.findings.map(({ id }) => id).join(' ')}`,
+      );
+    }
+    const count = (changes: object, verdict: string): number =>
+      Object.keys(changes).filter((change) => answers.get(change)?.verdict === verdict).length;
+    const [found, alarms] = [count(harmful, 'violated'), count(harmless, 'violated')];
+    const seconds = median([...answers.values()].map((each) => each.seconds));
+    return [
+      {
+        claim: `${name}: since fails at least four of five harmful changes, and no harmless one`,
+        measured: `${found} and ${alarms}; ${count(harmless, 'holds')} harmless changes hold`,
+        holds: found >= 4 && alarms === 0,
+      },
+      {
+        claim: `${name}: since takes a median of at most ${SINCE_SECONDS_MAX} s`,
+        measured: `${seconds.toFixed(0)} s`,
+        holds: seconds <= SINCE_SECONDS_MAX,
+      },
+    ];
+  },
+);
 
 /** An unmeasured scan without cases fills the migration cache. */
 function forEachProject(

@@ -28,7 +28,7 @@ export interface ScanPlan extends Pick<ScanOptions<never>, 'plan' | 'cases'> {
 
 export async function planScan(
   input: RecordingInput,
-  { plan, faults }: Pick<ScanOptions<never>, 'plan' | 'faults'>,
+  { plan, faults, isBrief = false }: Pick<ScanOptions<never>, 'plan' | 'faults'> & { readonly isBrief?: boolean },
   { testbeds, detector, executor, onRequests, notice }: PlanContext,
 ): Promise<ScanPlan> {
   const { changeTracer } = executor.testbed;
@@ -62,7 +62,7 @@ export async function planScan(
   const scope =
     change &&
     changeTracer &&
-    scopeOfChange(cases, change, { ...(await changeTracer.finish()), startup, steps, warmSteps });
+    scopeOfChange(cases, change, { ...(await changeTracer.finish()), startup, steps, warmSteps }, isBrief);
   const selected = scope?.cases ?? cases;
   return {
     plan: { ...plan, usage },

@@ -35,7 +35,6 @@ import { ScanSession } from './scan-session.ts';
 import { loadChange } from './since.ts';
 
 const SECONDS_DEFAULT = 240;
-const DECIDED_SECONDS_DEFAULT = 45;
 const ARGUMENTS = [
   'file',
   'scan',
@@ -96,7 +95,7 @@ export async function runScan(
     plan,
     faults,
     seconds,
-    decidedSeconds: (request.seconds ?? file.seconds) === undefined ? DECIDED_SECONDS_DEFAULT : undefined,
+    isBrief: (request.seconds ?? file.seconds) === undefined && !request.reference,
     schedules,
     threads,
     only,
@@ -128,7 +127,7 @@ export async function runScan(
   };
   const fingerprint = (): (() => string | undefined) => {
     const { code, file: input } = inputsWithout([]);
-    return () => code()?.concat(input, JSON.stringify([faults, seconds, schedules, threads, names]));
+    return () => code()?.concat(input, JSON.stringify([faults, seconds, settings.isBrief, schedules, threads, names]));
   };
   const { warm, deadlineMs } = programs;
   const report = await (warm === undefined || deadlineMs === undefined

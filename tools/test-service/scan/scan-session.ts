@@ -39,6 +39,7 @@ const SAVE_INTERVAL_MS = 20_000;
 /** After the budget, no schedule begins. A running one, or its confirmation, gets this much longer. */
 const GRACE_MS = 10_000;
 const OUT_OF_BUDGET = 'The budget ended before the last case: scan again, or raise the budget.';
+const DECIDED_SECONDS = 45;
 const DECIDED =
   'The scan stopped early, because the change has a new finding: repeat it, or set seconds, for the rest.';
 /** A shorter scan ends before another testbed could help. */
@@ -49,8 +50,8 @@ interface Settings
     Pick<ScanOptions<SavedFinding>, 'plan' | 'faults' | 'accepted'>,
     Selection {
   readonly seconds: number;
-  /** The budget once there is a finding that the revision lacks. */
-  readonly decidedSeconds: number | undefined;
+  /** The caller has set no budget, so a scan since a revision saves time where it can. */
+  readonly isBrief: boolean;
   readonly schedules: number;
   readonly threads: number;
   readonly execution: ExecutorOptions;
@@ -173,8 +174,8 @@ export class ScanSession {
 
   /** Further cases cannot change the verdict. */
   private stopIfDecided(progress: ScanProgress<SavedFinding>): void {
-    const { decidedSeconds = Infinity } = this.settings;
-    if (this.result.obstacle !== undefined || isFinished(progress) || this.seconds() < decidedSeconds) return;
+    if (!this.settings.isBrief || this.seconds() < DECIDED_SECONDS) return;
+    if (this.result.obstacle !== undefined || isFinished(progress)) return;
     if (progress.findings.some((each) => labelOf(each, progress) === 'new')) this.stop(DECIDED);
   }
 

@@ -119,7 +119,7 @@ export function notRunNames({ notRun }: ChangeScope): string[] {
 
 /** The sentences that state the bound of the scan. */
 export function describeScope(scope: ChangeScope, revision: string): string[] {
-  const { cases, unknown, unread } = scope;
+  const { cases, omitted, unknown, unread } = scope;
   const list = (names: readonly string[]): string =>
     formatList([
       ...names.slice(0, NAMES_MAX),
@@ -127,8 +127,11 @@ export function describeScope(scope: ChangeScope, revision: string): string[] {
     ]);
   return [
     unknown === undefined
-      ? `Since ${revision}, ${cases.length === 0 ? 'no case runs a changed function or its file' : `${plural(cases.length, 'case')} can run a changed function or its file`}.`
+      ? `Since ${revision}, ${cases.length === 0 ? 'no case runs a changed function or its file' : `${plural(cases.length, 'case')} can run a changed function${omitted === 0 ? ' or its file' : ''}`}.`
       : `All cases count, because ${REASONS[unknown.reason]} ${unknown.file}.`,
+    omitted === 0
+      ? ''
+      : `With seconds, the scan adds ${plural(omitted, 'case')} of other functions in the changed files.`,
     scope.notRun.length === 0 ? '' : `No request ran the changed ${list(notRunNames(scope))}: extend the recording.`,
     unread.length === 0 ? '' : `No process read the changed ${list(unread)}.`,
   ];

@@ -29,6 +29,7 @@ function scopeOf(edit: LineEdit | LineEdit[], observation: Partial<Observation> 
     CASES,
     { commit: '', root: '/', files, sources: [] },
     { functions, inputs: [], startup: [], steps: STEPS, warmSteps: STEPS, ...observation },
+    true,
   );
   const order = scope.cases.toSorted((a, b) => a.pass - b.pass).map(({ name }) => name);
   return [order.join(), scope.unknown?.reason, scope.notRun.map(({ name }) => name).join()];
@@ -44,7 +45,7 @@ test.each<[string, LineEdit | LineEdit[], unknown[]]>([
   ['a removed constant before a function', { line: 4, removed: ['LIMIT = 3'] }, ['1,2,3', 'top-level', '']],
   ['a constant', { line: 2 }, ['1,2,3', 'top-level', '']],
   ['an import alone', { line: 1, isImport: true }, ['1,2,3', 'top-level', '']],
-  ['an import and a function', [{ line: 1, isImport: true }, { line: 10 }], ['2,1', undefined, '']],
+  ['an import and a function', [{ line: 1, isImport: true }, { line: 10 }], ['1,2', undefined, '']],
 ])('the cases for %s', (_, edit, expected) => {
   expect(scopeOf(edit)).toEqual(expected);
 });
@@ -53,4 +54,22 @@ test('every case counts if the startup or only a first request runs a changed fu
   expect(scopeOf({ line: 21 }, { startup: [RARE] })).toEqual(['1,2,3', 'startup', '']);
   expect(scopeOf({ line: 10 }, { warmSteps: [] })).toEqual(['2,1,3', 'first-use', '']);
   expect(scopeOf({ line: 10 }, { inputs: ['README.md'] })).toEqual(['2,1,3', 'input', '']);
+});
+
+test('a brief scan omits many cases of unchanged functions, unless an import has changed, and kills first', () => {
+  const cases: ScanCase[] = [...Array(11).fill(CASES[0]), { ...CASES[1]!, kind: 'crash', pass: 2 }];
+  const plan = (edits: LineEdit[], mayOmit: boolean) => {
+    const change = { commit: '', root: '/', files: [{ path: 'a.py', isManifest: false, edits }], sources: [] };
+    const functions = new Map([['a.py', [PAY, LIST]]]);
+    const scope = scopeOfChange(
+      cases,
+      change,
+      { functions, inputs: [], startup: [], steps: STEPS, warmSteps: STEPS },
+      mayOmit,
+    );
+    return [scope.cases.length, scope.omitted, scope.cases.at(-1)?.pass];
+  };
+  expect(plan([{ line: 10 }], true)).toEqual([1, 11, 0]);
+  expect(plan([{ line: 10 }], false)).toEqual([12, 0, 0]);
+  expect(plan([{ line: 10 }, { line: 1, isImport: true }], true)).toEqual([12, 0, 0]);
 });

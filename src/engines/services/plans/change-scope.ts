@@ -3,6 +3,9 @@ import type { CodeChange, CodeUsage, FunctionRange, LineEdit } from '../../../ke
 import type { Step } from '../recording/step.ts';
 import { PASS, type ScanCase } from './cases.ts';
 
+/** A large file would select most of a recording. */
+const UNCHANGED_CASES_MAX = 10;
+
 export interface ChangeScope {
   /** The cases that run a changed function come first. */
   readonly cases: readonly ScanCase[];
@@ -11,6 +14,8 @@ export interface ChangeScope {
     readonly file: string;
     readonly reason: 'input' | 'top-level' | 'startup' | 'first-use';
   };
+  /** The number of further cases that run only unchanged functions of a changed file. */
+  readonly omitted: number;
   /** The changed functions that no request or job has run. */
   readonly notRun: readonly FunctionRange[];
   /** The changed files that no process has used. */
@@ -29,23 +34,23 @@ export function scopeOfChange(
   all: readonly ScanCase[],
   { files }: CodeChange,
   { functions, inputs, startup, steps, warmSteps }: Observation,
+  mayOmit: boolean,
 ): ChangeScope {
-  const owners = files.flatMap(({ path, edits }) => {
+  const edits = files.flatMap(({ path, edits: own }) => {
     const ranges = functions.get(path);
-    const all =
-      ranges === undefined ? [] : edits.map((edit) => ({ ...edit, file: path, owner: ownerOf(edit, ranges) }));
-    // An import belongs to the changed functions of its file. Without any, other files may use it.
-    return all.some(({ owner }) => owner) ? all.filter(({ owner, isImport }) => owner ?? !isImport) : all;
+    return ranges === undefined ? [] : own.map((edit) => ({ ...edit, file: path, owner: ownerOf(edit, ranges) }));
   });
-  const changed = [...new Set(owners.flatMap(({ owner }) => owner ?? []))];
-  const topLevel = owners.flatMap(({ file, owner }) => (owner === undefined ? file : []));
+  const changed = [...new Set(edits.flatMap(({ owner }) => owner ?? []))];
+  const outside = edits.filter(({ owner }) => owner === undefined);
+  // An import belongs to the functions of its file. If none of them has changed, it may serve other files.
+  const topLevel = outside.filter(({ file, isImport }) => !isImport || changed.every((each) => each.file !== file));
   const isAmong = (calls: readonly FunctionRange[]) => (range: FunctionRange) =>
     calls.some(({ file, from, to }) => file === range.file && from === range.from && to === range.to);
   const callsIn = (all: readonly Step[]): FunctionRange[] => all.flatMap(({ calls = [] }) => calls);
   const [hasRun, runsAgain] = [isAmong([...startup, ...callsIn(steps)]), isAmong(callsIn(warmSteps))];
   const [unknown] = [
     ...inputs.map((file) => ({ file, reason: 'input' }) as const),
-    ...topLevel.map((file) => ({ file, reason: 'top-level' }) as const),
+    ...topLevel.map(({ file }) => ({ file, reason: 'top-level' }) as const),
     ...changed.filter(isAmong(startup)).map(({ file }) => ({ file, reason: 'startup' }) as const),
     // The process keeps the result of such a function, and any later request may use it.
     ...changed
@@ -55,13 +60,19 @@ export function scopeOfChange(
   const callsOf = ({ first, second = first, kind, prelude }: ScanCase): FunctionRange[] =>
     callsIn([first, second, ...(kind === 'job' ? prelude : [])]);
   const runsChange = (each: ScanCase): boolean =>
-    callsOf(each).some((call) => topLevel.includes(call.file) || isAmong(changed)(call));
+    callsOf(each).some((call) => outside.some(({ file }) => file === call.file) || isAmong(changed)(call));
   const affected = all.filter(
     (each) => unknown !== undefined || callsOf(each).some((call) => changed.some(({ file }) => file === call.file)),
   );
   const hasOrder = affected.some(runsChange);
+  const unchanged = hasOrder ? affected.filter((each) => !runsChange(each)) : [];
+  const omitted = mayOmit && unknown === undefined && unchanged.length > UNCHANGED_CASES_MAX ? unchanged : [];
+  // Only a kill reveals a removed transaction.
+  const passOf = (each: ScanCase): number =>
+    unchanged.includes(each) ? PASS.unchanged : each.kind === 'crash' ? PASS.likely : each.pass;
   return {
-    cases: affected.map((each) => (hasOrder && !runsChange(each) ? { ...each, pass: PASS.unchanged } : each)),
+    cases: affected.filter((each) => !omitted.includes(each)).map((each) => ({ ...each, pass: passOf(each) })),
+    omitted: omitted.length,
     ...(unknown && { unknown }),
     notRun: changed.filter((each) => !hasRun(each)),
     unread: files.flatMap(({ path }) => (functions.has(path) || inputs.includes(path) ? [] : path)),
