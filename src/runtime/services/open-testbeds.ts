@@ -77,7 +77,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       JSON.stringify(signaturesOf(settingFiles(spec))) === JSON.stringify(settings),
     sharesMigrationWith: (old) => {
       const inputs = testbeds[0]?.migrationInputs;
-      return inputs !== undefined && areSharedWith([...inputs, ...settings], old);
+      return inputs !== undefined && !testbeds[0]?.hasMigratedFiles && areSharedWith([...inputs, ...settings], old);
     },
     readsMarkdown: () =>
       isolation.supervisor === undefined ||

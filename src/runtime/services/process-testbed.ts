@@ -114,6 +114,10 @@ export class ProcessTestbed implements Testbed {
     return this.stores.inputs;
   }
 
+  get hasMigratedFiles(): boolean {
+    return this.stores.haveFiles;
+  }
+
   traceChange(change: CodeChange): void {
     this.changeTracer = new FunctionTracer(change, this.launcher, this.inputs, () => this.stores.inputs);
   }

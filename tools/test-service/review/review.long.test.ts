@@ -135,6 +135,21 @@ describe('a scan since a revision', () => {
     expect(ids(reference.scan)).toEqual(ids(scan));
   });
 
+  test('gives the revision the files of its own migration', async () => {
+    const { resultOf, edit } = open({
+      'migrate.sh': 'psql -qf schema.sql && echo key > generated',
+      'generated.yaml': JSON.stringify({
+        service: 'node start.cjs',
+        postgres: 'sh migrate.sh',
+        env: { PREFIX: TOKEN.slice(0, 8) },
+      }),
+      'start.cjs': "require('node:fs').readFileSync('generated'); require('./app.cjs');",
+    });
+    edit('likes.cjs', 'total + 1', '1 + total');
+    const { verdict, scan } = await resultOf({ ...since, file: 'generated.yaml' });
+    expect([verdict, scan.since.existing.length]).toEqual(['holds', 1]);
+  });
+
   test('stops at a new finding after 45 s, unless it has a budget', async () => {
     let calls = 0;
     const recording = Array.from({ length: 20 }, (_, index) => ({ post: '/sell', headers, json: { index } }));

@@ -2,6 +2,7 @@
 import { join, resolve } from 'node:path';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Views } from '../../../kernel/testbed.ts';
+import { readLayer } from '../host/files/layers.ts';
 import type { Variables } from '../host/launcher.ts';
 import { schemaFiles } from '../schema-files.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
@@ -64,6 +65,12 @@ export class StoreSet {
       'file' in schema ? schemaFiles(launcher.spec.directory, schema.file) : [],
     );
     return inputs && [...inputs, ...signaturesOf(files.map((file) => resolve(launcher.spec.directory, file)))];
+  }
+
+  /** Whether the data includes files of the project, such as a generated key, which a version in another folder lacks. */
+  get hasFiles(): boolean {
+    const stores = Object.values(this.context.launcher.spec.stores);
+    return stores.some(({ path }) => path !== undefined) || readLayer(join(this.image.folder, 'files')).length > 0;
   }
 
   get isCurrent(): boolean {

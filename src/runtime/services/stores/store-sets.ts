@@ -40,6 +40,10 @@ export class StoreSets {
     return all.every((each) => each !== undefined) ? all.flat() : undefined;
   }
 
+  get haveFiles(): boolean {
+    return this.sets.some(([, set]) => set.hasFiles);
+  }
+
   get areCurrent(): boolean {
     return this.sets.every(([, set]) => set.isCurrent);
   }

@@ -31,9 +31,12 @@ export function saveLayer(view: FileView, paths: Iterable<string>, folder: strin
   writeFileSync(join(folder, MANIFEST), JSON.stringify(changes));
 }
 
+export function readLayer(folder: string): Change[] {
+  return JSON.parse(readFileSync(join(folder, MANIFEST), 'utf8')) as Change[];
+}
+
 export function applyLayer(view: FileView, folder: string): void {
-  const changes = JSON.parse(readFileSync(join(folder, MANIFEST), 'utf8')) as Change[];
-  for (const [index, change] of changes.entries()) {
+  for (const [index, change] of readLayer(folder).entries()) {
     const { path, kind } = change;
     if (kind === 'folder') {
       view.createFolders(path);

@@ -9,7 +9,6 @@ import mmap
 import os
 import re
 import sys
-import threading
 from importlib.machinery import SourceFileLoader
 
 FOLDER = os.path.dirname(__file__)
@@ -53,7 +52,7 @@ def parse(path):
         with open(path, "rb") as file:
             source = file.read()
         tree = ast.parse(source, path)
-    except (OSError, SyntaxError, ValueError):
+    except (OSError, SyntaxError, ValueError, RecursionError):
         return None
     # Numba compiles the bytecode of a function, and rejects the inserted call.
     if b"numba" in source:
@@ -86,6 +85,8 @@ def on_call(entry):
 
 def trace_script(path):
     """The interpreter compiles its script without a loader."""
+    import threading
+
     entries = {line: entry for _, line, entry in (parse(path) or (None, []))[1]}
 
     def trace(frame, _event, _argument):
