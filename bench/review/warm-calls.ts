@@ -1,5 +1,14 @@
 /** Mixes seeded calls with edits, and compares each verdict with that of a new server on a copy of the project. */
-import { mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -46,6 +55,8 @@ const QUESTIONS = [
 
 export async function compareWarmCalls({ plugin, note }: Bench): Promise<Check[]> {
   const [warm = '', cold = '', temporary = ''] = [0, 1, 2].map(() => mkdtempSync(join(tmpdir(), 'quorate-bench-')));
+  // Under root, the stores run as another user.
+  chmodSync(temporary, 0o711);
   for (const folder of [warm, cold]) symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
   const state = new Map(Object.entries(FILES).map(([name, [text = '']]) => [name, text]));
   const write = (folder: string, names = [...state.keys()]): void => {
