@@ -177,9 +177,10 @@ describe('a scan since a revision', () => {
       ]),
     });
     edit('lock.cjs', LOCK, ' ');
-    expect((await resultOf({ ...since, schedules: 1 })).summary).toContain(
-      'keeps the result of a changed function of lock.cjs',
-    );
+    for (const reference of [false, true])
+      expect((await resultOf({ ...since, schedules: 1, reference })).summary).toContain(
+        'may keep the result of a changed function of lock.cjs',
+      );
   });
 
   test('searches the cases of the changed files, or all if their effect is unknown', async () => {

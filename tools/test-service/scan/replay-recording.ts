@@ -37,7 +37,7 @@ export async function replayRecording(
   onRequests: (requests: readonly ClientRequest[]) => void,
 ): Promise<
   Replay & {
-    /** The steps of the last repetition. */
+    /** The steps of the last repetition. Without one, as in the reference mode, any result may be cached. */
     readonly warmSteps: Replay['steps'];
     readonly ignored: readonly string[];
     readonly tables: string[];
@@ -56,16 +56,16 @@ export async function replayRecording(
       .filter((step) => writers.includes(step.number) && !isWriting(step) && !step.hasFailed)
       .map(({ number }) => `${number}. The request wrote only when it was recorded`),
   ];
-  let warmSteps: Replay['steps'] = [];
+  const replays: Replay[] = [];
   const replay = await executor.play(async (start) => {
     const player = new Player(start);
     const each = await player.replay(entries);
-    warmSteps = each.steps;
+    replays.push(each);
     return { ...each, tables: player.tables(), operations: await operations?.(player) };
   });
   return {
     ...replay,
-    warmSteps,
+    warmSteps: replays.slice(1).at(-1)?.steps ?? [],
     failures: [...recording.unused, ...failuresOf(replay)],
     ignored: recording.describeIgnored(),
   };

@@ -25,7 +25,7 @@ const REASONS: Readonly<Record<NonNullable<ChangeScope['unknown']>['reason'], st
   input: 'any request may depend on',
   'top-level': 'the change is outside a function in',
   startup: 'the startup runs a changed function of',
-  'first-use': 'a process keeps the result of a changed function of',
+  'first-use': 'a process may keep the result of a changed function of',
 };
 
 export interface Revision {
