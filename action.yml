@@ -22,7 +22,7 @@ inputs:
   upgrade-from:
     description: >-
       A git revision, such as origin/main, from which test or scan tests a rolling upgrade.
-      The checkout must have it, as with fetch-depth 0.
+      A change that touches nothing that runs passes at once. The checkout must have it, as with fetch-depth 0.
     default: ''
   since:
     description: >-
@@ -94,7 +94,8 @@ runs:
         while IFS= read -r -d '' word; do args+=("$word"); done <"$words"
 
         if [ -n "${INPUT_UPGRADE_FROM:-}" ]; then args=("${args[0]}" "--upgrade-from=$INPUT_UPGRADE_FROM" "${args[@]:1}"); fi
-        if [ -n "${INPUT_SINCE:-}" ]; then args=("${args[0]}" "--since=$INPUT_SINCE" "${args[@]:1}"); fi
+        since=${INPUT_SINCE:-${INPUT_UPGRADE_FROM:-}}
+        if [ -n "$since" ]; then args=("${args[0]}" "--since=$since" "${args[@]:1}"); fi
         annotations=$(mktemp)
         if [ "${args[0]}" = scan ]; then args=(scan --annotations "$annotations" "${args[@]:1}"); fi
 

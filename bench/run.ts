@@ -12,6 +12,7 @@
  * npm run bench -- scan-scaling [--cases=views,workers,ids] [--seconds=SECONDS]
  * npm run bench -- scan-races [--cases=CASE…]
  * npm run bench -- review [--parts=proofs,verify,calls,changes,warm] [--cases=CASE…] [--changes=CHANGE…]
+ * npm run bench -- upgrades [--parts=rules,locks,commits] [--cases=APPLICATION…] [--commits=COMMIT…]
  * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]
  *   [--baseline=OTHER/dist/quorate.mjs] [--cache=cold,warm] [--seconds=SECONDS]
  *
@@ -32,6 +33,7 @@ import { partitioning } from './partitioning.ts';
 import { quorum } from './quorum.ts';
 import { retry } from './retry.ts';
 import { review } from './review.ts';
+import { upgrades } from './upgrades.ts';
 import { scan } from './scan.ts';
 import { scanRaces } from './scan-races.ts';
 import { scanScaling } from './scan-scaling.ts';
@@ -62,6 +64,7 @@ const TOPICS: readonly Topic[] = [
   scanScaling,
   scanRaces,
   review,
+  upgrades,
   crash,
   knownBugs,
   knownBugChecks,

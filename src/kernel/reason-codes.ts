@@ -186,7 +186,15 @@ export const REASON_CODES = {
   },
   'upgrade/identical': {
     cause: 'The versions are identical in every loaded file.',
-    fix: 'Name an earlier revision, or rebuild the new version.',
+    fix: 'Name an earlier revision, or rebuild the new version. With `--since`, such a change passes.',
+  },
+  'upgrade/stale_build': {
+    cause: 'A version ran generated or built code that may not match its source.',
+    fix: 'Build the new version, and set `upgrade.install` for the old one.',
+  },
+  'upgrade/unaccepted_change': {
+    cause: 'The migration removes, requires, deletes or omits something that no request needed.',
+    fix: 'Record a request that uses it, or list the id under `upgrade.accepted`.',
   },
   'upgrade/fails_alone': {
     cause: 'A request, process or check failed with one version alone.',

@@ -1,5 +1,8 @@
 /** The names of replicas (`A.orders`) and stores (`orders.postgres`) in a test with several services. */
 
+/** The actor that runs the migration of an upgrade. */
+export const MIGRATION = 'migration';
+
 export function replicaName(actor: string, service: string | undefined): string {
   return service === undefined ? actor : `${actor}.${service}`;
 }

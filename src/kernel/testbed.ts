@@ -6,14 +6,18 @@
 
 import type { Json } from './canonical-json.ts';
 import type { ChangeTracer, CodeChange } from './code-change.ts';
+import type { Catalog, LockTrace } from './migration.ts';
 import type { Project } from './project.ts';
 import type { ProjectState } from './project-state.ts';
 import type { ReasonCode } from './reason-codes.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
 import type { UserModule } from './user-module.ts';
+import type { LoadedFile, OldVersion, SchemaChange, VersionComparison } from './versions.ts';
 
 /** A list of words, or a line that a shell runs if it has shell syntax. */
 export type ServiceCommand = string | readonly string[];
+/** Followed by files of SQL, it is a command that applies them to the database with the store's own client. */
+export const APPLY_FILES = 'apply-sql';
 export type Row = Readonly<Record<string, Json>>;
 
 export interface TestbedSpec {
@@ -59,17 +63,6 @@ export interface OldVersionRequest {
   /** A folder or a git revision. */
   readonly from: string;
   readonly install: ServiceCommand | undefined;
-  readonly schemas: readonly string[];
-}
-
-export interface OldVersion {
-  /** The counterpart of the test's folder. */
-  readonly directory: string;
-  /** The counterpart of `newRoot`, which is the repository or the test's folder. */
-  readonly root: string;
-  readonly newRoot: string;
-  /** For a revision, the source files that differ, relative to the roots. */
-  readonly changedFiles: readonly string[];
 }
 
 /** One of several services. The `stores` of the testbed list its stores too, as `SERVICE.KIND` and without a schema. */
@@ -504,6 +497,9 @@ export interface TestbedData {
   isLocked(): Promise<boolean>;
   /** Reads whole tables, by default all. Prefer `changes`, whose size does not depend on the seed. */
   tables(names?: readonly string[]): Promise<Readonly<Record<string, Table>>>;
+  catalog(): Promise<Catalog>;
+  /** Observes the new connections of the actors until the result is called. That is undefined if no store can do so. */
+  observeLocks(): Promise<() => LockTrace | undefined>;
   /** The difference of every table from its state after the migration. */
   changes(): Promise<Readonly<Record<string, TableChanges>>>;
   /** Returns the first rows of a read-only query, or the database's error message. */
@@ -530,7 +526,16 @@ export interface TestbedServices {
   readFile(directory: string, path: string, field: string): Promise<Uint8Array>;
   /** Reads the folder of a test file that need not exist. `name` is that of the file. */
   readProject(testFile: string): Promise<{ readonly project: Project; readonly name: string }>;
-  prepareOldVersion(request: OldVersionRequest): Promise<OldVersion & { readonly hasOtherSchema: boolean }>;
+  prepareOldVersion(request: OldVersionRequest): Promise<OldVersion>;
+  /** `schema` is a file or a folder, relative to `directory`. */
+  compareSchema(old: OldVersion, directory: string, schema: string): Promise<SchemaChange>;
+  compareVersions(
+    old: OldVersion,
+    loaded: readonly LoadedFile[],
+    testFiles: readonly string[],
+  ): Promise<VersionComparison>;
+  /** Returns `FILE:LINE` of the first of the files, relative to `directory`, that has the text apart from white space. */
+  findText(directory: string, files: readonly string[], text: string): Promise<string | undefined>;
   openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
@@ -589,8 +594,8 @@ export interface IsolatedTestbeds extends Testbeds {
   readsMarkdown(): boolean;
   /** Whether the migration of a revision with the same packages would give the same data. */
   sharesMigrationWith(old: OldVersion): boolean;
-  /** In an upgrade, whether a new process has used a file that differs from the old version. */
-  hasSeenChange(): boolean;
+  /** In an upgrade, the files of the processes and of the migration, even if that came from the cache. */
+  loadedFiles(): readonly LoadedFile[];
   /** The secret values of the environment and of `.env` files. */
   secrets(): readonly string[];
 }

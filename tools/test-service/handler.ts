@@ -43,7 +43,6 @@ export async function handleTestService(
   }
   const { source, scenario } = await withSavedScenario(input, context);
   const isInline = INLINE_ARGUMENTS.some((name) => input[name] !== undefined);
-  if (since !== undefined && (isInline || upgradeSource(source, input) !== undefined)) failOnSince(since);
   if ((scan || since !== undefined) && !isInline && upgradeSource(source, input) === undefined) {
     const { runScan } = await import('./scan/run-scan.ts');
     return withMailLogin(source, (each) => runScan(each, input, context));
@@ -93,15 +92,5 @@ function failOnInlineFile(text: string): never {
     received: renderReceived(text),
     expected: 'a path',
     nextStep: 'Write this text to quorate.yaml, and pass "file":"quorate.yaml".',
-  });
-}
-
-function failOnSince(revision: string): never {
-  return fail('input/conflict', {
-    message: 'since applies only to a scan of one version',
-    path: 'since',
-    received: renderReceived(revision),
-    expected: 'no actions, checks or upgrade',
-    nextStep: 'For example: "scan":"requests.yaml","since":"origin/main"',
   });
 }

@@ -27,6 +27,7 @@ export const SERVICE_MODE: TestMode = {
     'reference',
     'update_serial',
     'upgrade_from',
+    'since',
   ],
   whyUnused: 'the test has no service',
   refusal: {

@@ -60,6 +60,7 @@ export async function runResolvedTest(
   context: TestContext,
 ): Promise<TestReport> {
   const from = upgradeSource(source, request);
+  if (from === undefined && request.since !== undefined) failOnSince(request.since);
   if (from === undefined) return withMailLogin(source, (each) => runTestFile(each, request, context));
   rejectArguments(SERVICE_MODE, request, context.providedArguments ?? []);
   const { runUpgrade } = await import('./upgrade/run-upgrade.ts');
@@ -291,5 +292,15 @@ function failWithoutChecks(): never {
     path: 'faults',
     received: 'a test file without never and finally',
     nextStep: 'For example: never: { charged twice: select from quorate.calls where not replayed having count(*) > 1 }',
+  });
+}
+
+function failOnSince(revision: string): never {
+  return fail('input/conflict', {
+    message: 'since applies only to a scan or an upgrade',
+    path: 'since',
+    received: renderReceived(revision),
+    expected: 'scan or upgrade_from beside it, and no actions or checks',
+    nextStep: 'For example: "scan":"requests.yaml","since":"origin/main"',
   });
 }

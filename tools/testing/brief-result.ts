@@ -55,6 +55,7 @@ export function briefTestResult({
         : [],
     upgrade: upgrade && {
       findings: upgrade.findings.map(({ id, test_file }) => ({ id, test_file })),
+      migration: upgrade.migration && { tightened: upgrade.migration.tightened, blocking: upgrade.migration.blocking },
       safe_order: upgrade.safe_order,
       rollback: upgrade.rollback,
     },

@@ -337,6 +337,9 @@ export const testRequestSchema = setup.extend({
     z.boolean().optional().describe('true to rewrite the serial results that a saved finding remembers.'),
   ),
   upgrade_from: terse(z.string().optional().describe('A git revision or folder from which a service is upgraded.')),
+  since: terse(
+    z.string().optional().describe('A git revision. An upgrade passes if nothing that runs has changed since.'),
+  ),
   nodes_min: terse(
     z
       .int()

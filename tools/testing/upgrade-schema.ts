@@ -2,25 +2,71 @@
 
 import * as z from 'zod';
 import { UNSAFE_UPGRADE } from '../../src/engines/services/findings/upgrade-symptom.ts';
+import { BLOCKED } from '../../src/engines/services/oracles/lock-reports.ts';
 import { DIRECTIONS } from '../../src/engines/services/plans/rollouts.ts';
+import { LOCK_MODES } from '../../src/kernel/migration.ts';
 import { VERDICT_STATUSES } from '../../src/kernel/verdict.ts';
 import { findingSchema } from './finding-schema.ts';
 
 const status = z.enum(VERDICT_STATUSES);
+const names = z.array(z.string());
+const source = z.string().optional().describe('The file and line of a blocking statement.');
 
 const finding = findingSchema.omit({ scenario_file: true }).extend({
   id: z.string().describe('List it under upgrade.accepted in the test file to accept the finding.'),
   kind: z.enum([UNSAFE_UPGRADE]).describe('The class of the finding.'),
-  requests: z.array(z.string()).describe('The direction that has it.'),
+  requests: z.array(z.string()).describe('The direction that has it, or blocking-migration.'),
   rows: z.array(z.string()).describe('The further differences.'),
   test_file: z.string().optional().describe('The test that a scan has saved.'),
+  source,
 });
 
 export type UpgradeFinding = z.output<typeof finding>;
 
+const lock = z.object({
+  statement: z.string().describe('The SQL.'),
+  table: z.string().describe('A table that existed before the migration.'),
+  lock: z.enum(LOCK_MODES).describe('The strongest lock on it.'),
+  blocks: z.enum(BLOCKED).describe('The work that waits for the lock.'),
+  held: z.string().describe('The extent of the lock in its transaction.'),
+  work: z.string().optional().describe('A scan or rewrite of a whole table while the lock blocks writes.'),
+  lock_timeout: z.boolean().describe('Whether the session limits its wait for a lock.'),
+});
+
+const migration = z.object({
+  removed: names.describe('The tables and columns that are dropped or renamed.'),
+  required: names.describe('The columns to which an insert must now give a value.'),
+  missing: names.describe('The tables and columns that only a new database has.'),
+  deleted: names.describe('The tables that have fewer rows.'),
+  overwritten: names.describe('The columns in which a row has lost its value.'),
+  tightened: z
+    .array(
+      z.object({
+        target: z.string().describe('The table and columns.'),
+        change: z.string().describe('The new constraint or type.'),
+        query: z.string().describe('Finds the offending rows before the migration. A cast fails at the first.'),
+      }),
+    )
+    .describe('The changes that existing rows may violate.'),
+  locks: z.array(lock).optional().describe('The first 200 table locks. Absent unless the store is PostgreSQL.'),
+  blocking: z
+    .array(
+      z.object({
+        id: z.string().describe('List it under upgrade.accepted to accept the statement.'),
+        text: z.string().describe('The statement, and what it blocks.'),
+        safe_forms: names.describe('The ways to avoid that.'),
+        source,
+      }),
+    )
+    .describe('The statements that scan or rewrite a table while they block writes.'),
+});
+
+export type MigrationDetails = z.output<typeof migration>;
+
 export const upgradeResultSchema = z.object({
   findings: z.array(finding).describe('The new findings of the deployment.'),
   accepted: z.array(z.string()).describe('The accepted findings that occurred.'),
+  migration: migration.optional().describe('The observed effects of the migration.'),
   depth: z.enum(['quick', 'full']).describe('Whether the migration raced only at the statements on common tables.'),
   directions: z
     .array(

@@ -262,6 +262,10 @@ function createTestbedServices(host: Host): TestbedServices {
     readProject: async (testFile) => (await import('../services/project-folder.ts')).readProject(testFile, host.scope),
     prepareOldVersion: async (request) =>
       (await import('../services/upgrade/old-version.ts')).prepareOldVersion(request, host),
+    compareSchema: async (...input) => (await import('../services/upgrade/old-version.ts')).compareSchema(...input),
+    compareVersions: async (...input) =>
+      (await import('../services/upgrade/compare-versions.ts')).compareVersions(...input),
+    findText: async (...input) => (await import('../files/find-text.ts')).findText(...input),
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
     projectState: (testFile, outputs, old) => projectState(resolve(host.scope.directory, testFile), outputs, old?.root),
     loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),

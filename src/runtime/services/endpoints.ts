@@ -75,7 +75,7 @@ export class Endpoints {
     const actors: string[] = [];
     for (const [actor, { service, variables }] of this.byActor) {
       if (owner !== undefined && (service ?? owner) !== owner) continue;
-      const port = await this.proxies.openProxy(actor, name, store.port, createProtocol);
+      const port = await this.proxies.openProxy(actor, name, store.port, createProtocol, store.locks?.wrap);
       Object.assign(variables, scopeVariables(store.variables(port), owner, service));
       const { replica } = store;
       if (replica !== undefined) {

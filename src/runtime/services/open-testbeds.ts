@@ -1,11 +1,12 @@
 /** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
 
-import { chmodSync, copyFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, realpathSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { SecretDetector } from '../../kernel/secret-detector.ts';
 import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../kernel/testbed.ts';
+import type { LoadedFile } from '../../kernel/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../files/find-program.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
@@ -83,7 +84,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       isolation.supervisor === undefined ||
       isolation.observed.readsMarkdown ||
       readsMarkdown(testbeds[0]?.migrationInputs ?? []),
-    hasSeenChange: () => testbeds.some((testbed) => testbed.isolation.versions?.hasSeenChange),
+    loadedFiles: () => [...(isolation.versions?.loaded ?? []), ...migrationFiles(spec, testbeds[0])],
     secrets: () =>
       readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
         detector.secretsOf(name, value),
@@ -94,6 +95,12 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       isClosed = true;
     },
   };
+}
+
+function migrationFiles({ upgrade }: TestbedSpec, testbed: ProcessTestbed | undefined): LoadedFile[] {
+  return (testbed?.migrationInputs ?? []).flatMap(([path]) =>
+    isFile(path) ? { path: realpathSync.native(path), isOld: upgrade?.schema === 'old', isMigration: true } : [],
+  );
 }
 
 /** The files that quorate itself reads when it opens the stores. */

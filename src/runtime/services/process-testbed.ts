@@ -1,6 +1,6 @@
 /** Implements `Testbed` with real processes. */
 
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { CodeChange } from '../../kernel/code-change.ts';
 import { variableText } from '../../kernel/expand-variables.ts';
 import { storeName } from '../../kernel/service-names.ts';
@@ -18,6 +18,8 @@ import type {
   Testbed,
   TestbedSpec,
 } from '../../kernel/testbed.ts';
+import { APPLY_FILES } from '../../kernel/testbed.ts';
+import type { ProcessSpec } from '../processes/start-process.ts';
 import { FunctionTracer } from './changes/function-tracer.ts';
 import { Endpoints } from './endpoints.ts';
 import { Activity } from './host/activity.ts';
@@ -200,7 +202,7 @@ export class ProcessTestbed implements Testbed {
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
     const version = this.spec.upgrade?.oldActors.includes(actor) ? this.launcher.forOldVersion() : this.launcher;
     const launcher = version.forService(this.endpoints.of(actor).service);
-    const spec = launcher.userProcess(command, {
+    const spec = this.processOf(actor, command, launcher, {
       ...Object.fromEntries(Object.entries(saved).map(([name, value]) => [name, variableText(value) ?? ''])),
       LD_PRELOAD: [this.preload, process.env.LD_PRELOAD].filter(Boolean).join(':'),
       // An embedded store extends LD_PRELOAD.
@@ -341,6 +343,14 @@ export class ProcessTestbed implements Testbed {
     return this.stores.tables(names);
   }
 
+  catalog(): ReturnType<Testbed['catalog']> {
+    return this.stores.catalog();
+  }
+
+  observeLocks(): ReturnType<Testbed['observeLocks']> {
+    return this.stores.observeLocks();
+  }
+
   changes(): ReturnType<Testbed['changes']> {
     return this.stores.changes();
   }
@@ -389,6 +399,17 @@ export class ProcessTestbed implements Testbed {
     this.activity.close();
     this.clock.close();
     this.sources.close();
+  }
+
+  private processOf(actor: string, command: ServiceCommand, launcher: Launcher, variables: Variables): ProcessSpec {
+    if (typeof command === 'string' || command[0] !== APPLY_FILES) return launcher.userProcess(command, variables);
+    const { directory } = launcher.spec;
+    const env = launcher.environmentOf(variables);
+    const client = this.stores.databaseOf(this.endpoints.of(actor).service).scriptClient(
+      command.slice(1).map((path) => resolve(directory, path)),
+      { ...variables, SQLITE_PATH: env.SQLITE_PATH ?? '' },
+    );
+    return { ...client, directory, env, signals: 'tree' };
   }
 
   /** The environment of migrations and checks, which use no proxy. */

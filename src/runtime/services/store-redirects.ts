@@ -43,7 +43,13 @@ export async function redirectStore(target: RedirectedStore, { proxies, isolatio
             relay(activity.watch(client, ''), activity.watch(connect(store.port, LOOPBACK), store.name)),
           ),
         )
-      : proxies.openProxy(actor, name, store.port, createProtocol, store.login && ((server) => splice(server, relay))));
+      : proxies.openProxy(
+          actor,
+          name,
+          store.port,
+          createProtocol,
+          store.login && ((server) => splice(store.locks?.wrap(server) ?? server, relay)),
+        ));
     for (const address of addresses.map(parseAddress))
       isolation.redirects.addStore(actor, address, () => {
         announced += 1;

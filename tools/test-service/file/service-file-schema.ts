@@ -101,10 +101,14 @@ const upgrade = z.strictObject({
     .optional()
     .describe('The order of the deployment; default [migrate, service].'),
   accepted: z.array(text).optional().describe('The ids of findings that do not fail the upgrade.'),
+  large_tables: z
+    .array(text)
+    .optional()
+    .describe('Tables whose scan or rewrite under a blocking lock fails the upgrade.'),
   untested_tables: z
     .array(text)
     .optional()
-    .describe('Tables that the migration may alter although no request uses them.'),
+    .describe('Tables that the migration may alter or drop although no request uses them.'),
 });
 const finding = z.strictObject({
   atomic: z.boolean().optional().describe('Kills the only request between its writes.'),

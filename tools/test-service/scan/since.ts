@@ -80,7 +80,7 @@ export class Baseline {
   private async open(current: ServicePlan): Promise<NonNullable<Baseline['opened']>> {
     const { revision: from, install, services } = this.settings;
     const { change: _, ...spec } = current.testbed;
-    const old = await services.prepareOldVersion({ directory: spec.directory, from, install, schemas: [] });
+    const old = await services.prepareOldVersion({ directory: spec.directory, from, install });
     // The data of the current migration is in the cache.
     const schema = install === undefined && this.current.sharesMigrationWith(old) ? 'new' : 'old';
     const plan: ServicePlan = { ...current, testbed: { ...spec, upgrade: { old, oldActors: spec.actors, schema } } };

@@ -37,6 +37,12 @@ export function describeFailure(direction: Direction, { run }: Trial, plan: Upgr
 export function describeIncompatibility(each: Incompatibility, run: RolloutRun, plan: UpgradePlan): string {
   if (each.kind === 'check')
     return `the check "${each.name}" failed with ${oneLine(each.rows?.[0] ?? 'a row', VALUE_LENGTH_MAX)}`;
+  if (each.kind === 'overwrite') {
+    const { index, before, after } = each.read;
+    const [old, current] = [before, after].map((value) => oneLine(JSON.stringify(value), VALUE_LENGTH_MAX));
+    const route = describeSubject({ kind: 'response', index }, plan);
+    return `the migration changed ${each.table}.${each.column} from ${old}, which ${route} had returned, to ${current}`;
+  }
   if (each.kind === 'abort')
     return each.step === 'startup'
       ? `the process ${each.actor} did not start`

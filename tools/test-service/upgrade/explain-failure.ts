@@ -1,11 +1,12 @@
 /** Selects the steps that explain a failed rollout: its first symptom, and the statement of another version that caused it. */
 
 import { resourcesOf } from '../../../src/engines/services/model/conflicts.ts';
+import type { Incompatibility } from '../../../src/engines/services/model/rollout.ts';
 import type { RolloutRun } from '../../../src/engines/services/model/rollout-run.ts';
 import { type Exchange, exchangesOf, type ServiceEvent } from '../../../src/engines/services/model/schedule.ts';
-import { MIGRATION } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { incompatibilitiesOf } from '../../../src/engines/services/model/violation.ts';
 import { touches, writesOf } from '../../../src/engines/services/upgrade/races.ts';
+import { MIGRATION } from '../../../src/kernel/service-names.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeEvent, type Step, stepsOf } from '../report/describe-run.ts';
 import type { Explanation } from '../report/explain-run.ts';
@@ -16,6 +17,7 @@ export function explainFailure(run: RolloutRun): Explanation {
   const [first] = incompatibilitiesOf(run.violation);
   const all = stepsOf({ events: run.events, violation: undefined });
   const shown = all.map(({ event }) => event);
+  if (first?.kind === 'overwrite') return explainOverwrite(first, run, all);
   const subject = first?.kind === 'difference' ? first.expected.subject : undefined;
   const request = subject?.kind === 'response' ? run.requests[subject.index] : undefined;
   const scope = shown.filter((event) =>
@@ -51,6 +53,24 @@ export function explainFailure(run: RolloutRun): Explanation {
         all.filter(({ event }) => pair.includes(event)),
         error !== undefined,
       ),
+  };
+}
+
+/** The response that showed the value, and the statements of the migration that name its column. */
+function explainOverwrite(
+  { table, column, read }: Extract<Incompatibility, { kind: 'overwrite' }>,
+  { requests, events }: RolloutRun,
+  all: readonly Step[],
+): Explanation {
+  const shown = exchangesOf(requests[read.index]?.events ?? []).filter(({ role }) => role !== 'round-trip');
+  const writes = writesOf(exchangesOf(events)).filter((each) => each.actor === MIGRATION && touches(each, [table]));
+  const naming = writes.filter(({ template }) => template.includes(column));
+  const key = new Set<ServiceEvent>([...shown, ...(naming.length > 0 ? naming : writes)]);
+  return {
+    all,
+    key: all.filter(({ event }) => key.has(event)).slice(0, KEY_STEPS_MAX),
+    check: undefined,
+    conflict: undefined,
   };
 }
 

@@ -1,45 +1,64 @@
-/** Reads the key `upgrade` of a test file, and prepares the old version. */
+/** Reads the plan, the recording and the key `upgrade` of a test file, and prepares the old version. */
 
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
-import type { Order, UpgradePlan } from '../../../src/engines/services/model/upgrade-plan.ts';
+import type { Order, UpgradePlan, UpgradeSettings } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import type { OldVersion, ServiceCommand, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
+import {
+  APPLY_FILES,
+  type ServiceCommand,
+  type StoreSpec,
+  type TestbedServices,
+  type TestbedSpec,
+} from '../../../src/kernel/testbed.ts';
+import type { OldVersion } from '../../../src/kernel/versions.ts';
+import type { TestRequest } from '../../testing/schema.ts';
+import type { ResolvedFile } from '../file/load-environment.ts';
+import { loadPlan } from '../file/load-plan.ts';
 import type { ServiceFile } from '../file/service-file-schema.ts';
+import { FILE_NAME, loadRecording } from '../scan/load-recording.ts';
+import type { RecordingInput } from '../scan/replay-recording.ts';
+import type { ServiceRequest } from '../schema.ts';
+import { listOf } from './describe-migration.ts';
 
-export interface UpgradeSettings extends Pick<UpgradePlan, 'migrations' | 'order' | 'untestedTables'> {
+/** A plan needs an action and a service for it. The recording replaces the action, and without requests neither runs. */
+const PLACEHOLDER = { actions: [{ get: '/' }], never: {}, finally: {} };
+
+export type UpgradeRequest = TestRequest & Pick<ServiceRequest, 'scan'>;
+
+export interface UpgradeInput {
+  readonly from: string;
+  readonly source: ResolvedFile;
+  readonly file: ServiceFile;
+  readonly plan: ServicePlan;
+  readonly recording: RecordingInput['recording'] | undefined;
   readonly old: OldVersion;
+  /** The revision of `since`, or else the old version. */
+  readonly base: OldVersion;
+  readonly settings: UpgradeSettings;
+  /** The migration consists of commands that also create the schema of a new database. */
+  readonly usesSchemaCommand: boolean;
+  /** The test files and the recording, which apply to both versions. */
+  readonly testFiles: readonly string[];
+  readonly notes: readonly string[];
 }
 
 export async function loadUpgrade(
   from: string,
+  source: ResolvedFile,
   file: ServiceFile,
-  plan: ServicePlan,
+  request: UpgradeRequest,
   services: TestbedServices,
-): Promise<UpgradeSettings> {
+): Promise<UpgradeInput> {
+  const { scan, since = from, depth = file.depth ?? (scan ? 'quick' : 'full') } = request;
   const { install, migrate, order: steps = ['service'] } = file.upgrade ?? {};
-  if (plan.actions.length === 0)
-    rejectUpgrade('actions', 'an upgrade needs requests to compare', [], 'e.g. actions: [{ run: node enqueue.js }]');
+  const given = scan === true ? file.scan?.recording : scan || undefined;
+  const hasRequests = scan ? given !== undefined : Object.keys(file.actions).length > 0;
+  const plan = await planOf(source, file, request, hasRequests, services);
+  const recording = given && (await loadRecording(scan === true ? undefined : scan || undefined, file, plan, services));
   const order = parseOrder(steps);
-  const { directory } = plan.testbed;
-  const owners = [[undefined, plan.testbed] as const, ...Object.entries(plan.testbed.services ?? {})];
-  const schemas = owners.flatMap(([service = '', { stores }]) =>
-    Object.values(stores).flatMap(({ schema }) =>
-      schema && 'file' in schema ? [file.services[service]?.folder ?? [], schema.file].flat().join('/') : [],
-    ),
-  );
-  const old = await services.prepareOldVersion({ directory, from, install, schemas });
-  if (migrate === undefined && old.hasOtherSchema)
-    rejectUpgrade(
-      'upgrade.migrate',
-      'the schema file has changed, and cannot be applied to an existing database',
-      schemas.join(),
-      'the command that migrates, e.g. migrate: psql -v ON_ERROR_STOP=1 -f migration.sql',
-    );
-  const own = owners.flatMap(([service, { stores }]) => {
-    const command = schemaCommandOf(stores);
-    return command === undefined ? [] : { command, service, save: {} };
-  });
-  const migrations = migrate === undefined ? own : [{ command: migrate, save: {} }];
+  const { directory } = source;
+  const old = await services.prepareOldVersion({ directory, from, install });
+  const migrations = await migrationsOf(plan.testbed, migrate, old, services);
   if (migrations.length === 0 && order.migration === 'last')
     rejectUpgrade(
       'upgrade.order',
@@ -47,7 +66,81 @@ export async function loadUpgrade(
       steps,
       'upgrade.migrate, or an order without migrate',
     );
-  return { old, order, migrations, untestedTables: file.upgrade?.untested_tables ?? [] };
+  if (!hasRequests && ownersOf(plan.testbed).every(([, { stores }]) => schemaOf(stores) === undefined))
+    rejectUpgrade(
+      'actions',
+      'an upgrade needs requests or a migration',
+      [],
+      'a recording, actions, or e.g. postgres: npm run migrate',
+    );
+  const applied = migrations.flatMap(({ command }) => (command[0] === APPLY_FILES ? command.slice(1) : []));
+  const { untested_tables: untestedTables = [], large_tables: largeTables = [] } = file.upgrade ?? {};
+  const recorded = typeof given === 'string' && FILE_NAME.test(given) ? [given] : [];
+  return {
+    from,
+    source,
+    file,
+    plan,
+    recording: recording || undefined,
+    old,
+    base: since === from ? old : await services.prepareOldVersion({ directory, from: since, install }),
+    settings: { order, migrations, untestedTables, largeTables, depth },
+    usesSchemaCommand: migrate === undefined && applied.length === 0,
+    testFiles: [source.name, source.environment, ...recorded],
+    notes:
+      applied.length === 0
+        ? []
+        : [
+            `The migration applied ${listOf(applied)} without adding a transaction: if your tool adds one, set upgrade.migrate.`,
+          ],
+  };
+}
+
+async function planOf(
+  source: ResolvedFile,
+  file: ServiceFile,
+  { scan, strict }: UpgradeRequest,
+  hasRequests: boolean,
+  services: TestbedServices,
+): Promise<ServicePlan> {
+  const lacksService = !hasRequests && file.service === undefined && Object.keys(file.services).length === 0;
+  const placeholders = { ...((scan || !hasRequests) && PLACEHOLDER), ...(lacksService && { service: 'true' }) };
+  const plan = await loadPlan({ ...file, ...placeholders, strict: strict ?? file.strict }, source.directory, services);
+  const testbed = { ...plan.testbed, ...(source.isInline && { restrictsQueries: true }) };
+  if (hasRequests) return { ...plan, testbed };
+  const commands = Object.values(testbed.stores).flatMap(({ schema }) =>
+    schema && 'command' in schema ? [schema.command] : [],
+  );
+  return { ...plan, testbed: { ...testbed, commands }, processes: new Map(), workers: [], setup: [], actions: [] };
+}
+
+/** By default, the command of each database runs again, and a folder of SQL files gets its new ones. */
+async function migrationsOf(
+  testbed: TestbedSpec,
+  migrate: ServiceCommand | undefined,
+  old: OldVersion,
+  services: TestbedServices,
+): Promise<UpgradePlan['migrations']> {
+  const migrations: UpgradePlan['migrations'][number][] = [];
+  for (const [service, { stores, directory }] of ownersOf(testbed)) {
+    const schema = schemaOf(stores);
+    if (schema && 'command' in schema) migrations.push({ command: schema.command, service, save: {} });
+    if (schema === undefined || 'command' in schema) continue;
+    const { added, edited } = await services.compareSchema(old, directory, schema.file);
+    if (edited !== undefined && migrate === undefined)
+      rejectUpgrade(
+        'upgrade.migrate',
+        'the schema file has changed, and cannot be applied to an existing database',
+        edited,
+        'the command that migrates, e.g. migrate: psql -v ON_ERROR_STOP=1 -f migration.sql',
+      );
+    if (added.length > 0) migrations.push({ command: [APPLY_FILES, ...added], service, save: {} });
+  }
+  return migrate === undefined ? migrations : [{ command: migrate, save: {} }];
+}
+
+function ownersOf(testbed: TestbedSpec): (readonly [string | undefined, Pick<TestbedSpec, 'stores' | 'directory'>])[] {
+  return [[undefined, testbed], ...Object.entries(testbed.services ?? {})];
 }
 
 /** The value of `upgrade.order` that gives this order. */
@@ -86,8 +179,7 @@ function parseOrder(steps: readonly string[]): Order {
 }
 
 /** The SQL database takes precedence, because the command of another store is usually a seed. */
-function schemaCommandOf(all: TestbedSpec['stores']): ServiceCommand | undefined {
+function schemaOf(all: TestbedSpec['stores']): StoreSpec['schema'] {
   const stores = Object.values(all).filter(({ schema }) => schema !== undefined);
-  const { schema } = stores.find(({ isSql }) => isSql) ?? stores[0] ?? {};
-  return schema && 'command' in schema ? schema.command : undefined;
+  return (stores.find(({ isSql }) => isSql) ?? stores[0])?.schema;
 }

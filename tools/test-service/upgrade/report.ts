@@ -9,18 +9,23 @@ import type { Verdict } from '../../../src/kernel/verdict.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../src/render/diagrams/sequence-diagram.ts';
 import { renderSequencePage, renderSequenceSvg } from '../../../src/render/diagrams/sequence-page.ts';
+import { migrationListings } from '../../testing/migration-listings.ts';
 import type { TestReport, TestRequest } from '../../testing/schema.ts';
-import type { UpgradeFinding } from '../../testing/upgrade-schema.ts';
+import type { MigrationDetails, UpgradeFinding } from '../../testing/upgrade-schema.ts';
 import { describeEvent, sequenceOf } from '../report/describe-run.ts';
 import { conflictLines, pageSteps } from '../report/explain-run.ts';
 import { findException } from '../report/logged-exception.ts';
 import type { SavedTest } from '../scan/save-finding.ts';
+import { describeBlocking, migrationDetails, safeFormsOf } from './describe-migration.ts';
 import { describeIncompatibility, describeSubject } from './describe-upgrade.ts';
 import { explainFailure } from './explain-failure.ts';
+import { acceptedIds, type Blocking } from './review-migration.ts';
 import { adviceOf, failuresOf, type ObservedResult, upgradeVerdict } from './verdict.ts';
 
 const ROWS_MAX = 5;
 const OUTPUT_LENGTH_MAX = 300;
+const SPLIT =
+  'Split the change into releases that are each compatible with the previous one, or state your order in upgrade.order.';
 
 /** The parts of a finding that must not be masked. */
 export type Identity = SavedTest & Pick<UpgradeFinding, 'id'>;
@@ -51,14 +56,18 @@ export function reportUpgrade(
       exception: exceptionOf(run),
     }),
   );
+  const blocking =
+    verdict.verdict === 'violated' ? (result.review?.blocking.filter(({ isFailure }) => isFailure) ?? []) : [];
+  const all = [...findings, ...blocking.map(blockingFinding)];
+  const upgrade = record && detailsOf(result, record, all);
   const responses = (record?.runs ?? []).flatMap(({ requests }) => requests.map(({ response }) => response?.ok));
   const count = (ok: boolean | undefined): number => responses.filter((each) => each === ok).length;
   return {
     ...verdict,
     mode: 'real',
     history: verdict.verdict,
-    findings: failures.map(({ direction, text }) => ({
-      kind: direction,
+    findings: all.map(({ requests: [kind = ''], text }) => ({
+      kind,
       blame: 'program',
       text,
       at_ms: 0,
@@ -66,28 +75,39 @@ export function reportUpgrade(
       others: 0,
       log_lines: [],
     })),
-    ...(record && { upgrade: detailsOf(result, record, findings) }),
+    ...(upgrade && { upgrade }),
     faults: [],
     statistics: { ok: count(true), failed: count(false), unknown: count(undefined), latency_ms: { p50: 0, p99: 0 } },
-    repeats: { failed: Math.min(1, failures.length), runs: 1 },
-    ...evidenceOf(failures[0]?.trial.run ?? record?.runs.at(-1), findings[0], verdict, request),
+    repeats: { failed: Math.min(1, all.length), runs: 1 },
+    ...evidenceOf(failures[0]?.trial.run ?? record?.runs.at(-1), findings[0], verdict, request, upgrade?.migration),
     replay: { seed: request.seed, faults: [] },
     evidence: [],
     assumptions: [
       'requests arrive one at a time and without faults, except that one races with the migration',
-      'the migration meets only the data of this test, so its duration is not tested',
+      'the migration meets only the data of this test, so its duration is not measured',
       'a rollback restores the code, and keeps the new schema',
     ],
     references: [],
-    next_steps:
-      failures.length === 0
-        ? []
-        : [
-            'Split the change into releases that are each compatible with the previous one, or state your order in upgrade.order.',
-            ...findings
-              .filter((_, index) => !failures[index]?.trial.run.abort)
-              .map(({ id }) => `If the difference is intended, list ${id} under upgrade.accepted.`),
-          ],
+    next_steps: [
+      ...(failures.length === 0 ? [] : [SPLIT]),
+      ...all
+        .filter((_, index) => !failures[index]?.trial.run.abort)
+        .map(({ id }) => `If that is intended, list ${id} under upgrade.accepted.`),
+    ],
+  };
+}
+
+function blockingFinding(blocking: Blocking): UpgradeFinding {
+  return {
+    id: blocking.id,
+    kind: UNSAFE_UPGRADE,
+    text: describeBlocking(blocking),
+    requests: ['blocking-migration'],
+    rows: safeFormsOf(blocking),
+    source: blocking.source,
+    secrets: [],
+    kept: [],
+    reduced: false,
   };
 }
 
@@ -101,7 +121,8 @@ function detailsOf(result: ObservedResult, record: UpgradeRecord, findings: Upgr
   ];
   return {
     findings,
-    accepted: [...record.accepted],
+    accepted: acceptedIds(record, result.review),
+    migration: result.review && migrationDetails(record, result.review),
     depth: plan.depth,
     directions: results.map(({ direction, rollouts, problem }) => ({
       direction,
@@ -124,13 +145,13 @@ function evidenceOf(
   finding: UpgradeFinding | undefined,
   verdict: Verdict,
   { trace, include }: TestRequest,
+  migration: MigrationDetails | undefined,
 ): Partial<Omit<TestReport, keyof Verdict>> {
-  const isViolated = verdict.verdict === 'violated';
   const explanation = {
     all: [],
     check: undefined,
     ...(run && explainFailure(run)),
-    ...(!isViolated && { key: [], conflict: undefined }),
+    ...(!finding && { key: [], conflict: undefined }),
   };
   const { all, key = [], conflict } = explanation;
   const shown = trace === undefined ? key : all;
@@ -141,12 +162,13 @@ function evidenceOf(
     Conflict: conflict ? conflictLines(conflict) : [],
     Exception: exception ? [exception] : [],
     'Further differences': rows,
+    ...migrationListings(migration),
   };
   return {
     ...(conflict && { conflict }),
     ...(exception && { exception }),
     ...(rows.length > 0 && { rows }),
-    ...((verdict.verdict !== 'holds' || trace) && {
+    ...((finding || verdict.verdict === 'unknown' || trace) && {
       steps: shown.map(({ number, event }) => `${number}. ${describeEvent(event)}`),
       sequence_diagram: renderSequenceDiagram(diagram),
     }),

@@ -1,24 +1,27 @@
 /** The conditions under which an upgrade without a violation may say `holds`, and the limits of that verdict. */
 
-import { resourcesOf } from '../../../src/engines/services/model/conflicts.ts';
+import { unqualified } from '../../../src/engines/services/model/conflicts.ts';
 import { workOf } from '../../../src/engines/services/model/schedule.ts';
-import { VERSIONS, type Version } from '../../../src/engines/services/model/upgrade-plan.ts';
+import { VERSIONS } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { httpStatusOf, isServerError } from '../../../src/engines/services/oracles/agreement.ts';
 import { touches } from '../../../src/engines/services/upgrade/races.ts';
-import { boundariesOf, runsOf } from '../../../src/engines/services/upgrade/references.ts';
+import { boundariesOf, servingVersions } from '../../../src/engines/services/upgrade/references.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
+import type { VersionComparison } from '../../../src/kernel/versions.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeSubject } from './describe-upgrade.ts';
+import { isUsed } from './review-migration.ts';
 
 const STATEMENT_LENGTH_MAX = 80;
-const ALTERED_TABLE = /\balter\s+table\s+(?:if\s+exists\s+)?(?:only\s+)?([\w."`]+)/gi;
 
 export function upgradeRequirements(record: UpgradeRecord): CodedRequirement[] {
   const { plan, references, agreement, startupMigration } = record;
-  const shared = firstRound(record).filter((index) => servingVersions(record, index).length === VERSIONS.length);
+  const shared = firstRound(record).filter(
+    (index) => servingVersions(record.references, index).length === VERSIONS.length,
+  );
   const workers = idleWorkers(record);
   const failing = plan.base.checks.filter(({ name }) => ![1, 2].some((round) => agreement.isRequired({ name, round })));
   const hasCrashed = references.new.first.events.some((event) => event.kind === 'exit' && !event.isSuccess);
@@ -72,6 +75,23 @@ export function upgradeRequirements(record: UpgradeRecord): CodedRequirement[] {
   ];
 }
 
+export function buildRequirement(unbuilt: NonNullable<VersionComparison['unbuilt']>): CodedRequirement {
+  const { source } = unbuilt;
+  const [missing, remedy] =
+    unbuilt.reason === 'outside'
+      ? [
+          `The service loads no source file of the project, so the change to ${source} may not have run`,
+          'build each version in its own folder, with upgrade.install',
+        ]
+      : unbuilt.reason === 'shared'
+        ? [
+            `Both versions load the generated ${unbuilt.output}, which may derive from the changed ${source}`,
+            'let the old version generate its own, with upgrade.install',
+          ]
+        : [`The new version loads ${unbuilt.output}, which is older than the changed ${source}`, 'build it again'];
+  return { code: 'upgrade/stale_build', isMet: false, missing, remedy };
+}
+
 export function upgradeNotes(record: UpgradeRecord): string[] {
   const { references, migration } = record;
   const hasRaced = record.deployment.results.some(({ direction }) => direction === 'live-migration');
@@ -84,7 +104,7 @@ export function upgradeNotes(record: UpgradeRecord): string[] {
   );
   return [
     ...VERSIONS.map((version) => {
-      const own = firstRound(record).filter((index) => servingVersions(record, index).join() === version);
+      const own = firstRound(record).filter((index) => servingVersions(record.references, index).join() === version);
       return own.length === 0
         ? ''
         : `Only the ${version} version serves ${formatList([...new Set(own.map((index) => nameOf(record, index)))])}.`;
@@ -120,7 +140,11 @@ function requestRequirement(record: UpgradeRecord, index: number): CodedRequirem
   }
   // The service may rightly refuse the second copy of an action.
   const textOf = (each: number): string => JSON.stringify(plan.traffic[each]?.request);
-  if (firstRound(record).some((each) => textOf(each) === textOf(index) && servingVersions(record, each).length > 0))
+  if (
+    firstRound(record).some(
+      (each) => textOf(each) === textOf(index) && servingVersions(record.references, each).length > 0,
+    )
+  )
     return undefined;
   return {
     code: 'action/failed',
@@ -140,28 +164,15 @@ function idleWorkers({ plan: { workers, base }, references }: UpgradeRecord): st
   });
 }
 
-/** The existing tables that the migration alters, and that the traffic never reaches. */
-function unusedTables({ references, migration }: UpgradeRecord): string[] {
-  const work = runsOf(references).flatMap(workOf);
-  const used = [...work.flatMap(resourcesOf), ...runsOf(references).flatMap(({ data }) => [...data.keys()])].map(
-    unqualified,
-  );
-  const altered = [...migration.values()].flatMap(({ template }) =>
-    [...template.matchAll(ALTERED_TABLE)].map(([, name = '']) => unqualified(name)),
-  );
-  return references.old.tables.map(unqualified).filter((name) => altered.includes(name) && !used.includes(name));
-}
-
-function unqualified(name: string): string {
-  return name.replaceAll(/^.*\.|["`]/g, '').toLowerCase();
+/** The tables whose constraints the migration changes, and that the traffic never reaches. */
+function unusedTables(record: UpgradeRecord): string[] {
+  const { tightened = [], loosened = [] } = record.effects ?? {};
+  const altered = new Set([...tightened.map(({ table }) => table), ...loosened]);
+  return [...altered].filter((table) => !isUsed(record, table)).map(unqualified);
 }
 
 function firstRound({ plan }: UpgradeRecord): number[] {
   return Array.from({ length: plan.roundLength }, (_, index) => index);
-}
-
-function servingVersions({ references }: UpgradeRecord, index: number): Version[] {
-  return VERSIONS.filter((version) => references[version].first.requests[index]?.response?.ok);
 }
 
 function nameOf({ plan }: UpgradeRecord, index: number): string {

@@ -1,5 +1,6 @@
 /** The verdict of an upgrade, with the safe order and the result of a rollback. */
 import { workOf } from '../../../src/engines/services/model/schedule.ts';
+import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
 import type { Direction } from '../../../src/engines/services/plans/rollouts.ts';
 import {
@@ -15,34 +16,44 @@ import {
   unknownBecause,
 } from '../../../src/kernel/coded-verdict.ts';
 import { plural } from '../../../src/kernel/format.ts';
-import { invariant } from '../../../src/kernel/invariant.ts';
 import type { Reason } from '../../../src/kernel/reason-codes.ts';
 import type { Escape } from '../../../src/kernel/testbed.ts';
 import { type VerdictStatus, violated, withNotes } from '../../../src/kernel/verdict.ts';
+import type { VersionComparison } from '../../../src/kernel/versions.ts';
 import { describeIncomplete } from '../report/describe-run.ts';
+import { describeRisks, listOf, migrationNotes, riskRequirements, summarizeBlocking } from './describe-migration.ts';
 import { describeFailure } from './describe-upgrade.ts';
 import { formatOrder } from './load-upgrade.ts';
-import { upgradeNotes, upgradeRequirements } from './requirements.ts';
+import { buildRequirement, upgradeNotes, upgradeRequirements } from './requirements.ts';
+import { acceptedIds, type MigrationReview, openRisks } from './review-migration.ts';
 
 const ROLLBACKS: Readonly<Record<VerdictStatus, string>> = {
   holds: 'The code can be rolled back.',
   violated: 'The code cannot be rolled back after the upgrade.',
   unknown: '',
 };
+const NO_REVIEW: MigrationReview = { risks: [], locks: [], blocking: [] };
+const UNTESTED_CODE = 'The code was not tested, because the test has no requests.';
 
 export interface UpgradeResult {
   readonly from: string;
+  /** A change since this revision passes if nothing loads it. */
+  readonly since: string | undefined;
   /** Absent if the test ended before both references had run. */
   record?: UpgradeRecord;
   /** The reason why the test could not continue. */
   obstacle?: Reason;
+  /** Absent after an early obstacle. */
+  versions?: VersionComparison;
+  review?: MigrationReview | undefined;
+  /** The number of requests that the new version has served alone. */
+  requests: number;
   notReplayed: readonly string[];
 }
 
 export interface ObservedResult extends UpgradeResult {
   readonly escapes: readonly Escape[];
   readonly isIsolated: boolean;
-  readonly hasSeenChange: boolean;
 }
 
 export interface Failure {
@@ -58,7 +69,7 @@ export interface Advice {
 }
 
 export function upgradeVerdict(result: ObservedResult): CodedVerdict {
-  const { from, record, obstacle, escapes } = result;
+  const { record, obstacle, escapes, review = NO_REVIEW } = result;
   const { runs = [], resumed = 0 } = record ?? {};
   const evidence = {
     basis: 'observed',
@@ -68,45 +79,87 @@ export function upgradeVerdict(result: ObservedResult): CodedVerdict {
       compared_facts: record?.agreement.agreed.size ?? 0,
     },
   } as const;
+  const blocking = review.blocking.filter(({ isAccepted }) => !isAccepted);
+  const leading = summarizeBlocking(blocking.toSorted((a, b) => Number(b.isFailure) - Number(a.isFailure)));
+  const withBlocking = (verdict: CodedVerdict): CodedVerdict => ({
+    ...verdict,
+    summary: [...leading, verdict.summary].join(' '),
+  });
   const escaped = findEscapeObstacle(escapes);
   if (escaped !== undefined) return unknownBecause(escaped, evidence);
-  if (obstacle && (record === undefined || statusOf(record.deployment) === 'unknown'))
-    return unknownBecause(obstacle, evidence);
-  invariant(record !== undefined, 'only an obstacle ends an upgrade before its references');
-  const { plan, deployment } = record;
-  const { safeOrder, rollback } = adviceOf(result, record);
-  const failures = failuresOf(deployment, record).map(({ text }) => text);
-  const rollbackNotes = [
-    ROLLBACKS[rollback],
-    ...failuresOf(record.rollback, record).flatMap(({ text }) => (failures.includes(text) ? [] : text)),
-    ...undecidedRollouts(record.rollback, record).map(({ missing }) => `${missing}, so the rollback is undecided.`),
-    record.accepted.size > 0 ? `The verdict leaves out ${plural(record.accepted.size, 'accepted finding')}.` : '',
-    obstacle?.message ?? '',
-  ];
-  if (failures.length > 0)
-    return withNotes(violated({ ...evidence, summary: failures.join(' ') }), [
-      describeSafeOrder(safeOrder),
-      ...rollbackNotes,
+  if (record === undefined) return obstacle ? unknownBecause(obstacle, evidence) : unchangedVerdict(result, evidence);
+  const failures = failuresOf(record.deployment, record).map(({ text }) => text);
+  const notes = [...migrationNotes(record, review), ...rollbackNotes(result, record, failures)];
+  if (failures.length > 0 || blocking.some(({ isFailure }) => isFailure))
+    return withNotes(violated({ ...evidence, summary: [...failures, ...leading].join(' ') }), [
+      record.plan.roundLength === 0 ? UNTESTED_CODE : describeSafeOrder(adviceOf(result, record).safeOrder),
+      ...describeRisks(review.risks.filter(({ isAccepted }) => !isAccepted)),
+      ...notes,
     ]);
-  const count = deployment.results.reduce((sum, each) => sum + each.rollouts, 0);
+  if (obstacle && statusOf(record.deployment) === 'unknown') return withBlocking(unknownBecause(obstacle, evidence));
   const verdict = holdsOrUnknown({
     ...evidence,
-    basis: 'exhaustive',
-    summary: `The upgrade from ${from} in the order [${formatOrder(plan.order, plan).join(', ')}] kept everything that both versions agree on, in all ${plural(count, plan.depth === 'quick' ? 'quick rollout' : 'rollout')} of ${plural(plan.roundLength, 'request')}.`,
-    requires: [...requirementsOf(result, record), ...undecidedRollouts(deployment, record)],
+    basis: record.plan.roundLength === 0 ? 'observed' : 'exhaustive',
+    summary: describeCoverage(result, record),
+    requires: [...requirementsOf(result, record, record.plan.order), ...undecidedRollouts(record.deployment, record)],
     unused: [],
   });
-  return withNotes(verdict, [...rollbackNotes, ...upgradeNotes(record)]);
+  const codeNotes =
+    record.plan.roundLength === 0 ? [UNTESTED_CODE] : [...upgradeNotes(record), describeUnread(result.versions)];
+  return withNotes(withBlocking(verdict), [...notes, ...codeNotes]);
+}
+
+/** The test has ended after the new version alone, which had loaded no change. */
+function unchangedVerdict(result: ObservedResult, evidence: Parameters<typeof unknownBecause>[1]): CodedVerdict {
+  const { since, versions, requests } = result;
+  const verdict = holdsOrUnknown({
+    ...evidence,
+    exercised: { ...evidence.exercised, requests },
+    summary: `Nothing that runs has changed since ${since}: the migration, the startup and ${plural(requests, 'request')} load the same files.`,
+    requires: environmentRequirements(result, true),
+    unused: [],
+  });
+  return withNotes(verdict, [describeUnread(versions)]);
+}
+
+function describeCoverage({ from }: ObservedResult, { plan, deployment, migration }: UpgradeRecord): string {
+  if (plan.roundLength === 0)
+    return migration.size === 0
+      ? `The migration from ${from} changed nothing.`
+      : `The migration from ${from} succeeded, without an unaccepted removal of tables, columns or rows.`;
+  const count = deployment.results.reduce((sum, each) => sum + each.rollouts, 0);
+  return `The upgrade from ${from} in the order [${formatOrder(plan.order, plan).join(', ')}] kept everything that both versions agree on, in all ${plural(count, plan.depth === 'quick' ? 'quick rollout' : 'rollout')} of ${plural(plan.roundLength, 'request')}.`;
+}
+
+function describeUnread(versions: VersionComparison | undefined): string {
+  const { unread = [], runsBuild } = versions ?? {};
+  return unread.length === 0 || runsBuild ? '' : `No process read the changed ${listOf(unread)}.`;
+}
+
+function rollbackNotes(result: ObservedResult, record: UpgradeRecord, failures: readonly string[]): string[] {
+  const accepted = acceptedIds(record, result.review);
+  return [
+    ROLLBACKS[adviceOf(result, record).rollback],
+    ...failuresOf(record.rollback, record).flatMap(({ text }) => (failures.includes(text) ? [] : text)),
+    ...undecidedRollouts(record.rollback, record).map(({ missing }) => `${missing}, so the rollback is undecided.`),
+    accepted.length > 0 ? `The verdict leaves out ${plural(accepted.length, 'accepted finding')}.` : '',
+    result.obstacle?.message ?? '',
+  ];
 }
 
 /** An order or a rollback counts as safe only under the requirements of `holds`. An accepted finding may break the rollback. */
 export function adviceOf(result: ObservedResult, record: UpgradeRecord): Advice {
-  const { safeOrder, plan } = record;
-  const isExercised = requirementsOf(result, record).every(({ isMet }) => isMet);
+  const { plan } = record;
+  const isExercised = (order: Order): boolean => requirementsOf(result, record, order).every(({ isMet }) => isMet);
+  // The rollouts of an order with downtime are a part of every other order.
+  const needsDowntime = result.review?.blocking.some(({ isFailure }) => isFailure);
+  const order: Order | null | undefined =
+    record.safeOrder && needsDowntime ? { migration: 'offline', hasWorkersFirst: false } : record.safeOrder;
   const rollback = statusOf(record.rollback);
+  const isRollbackTested = isExercised({ ...plan.order, migration: 'first' }) && record.accepted.size === 0;
   return {
-    safeOrder: safeOrder === null ? [] : safeOrder && isExercised ? formatOrder(safeOrder, plan) : undefined,
-    rollback: rollback === 'holds' && (!isExercised || record.accepted.size > 0) ? 'unknown' : rollback,
+    safeOrder: order === null ? [] : order && isExercised(order) ? formatOrder(order, plan) : undefined,
+    rollback: rollback === 'holds' && !isRollbackTested ? 'unknown' : rollback,
   };
 }
 
@@ -125,8 +178,21 @@ function describeSafeOrder(order: Advice['safeOrder']): string {
 }
 
 function requirementsOf(
-  { isIsolated, hasSeenChange, escapes, notReplayed }: ObservedResult,
+  result: ObservedResult,
   record: UpgradeRecord,
+  order: Order,
+): [CodedRequirement, ...CodedRequirement[]] {
+  const hasTraffic = record.plan.roundLength > 0;
+  return [
+    ...environmentRequirements(result, hasTraffic),
+    ...riskRequirements(openRisks(result.review ?? NO_REVIEW, record, order)),
+    ...(hasTraffic ? upgradeRequirements(record) : []),
+  ];
+}
+
+function environmentRequirements(
+  { isIsolated, versions, since, escapes, notReplayed }: ObservedResult,
+  testsCode: boolean,
 ): [CodedRequirement, ...CodedRequirement[]] {
   return [
     {
@@ -137,10 +203,11 @@ function requirementsOf(
     },
     {
       code: 'upgrade/identical',
-      isMet: hasSeenChange || !isIsolated,
+      isMet: versions?.hasChange === true || since !== undefined || !isIsolated || !testsCode,
       missing: 'The two versions are identical in every file that the processes loaded',
-      remedy: 'name the deployed version in upgrade.from, and build the new one',
+      remedy: 'name the deployed version in upgrade.from, and build the new one. With since, such a change passes',
     },
+    ...(versions?.unbuilt ? [buildRequirement(versions.unbuilt)] : []),
     ...escapeRequirements(escapes),
     {
       code: 'scan/not_replayed',
@@ -148,7 +215,6 @@ function requirementsOf(
       missing: `${plural(notReplayed.length, 'request')} could not be replayed (${notReplayed[0]})`,
       remedy: 'correct the recording',
     },
-    ...upgradeRequirements(record),
   ];
 }
 

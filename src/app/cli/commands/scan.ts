@@ -58,7 +58,7 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--seconds <n>', 'the budget, after which the next scan resumes; default 240')
     .option('--schedules <n>', 'stop after this many schedules in total')
     .option('--faults <list>', 'the faults to inject, or none')
-    .option('--strict', 'also fail for the notes, which are probably harmless')
+    .option('--strict', 'also fail for the notes, which are probably harmless, and for a blocking migration')
     .option('--only <route>', 'scan only the routes that contain this text, or the case with this name')
     .option(
       '--since <revision>',

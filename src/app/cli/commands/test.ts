@@ -34,6 +34,7 @@ const FIELDS = {
   reference: 'reference',
   updateSerial: 'update_serial',
   upgradeFrom: 'upgrade_from',
+  since: 'since',
   invariants: 'invariants',
   spec: 'spec',
   specConfig: 'spec_config',

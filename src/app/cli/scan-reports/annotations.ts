@@ -5,15 +5,20 @@ import type { Problem } from './problems.ts';
 
 export function renderAnnotations(problems: readonly Problem[]): string {
   return problems
-    .flatMap(({ title, message, location, related }) => [
-      command('error', location, title, message),
+    .flatMap(({ level, title, message, location, related }) => [
+      command(level, location, title, message),
       // GitHub limits the annotations of each level, so related lines must not displace findings.
       ...related.map((each) => command('notice', each, title, each.text)),
     ])
     .join('');
 }
 
-function command(level: 'error' | 'notice', { path, line }: SourceLine, title: string, message: string): string {
+function command(
+  level: Problem['level'] | 'notice',
+  { path, line }: SourceLine,
+  title: string,
+  message: string,
+): string {
   return `::${level} file=${escapeProperty(path)},line=${line},title=${escapeProperty(title)}::${escapeData(message)}\n`;
 }
 

@@ -1,5 +1,6 @@
 /** Renders a scan as one HTML page: the verdict, each finding with its conflict, and the input that was not used. */
 
+import { describeLock, migrationListings } from '../../../../tools/testing/migration-listings.ts';
 import { escapeXml } from '../../../kernel/escape-xml.ts';
 import { plural } from '../../../kernel/format.ts';
 import { renderHtmlPage, section, table } from '../../../render/diagrams/page/html-page.ts';
@@ -20,6 +21,8 @@ export function renderScanPage({ verdict, summary, scan, upgrade }: ScanOutcome)
   const details = scan ?? upgrade;
   const lists = {
     ...gapsOf(scan),
+    ...migrationListings(upgrade?.migration),
+    Locks: upgrade?.migration?.locks?.map(describeLock),
     Directions: upgrade?.directions.map(
       (each) => `${each.direction}: ${each.verdict} in ${plural(each.rollouts, 'rollout')}`,
     ),

@@ -2,7 +2,8 @@
 import { type JunitTest, renderJunit } from '../../../kernel/junit.ts';
 import { INCOMPLETE, type Problem } from './problems.ts';
 
-export function renderScanJunit(problems: readonly Problem[], seconds: number): string {
+export function renderScanJunit(all: readonly Problem[], seconds: number): string {
+  const problems = all.filter(({ level }) => level === 'error');
   const tests = problems.map(
     ({ id, kind, message }): JunitTest => ({
       name: id,

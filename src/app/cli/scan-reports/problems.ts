@@ -3,13 +3,16 @@
 import type { ScanDetails, ScanFinding } from '../../../../tools/test-service/scan/schema.ts';
 import type { TestReport } from '../../../../tools/testing/schema.ts';
 import type { UpgradeFinding } from '../../../../tools/testing/upgrade-schema.ts';
+import { UNSAFE_UPGRADE } from '../../../engines/services/findings/upgrade-symptom.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
 import type { Locator, SourceLine } from './locator.ts';
 
 export const INCOMPLETE = 'incomplete-scan';
 
-export type ReportedFinding = ScanFinding | (UpgradeFinding & { readonly scenario_file?: undefined });
+export type ReportedFinding =
+  | (ScanFinding & { readonly source?: undefined })
+  | (UpgradeFinding & { readonly scenario_file?: undefined });
 
 export interface ScanOutcome {
   readonly verdict: VerdictStatus;
@@ -24,6 +27,8 @@ export interface Problem {
   /** Unlike the id, it stays the same when a later request of the recording joins the finding. */
   readonly identity: string;
   readonly kind: ReportedFinding['kind'] | typeof INCOMPLETE;
+  /** A warning does not fail the job. */
+  readonly level: 'error' | 'warning';
   readonly title: string;
   readonly message: string;
   readonly location: SourceLine;
@@ -33,19 +38,47 @@ export interface Problem {
 
 /** An incomplete scan is a problem too, because CI shows an empty report as a pass. */
 export function problemsOf({ verdict, summary, scan, upgrade }: ScanOutcome, locator: Locator): Problem[] {
-  const findings = ((scan ?? upgrade)?.findings ?? []).map((finding) => problemOf(finding, locator));
+  const findings = [
+    ...((scan ?? upgrade)?.findings ?? []).map((finding) => problemOf(finding, locator)),
+    ...warningsOf(upgrade, locator),
+  ];
   const gaps = Object.entries(gapsOf(scan)).flatMap(([label, items]) => items.map((item) => `${label}: ${item}`));
   if (verdict !== 'unknown' && gaps.length === 0) return findings;
   const incomplete: Problem = {
     id: INCOMPLETE,
     identity: INCOMPLETE,
     kind: INCOMPLETE,
+    level: 'error',
     title: 'The scan is incomplete',
     message: [`Verdict: ${verdict}. ${summary}`, ...gaps].join('\n'),
     location: locator.testFile,
     related: [],
   };
   return [incomplete, ...findings];
+}
+
+function warningsOf(upgrade: ScanOutcome['upgrade'], locator: Locator): Problem[] {
+  const { migration, findings = [] } = upgrade ?? {};
+  const warning = (id: string, title: string, lines: readonly string[], source = ''): Problem => ({
+    id,
+    identity: id,
+    kind: UNSAFE_UPGRADE,
+    level: 'warning',
+    title,
+    message: lines.join('\n'),
+    location: locator.locate(source) ?? locator.testFile,
+    related: [],
+  });
+  return [
+    ...(migration?.blocking ?? [])
+      .filter(({ id }) => !findings.some((finding) => finding.id === id))
+      .map(({ id, text, safe_forms: forms, source }) =>
+        warning(id, 'The migration blocks traffic', [text, ...forms, `ID: ${id}`], source),
+      ),
+    ...(migration?.tightened ?? []).map(({ target, change, query }) =>
+      warning(`${target} ${change}`, `Existing rows of ${target} may violate ${change}`, [query]),
+    ),
+  ];
 }
 
 export function gapsOf(scan: ScanDetails | undefined): Record<string, readonly string[]> {
@@ -102,10 +135,11 @@ function problemOf(finding: ReportedFinding, locator: Locator): Problem {
     id,
     identity: `${id.replace(/(?:-[\da-f]{7})+$/, '')} ${finding.requests[0]}`,
     kind,
+    level: 'error',
     title: titleOf(finding),
     message: lines.filter(Boolean).join('\n'),
     // The last statement completes the conflict. GitHub rejects a result without a location.
-    location: located.at(-1) ?? locator.testFile,
+    location: located.at(-1) ?? locator.locate(finding.source ?? '') ?? locator.testFile,
     related: located.slice(0, -1),
   };
 }

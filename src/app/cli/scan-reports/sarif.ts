@@ -19,7 +19,7 @@ const RULES: Readonly<Record<Problem['kind'], string>> = {
   'partial-write': 'A crash leaves a partial write.',
   'stale-cache': 'A race leaves a stale cache entry.',
   response: 'A response matches no serial order.',
-  [UNSAFE_UPGRADE]: 'A mix of the old and the new version behaves as neither does alone.',
+  [UNSAFE_UPGRADE]: 'A mix of the old and the new version behaves as neither does alone, or the migration is unsafe.',
   [INCOMPLETE]: 'The scan is incomplete.',
 };
 
@@ -39,9 +39,9 @@ export function renderSarif(problems: readonly Problem[], version: string): stri
   const run = {
     tool: { driver: { name: 'quorate', version, rules } },
     invocations: [{ executionSuccessful: !kinds.has(INCOMPLETE) }],
-    results: problems.map(({ id, identity, kind, message, location, related }) => ({
+    results: problems.map(({ id, identity, kind, level, message, location, related }) => ({
       ruleId: kind,
-      level: 'error',
+      level,
       message: messageOf(message),
       locations: [locationOf(location)],
       relatedLocations: related.map((each, index) => ({

@@ -14,7 +14,7 @@ import { hasOption } from '../tool-binding.ts';
 import { detailsOf, overviewOf, pinnedFields } from './overview.ts';
 import { renderScan } from './scan.ts';
 import { isServiceViolation, renderServiceViolation } from './service-violation.ts';
-import { withoutReplay } from './test-run.ts';
+import { migrationOverview, withoutReplay } from './test-run.ts';
 
 export const DETAILED_HINT = 'Add --detailed for the full result.';
 const RUNBOOK_HINT = 'Add --detailed for the preconditions, and for the command, check and danger of each step.';
@@ -43,10 +43,11 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     shell,
   );
   if (isFull) return out.write(renderResult(shown, page));
+  const pinned = [...pinnedFields(tool, input), ...Object.keys(migrationOverview(result))];
   if (tool.startsPrograms === true && isServiceViolation(result))
-    return out.write(renderServiceViolation(shown, pinnedFields(tool, input), page));
+    return out.write(renderServiceViolation(shown, pinned, page));
   const hint = tool.name === 'plan_recovery' ? RUNBOOK_HINT : DETAILED_HINT;
-  out.write(fitScreen(resultSections(shown, page, pinnedFields(tool, input)), [hint], page));
+  out.write(fitScreen(resultSections(shown, page, pinned), [hint], page));
 }
 
 /** A replay token fills ten rows, so the overview refers to it by the id of a stored run. */

@@ -1,4 +1,5 @@
 /** The output of `test_implementation` for people. */
+import { migrationListings } from '../../../../tools/testing/migration-listings.ts';
 import type { TestReport } from '../../../../tools/testing/schema.ts';
 import { defined } from '../../../kernel/defined.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
@@ -21,11 +22,21 @@ export function testOverview(brief: ToolResult, result: ToolResult): ToolResult 
       mode: isService ? undefined : mode,
       basis: isService && result.verdict === 'unknown' ? undefined : isQuick ? 'quick search' : basis,
       ...findingsOverview(findings, String(result.summary)),
+      ...migrationOverview(result),
       history: history === result.verdict ? undefined : history,
       statistics: isService ? undefined : isMeasured ? result.statistics : statistics,
       repeats: (repeats as { readonly runs: number } | undefined)?.runs === 1 ? undefined : repeats,
     }),
   };
+}
+
+export function migrationOverview({ upgrade }: ToolResult): Record<string, readonly string[]> {
+  const listings = Object.entries(migrationListings((upgrade as TestReport['upgrade'])?.migration));
+  return Object.fromEntries(
+    listings.flatMap(([heading, lines]) =>
+      lines.length === 0 ? [] : [[heading.toLowerCase().replaceAll(' ', '_'), lines]],
+    ),
+  );
 }
 
 /** The summary already states the first findings. */

@@ -48,6 +48,8 @@ export class ExecutorContext {
   housekeeping = new Housekeeping();
   /** In an upgrade, the tables that the requests change on one version alone. */
   writtenTables: readonly string[] = [];
+  /** In an upgrade, false once the locks of the migration have been observed, or it has failed under that observation. */
+  observesLocks = true;
   readonly idleWork: Partial<Record<RestBudget, Promise<IdleWork | undefined>>> = {};
 
   constructor(options: ExecutorOptions) {

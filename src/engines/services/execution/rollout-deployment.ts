@@ -17,6 +17,8 @@ import { Housekeeping, IDLE_JUMPS_MS } from './housekeeping.ts';
 import { Journal } from './ledger.ts';
 import { type History, RolloutExecution, SHIFT_MS } from './rollout-execution.ts';
 
+type FinalData = Pick<RolloutRun, 'data' | 'serials'>;
+
 interface Snapshot {
   readonly prefix: string;
   readonly running: readonly string[];
@@ -65,7 +67,18 @@ export class RolloutDeployment implements Deployment {
     return (await testbed.restore(snapshot.running)) ? undefined : 'the stores could not be reset';
   }
 
-  async run({ schedule }: RunRequest): Promise<RolloutRun> {
+  /** The observation of locks adds queries to the migration, so a failure counts only without them. */
+  async run(request: RunRequest): Promise<RolloutRun> {
+    const { context } = this;
+    const isProbed = context.observesLocks && request.schedule.rollout?.steps.some((step) => 'isObserved' in step);
+    const run = await this.runOnce(request);
+    if (isProbed) context.observesLocks = false;
+    if (!isProbed || run.abort?.step !== 'migration') return run;
+    await this.deploy(request);
+    return this.runOnce(request);
+  }
+
+  private async runOnce({ schedule }: RunRequest): Promise<RolloutRun> {
     const { testbed, context } = this;
     const { fleet } = this.state;
     const { steps = [], isReference, isShifted } = schedule.rollout ?? {};
@@ -81,7 +94,7 @@ export class RolloutDeployment implements Deployment {
     });
     const isFirst = before && !isShifted;
     const tables = before ? changedSources(before, await readStoredData(testbed)) : context.writtenTables;
-    const run = this.resultOf(schedule, this.state.abort ? new Map() : await this.readData(tables));
+    const run = this.resultOf(schedule, this.state.abort ? { data: new Map() } : await this.readData(tables));
     if (!isFirst) return run;
     const idle = await runIdlePeriod(fleet.supervisor, IDLE_JUMPS_MS);
     context.housekeeping = new Housekeeping([...context.housekeeping.idle, ...idle]);
@@ -104,22 +117,24 @@ export class RolloutDeployment implements Deployment {
 
   private newExecution(fleet: Fleet, schedule: ServiceSchedule, history?: History): RolloutExecution {
     const { plan, testbed, context } = this;
-    return new RolloutExecution({ plan, testbed, fleet, schedule, housekeeping: context.housekeeping }, history);
+    const { housekeeping, observesLocks } = context;
+    return new RolloutExecution({ plan, testbed, fleet, schedule, housekeeping, observesLocks }, history);
   }
 
   /** Expiring keys are left out, because a cache may be empty. */
-  private async readData(names: readonly string[]): Promise<RolloutRun['data']> {
+  private async readData(names: readonly string[]): Promise<FinalData> {
     const tables = Object.entries(await this.testbed.tables(names));
     const entries = (await readEntries(this.testbed)).filter(({ expires }) => !expires);
-    return new Map<string, readonly Row[]>([
+    const data = new Map<string, readonly Row[]>([
       ...tables.map(([name, { rows }]) => [name, rows] as const),
       ...[...groupBy(entries, ({ key }) => maskTimesAndTokens(key))].map(
         ([key, group]) => [key, group.map(({ value }) => ({ value }))] as const,
       ),
     ]);
+    return { data, serials: new Map(tables.map(([name, { serials = {} }]) => [name, Object.keys(serials)])) };
   }
 
-  private resultOf(schedule: ServiceSchedule, data: RolloutRun['data']): RolloutRun {
+  private resultOf(schedule: ServiceSchedule, data: FinalData): RolloutRun {
     const { testbed, state } = this;
     const { sessions: _, ...history } = state.execution.history;
     return {
@@ -127,7 +142,7 @@ export class RolloutDeployment implements Deployment {
       schedule: history.race?.schedule ?? schedule,
       missed: history.race?.missed ?? [],
       responses: history.requests.flatMap(({ response }) => response ?? []),
-      data,
+      ...data,
       abort: state.abort,
       violation: undefined,
       pending: undefined,

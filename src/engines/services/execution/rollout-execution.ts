@@ -1,10 +1,12 @@
 /** Executes the steps of one rollout. Unlike the client of an action, its traffic continues after a failed request. */
 
+import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import { parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
+import { MIGRATION, parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
 import type { Testbed } from '../../../kernel/testbed.ts';
 import type { AttemptRow } from '../model/client-views.ts';
+import type { MigrationEffects } from '../model/migration-effects.ts';
 import type { CheckResult, RolloutStep } from '../model/rollout.ts';
 import type { SentRequest } from '../model/rollout-run.ts';
 import {
@@ -16,7 +18,7 @@ import {
   type ServiceSchedule,
 } from '../model/schedule.ts';
 import { withRequests } from '../model/service-plan.ts';
-import { MIGRATION, type UpgradePlan, type UserRequest, VERSIONS, type Version } from '../model/upgrade-plan.ts';
+import { type UpgradePlan, type UserRequest, VERSIONS, type Version } from '../model/upgrade-plan.ts';
 import { findViolation } from '../oracles/run-checks.ts';
 import { logOf, runBackgroundWork, runClient, runRequests } from './boot.ts';
 import type { Session } from './build-request.ts';
@@ -24,6 +26,7 @@ import type { Client } from './client.ts';
 import { Execution } from './execution.ts';
 import { Aborted, type Fleet } from './fleet.ts';
 import type { Housekeeping } from './housekeeping.ts';
+import { MigrationWatch } from './migration-watch.ts';
 import { QUIET_MS_MAX } from './progress.ts';
 import { Scheduler } from './scheduler.ts';
 
@@ -31,6 +34,15 @@ import { Scheduler } from './scheduler.ts';
 const JOB_WAIT_MS = 10_000;
 /** These change the minutes and the seconds of every time, and every duration between two requests. */
 export const SHIFT_MS = { start: 67_000, request: 1_100 };
+
+const SKIPPED = {
+  isSkipped: true,
+  response: undefined,
+  location: undefined,
+  events: [],
+  changesSession: false,
+  needsWorker: false,
+} as const;
 
 /** The state of a rollout outside the testbed. It can be cloned. */
 export interface History {
@@ -45,6 +57,7 @@ export interface History {
   endMs: number;
   hasNewSchema: boolean;
   race?: ServiceRun;
+  effects?: MigrationEffects;
 }
 
 export interface ExecutionContext {
@@ -53,11 +66,13 @@ export interface ExecutionContext {
   readonly fleet: Fleet;
   readonly housekeeping: Housekeeping;
   readonly schedule: ServiceSchedule;
+  readonly observesLocks: boolean;
 }
 
 export class RolloutExecution {
   readonly history: History;
   private readonly context: ExecutionContext;
+  private watch: MigrationWatch | undefined;
 
   constructor(context: ExecutionContext, history?: History) {
     const hasNewSchema = context.testbed.spec.upgrade?.schema === 'new';
@@ -76,13 +91,15 @@ export class RolloutExecution {
   }
 
   async execute(step: RolloutStep): Promise<void> {
-    const { plan, fleet } = this.context;
+    const { plan, fleet, testbed, observesLocks } = this.context;
     const isWorker = (name: string): boolean => plan.base.workers.includes(name);
     switch (step.kind) {
       case 'services':
         this.history.startup.push(
           ...exchangesOf(await fleet.scaleTo([...replicasOf(plan, step), ...fleet.running.filter(isWorker)])),
         );
+        if (this.watch) this.history.effects = await this.watch.afterStartup(this.history.requests);
+        this.watch = undefined;
         return;
       case 'workers':
         return this.startWorkers([
@@ -92,7 +109,9 @@ export class RolloutExecution {
       case 'setup':
         return this.setUp(step.version);
       case 'migrate':
-        return this.migrate(step.version === 'new' ? MIGRATION : step.version);
+        if (!step.isObserved) return this.migrate(step.version === 'new' ? MIGRATION : step.version);
+        this.watch = await MigrationWatch.observe(testbed, observesLocks, () => this.migrate(MIGRATION));
+        return;
       case 'race':
         return this.race(step.version);
       case 'send':
@@ -139,9 +158,15 @@ export class RolloutExecution {
     this.requireMigrated(actor, scheduler.attempts);
   }
 
-  private async send(version: Version): Promise<void> {
-    const { plan, fleet } = this.context;
+  private async send(planned: Version): Promise<void> {
+    const { plan, fleet, schedule } = this.context;
+    const { requests } = this.history;
+    const version = schedule.rollout?.routes?.[requests.length] ?? planned;
     const { user, request } = await this.nextRequest();
+    if (version === 'skip' || this.lacksVariable({ user, request })) {
+      requests.push({ ...SKIPPED, version: planned });
+      return;
+    }
     fleet.assign(withRequests({ actor: version }, [request]));
     const scheduler = this.newScheduler();
     const client = await runClient(scheduler, version, [request], this.sessionOf(user));
@@ -166,6 +191,17 @@ export class RolloutExecution {
     this.history.race = run;
     this.record(version, itemAt(execution.clients, 0), run, false);
     this.requireMigrated(MIGRATION, run.attempts);
+  }
+
+  private lacksVariable({ user, request }: UserRequest): boolean {
+    const earlier = this.context.plan.traffic.slice(0, this.history.requests.length);
+    const { variables } = this.sessionOf(user);
+    let isLacking = false;
+    expandVariables(JSON.stringify(request), (name) => {
+      isLacking ||= !variables.has(name) && earlier.some((each) => each.user === user && name in each.request.save);
+      return undefined;
+    });
+    return isLacking;
   }
 
   private async nextRequest(): Promise<UserRequest> {

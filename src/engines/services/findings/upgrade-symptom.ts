@@ -11,6 +11,7 @@ export const UNSAFE_UPGRADE = 'unsafe-upgrade';
 
 export function symptomOf(each: Incompatibility, { requests }: RolloutRun, { traffic }: UpgradePlan): Symptom<string> {
   const kind = UNSAFE_UPGRADE;
+  if (each.kind === 'overwrite') return { kind, operations: [each.kind, each.table], details: [each.column] };
   if (each.kind !== 'difference')
     return { kind, operations: [each.kind], details: [each.kind === 'check' ? each.name : each.actor] };
   const { subject, aspect, field } = each.expected;

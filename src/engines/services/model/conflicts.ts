@@ -12,6 +12,15 @@ export function resourcesOf({ reads = [], writes = [] }: Access): string[] {
   return [...reads, ...writes];
 }
 
+/** A statement names a table without its schema or service. */
+export function mayAccess(statement: Access, table: string): boolean {
+  return isOpaque(statement) || resourcesOf(statement).map(unqualified).includes(unqualified(table));
+}
+
+export function unqualified(name: string): string {
+  return name.replaceAll(/^.*\.|["`]/g, '').toLowerCase();
+}
+
 /** Whether the exchange made a change visible to other connections. */
 export function isDurable({ role, hasEffect, isInTransaction }: Exchange): boolean {
   return role === 'round-trip' && hasEffect === true && !isInTransaction;

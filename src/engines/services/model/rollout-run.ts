@@ -2,6 +2,7 @@
 
 import { invariant } from '../../../kernel/invariant.ts';
 import type { ResponseRow, Row } from '../../../kernel/testbed.ts';
+import type { MigrationEffects } from './migration-effects.ts';
 import type { Abort, CheckResult } from './rollout.ts';
 import type { Exchange, ServiceEvent, ServiceRun } from './schedule.ts';
 import type { Version } from './upgrade-plan.ts';
@@ -17,6 +18,8 @@ export interface SentRequest {
   /** The client got a cookie or saved a variable. */
   readonly changesSession: boolean;
   readonly needsWorker: boolean;
+  /** The request was not sent, because of its route or of a variable that no response had given. */
+  readonly isSkipped?: true;
 }
 
 /** Its events lack the startups and the setup. */
@@ -29,6 +32,9 @@ export interface RolloutRun extends ServiceRun {
   readonly checks: readonly CheckResult[];
   /** The final rows of tables, collections and keys. */
   readonly data: ReadonlyMap<string, readonly Row[]>;
+  /** The serial columns of those tables, and the references to them. */
+  readonly serials?: ReadonlyMap<string, readonly string[]>;
+  readonly effects?: MigrationEffects | undefined;
   readonly race?: ServiceRun | undefined;
   readonly abort?: Abort | undefined;
 }

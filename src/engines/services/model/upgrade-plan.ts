@@ -1,13 +1,12 @@
 /** The plan of an upgrade test: each process in two versions, and the requests as one sequence. */
-import { parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
-import type { OldVersion, ServiceSpec, TestbedSpec } from '../../../kernel/testbed.ts';
+import { MIGRATION, parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
+import { APPLY_FILES, type ServiceSpec, type TestbedSpec } from '../../../kernel/testbed.ts';
+import type { OldVersion } from '../../../kernel/versions.ts';
 import type { ClientRequest, ServicePlan } from './service-plan.ts';
 
 /** A version is also the name of the actor that serves its requests. */
 export const VERSIONS = ['old', 'new'] as const;
 export type Version = (typeof VERSIONS)[number];
-/** The actor that runs the migration. */
-export const MIGRATION = 'migration';
 
 export interface Order {
   /** `offline` stops the old version before the migration, so the versions never run together. */
@@ -18,7 +17,7 @@ export interface Order {
 
 export interface UserRequest {
   /** The action whose cookies and variables the request uses. Absent in the shared setup. */
-  readonly user?: string;
+  readonly user?: string | undefined;
   readonly request: ClientRequest;
 }
 
@@ -36,14 +35,14 @@ export interface UpgradePlan {
   readonly order: Order;
   /** The migration may alter these although no request uses them. */
   readonly untestedTables: readonly string[];
+  /** A blocking scan or rewrite of these fails the test. */
+  readonly largeTables: readonly string[];
   readonly depth: 'quick' | 'full';
 }
 
-export function planUpgrade(
-  plan: ServicePlan,
-  old: OldVersion,
-  settings: Pick<UpgradePlan, 'migrations' | 'order' | 'untestedTables' | 'depth'>,
-): UpgradePlan {
+export type UpgradeSettings = Pick<UpgradePlan, 'migrations' | 'order' | 'untestedTables' | 'largeTables' | 'depth'>;
+
+export function planUpgrade(plan: ServicePlan, old: OldVersion, settings: UpgradeSettings): UpgradePlan {
   const { testbed, actions, allowedErrors = [] } = plan;
   const nameOf = (version: Version, actor: string): string =>
     plan.workers.includes(actor) ? `${version}-${actor}` : replicaName(version, parseReplicaName(actor).service);
@@ -74,7 +73,9 @@ export function planUpgrade(
         services: Object.fromEntries(services),
         commands: [
           ...testbed.commands,
-          ...settings.migrations.flatMap(({ command, service }) => (service ? [] : [command])),
+          ...settings.migrations.flatMap(({ command, service }) =>
+            service || command[0] === APPLY_FILES ? [] : [command],
+          ),
         ],
         scopesObstacles: false,
       },

@@ -16,7 +16,7 @@ const PORT = /(?<=(?:127\.0\.0\.1|localhost):)\d+/g;
 /** A word, or a number that stands alone. A part of a token or a time can be in all references by chance. */
 const WORD = /(?<![\p{L}\d])\p{L}{3,}(?![\p{L}\d])|(?<=^|[\s\p{Sc}])\d+(?:[.,]\d+)*(?=\.?(?:\s|$))/gu;
 
-interface Leaf {
+export interface Leaf {
   readonly path: string;
   readonly value: Json;
 }
@@ -53,7 +53,23 @@ export function factsOf(
     const seconds = fact.aspect === 'value' ? timesIn(fact.value).map((ms) => Math.round((ms - startMs) / 1_000)) : [];
     return seconds.length === 0 ? [] : { ...fact, aspect: 'time', value: seconds.sort((a, b) => a - b).join() };
   });
-  return new Map([...facts, ...times].map((fact) => [JSON.stringify([fact.subject, fact.aspect, fact.field]), fact]));
+  return new Map([...facts, ...times].map((fact) => [keyOf(fact), fact]));
+}
+
+/** The facts of single columns do not say which row has which value. `columns` has those to compare, by table. */
+export function tupleFactsOf({ data }: RolloutRun, columns: ReadonlyMap<string, readonly string[]>): [string, Fact][] {
+  return [...columns].map(([name, fields]) => {
+    const tuples = (data.get(name) ?? []).map(
+      (row) => `(${fields.map((each) => canonicalJson(row[each] ?? null)).join(', ')})`,
+    );
+    const value = tuples.sort().join(', ').replace(PORT, 'PORT');
+    const fact = { subject: { kind: 'data', name }, aspect: 'rows', field: `(${fields.join(', ')})`, value } as const;
+    return [keyOf(fact), fact];
+  });
+}
+
+export function keyOf({ subject, aspect, field }: Omit<Fact, 'value'>): string {
+  return JSON.stringify([subject, aspect, field]);
 }
 
 function responseFacts({ response, location }: SentRequest, index: number): Fact[] {
@@ -101,7 +117,7 @@ function contentFacts(subject: Subject, json: Json): Fact[] {
 }
 
 /** The items of a list share one path, because a migration may change the order of unsorted rows. */
-function leavesOf(value: Json, path: string): Leaf[] {
+export function leavesOf(value: Json, path: string): Leaf[] {
   if (Array.isArray(value))
     return [{ path: `${path}.length`, value: value.length }, ...value.flatMap((item) => leavesOf(item, `${path}[]`))];
   if (!isObject(value)) return [{ path, value }];

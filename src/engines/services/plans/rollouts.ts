@@ -1,9 +1,10 @@
 /** The planner of an upgrade. A rollout sends the whole traffic, and deploys versions between its requests. */
 
-import { parseReplicaName } from '../../../kernel/service-names.ts';
+import { MIGRATION, parseReplicaName } from '../../../kernel/service-names.ts';
 import type { Rollout, RolloutStep } from '../model/rollout.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
-import { MIGRATION, type Order, type UpgradePlan, VERSIONS, type Version } from '../model/upgrade-plan.ts';
+import { type Order, type UpgradePlan, VERSIONS, type Version } from '../model/upgrade-plan.ts';
+import { withRoutes } from './routes.ts';
 
 export const DIRECTIONS = [
   'old-data',
@@ -33,6 +34,7 @@ const send = (version: Version, until?: number): RolloutStep => ({ kind: 'send',
 const deploy = (version: Version): RolloutStep[] => [services(version), workers(version)];
 const install = (version: Version): RolloutStep[] => [...deploy(version), { kind: 'setup', version }];
 const MIGRATE: RolloutStep = { kind: 'migrate', version: 'new' };
+const OBSERVE: RolloutStep = { kind: 'migrate', version: 'new', isObserved: true };
 const STOP = [workers(), services()];
 const BOTH = services('old', 'new');
 
@@ -76,8 +78,16 @@ export class RolloutPlanner {
   private readonly plan: UpgradePlan;
   private readonly order: Order;
   private readonly boundaries: readonly Boundary[];
+  private readonly onlyOn: readonly (Version | undefined)[];
 
-  constructor(plan: UpgradePlan, order: Order, boundaries: readonly Boundary[]) {
+  /** `onlyOn` has the one version that serves each request, if there is one. */
+  constructor(
+    plan: UpgradePlan,
+    order: Order,
+    boundaries: readonly Boundary[],
+    onlyOn: readonly (Version | undefined)[] = [],
+  ) {
+    this.onlyOn = onlyOn;
     this.plan = plan;
     this.order = order;
     this.boundaries = boundaries;
@@ -90,6 +100,12 @@ export class RolloutPlanner {
 
   /** Empty if the direction does not apply to the test. */
   rolloutsOf(direction: Exclude<Direction, 'live-migration'>): Rollout[] {
+    return this.stepsOf(direction).map((rollout) =>
+      withRoutes(rollout, this.plan, this.onlyOn, direction !== 'old-code-new-schema'),
+    );
+  }
+
+  private stepsOf(direction: Exclude<Direction, 'live-migration'>): Rollout[] {
     const { roundLength, base } = this.plan;
     const jobs = (service: Version, worker: Version): Rollout[] =>
       base.workers.length === 0 ? [] : [this.mixed(workers(worker), send(service))];
@@ -122,13 +138,15 @@ export class RolloutPlanner {
   /** The request with this index races with the migration. The new version then serves the others. */
   races(index: number): ServiceSchedule[] {
     const version = this.liveVersion;
-    const rollout = fromOld(
+    const steps = fromOld(
       ...deploy(version),
       send(version, index),
       { kind: 'race', version },
       ...deploy('new'),
       send('new'),
     );
+    const rollout = withRoutes(steps, this.plan, this.onlyOn);
+    if (rollout.routes?.[index] !== undefined) return [];
     return [scheduleOf(rollout, [MIGRATION, version]), scheduleOf(rollout, [version, MIGRATION])];
   }
 
@@ -174,5 +192,5 @@ function fromOld(...steps: RolloutStep[]): Rollout {
 
 function offline({ position, canQueue }: Boundary): Rollout {
   const queue = canQueue ? [send('old', position - 1), workers()] : [];
-  return fromOld(...queue, send('old', position), ...STOP, MIGRATE, ...deploy('new'), send('new'));
+  return fromOld(...queue, send('old', position), ...STOP, OBSERVE, ...deploy('new'), send('new'));
 }

@@ -20,14 +20,16 @@ import {
 import { type Candidate, childPath, STAGE, scheduleKey } from '../search/frontier.ts';
 import { A_DAY, Search } from '../search/search.ts';
 import { preemptionsOf, racingRequests } from './races.ts';
-import { boundariesOf } from './references.ts';
-import { type Assessment, type DirectionResult, statusOf, type Trial, type UpgradeRecord } from './upgrade-record.ts';
+import { boundariesOf, onlyVersionsOf } from './references.ts';
+import { type Assessment, addResult, type DirectionResult, statusOf, type UpgradeRecord } from './upgrade-record.ts';
 
 const ORDERS = (['first', 'last', 'offline'] as const).flatMap((migration) =>
   [false, true].map((hasWorkersFirst): Order => ({ migration, hasWorkersFirst })),
 );
 /** The other directions include these, and would only repeat their failure. */
 const PREREQUISITES: readonly Direction[] = ['old-code-new-schema', 'new-code-old-schema', 'old-jobs'];
+/** One rollout of each runs before all others, the likeliest failure first. */
+const FIRST_PASS: readonly Direction[] = ['old-code-new-schema', 'new-code-old-schema', 'old-data'];
 /** These include the other directions. */
 const COMPOSITES: readonly Direction[] = ['alternating', 'live-migration'];
 
@@ -55,7 +57,8 @@ export class UpgradeCheck {
   async run(): Promise<void> {
     const { record } = this;
     const { order } = record.plan;
-    await this.assess(record.deployment, order, directionsOf(order), true);
+    const hasTraffic = record.plan.roundLength > 0;
+    await this.assess(record.deployment, order, hasTraffic ? directionsOf(order) : ['old-data'], true);
     const [first] = record.deployment.results;
     if (first?.problem?.run.abort?.step === 'migration') {
       const { result } = await this.options.executor.run(record.plan.base, scheduleOf(REPEATED_MIGRATION), {
@@ -64,6 +67,7 @@ export class UpgradeCheck {
       });
       record.isUnrepeatable = asRollout(result).abort !== undefined;
     }
+    if (!hasTraffic) return;
     if (statusOf(record.deployment) === 'holds') record.safeOrder = order;
     if (first?.problem?.run.abort === undefined)
       await this.assess(record.rollback, { ...order, migration: 'first' }, ROLLBACK);
@@ -90,36 +94,47 @@ export class UpgradeCheck {
     directions: readonly Direction[],
     listsAll = false,
   ): Promise<void> {
-    const planner = new RolloutPlanner(this.record.plan, order, boundariesOf(this.record.plan, this.record.references));
-    for (const direction of directions) {
-      if (COMPOSITES.includes(direction) && statusOf(assessment) === 'violated') break;
-      let [rollouts, problem]: [number, Trial | undefined] = [0, undefined];
-      for (const batch of this.batchesOf(direction, planner, order)) {
+    const { plan, references } = this.record;
+    const planner = new RolloutPlanner(plan, order, boundariesOf(plan, references), onlyVersionsOf(plan, references));
+    const { results } = assessment;
+    const failures = (): DirectionResult[] => results.filter(({ problem }) => problem?.status === 'violated');
+    for (const [direction, isFirstPass] of stagesOf(directions)) {
+      const isDecided = failures().some(
+        (each) =>
+          !listsAll ||
+          each.problem?.run.abort ||
+          PREREQUISITES.includes(each.direction) ||
+          COMPOSITES.includes(direction),
+      );
+      // The report needs the observation of the migration, whatever the verdict is.
+      if (isDecided && !(listsAll && isFirstPass)) break;
+      for (const batch of this.batchesOf(direction, isFirstPass, planner, order)) {
+        if (failures().some((each) => each.direction === direction)) break;
         const key = fingerprint(batch).slice(0, 12);
         const result = this.results.get(key) ?? (await this.search(direction, batch, key));
         this.results.set(key, result);
-        rollouts += result.rollouts;
-        if (problem === undefined || result.problem?.status === 'violated') problem = result.problem;
-        if (problem?.status === 'violated') break;
+        addResult(assessment, result);
       }
-      const violated = problem?.status === 'violated' && problem;
-      if (rollouts > 0) assessment.results.push({ direction, rollouts, problem });
-      if (violated && (!listsAll || violated.run.abort || PREREQUISITES.includes(direction))) break;
     }
     assessment.isComplete = true;
   }
 
-  private *batchesOf(direction: Direction, planner: RolloutPlanner, order: Order): Generator<ServiceSchedule[]> {
+  private *batchesOf(
+    direction: Direction,
+    isFirstPass: boolean,
+    planner: RolloutPlanner,
+    order: Order,
+  ): Generator<ServiceSchedule[]> {
     const { plan, references, migration } = this.record;
     if (direction === 'live-migration') {
       const requests = references[planner.liveVersion].second.requests.slice(0, plan.roundLength).map(workOf);
       return yield* racingRequests(requests, [...migration.values()], plan.depth).map((index) => planner.races(index));
     }
     const schedules = planner.rolloutsOf(direction).map((rollout) => scheduleOf(rollout));
-    if (direction !== 'old-data') return yield schedules;
-    yield schedules.slice(0, 1);
+    if (isFirstPass) return yield schedules.slice(0, 1);
     // Without a migration, the rollouts of the other directions cover the remaining boundaries at a lower cost.
-    if (migration.size > 0 || this.record.startupMigration || order.migration === 'offline') yield schedules.slice(1);
+    const isCovered = migration.size === 0 && !this.record.startupMigration && order.migration !== 'offline';
+    if (direction !== 'old-data' || !isCovered) yield schedules.slice(Number(FIRST_PASS.includes(direction)));
   }
 
   private async search(direction: Direction, batch: readonly ServiceSchedule[], key: string): Promise<DirectionResult> {
@@ -176,6 +191,7 @@ export class UpgradeCheck {
   }
 
   private judge(run: RolloutRun): RolloutRun {
+    this.record.observe(run);
     const incompatibilities = this.record.agreement.compare(run).filter((each) => !this.acceptanceOf(each, run));
     return incompatibilities.length === 0
       ? run
@@ -188,6 +204,16 @@ export class UpgradeCheck {
       ? undefined
       : this.options.accepted.find((id) => covers(id, symptomOf(each, run, this.record.plan)));
   }
+}
+
+/** Each rollout of `old-data` restarts everything, so all but its first follow the directions that share their processes. */
+function stagesOf(directions: readonly Direction[]): (readonly [Direction, isFirstPass: boolean])[] {
+  const rankOf = (direction: Direction): number =>
+    COMPOSITES.includes(direction) ? 2 : Number(direction === 'old-data');
+  return [
+    ...FIRST_PASS.filter((each) => directions.includes(each)).map((each) => [each, true] as const),
+    ...directions.toSorted((a, b) => rankOf(a) - rankOf(b)).map((each) => [each, false] as const),
+  ];
 }
 
 function candidatesOf(schedules: readonly ServiceSchedule[], parent: string): Candidate[] {

@@ -1,9 +1,10 @@
 /** Selects the requests that race with the migration, and the preemptions of each race. */
 
+import { MIGRATION } from '../../../kernel/service-names.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { type Exchange, labelOf, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';
-import { MIGRATION, type UpgradePlan } from '../model/upgrade-plan.ts';
+import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { branchesOf, type Space } from '../search/branching.ts';
 
 /** The first iterations of a loop, such as a backfill, stand for the others. */

@@ -1,11 +1,12 @@
 /** Runs each version alone on its own schema, and derives from those runs what the mixed runs need. */
 
 import { itemAt } from '../../../kernel/invariant.ts';
+import type { Catalog } from '../../../kernel/migration.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import type { Executor } from '../execution/executor.ts';
 import { asRollout, type RolloutRun } from '../model/rollout-run.ts';
 import { workOf } from '../model/schedule.ts';
-import type { UpgradePlan, Version } from '../model/upgrade-plan.ts';
+import { type UpgradePlan, VERSIONS, type Version } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
 import { type Boundary, referenceSchedules } from '../plans/rollouts.ts';
 import { A_DAY } from '../search/search.ts';
@@ -14,7 +15,7 @@ export interface Reference {
   readonly first: RolloutRun;
   /** Unlike the first run, it tells the polls from the work. */
   readonly second: RolloutRun;
-  readonly tables: readonly string[];
+  readonly catalog: Catalog;
 }
 
 export type References = Readonly<Record<Version, Reference>>;
@@ -27,14 +28,23 @@ export async function runReference(plan: UpgradePlan, version: Version, executor
     if (obstacle !== undefined) throw new Inconclusive(obstacle.code, obstacle.message);
     runs.push(asRollout(result));
   }
-  const tables = Object.entries(await executor.testbed.changes()).flatMap(([name, table]) =>
-    table.isPartitioned ? [] : name,
-  );
-  return { first: itemAt(runs, 0), second: itemAt(runs, 1), tables };
+  return { first: itemAt(runs, 0), second: itemAt(runs, 1), catalog: await executor.testbed.catalog() };
 }
 
 export function runsOf(references: References): RolloutRun[] {
   return Object.values(references).flatMap(({ first, second }) => [first, second]);
+}
+
+export function servingVersions(references: References, index: number): Version[] {
+  return VERSIONS.filter((version) => references[version].first.requests[index]?.response?.ok);
+}
+
+/** For each request, the one version that serves it, if there is one. */
+export function onlyVersionsOf({ traffic }: UpgradePlan, references: References): (Version | undefined)[] {
+  return traffic.map((_, index) => {
+    const [only, other] = servingVersions(references, index);
+    return other === undefined ? only : undefined;
+  });
 }
 
 /** A boundary after a request that leaves no state would repeat the previous one. */

@@ -1,14 +1,19 @@
 /** The results of an upgrade test, from which its verdict and its report derive. */
+
 import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { MIGRATION } from '../../../kernel/service-names.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
+import type { MigrationEffects } from '../model/migration-effects.ts';
 import type { RolloutRun } from '../model/rollout-run.ts';
 import { type Exchange, labelOf, workOf } from '../model/schedule.ts';
-import { MIGRATION, type Order, type UpgradePlan } from '../model/upgrade-plan.ts';
+import type { Order, UpgradePlan } from '../model/upgrade-plan.ts';
 import { Agreement } from '../oracles/agreement.ts';
-import type { Direction } from '../plans/rollouts.ts';
+import { DIRECTIONS, type Direction } from '../plans/rollouts.ts';
 import { writesOf } from './races.ts';
 import { boundariesOf, type References, runsOf } from './references.ts';
 
+/** Raise it when the keys of the rollouts change. */
+const FORMAT = 2;
 const SCHEMA_CHANGE = /^\s*(?:alter|create|drop)\b/im;
 
 export interface Trial {
@@ -42,6 +47,8 @@ export class UpgradeRecord {
   readonly migration = new Map<string, Exchange>();
   /** A change of the schema that the new version made at its startup. */
   startupMigration: Exchange | undefined;
+  /** Joins the observations of all rollouts. */
+  effects: MigrationEffects | undefined;
   readonly agreement: Agreement;
   readonly references: References;
   /** The rollouts of this call. */
@@ -53,15 +60,36 @@ export class UpgradeRecord {
   /** The accepted ids that occurred. */
   readonly accepted = new Set<string>();
   readonly plan: UpgradePlan;
+  /** The rollouts that have added to `effects`. */
+  private readonly informative = new Set<string>();
 
   constructor(plan: UpgradePlan, references: References, resume?: UpgradeCheckpoint) {
     // A report copies the record to mask it, and needs no uploads.
     this.plan = { ...plan, base: { ...plan.base, uploads: new Map() } };
     this.references = references;
     this.agreement = new Agreement(runsOf(references), plan.base);
-    this.planDigest = fingerprint([plan.roundLength, boundariesOf(plan, references)]);
+    this.planDigest = fingerprint([FORMAT, plan.roundLength, boundariesOf(plan, references)]);
     this.covered = resume?.planDigest === this.planDigest ? [...resume.covered] : [];
     this.resumed = this.covered.length;
+  }
+
+  /** Takes every run, because only the first one has the locks. */
+  observe(run: RolloutRun): void {
+    const { effects } = run;
+    if (effects === undefined) return;
+    const known = this.effects ?? { ...effects, overwritten: [], deleted: [] };
+    const overwritten = effects.overwritten.filter(
+      ({ table, column }) => !known.overwritten.some((each) => each.table === table && each.column === column),
+    );
+    const deleted = effects.deleted.filter((table) => !known.deleted.includes(table));
+    if (this.effects === undefined || overwritten.length + deleted.length > 0)
+      this.informative.add(JSON.stringify(run.schedule.rollout));
+    this.effects = {
+      ...known,
+      locks: known.locks ?? effects.locks,
+      overwritten: [...known.overwritten, ...overwritten],
+      deleted: [...known.deleted, ...deleted],
+    };
   }
 
   /** Returns whether the run showed more of the migration. */
@@ -73,8 +101,24 @@ export class UpgradeRecord {
     this.startupMigration ??= run.startup.find(
       (each) => SCHEMA_CHANGE.test(each.template) && !usual.includes(labelOf(each)),
     );
-    return size < this.migration.size || startup !== this.startupMigration;
+    const isInformative = this.informative.has(JSON.stringify(run.schedule.rollout));
+    return isInformative || size < this.migration.size || startup !== this.startupMigration;
   }
+}
+
+/** Keeps one result per direction, the most basic first. A failure of the migration itself explains all others. */
+export function addResult({ results }: Assessment, { direction, rollouts, problem }: DirectionResult): void {
+  if (rollouts === 0) return;
+  if (direction === 'old-data' && problem?.status === 'violated' && problem.run.abort)
+    results.splice(0, Infinity, ...results.filter((each) => each.problem?.run.abort === undefined));
+  const index = results.findIndex((each) => each.direction === direction);
+  const [earlier] = index < 0 ? [] : results.splice(index, 1);
+  results.push({
+    direction,
+    rollouts: rollouts + (earlier?.rollouts ?? 0),
+    problem: problem?.status === 'violated' ? problem : (earlier?.problem ?? problem),
+  });
+  results.sort((a, b) => DIRECTIONS.indexOf(a.direction) - DIRECTIONS.indexOf(b.direction));
 }
 
 export function statusOf({ results, isComplete }: Assessment): VerdictStatus {

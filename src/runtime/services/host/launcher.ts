@@ -126,13 +126,16 @@ export class Launcher {
     return launcher;
   }
 
-  /** The command gets the caller's environment, then `variables`, then the `env` of the test file. */
   userProcess(command: ServiceCommand, variables: Variables): ProcessSpec {
+    return resolveCommand(command, this.spec.directory, this.host.scope, this.environmentOf(variables));
+  }
+
+  /** The caller's environment, then `variables`, then the `env` of the test file. */
+  environmentOf(variables: Variables): NodeJS.ProcessEnv {
     const env = withFileVariables({ ...this.inherited, ...relocated(variables, this.spec) }, this.spec, (key, name) =>
       failOnVariable(key, name, variables),
     );
-    const { spec, host, isolation } = this;
-    return resolveCommand(command, spec.directory, host.scope, withNodeCompileCache(env, isolation.nodeCache));
+    return withNodeCompileCache(env, this.isolation.nodeCache);
   }
 
   /** The exit has the last lines of the output. */

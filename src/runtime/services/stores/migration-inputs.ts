@@ -2,7 +2,7 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, relative, resolve } from 'node:path';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { OldVersion } from '../../../kernel/testbed.ts';
+import type { OldVersion } from '../../../kernel/versions.ts';
 import { MARKDOWN } from '../../files/code-fingerprint.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isOutputName } from '../../files/output-names.ts';
@@ -114,7 +114,7 @@ export function areSharedWith(inputs: Inputs, { root, newRoot, changedFiles }: O
   });
 }
 
-function isByproduct(name: string): boolean {
+export function isByproduct(name: string): boolean {
   return isOutputName(name) || name.endsWith('.har');
 }
 

@@ -1,6 +1,7 @@
 /** The shared stores of a testbed, and those of each of its services. Names are qualified, as in `orders.postgres`. */
 import { randomUUID } from 'node:crypto';
 import { invariant } from '../../../kernel/invariant.ts';
+import type { Catalog, LockTrace, Relation } from '../../../kernel/migration.ts';
 import { parseStoreName, sqlName, storeName, viewName } from '../../../kernel/service-names.ts';
 import type { Observations, Row, Table, Views } from '../../../kernel/testbed.ts';
 import type { Variables } from '../host/launcher.ts';
@@ -50,6 +51,13 @@ export class StoreSets {
 
   private get databases(): (readonly [Service, Database])[] {
     return this.sets.flatMap(([service, { database }]) => (database ? [[service, database] as const] : []));
+  }
+
+  /** The database of the service, or else the shared one. */
+  databaseOf(service: Service): Database {
+    const database = this.services.get(service ?? '')?.database ?? this.shared.database;
+    invariant(database !== undefined, 'a schema file belongs to a database');
+    return database;
   }
 
   of(service: Service): readonly Store[] {
@@ -136,6 +144,26 @@ export class StoreSets {
     return this.readAll((database) => database.changes());
   }
 
+  async catalog(): Promise<Catalog> {
+    const catalog = new Map<string, Relation>();
+    for (const [service, database] of this.databases)
+      for (const [name, relation] of await database.catalog()) catalog.set(prefixOf(service) + name, relation);
+    return catalog;
+  }
+
+  async observeLocks(): Promise<() => LockTrace | undefined> {
+    const ends: (readonly [Service, () => LockTrace])[] = [];
+    for (const [service, { locks }] of this.databases) if (locks) ends.push([service, await locks.begin()]);
+    return () => {
+      const traces = ends.map(([service, end]) => withPrefix(end(), prefixOf(service)));
+      const [statements, unobserved] = [
+        traces.flatMap((each) => each.statements),
+        traces.flatMap((each) => each.unobserved),
+      ];
+      return traces.length === 0 ? undefined : { statements, unobserved };
+    };
+  }
+
   query(sql: string, observations: Observations): Promise<readonly Row[] | string> {
     invariant(this.shared.database !== undefined, 'a test with SQL checks has a database');
     return this.shared.database.query(sql, observations);
@@ -165,7 +193,7 @@ export class StoreSets {
   ): Promise<Record<string, Result>> {
     const tables: [string, Result][] = [];
     for (const [service, database] of this.databases) {
-      const prefix = service === undefined ? '' : `${sqlName(service)}.`;
+      const prefix = prefixOf(service);
       for (const [name, table] of Object.entries(await read(database, prefix))) {
         const serials = Object.entries(table.serials ?? {}).map(([column, serial]) => [column, prefix + serial]);
         tables.push([prefix + name, prefix ? { ...table, serials: Object.fromEntries(serials) } : table]);
@@ -173,6 +201,22 @@ export class StoreSets {
     }
     return Object.fromEntries(tables);
   }
+}
+
+function prefixOf(service: Service): string {
+  return service === undefined ? '' : `${sqlName(service)}.`;
+}
+
+function withPrefix(trace: LockTrace, prefix: string): LockTrace {
+  const prefixed = <Value>(map: ReadonlyMap<string, Value>): Map<string, Value> =>
+    new Map([...map].map(([table, value]) => [prefix + table, value]));
+  const statements = trace.statements.map((each) => ({
+    ...each,
+    transaction: prefix + each.transaction,
+    locks: prefixed(each.locks),
+    work: prefixed(each.work),
+  }));
+  return { ...trace, statements };
 }
 
 /** Outside its service, the variables of a store have a prefix, as in `ORDERS_DATABASE_URL`. */

@@ -1,9 +1,11 @@
 /** The interface of a private store, and the steps that all stores share at startup. */
 
 import { readFileSync, statSync } from 'node:fs';
+import type { Duplex } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import { attempt, fail } from '../../../kernel/failure.ts';
+import type { LockTrace } from '../../../kernel/migration.ts';
 import type { BrokerMessage, Exit, Revert, Row, Testbed, Unsupported } from '../../../kernel/testbed.ts';
 import { encodingOf } from '../../files/text-decoder.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
@@ -24,6 +26,7 @@ export interface Store {
   /** Called once, while the server runs. Returns a factory of one codec per connection. */
   loadCodec(): Promise<CreateProtocol>;
   readonly replica?: ReadReplica | undefined;
+  readonly locks?: LockObserver;
   /** Translates the handshake of a redirected client. */
   login?(): Login;
   /** Replaces `login` if the server must know the password: accepts the credentials of the URLs among `values`. */
@@ -76,15 +79,26 @@ export interface ReadReplica {
   endLag(): Promise<void>;
 }
 
+export interface LockObserver {
+  /** Returns the stream that replaces a new connection to the server. */
+  readonly wrap: (server: Duplex) => Duplex;
+  /** The result ends the observation. */
+  begin(): Promise<() => LockTrace>;
+}
+
+export type ScriptClient = Pick<ProcessSpec, 'command' | 'input'>;
+
 export interface StoreTimer {
   /** A virtual time of day, or Infinity. */
   readonly atMs: number;
   readonly fire: () => Promise<void> | void;
 }
 
-export interface Database extends Store, Pick<Testbed, 'tables' | 'changes' | 'query' | 'isLocked'> {
+export interface Database extends Store, Pick<Testbed, 'tables' | 'catalog' | 'changes' | 'query' | 'isLocked'> {
   /** Applies the files, in order, to the empty database. */
   loadSchema(paths: readonly string[]): Promise<void>;
+  /** The program that applies the files to the database at the address in `variables`. The paths are absolute. */
+  scriptClient(paths: readonly string[], variables: Variables): ScriptClient;
   /** Recognizes a limitation of the server in the output of a failed migration command. */
   readonly findUnsupported?: (output: string) => Unsupported | undefined;
   /** Describes the tables of a service's own database. */

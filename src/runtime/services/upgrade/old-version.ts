@@ -4,43 +4,40 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
-import type { Exit, OldVersion, OldVersionRequest, ServiceCommand, TestbedServices } from '../../../kernel/testbed.ts';
+import type { Exit, OldVersionRequest, ServiceCommand } from '../../../kernel/testbed.ts';
+import type { OldVersion, SchemaChange } from '../../../kernel/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../../files/find-program.ts';
 import { writableCache } from '../../files/user-cache.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
-import { haveSameContent } from '../host/isolation/version-guard.ts';
 import { failOnExit, type Host, resolveCommand } from '../host/launcher.ts';
 import { schemaFiles } from '../schema-files.ts';
 import { failOnRevision, Repository } from './repository.ts';
+import { haveSameContent } from './version-pair.ts';
 
 export const LOCK_FILE = /(?:\.lockb?|-lock\.(?:json|yaml)|npm-shrinkwrap\.json|requirements[\w/.-]*\.txt)$/;
 /** These pin the packages of a project without a lock file. */
 export const MANIFEST = /(?:^|\/)(?:package\.json|pyproject\.toml|Gemfile|composer\.json)$/;
 const PACKAGE_FOLDERS = ['node_modules', 'vendor'];
 
-export async function prepareOldVersion(
-  request: OldVersionRequest,
-  host: Host,
-): ReturnType<TestbedServices['prepareOldVersion']> {
-  const { directory, from, schemas } = request;
-  const old = await locate(request, host);
-  const missing = schemas.find((name) => !existsSync(resolve(old.directory, name)));
-  if (missing !== undefined)
-    failOnRevision(
-      from,
-      `the old version has no ${missing}`,
-      'Create the schema with a file or a command that both versions have.',
-    );
-  const files = schemas.flatMap((name) => [directory, old.directory].flatMap((each) => schemaFiles(each, name)));
+export function compareSchema(old: OldVersion, directory: string, schema: string): SchemaChange {
+  const counterpart = resolve(old.root, relative(old.newRoot, realpathSync(directory)));
+  if (!existsSync(resolve(counterpart, schema)))
+    fail('input/invalid', {
+      message: `the old version has no ${schema}`,
+      path: 'field upgrade.from',
+      received: counterpart,
+      nextStep: 'Create the schema with a file or a command that both versions have.',
+    });
+  const earlier = schemaFiles(counterpart, schema);
   return {
-    ...old,
-    hasOtherSchema: files.some((name) => !haveSameContent(resolve(old.directory, name), resolve(directory, name))),
+    added: schemaFiles(directory, schema).filter((name) => !earlier.includes(name)),
+    edited: earlier.find((name) => !haveSameContent(resolve(counterpart, name), resolve(directory, name))),
   };
 }
 
-async function locate(request: OldVersionRequest, host: Host): Promise<OldVersion> {
+export async function prepareOldVersion(request: OldVersionRequest, host: Host): Promise<OldVersion> {
   const { from, install } = request;
   const directory = realpathSync(request.directory);
   const folder = resolve(directory, from);
@@ -69,10 +66,11 @@ async function exportRevision({ directory, from, install }: OldVersionRequest, h
   const commit = await repository.commitOf(from);
   const project = relative(newRoot, directory);
   const untracked = await repository.untrackedEntries();
-  const packages = untracked.filter((name) => isPackageFolder(join(newRoot, name)));
+  const packages = packageFolders(newRoot, untracked);
   const settings = untracked.filter((name) => ENV_FILE.test(name) && isFile(join(newRoot, name)));
   const links = install === undefined ? [...settings, ...packages] : settings;
-  const root = await cached([directory, commit, install, links], host, async (folder) => {
+  const submodules = (await repository.submodulesOf(commit)).map(({ path }) => path);
+  const root = await cached([directory, commit, install, links, ...submodules], host, async (folder) => {
     await repository.export(commit, folder);
     if (!isDirectory(join(folder, project)))
       failOnRevision(
@@ -91,12 +89,12 @@ async function exportRevision({ directory, from, install }: OldVersionRequest, h
   );
   const changedFiles = files.filter((name) => !haveSameContent(join(root, name), join(newRoot, name)));
   const old = { directory: join(root, project), root, newRoot, changedFiles };
-  if (install === undefined) requireSamePackages(old, files, packages);
+  if (install === undefined) requireSamePackages(old, files);
   return old;
 }
 
-function isPackageFolder(path: string): boolean {
-  return PACKAGE_FOLDERS.includes(basename(path)) || isFile(join(path, 'pyvenv.cfg'));
+export function packageFolders(root: string, untracked: readonly string[]): string[] {
+  return untracked.filter((name) => PACKAGE_FOLDERS.includes(basename(name)) || isFile(join(root, name, 'pyvenv.cfg')));
 }
 
 /** Installed packages may contain their own path, so the folder is never moved. A link to it marks it as complete. */
@@ -140,19 +138,11 @@ async function runInstall(command: ServiceCommand, directory: string, root: stri
     );
 }
 
-function requireSamePackages(
-  { directory, root, newRoot, changedFiles }: OldVersion,
-  files: readonly string[],
-  packages: readonly string[],
-): void {
+function requireSamePackages({ directory, root, changedFiles }: OldVersion, files: readonly string[]): void {
   const applies = (name: string): boolean =>
     isWithin(dirname(join(root, name)), directory) || isWithin(directory, join(root, name));
   const pattern = files.some((name) => LOCK_FILE.test(name) && applies(name)) ? LOCK_FILE : MANIFEST;
-  // Prisma can generate its client into the packages.
-  const hasGeneratedClient = packages.some((folder) => isDirectory(join(newRoot, folder, '@prisma')));
-  const changed = changedFiles.find(
-    (name) => applies(name) && (pattern.test(name) || (hasGeneratedClient && name.endsWith('.prisma'))),
-  );
+  const changed = changedFiles.find((name) => applies(name) && pattern.test(name));
   if (changed === undefined) return;
   fail('input/conflict', {
     message: 'the old version cannot share the installed packages of the new one',

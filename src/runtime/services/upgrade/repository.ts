@@ -1,7 +1,10 @@
 /** Reads a git repository. No command writes to its work tree, index or references. */
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { type CommandError, describeCommandError } from '../../native/compile-c.ts';
 
 const SETTINGS = [
@@ -28,6 +31,12 @@ const UPGRADE_FROM: RevisionField = {
   withoutRepository: 'Put the old version into a folder, and name it, as in upgrade: { from: ../previous }.',
   example: 'upgrade: { from: HEAD~1 }',
 };
+
+interface Submodule {
+  readonly path: string;
+  readonly commit: string;
+  readonly repository: Repository;
+}
 
 export class Repository {
   readonly root: string;
@@ -70,8 +79,10 @@ export class Repository {
   }
 
   /** The files of the work tree that are not ignored. */
-  currentFiles(): Promise<string[]> {
-    return this.list('ls-files', '--cached', '--others', '--exclude-standard');
+  async currentFiles(): Promise<string[]> {
+    const files = await this.list('ls-files', '--cached', '--others', '--exclude-standard');
+    const nested = files.map(async (path) => within(path, await this.submoduleAt(path)?.currentFiles()));
+    return [...files, ...(await Promise.all(nested)).flat()];
   }
 
   untrackedFiles(): Promise<string[]> {
@@ -93,20 +104,54 @@ export class Repository {
     return this.list('ls-files', '--others', '--directory');
   }
 
-  filesOf(commit: string): Promise<string[]> {
-    return this.list('ls-tree', '-r', '--name-only', commit);
+  async filesOf(commit: string): Promise<string[]> {
+    const nested = (await this.submodulesOf(commit)).map(async (each) =>
+      within(each.path, await each.repository.filesOf(each.commit)),
+    );
+    return [...(await this.list('ls-tree', '-r', '--name-only', commit)), ...(await Promise.all(nested)).flat()];
+  }
+
+  /** Only those that the work tree has checked out. */
+  async submodulesOf(commit: string): Promise<Submodule[]> {
+    const submodules: Submodule[] = [];
+    for (const entry of await this.list('ls-tree', '-r', commit)) {
+      const [, pinned = '', path] = /^160000 commit (\w+)\t(.*)/s.exec(entry) ?? [];
+      const repository = path === undefined ? undefined : this.submoduleAt(path);
+      if (path === undefined || repository === undefined) continue;
+      await git(repository.root, ['cat-file', '-e', pinned]).catch(() =>
+        failOnRevision(
+          commit,
+          `the submodule ${path} lacks the commit of the revision`,
+          `Fetch it: git -C ${shellQuote(path)} fetch origin ${pinned}`,
+          this.field,
+        ),
+      );
+      submodules.push({ path, commit: pinned, repository });
+    }
+    return submodules;
   }
 
   /** Uses an index of its own. Unlike `git archive`, this keeps the files that have the attribute export-ignore. */
-  async export(commit: string, folder: string): Promise<void> {
-    const env = { GIT_INDEX_FILE: `${folder}.index` };
+  async export(commit: string, folder: string, index = `${folder}.index`): Promise<void> {
+    const env = { GIT_INDEX_FILE: index };
     await git(this.root, ['read-tree', commit], env);
     await git(this.root, ['checkout-index', '--all', `--prefix=${folder}/`], env);
+    for (const each of await this.submodulesOf(commit))
+      await each.repository.export(each.commit, join(folder, each.path), index);
+  }
+
+  private submoduleAt(path: string): Repository | undefined {
+    const root = join(this.root, path);
+    return existsSync(join(root, '.git')) ? new Repository(root, this.field) : undefined;
   }
 
   private async list(command: string, ...args: string[]): Promise<string[]> {
     return (await git(this.root, [command, '-z', ...args])).split(/\/?\0/).filter(Boolean);
   }
+}
+
+function within(folder: string, names: readonly string[] = []): string[] {
+  return names.map((name) => `${folder}/${name}`);
 }
 
 export function failOnRevision(

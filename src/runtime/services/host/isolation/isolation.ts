@@ -16,7 +16,7 @@ import type { IsolationSetup } from './setup.ts';
 import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
 import { UnsharedFiles } from './unshared-files.ts';
 import { ENV_FILE, envFilesIn, readVariables } from './variables.ts';
-import { VersionGuard } from './version-guard.ts';
+import type { VersionGuard } from './version-guard.ts';
 
 /** Without these, common tools would cause a refusal in every test. */
 const NO_TELEMETRY = {
@@ -56,7 +56,7 @@ export class Isolation {
     this.files = new FilePolicy(setup, activity.monitor);
     this.network = new NetworkPolicy(setup, activity, isTestbedPort, this.redirects);
     this.obstacles = new Obstacles(setup.spec.scopesObstacles === true, activity, this.network.escapes);
-    this.versions = setup.spec.upgrade && new VersionGuard(setup.spec.upgrade.old);
+    this.versions = setup.versions;
     this.unshared = setup.spec.upgrade && new UnsharedFiles(setup.spec.upgrade.old, this.files.view);
     this.observed = setup.observed;
     this.nodeCache = setup.nodeCache;

@@ -11,6 +11,7 @@ import { type Address, parseAddress } from './addresses.ts';
 import type { StoreAddresses } from './advice.ts';
 import { ISOLATION_SOURCES } from './sources.generated.ts';
 import { envFilesIn } from './variables.ts';
+import { VersionGuard } from './version-guard.ts';
 
 const SUPERVISOR = { name: 'isolation', sources: ISOLATION_SOURCES, args: ['supervisor.c'] };
 
@@ -31,6 +32,7 @@ export interface IsolationSetup {
   /** The `.env` files beside the test file, and those that a process has opened. */
   readonly envFiles: Set<string>;
   readonly observed: Observed;
+  readonly versions: VersionGuard | undefined;
 }
 
 /** The activity of the processes of all testbeds. */
@@ -57,6 +59,7 @@ export async function setUpIsolation(
     nodeCache: openNodeCompileCache(folder),
     caches: new Map(),
     observed: { redirects: new Map(), stores: new Set(), readsMarkdown: false },
+    versions: spec.upgrade && new VersionGuard(spec.upgrade, spec.actors),
     envFiles: new Set([spec, ...Object.values(spec.services ?? {})].flatMap(({ directory }) => envFilesIn(directory))),
   };
 }

@@ -83,7 +83,7 @@ export async function describeSchema(run: Run): Promise<Schema> {
   return new Map(tables.map((table) => [table.id, table]));
 }
 
-function labelOf(id: string): string {
+export function labelOf(id: string): string {
   return id.startsWith(`${NAME}.`) ? id.slice(NAME.length + 1) : id;
 }
 

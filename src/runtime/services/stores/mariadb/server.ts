@@ -19,11 +19,13 @@ import {
   OBSTACLES,
   programVersion,
   readSchema,
+  type ScriptClient,
   type StoreContext,
   tracked,
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
+import { describeCatalog } from './describe-catalog.ts';
 import { adaptScripts, unsupportedCollation, unsupportedStatement } from './dump.ts';
 import { exportTables } from './export-tables.ts';
 import { mysqlLogin, resolveDatabase } from './login.ts';
@@ -150,6 +152,12 @@ class MariaDb implements Database {
     }
   }
 
+  scriptClient(paths: readonly string[], { MYSQL_PORT, MYSQL_PASSWORD }: Variables): ScriptClient {
+    const texts = paths.map((path) => readSchema(path).toString('latin1'));
+    const { command } = this.clientProgram('mariadb', [`--port=${MYSQL_PORT}`, `--password=${MYSQL_PASSWORD}`, NAME]);
+    return { command, input: Buffer.from(adaptScripts(texts, []).scripts.join('\n;\n'), 'latin1') };
+  }
+
   async dumpText(): Promise<string> {
     const dump = this.clientProgram('mariadb-dump', [
       '--all-databases',
@@ -225,6 +233,10 @@ class MariaDb implements Database {
       ]);
     }
     return Object.fromEntries(tables);
+  }
+
+  catalog(): ReturnType<Database['catalog']> {
+    return describeCatalog(this.run);
   }
 
   changes(): ReturnType<Database['changes']> {

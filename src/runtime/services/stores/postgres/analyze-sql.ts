@@ -27,7 +27,7 @@ const MODIFICATION = /^(?:Insert|Update|Delete|Merge)Stmt$/;
 const UNCOUNTED = /^(?:Listen|Notify|Lock|Truncate)Stmt$/;
 const HARMLESS = /^(?:Select|Transaction|VariableSet|VariableShow|Unlisten|ClosePortal)Stmt$/;
 
-interface RawStatement {
+export interface RawStatement {
   readonly stmt: { readonly TransactionStmt?: { readonly kind: string; readonly chain?: boolean } };
   /** In bytes, without the semicolon. */
   readonly stmt_len?: number;
@@ -75,7 +75,7 @@ export async function loadAnalyzer(pureFunctions: ReadonlySet<string>): Promise<
   return (sql) => analyze(parseSync(sql), pureFunctions);
 }
 
-function commandsOf(text: Buffer, statements: readonly RawStatement[]): Command[] {
+export function commandsOf(text: Buffer, statements: readonly RawStatement[]): Command[] {
   const ends = statements.slice(0, -1).map((each) => (each.stmt_location ?? 0) + (each.stmt_len ?? 0) + 1);
   return statements.map((each, index) => ({
     sql: text.toString('utf8', ends[index - 1], ends[index]),

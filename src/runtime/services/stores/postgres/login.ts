@@ -2,13 +2,11 @@
 import { serialize } from 'pg-protocol';
 import type { Login } from '../login.ts';
 import { type Cluster, DATABASE } from './cluster.ts';
-import { frameAt, HEADER_BYTES, typeAt } from './messages.ts';
+import { ENCRYPTION_REQUESTS, frameAt, HEADER_BYTES, startupLength, typeAt } from './messages.ts';
 import { USER } from './roles.ts';
 import { literal } from './sql.ts';
 
 const MAJOR_VERSION = 3;
-/** The codes of `SSLRequest` and `GSSENCRequest`. */
-const ENCRYPTION_REQUESTS = [80_877_103, 80_877_104];
 const CLEARTEXT_PASSWORD = 3;
 
 /** A role that the migration has created is kept, because its privileges and policies affect the result. */
@@ -42,8 +40,4 @@ export function postgresLogin(cluster: Cluster, track: <Result>(query: Promise<R
       if (typeAt(message, 0) !== 'v') break;
     }
   };
-}
-
-function startupLength(bytes: Buffer): number | undefined {
-  return bytes.length < 8 ? undefined : Math.max(8, bytes.readUInt32BE());
 }

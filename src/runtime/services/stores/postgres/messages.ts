@@ -4,6 +4,8 @@ import { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
 import type { Execution, SqlRequest } from '../sql-statement.ts';
 
 export const HEADER_BYTES = 5;
+/** The codes of `SSLRequest` and `GSSENCRequest`. */
+export const ENCRYPTION_REQUESTS = [80_877_103, 80_877_104];
 /** The client is not idle while the proxy holds a part of its request, so it must not get the timeout for that. */
 export const NO_IDLE_TIMEOUT = 'set local idle_in_transaction_session_timeout = 0';
 export const COMMIT: PostgresRequest = query('commit');
@@ -41,6 +43,10 @@ export function mergeQuery(executed: readonly Buffer[], committed: readonly Buff
     ...executed.slice(0, -1).filter((message) => message !== outcome),
     ...committed.map((message) => (typeAt(message, 0) === 'C' ? (outcome ?? message) : message)),
   ];
+}
+
+export function startupLength(bytes: Buffer): number | undefined {
+  return bytes.length < 8 ? undefined : Math.max(8, bytes.readUInt32BE());
 }
 
 export function typeAt(bytes: Buffer, start: number): string {

@@ -14,6 +14,7 @@ import { BatchSplitter } from './batches.ts';
 import { Isolation } from './isolation.ts';
 import {
   COMMIT,
+  ENCRYPTION_REQUESTS,
   type Execute,
   type Frame,
   frameAt,
@@ -22,12 +23,11 @@ import {
   NO_IDLE_TIMEOUT,
   type PostgresRequest,
   query,
+  startupLength,
   typeAt,
 } from './messages.ts';
 import { OLD_PRIMARY, PostgresStandby } from './standby.ts';
 
-const SSL_REQUEST = 80_877_103;
-const GSS_REQUEST = 80_877_104;
 /** The server answers `Query`, `Sync` and `FunctionCall` with `ReadyForQuery`. */
 const ANSWERED = 'QSF';
 /** `Parse`, `Bind`, `Describe`, `Execute` and `Close` wait for a later message. */
@@ -225,11 +225,11 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
 
   /** The server has no certificate, so it refuses encryption with one byte. */
   private readStartup(bytes: Buffer): PostgresRequest | undefined {
-    const length = bytes.length < 8 ? Infinity : Math.max(8, bytes.readUInt32BE());
+    const length = startupLength(bytes) ?? Infinity;
     if (bytes.length < length) return undefined;
     const code = bytes.readUInt32BE(4);
-    this.wantsTls = code === SSL_REQUEST;
-    this.awaitsRefusal = this.wantsTls || code === GSS_REQUEST;
+    this.wantsTls = code === ENCRYPTION_REQUESTS[0];
+    this.awaitsRefusal = ENCRYPTION_REQUESTS.includes(code);
     this.hasStarted = !this.awaitsRefusal;
     this.isolation.onStartup(bytes.toString('utf8', 8, length));
     return { bytes: bytes.subarray(0, length), expectsReply: this.hasStarted, description: 'connect', lacksSync: true };

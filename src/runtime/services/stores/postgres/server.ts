@@ -17,6 +17,7 @@ import {
   programVersion,
   readSchema,
   SCHEMA_REMEDY,
+  type ScriptClient,
   type StoreContext,
   tracked,
   withArguments,
@@ -24,8 +25,10 @@ import {
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
+import { describeCatalog } from './describe-catalog.ts';
 import { adaptScript, isDump, unsupportedDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
+import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
 import { loadPostgresCodec } from './protocol.ts';
 import { PostgresReplica } from './replica.ts';
@@ -52,6 +55,7 @@ import {
 import { describeSchema, type Schema, TableReader } from './tables.ts';
 
 const UNDEFINED_TABLE = '42P01';
+const PSQL = ['-Xq', '-o', '/dev/null', '-v', 'ON_ERROR_STOP=1'];
 
 export async function startPostgres(context: StoreContext): Promise<Database> {
   return new Postgres(context, await freePort());
@@ -62,6 +66,7 @@ class Postgres implements Database {
   readonly port: number;
   readonly version: string;
   readonly replica: PostgresReplica | undefined;
+  readonly locks: PostgresLockObserver;
   private readonly context: StoreContext;
   private readonly cluster: Cluster;
   /** The codec's knowledge of the migrated database. */
@@ -76,6 +81,7 @@ class Postgres implements Database {
     this.context = context;
     this.port = port;
     this.cluster = new Cluster(context, port);
+    this.locks = new PostgresLockObserver(this.cluster);
     this.version = programVersion(this.cluster.server.program);
     if (context.launcher.spec.hasReadReplica)
       this.replica = new PostgresReplica(this.cluster, context.activity, (each) => this.addressVariables(each));
@@ -123,25 +129,38 @@ class Postgres implements Database {
     for (const path of paths) await this.loadFile(path);
   }
 
+  scriptClient(paths: readonly string[], { DATABASE_URL = '' }: Variables): ScriptClient {
+    const files = paths.flatMap((path) => ['-f', this.adaptedCopy(path, readSchema(path).toString('latin1'))]);
+    return { command: [...this.cluster.program('psql').command, ...PSQL, '-d', DATABASE_URL, ...files] };
+  }
+
   private async loadFile(path: string): Promise<void> {
-    const { host, spec, isolation } = this.context.launcher;
-    const copy = join(isolation.files.addStoreFolder(host.folder('schema')), basename(path));
-    let text = readSchema(resolve(spec.directory, path)).toString('latin1');
+    let text = readSchema(resolve(this.context.launcher.spec.directory, path)).toString('latin1');
     // The custom, directory and tar formats of pg_dump.
     if (/^(?:PGDMP|toc\.dat\0)/.test(text)) {
+      const copy = this.pathOfCopy(path);
       await this.runClient('pg_restore', ['-f', copy, '--', basename(path) === 'toc.dat' ? dirname(path) : path]);
       text = readFileSync(copy, 'latin1');
     }
+    await this.runClient('psql', [...PSQL, '-f', this.adaptedCopy(path, text)], (output) =>
+      unsupportedDump(path, text, output),
+    );
+  }
+
+  /** Returns the path itself if psql can read that. */
+  private adaptedCopy(path: string, text: string): string {
     const adapted = Buffer.from(adaptScript(text), 'latin1');
     // psql resolves these includes from the folder of the file.
     const hasIncludes = /^[ \t]*\\(?:ir|include_relative)\s/m.test(text) && /\.sql$/i.test(path) && !isDump(text);
-    const isInPlace = hasIncludes || adapted.equals(readFileSync(resolve(spec.directory, path)));
-    if (!isInPlace) writeFileSync(copy, adapted);
-    await this.runClient(
-      'psql',
-      ['-Xq', '-o', '/dev/null', '-v', 'ON_ERROR_STOP=1', '-f', isInPlace ? path : copy],
-      (output) => unsupportedDump(path, text, output),
-    );
+    if (hasIncludes || adapted.equals(readFileSync(resolve(this.context.launcher.spec.directory, path)))) return path;
+    const copy = this.pathOfCopy(path);
+    writeFileSync(copy, adapted);
+    return copy;
+  }
+
+  private pathOfCopy(path: string): string {
+    const { host, isolation } = this.context.launcher;
+    return join(isolation.files.addStoreFolder(host.folder('schema')), basename(path));
   }
 
   async dumpText(): Promise<string> {
@@ -217,6 +236,10 @@ class Postgres implements Database {
 
   tables(names?: readonly string[]): ReturnType<Database['tables']> {
     return this.running.reader.tables(names);
+  }
+
+  catalog(): ReturnType<Database['catalog']> {
+    return describeCatalog(this.cluster);
   }
 
   changes(): ReturnType<Database['changes']> {

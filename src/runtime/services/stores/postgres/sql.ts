@@ -18,12 +18,14 @@ export function createView(name: string, setting: string, columns: ViewColumns[n
   return `create view ${name} as select * from jsonb_to_recordset(current_setting('quorate.${setting}')::jsonb) as r(${definitions.join(', ')});`;
 }
 
-/** Excludes the tables of the system, of extensions and of the snapshot. */
+/** Excludes the relations of the system, of extensions and of the snapshot. */
+export const APPLICATION_RELATIONS = `
+  pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname !~ '^(pg_|information_schema$|quorate$)'
+    and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e')`;
+
 const APPLICATION_TABLES = `
   select c.oid, c.oid::regclass::text as name, relkind, relpersistence, relfilenode
-  from pg_class c join pg_namespace n on n.oid = c.relnamespace
-  where c.relkind in ('r', 'p', 'm') and relispopulated and n.nspname !~ '^(pg_|information_schema$|quorate$)'
-    and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e')`;
+  from ${APPLICATION_RELATIONS} and relkind in ('r', 'p', 'm') and relispopulated`;
 
 /** Returns one `TableDescription` per table. */
 export const DESCRIBE_TABLES = `

@@ -11,6 +11,10 @@ type Located = TableDescription & { readonly database: string };
 /** By the name that checks and reports use. */
 export type Schema = ReadonlyMap<string, Located>;
 
+export function labelOf(database: string, table: string): string {
+  return `${database === DATABASE ? '' : `${database}.`}${table.replaceAll('"', '')}`;
+}
+
 /** Describes the tables of all databases, or of their migrated copies. */
 export async function describeSchema(cluster: Cluster, ofCopies: boolean): Promise<Schema> {
   const schema = new Map<string, Located>();
@@ -18,8 +22,7 @@ export async function describeSchema(cluster: Cluster, ofCopies: boolean): Promi
     if (ofCopies && !hasCopy) continue;
     const database = ofCopies ? COPY_PREFIX + oid : name;
     for (const table of await cluster.queryJson<TableDescription>(database, DESCRIBE_TABLES)) {
-      const label = `${name === DATABASE ? '' : `${name}.`}${table.name.replaceAll('"', '')}`;
-      schema.set(label, { ...table, database, file: `base/${oid}/${table.file}` });
+      schema.set(labelOf(name, table.name), { ...table, database, file: `base/${oid}/${table.file}` });
     }
   }
   return schema;

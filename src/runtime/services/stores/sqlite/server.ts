@@ -13,12 +13,15 @@ import type { Protocol } from '../../proxy/protocol.ts';
 import {
   type Database,
   type ExportedTable,
+  installedProgram,
   OBSTACLES,
   readSchema,
   SCHEMA_REMEDY,
+  type ScriptClient,
   type StoreContext,
 } from '../store.ts';
 import { layoutOf, overwriteDatabase, readCommitted, replaceDatabase } from './database-file.ts';
+import { describeCatalog } from './describe-catalog.ts';
 import { exportTables } from './export-tables.ts';
 import { type CodecContext, SqliteProtocol } from './protocol.ts';
 import { runQuery } from './query.ts';
@@ -30,6 +33,8 @@ const SHIM = {
   sources: SHIM_SOURCES,
   args: ['-shared', '-fPIC', 'preload.c', '-ldl', '-lpthread'],
 };
+
+const SHELL = { product: 'the shell of SQLite', folders: [], install: 'Debian: apt install sqlite3' };
 
 export async function startSqlite(context: StoreContext): Promise<Database> {
   const { launcher, activity } = context;
@@ -92,6 +97,12 @@ class Sqlite implements Database, CodecContext {
     withDatabase(this.files.copy, EMPTY_VERSION.content, (database) => {
       for (const path of paths) this.loadFile(path, (sql) => database.exec(sql));
     });
+  }
+
+  scriptClient(paths: readonly string[], { SQLITE_PATH = '' }: Variables): ScriptClient {
+    const { command } = installedProgram(this.context, SHELL, ['sqlite3'], this.context.launcher.host.folder('shell'));
+    const input = paths.map((path) => readSchema(path).toString()).join('\n;\n');
+    return { command: [...command, '-bail', '-cmd', '.timeout 5000', SQLITE_PATH], input };
   }
 
   private loadFile(file: string, execute: (sql: string) => void): void {
@@ -161,6 +172,10 @@ class Sqlite implements Database, CodecContext {
         { ...columns, rows: rows.map((row) => JSON.parse(row) as Row) },
       ]),
     );
+  }
+
+  async catalog(): ReturnType<Database['catalog']> {
+    return withDatabase(this.files.scratch, this.committed().content, describeCatalog);
   }
 
   async changes(): ReturnType<Database['changes']> {

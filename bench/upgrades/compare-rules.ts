@@ -1,0 +1,64 @@
+/** Runs squawk and quorate on the migrations of each rule. quorate gets no service and no requests. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { installNpmPeers } from '../peers/npm-packages.ts';
+import { type Check, median } from '../topic.ts';
+import { RULES, SCHEMA } from './rules.ts';
+import type { Answer, UpgradeBench } from './scan-upgrade.ts';
+
+const SQUAWK = { 'squawk-cli': '2.74.0' };
+
+export async function compareRules(bench: UpgradeBench): Promise<Check[]> {
+  const squawk = join(dirname(await installNpmPeers('squawk', SQUAWK, bench.note)), 'node_modules', '.bin', 'squawk');
+  const right = { quorate: { unsafe: 0, safe: 0 }, squawk: { unsafe: 0, safe: 0 } };
+  const seconds: number[] = [];
+  for (const [name, rule] of Object.entries(RULES)) {
+    const cells: string[] = [];
+    for (const label of ['unsafe', 'safe'] as const) {
+      const answer = await scanMigration(bench, rule[label]);
+      const ours = complaintOf(answer, rule.isTimeout);
+      const { stdout } = spawnSync(squawk, ['--reporter=json', '--pg-version=15.0', `--include=${name}`], {
+        input: rule[label],
+        encoding: 'utf8',
+      });
+      const theirs = (JSON.parse(stdout) as { rule_name: string }[]).some((each) => each.rule_name === name);
+      right.quorate[label] += Number((ours !== undefined) === (label === 'unsafe'));
+      right.squawk[label] += Number(theirs === (label === 'unsafe'));
+      seconds.push(answer.seconds);
+      cells.push(`${label}: quorate ${ours ?? 'passes'}, squawk ${theirs ? 'warns' : 'passes'}`);
+    }
+    bench.record(name, cells.join('; '));
+  }
+  const { length } = Object.keys(RULES);
+  const describe = ({ unsafe, safe }: typeof right.squawk): string => `${unsafe} and ${safe} of ${length}`;
+  return [
+    {
+      claim: 'quorate judges as many unsafe and safe migrations correctly as squawk',
+      measured: `${describe(right.quorate)}, against ${describe(right.squawk)}; a median of ${median(seconds).toFixed(1)} s`,
+      holds: right.quorate.unsafe + right.quorate.safe >= right.squawk.unsafe + right.squawk.safe,
+    },
+  ];
+}
+
+export function scanMigration({ scan, scratch }: UpgradeBench, sql: string): Promise<Answer> {
+  const folder = join(scratch, 'rule');
+  for (const version of ['old', 'new']) {
+    mkdirSync(join(folder, version, 'migrations'), { recursive: true });
+    writeFileSync(join(folder, version, 'migrations', '1.sql'), SCHEMA);
+  }
+  writeFileSync(join(folder, 'new', 'migrations', '2.sql'), sql);
+  writeFileSync(join(folder, 'new', 'quorate.yaml'), 'postgres: migrations/\n');
+  return scan(join(folder, 'new'), '--upgrade-from=../old', '--strict');
+}
+
+function complaintOf({ verdict, upgrade, summary }: Answer, countsTimeout = false): string | undefined {
+  if (upgrade === undefined) throw new Error(summary);
+  const { locks = [], removed = [], deleted = [] } = upgrade.migration ?? {};
+  const work = locks.find((each) => each.work);
+  if (work) return `${work.work} under ${work.lock}`;
+  if (verdict === 'violated') return 'the migration fails';
+  if (verdict === 'unknown') return removed.length > 0 ? `removes ${removed.join()}` : `deletes from ${deleted.join()}`;
+  const waits = countsTimeout && locks.find(({ blocks, lock_timeout: hasTimeout }) => blocks !== 'schema changes' && !hasTimeout);
+  return waits ? `${waits.lock} without lock_timeout` : undefined;
+}

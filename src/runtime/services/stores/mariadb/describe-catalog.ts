@@ -1,0 +1,72 @@
+/** Reads the columns and constraints of the application's tables and views. */
+import { groupBy } from '../../../../kernel/group-by.ts';
+import type { Catalog, Column, Constraint, Relation } from '../../../../kernel/migration.ts';
+import { type Dialect, domainOf } from '../column-domain.ts';
+import { isApplication, labelOf, NAME, quote, type Run } from './schema.ts';
+
+const DIALECT: Dialect = {
+  asText: (column) => `cast(${column} as char)`,
+  asNumber: (text) => `cast(${text} as decimal(65, 20))`,
+  matches: 'regexp',
+};
+const COLUMNS = `
+  select table_schema as db, table_name as owner, table_type = 'VIEW' as isView, column_name as name, column_type as type,
+    is_nullable = 'YES' as isNullable, column_default is not null or extra rlike 'auto_increment|GENERATED' as hasDefault
+  from information_schema.columns join information_schema.tables using (table_schema, table_name)
+  where ${isApplication('table_schema')} and table_type <> 'SEQUENCE' order by db, owner, ordinal_position`;
+const KEYS = `
+  select table_schema as db, table_name as owner, constraint_name as id, column_name as name,
+    referenced_table_schema as parentDb, referenced_table_name as parent, referenced_column_name as referenced
+  from information_schema.key_column_usage where ${isApplication('table_schema')} order by ordinal_position`;
+const CHECKS = `select constraint_schema as db, table_name as owner, check_clause as expression
+  from information_schema.check_constraints where ${isApplication('constraint_schema')}`;
+
+type Owned<Text extends string, Flag extends string = never> = Readonly<
+  Record<'db' | 'owner' | Text, string> & Record<Flag, number>
+>;
+type ColumnRow = Owned<'name' | 'type', 'isView' | 'isNullable' | 'hasDefault'>;
+type KeyRow = Owned<'id' | 'name' | 'parentDb' | 'referenced'> & { readonly parent: string | null };
+
+export async function describeCatalog(run: Run): Promise<Catalog> {
+  const byTable = async <Row extends Owned<never>>(sql: string): Promise<Map<string, Row[]>> =>
+    groupBy(await run<Row>(sql), ({ db, owner }) => labelOf(`${db}.${owner}`));
+  const [keys, checks] = [await byTable<KeyRow>(KEYS), await byTable<Owned<'expression'>>(CHECKS)];
+  const catalog = new Map<string, Relation>();
+  for (const [label, columns] of await byTable<ColumnRow>(COLUMNS)) {
+    const { db = '', owner = '', isView } = columns[0] ?? {};
+    const own = keys.get(label) ?? [];
+    catalog.set(label, {
+      sql: qualify(db, owner),
+      isView: Boolean(isView),
+      columns: columns.map(columnOf),
+      key: own.flatMap(({ id, name }) => (id === 'PRIMARY' ? name : [])),
+      constraints: [
+        // A foreign key may have the name of its index.
+        ...[...groupBy(own, ({ id, parent }) => `${id} ${parent}`).values()].map(constraintOf),
+        ...(checks.get(label) ?? []).map(
+          ({ expression }): Constraint => ({ kind: 'check', expressions: [expression] }),
+        ),
+      ],
+    });
+  }
+  return catalog;
+}
+
+function columnOf({ name, type, isNullable, hasDefault }: ColumnRow): Column {
+  const values = type.startsWith('enum(') ? type.match(/'(?:[^']|'')*'/g) : null;
+  const domain = domainOf(quote(name), type, values, DIALECT);
+  return { name, sql: quote(name), type, isNullable: Boolean(isNullable), hasDefault: Boolean(hasDefault), domain };
+}
+
+function constraintOf(parts: readonly KeyRow[]): Constraint {
+  const expressions = parts.map(({ name }) => quote(name));
+  const { parentDb = '', parent } = parts[0] ?? {};
+  if (!parent) return { kind: 'unique', expressions };
+  const referenced = parts.map((part) => quote(part.referenced));
+  return { kind: 'foreign key', expressions, parent: qualify(parentDb, parent), referenced };
+}
+
+/** The database has another name in production. */
+function qualify(db: string, table: string): string {
+  return db === NAME ? quote(table) : `${quote(db)}.${quote(table)}`;
+}

@@ -1,0 +1,164 @@
+/** The sentences and the result field about the catalog, the rows and the locks of a migration. */
+
+import type { Tightening } from '../../../src/engines/services/model/migration-effects.ts';
+import type { LockReport } from '../../../src/engines/services/oracles/lock-reports.ts';
+import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
+import { formatList, plural } from '../../../src/kernel/format.ts';
+import { groupBy } from '../../../src/kernel/group-by.ts';
+import { itemAt } from '../../../src/kernel/invariant.ts';
+import type { Operation } from '../../../src/kernel/migration.ts';
+import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
+import type { MigrationDetails } from '../../testing/upgrade-schema.ts';
+import { type Blocking, type MigrationReview, nameOf, type Risk } from './review-migration.ts';
+
+const STATEMENT_LENGTH_MAX = { sentence: 80, field: 1_000 };
+const NAMES_MAX = 6;
+const SENTENCES_MAX = 2;
+const LOCKS_MAX = 200;
+
+/** The forms are those of PostgreSQL's manual: the notes of ALTER TABLE, and "Building Indexes Concurrently". */
+const SAFE_FORMS: Readonly<Record<Operation, string>> = {
+  index: 'Build the index with CREATE INDEX CONCURRENTLY, outside a transaction.',
+  reindex: 'Use REINDEX CONCURRENTLY, outside a transaction.',
+  unique: 'Build a unique index with CONCURRENTLY, and then add the constraint with USING INDEX.',
+  constraint: 'Add the foreign key or check with NOT VALID, and run VALIDATE CONSTRAINT in a later transaction.',
+  validate: 'Run VALIDATE CONSTRAINT in a transaction of its own.',
+  'not-null': 'Add CHECK (column IS NOT NULL) NOT VALID, validate it in a later transaction, and then SET NOT NULL.',
+  type: 'Add a column of the new type, write to both, backfill it in batches, and then switch to it.',
+  default: 'Add the column without its volatile default, then SET DEFAULT, and backfill it in batches.',
+  generated: 'Add a plain column, maintain it with a trigger, and backfill it in batches.',
+  query: 'Commit the change of the schema first, and then backfill in batches.',
+  vacuum: 'Use a plain VACUUM, or pg_repack.',
+  refresh: 'Use REFRESH MATERIALIZED VIEW CONCURRENTLY, which needs a unique index.',
+};
+
+const RISKS: Readonly<Record<Risk['kind'], readonly [change: (names: string) => string, condition: string]>> = {
+  removed: [(names) => `The migration removes ${names}`, 'the old code does not use that'],
+  required: [
+    (names) => `The migration requires a value for ${names}, without a default`,
+    'the old code inserts no row without one',
+  ],
+  deleted: [(names) => `The migration deletes rows of ${names}`, 'that is intended'],
+  missing: [
+    (names) => `The migration does not create ${names}, which a new database has`,
+    'the new code does not use that',
+  ],
+};
+
+export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
+  return [...groupBy(risks, ({ kind }) => kind)].map(([kind, own]) => ({
+    code: 'upgrade/unaccepted_change',
+    isMet: false,
+    missing: RISKS[kind][0](listOf(own.map(nameOf))),
+    remedy: `if ${RISKS[kind][1]}, set upgrade: { accepted: [${own.map(({ id }) => JSON.stringify(id)).join(', ')}] }`,
+  }));
+}
+
+export function describeRisks(risks: readonly Risk[]): string[] {
+  return riskRequirements(risks).map(({ missing }) => `${missing}.`);
+}
+
+export function describeBlocking({ locks }: Blocking): string {
+  const { sql, work } = itemAt(locks, 0);
+  const blocked = [...groupBy(locks, ({ blocks }) => blocks)].map(
+    ([blocks, own]) => `${blocks} of ${listOf(own.map(({ table }) => table))}`,
+  );
+  const statement = oneLine(sql, STATEMENT_LENGTH_MAX.sentence);
+  return `The migration blocks ${blocked.join(', and ')} while it ${work?.kind}s ${work?.table}: ${statement}.`;
+}
+
+export function summarizeBlocking(blocking: readonly Blocking[]): string[] {
+  const more = blocking.length - SENTENCES_MAX;
+  return [
+    ...blocking.slice(0, SENTENCES_MAX).map(describeBlocking),
+    ...(more > 0 ? [`It blocks writes in ${plural(more, 'further statement')}.`] : []),
+  ];
+}
+
+export function safeFormsOf({ locks }: Blocking): string[] {
+  const { operations } = itemAt(locks, 0);
+  const isEarlier = locks.some(({ takenBy }) => takenBy !== undefined) && operations.length === 0;
+  return isEarlier ? [SAFE_FORMS.query] : operations.map((each) => SAFE_FORMS[each]);
+}
+
+export function migrationNotes({ effects, plan, migration }: UpgradeRecord, { locks }: MigrationReview): string[] {
+  if (effects === undefined) return [];
+  const { tightened, overwritten, locks: trace } = effects;
+  const waiting = locks.filter(({ blocks, hasLockTimeout }) => blocks !== 'schema changes' && !hasLockTimeout);
+  const tables = [...(trace?.statements ?? [])].length > 0 ? [...effects.catalog.keys()] : [];
+  const unknown = plan.largeTables.filter(
+    (name) =>
+      tables.length > 0 && ![...tables, ...effects.removed.map(nameOf)].some((each) => `.${each}`.endsWith(`.${name}`)),
+  );
+  const lockNotes = [
+    waiting.length === 0
+      ? ''
+      : `Without a lock_timeout, traffic on ${listOf(waiting.map(({ table }) => table))} waits for as long as the migration waits for its lock.`,
+    trace?.unobserved[0] === undefined
+      ? ''
+      : `The locks of "${oneLine(trace.unobserved[0], STATEMENT_LENGTH_MAX.sentence)}" were not judged.`,
+    trace === undefined && migration.size > 0
+      ? 'Locks were not judged: that needs PostgreSQL, and a migration that runs with added queries.'
+      : '',
+    unknown.length === 0 ? '' : `The database has no ${listOf(unknown)} of upgrade.large_tables.`,
+  ];
+  return [
+    overwritten.length === 0 ? '' : `The migration overwrites ${listOf(overwritten.map(nameOf))}.`,
+    tightened.length === 0
+      ? ''
+      : `The migration can fail on existing rows, because it tightens ${listOf(tightened.map(targetOf))}: run the queries of this report on production data.`,
+    ...(plan.order.migration === 'offline' ? [] : lockNotes),
+  ];
+}
+
+export function migrationDetails({ effects }: UpgradeRecord, review: MigrationReview): MigrationDetails | undefined {
+  const names = (kind: Risk['kind']): string[] => review.risks.filter((each) => each.kind === kind).map(nameOf);
+  return (
+    effects && {
+      removed: names('removed'),
+      required: names('required'),
+      missing: names('missing'),
+      deleted: names('deleted'),
+      overwritten: effects.overwritten.map(nameOf),
+      tightened: effects.tightened.map((each) => ({
+        target: targetOf(each),
+        change:
+          each.detail === '' ? each.kind : `${each.kind} ${each.kind === 'type' ? each.detail : `(${each.detail})`}`,
+        query: each.query,
+      })),
+      locks: effects.locks && review.locks.slice(0, LOCKS_MAX).map(lockDetails),
+      blocking: review.blocking.flatMap((each) =>
+        each.isAccepted
+          ? []
+          : { id: each.id, text: describeBlocking(each), safe_forms: safeFormsOf(each), source: each.source },
+      ),
+    }
+  );
+}
+
+function lockDetails(report: LockReport): NonNullable<MigrationDetails['locks']>[number] {
+  const { sql, table, lock, blocks, takenBy, laterStatements, work, hasLockTimeout } = report;
+  const end =
+    laterStatements === 0 ? 'the commit that follows' : `the commit, ${plural(laterStatements, 'statement')} later`;
+  const start = takenBy === undefined ? '' : `from "${oneLine(takenBy, STATEMENT_LENGTH_MAX.sentence)}" `;
+  return {
+    statement: oneLine(sql, STATEMENT_LENGTH_MAX.field),
+    table,
+    lock,
+    blocks,
+    held: `${start}until ${end}`,
+    work: work && `${work.kind} of ${work.table}`,
+    lock_timeout: hasLockTimeout,
+  };
+}
+
+function targetOf({ table, columns }: Tightening): string {
+  return columns.length > 1 ? `${table} (${columns.join(', ')})` : [table, ...columns].join('.');
+}
+
+export function listOf(all: readonly string[]): string {
+  const names = [...new Set(all)];
+  const more = names.length - NAMES_MAX;
+  return formatList(more > 0 ? [...names.slice(0, NAMES_MAX), `${more} more`] : names);
+}
