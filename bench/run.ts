@@ -33,7 +33,6 @@ import { partitioning } from './partitioning.ts';
 import { quorum } from './quorum.ts';
 import { retry } from './retry.ts';
 import { review } from './review.ts';
-import { upgrades } from './upgrades.ts';
 import { scan } from './scan.ts';
 import { scanRaces } from './scan-races.ts';
 import { scanScaling } from './scan-scaling.ts';
@@ -46,6 +45,7 @@ import { testApis } from './test-apis.ts';
 import { testBugs } from './test-bugs.ts';
 import { testSpeed } from './test-speed.ts';
 import { type Comparison, type Measured, median, type Options, type Topic } from './topic.ts';
+import { upgrades } from './upgrades.ts';
 
 const TOPICS: readonly Topic[] = [
   quorum,

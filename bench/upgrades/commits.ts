@@ -1,6 +1,6 @@
 /** Tests the upgrade from the parent of thirty published commits, as the job of a pull request does. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, appendFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CACHE } from '../applications/install.ts';
 import { select } from '../applications.ts';
@@ -46,13 +46,20 @@ const APPLICATIONS: Readonly<Record<string, Application>> = {
 
 export async function testCommits({ scan, options, record }: UpgradeBench): Promise<Check[]> {
   const results: { readonly verdict: string; readonly seconds: number }[] = [];
-  const wanted = select(options, 'commits', Object.values(APPLICATIONS).flatMap(({ commits }) => commits));
+  const wanted = select(
+    options,
+    'commits',
+    Object.values(APPLICATIONS).flatMap(({ commits }) => commits),
+  );
   for (const name of select(options, 'cases', Object.keys(APPLICATIONS)))
     for (const commit of APPLICATIONS[name]!.commits.filter((each) => wanted.includes(each))) {
       const result = await scan(checkOut(name, commit), '--upgrade-from=HEAD~1', '--since=HEAD~1');
       const { verdict, seconds, summary, cost } = result;
       results.push(result);
-      record(`${name} ${commit}`, `${verdict} in ${seconds.toFixed(0)} s, ${cost?.runs} runs, ${cost?.starts} starts. ${summary}`);
+      record(
+        `${name} ${commit}`,
+        `${verdict} in ${seconds.toFixed(0)} s, ${cost?.runs} runs, ${cost?.starts} starts. ${summary}`,
+      );
     }
   const decided = results.filter(({ verdict }) => verdict === 'holds' || verdict === 'violated').length;
   const seconds = median(results.map((each) => each.seconds));
@@ -62,7 +69,11 @@ export async function testCommits({ scan, options, record }: UpgradeBench): Prom
       measured: `${decided} of ${results.length}`,
       holds: decided >= TARGET.share * results.length,
     },
-    { claim: `the median is at most ${TARGET.seconds} s`, measured: `${seconds.toFixed(0)} s`, holds: seconds <= TARGET.seconds },
+    {
+      claim: `the median is at most ${TARGET.seconds} s`,
+      measured: `${seconds.toFixed(0)} s`,
+      holds: seconds <= TARGET.seconds,
+    },
   ];
 }
 

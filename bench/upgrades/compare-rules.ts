@@ -59,6 +59,7 @@ function complaintOf({ verdict, upgrade, summary }: Answer, countsTimeout = fals
   if (work) return `${work.work} under ${work.lock}`;
   if (verdict === 'violated') return 'the migration fails';
   if (verdict === 'unknown') return removed.length > 0 ? `removes ${removed.join()}` : `deletes from ${deleted.join()}`;
-  const waits = countsTimeout && locks.find(({ blocks, lock_timeout: hasTimeout }) => blocks !== 'schema changes' && !hasTimeout);
+  const waits =
+    countsTimeout && locks.find(({ blocks, lock_timeout: hasTimeout }) => blocks !== 'schema changes' && !hasTimeout);
   return waits ? `${waits.lock} without lock_timeout` : undefined;
 }

@@ -18,7 +18,8 @@ const CASES = [
   'adding-not-nullable-field',
   'adding-foreign-key-constraint',
 ];
-const ROWS = "insert into users select n, 'user ' || n, n || '@example.com', n % 90, 1 from generate_series(2, 1000000) n";
+const ROWS =
+  "insert into users select n, 'user ' || n, n || '@example.com', n % 90, 1 from generate_series(2, 1000000) n";
 const INSTALLATIONS = '/usr/lib/postgresql';
 const NOBODY = 65_534;
 /** A writer that does not wait for the table needs a few milliseconds. */
@@ -30,7 +31,10 @@ export async function confirmLocks(bench: UpgradeBench): Promise<Check[]> {
     const admin = await connect('postgres');
     await admin.query('create database seed');
     const seed = await connect('seed');
-    await seed.query(SCHEMA + ROWS).then(() => seed.query('vacuum analyze')).finally(() => seed.end());
+    await seed
+      .query(SCHEMA + ROWS)
+      .then(() => seed.query('vacuum analyze'))
+      .finally(() => seed.end());
     for (const name of CASES)
       for (const label of ['unsafe', 'safe'] as const) {
         const sql = RULES[name]![label];
@@ -85,14 +89,19 @@ async function withServer(use: (connect: (database: string) => Promise<pg.Client
   const bin = join(INSTALLATIONS, readdirSync(INSTALLATIONS).sort().at(-1)!, 'bin');
   const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
   chmodSync(folder, 0o777);
-  const options = { cwd: folder, stdio: 'ignore', ...(process.getuid?.() === 0 && { uid: NOBODY, gid: NOBODY }) } as const;
+  const options = {
+    cwd: folder,
+    stdio: 'ignore',
+    ...(process.getuid?.() === 0 && { uid: NOBODY, gid: NOBODY }),
+  } as const;
   execFileSync(join(bin, 'initdb'), ['-D', 'data', '-U', 'bench', '--no-sync'], options);
   const server = spawn(join(bin, 'postgres'), ['-D', 'data', '-k', folder, '-h', '', '-F'], options);
   const connect = async (database: string, attempts = 100): Promise<pg.Client> => {
     const client = new pg.Client({ host: folder, port: 5432, user: 'bench', database });
     return client.connect().then(
       () => client.on('error', () => {}),
-      (error: Error) => (attempts === 0 ? Promise.reject(error) : sleep(100).then(() => connect(database, attempts - 1))),
+      (error: Error) =>
+        attempts === 0 ? Promise.reject(error) : sleep(100).then(() => connect(database, attempts - 1)),
     );
   };
   try {

@@ -27,8 +27,15 @@ const USERS = 'alter table users';
 const CHECK = `${USERS} add constraint c check (age is not null) not valid; ${USERS} validate constraint c;`;
 
 export const RULES: Readonly<Record<string, Rule>> = {
-  'require-concurrent-index-creation': { unsafe: 'create index on users (age);', safe: 'create index concurrently on users (age);' },
-  'require-concurrent-index-deletion': { unsafe: 'drop index users_name;', safe: 'drop index concurrently users_name;', isTimeout: true },
+  'require-concurrent-index-creation': {
+    unsafe: 'create index on users (age);',
+    safe: 'create index concurrently on users (age);',
+  },
+  'require-concurrent-index-deletion': {
+    unsafe: 'drop index users_name;',
+    safe: 'drop index concurrently users_name;',
+    isTimeout: true,
+  },
   'require-concurrent-reindex': { unsafe: 'reindex table users;', safe: 'reindex table concurrently users;' },
   'require-concurrent-partition-detach': {
     unsafe: 'alter table visits detach partition visits_1;',
@@ -39,7 +46,11 @@ export const RULES: Readonly<Record<string, Rule>> = {
     unsafe: 'begin; create index concurrently on users (age); commit;',
     safe: 'create index concurrently on users (age);',
   },
-  'require-lock-timeout': { unsafe: `${USERS} add plan text;`, safe: `set lock_timeout = '1s'; ${USERS} add plan text;`, isTimeout: true },
+  'require-lock-timeout': {
+    unsafe: `${USERS} add plan text;`,
+    safe: `set lock_timeout = '1s'; ${USERS} add plan text;`,
+    isTimeout: true,
+  },
   'constraint-missing-not-valid': { unsafe: `${USERS} add constraint c check (age > 0);`, safe: CHECK },
   'adding-foreign-key-constraint': {
     unsafe: `${USERS} add foreign key (team) references teams;`,
@@ -49,8 +60,14 @@ export const RULES: Readonly<Record<string, Rule>> = {
     unsafe: `${USERS} add key uuid default gen_random_uuid();`,
     safe: `${USERS} add plan text default 'free';`,
   },
-  'adding-not-nullable-field': { unsafe: `${USERS} alter age set not null;`, safe: `${CHECK} ${USERS} alter age set not null;` },
-  'adding-required-field': { unsafe: `${USERS} add plan text not null;`, safe: `${USERS} add plan text not null default 'free';` },
+  'adding-not-nullable-field': {
+    unsafe: `${USERS} alter age set not null;`,
+    safe: `${CHECK} ${USERS} alter age set not null;`,
+  },
+  'adding-required-field': {
+    unsafe: `${USERS} add plan text not null;`,
+    safe: `${USERS} add plan text not null default 'free';`,
+  },
   'adding-serial-primary-key-field': {
     unsafe: 'alter table tags add id bigserial primary key;',
     safe: 'create unique index concurrently k on users (name); alter table users drop constraint users_pkey, add primary key using index k;',
@@ -72,7 +89,10 @@ export const RULES: Readonly<Record<string, Rule>> = {
   },
   'ban-drop-column': { unsafe: `${USERS} drop age;`, safe: `${USERS} add scratch int; ${USERS} drop scratch;` },
   'ban-drop-table': { unsafe: 'drop table tags;', safe: 'create table scratch (id bigint); drop table scratch;' },
-  'ban-drop-view': { unsafe: 'drop view names;', safe: 'begin; drop view names; create view names as select name, age from users; commit;' },
+  'ban-drop-view': {
+    unsafe: 'drop view names;',
+    safe: 'begin; drop view names; create view names as select name, age from users; commit;',
+  },
   'ban-drop-function': {
     unsafe: 'drop function greet;',
     safe: "begin; drop function greet; create function greet() returns text language sql as $$ select 'hi' $$; commit;",

@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import type { TestReport } from '../../tools/testing/schema.ts';
 import type { Options } from '../topic.ts';
 
-export type Answer = Pick<TestReport, 'summary' | 'upgrade' | 'cost'> & { readonly verdict: string; readonly seconds: number };
+export type Answer = Pick<TestReport, 'summary' | 'upgrade' | 'cost'> & {
+  readonly verdict: string;
+  readonly seconds: number;
+};
 
 export interface UpgradeBench {
   readonly scan: (folder: string, ...flags: readonly string[]) => Promise<Answer>;

@@ -35,8 +35,6 @@ export interface UpgradeInput {
   /** The revision of `since`, or else the old version. */
   readonly base: OldVersion;
   readonly settings: UpgradeSettings;
-  /** The migration consists of commands that also create the schema of a new database. */
-  readonly usesSchemaCommand: boolean;
   /** The test files and the recording, which apply to both versions. */
   readonly testFiles: readonly string[];
   readonly notes: readonly string[];
@@ -84,8 +82,14 @@ export async function loadUpgrade(
     recording: recording || undefined,
     old,
     base: since === from ? old : await services.prepareOldVersion({ directory, from: since, install }),
-    settings: { order, migrations, untestedTables, largeTables, depth },
-    usesSchemaCommand: migrate === undefined && applied.length === 0,
+    settings: {
+      order,
+      migrations,
+      usesSchemaCommand: migrate === undefined && applied.length === 0,
+      untestedTables,
+      largeTables,
+      depth,
+    },
     testFiles: [source.name, source.environment, ...recorded],
     notes:
       applied.length === 0

@@ -122,7 +122,7 @@ class UpgradeSession {
       stopListening();
       testbeds.close();
     }
-    if (result.record?.isUnrepeatable && input.usesSchemaCommand)
+    if (result.record?.isUnrepeatable)
       rejectUpgrade(
         'upgrade.migrate',
         'the command that creates the schema fails when it runs again, also in the old version',
@@ -185,7 +185,7 @@ class UpgradeSession {
   /** Whether the new version alone has shown that the upgrade changes nothing. A separate migration has not run yet. */
   private async isUnchanged(): Promise<boolean> {
     const { input, result, testbeds } = this;
-    if (!input.usesSchemaCommand || testbeds.opened.some(({ isIsolated }) => !isIsolated)) return false;
+    if (!input.settings.usesSchemaCommand || testbeds.opened.some(({ isIsolated }) => !isIsolated)) return false;
     const versions = await this.compareWith(input.base);
     if (versions.hasChange || versions.hasRemoval) return false;
     result.versions = versions;

@@ -21,7 +21,7 @@ export interface Tightening {
 
 export interface CatalogChanges {
   readonly removed: readonly SchemaObject[];
-  /** An insert must now give these columns a value. */
+  /** These columns are new or have lost their default, and an insert must give them a value. */
   readonly required: readonly SchemaObject[];
   readonly tightened: readonly Tightening[];
   /** The tables that have lost a unique constraint, on which an upsert may rely. */

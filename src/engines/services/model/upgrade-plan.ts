@@ -32,6 +32,8 @@ export interface UpgradePlan {
   readonly roundLength: number;
   /** The commands that migrate, in their order. */
   readonly migrations: readonly Extract<ClientRequest, { readonly command: unknown }>[];
+  /** Those commands also create the schema of a new database. */
+  readonly usesSchemaCommand: boolean;
   readonly order: Order;
   /** The migration may alter these although no request uses them. */
   readonly untestedTables: readonly string[];
@@ -40,7 +42,10 @@ export interface UpgradePlan {
   readonly depth: 'quick' | 'full';
 }
 
-export type UpgradeSettings = Pick<UpgradePlan, 'migrations' | 'order' | 'untestedTables' | 'largeTables' | 'depth'>;
+export type UpgradeSettings = Pick<
+  UpgradePlan,
+  'migrations' | 'usesSchemaCommand' | 'order' | 'untestedTables' | 'largeTables' | 'depth'
+>;
 
 export function planUpgrade(plan: ServicePlan, old: OldVersion, settings: UpgradeSettings): UpgradePlan {
   const { testbed, actions, allowedErrors = [] } = plan;
@@ -54,6 +59,15 @@ export function planUpgrade(plan: ServicePlan, old: OldVersion, settings: Upgrad
     const own = VERSIONS.flatMap((version) => service.workers.map((worker) => nameOf(version, worker)));
     return [name, { ...service, replicas: owners.map((owner) => replicaName(owner, name)), workers: own }];
   });
+  // The schema is created with the variables of the first actor, so keeping that one shares the cache of other tests.
+  const actors = [
+    ...testbed.actors.slice(0, 1),
+    ...VERSIONS,
+    MIGRATION,
+    ...workers.old,
+    ...workers.new,
+    ...services.flatMap(([, { replicas }]) => replicas),
+  ];
   const statuses = allowedErrors.filter((error) => error !== 'deadlock');
   const round = actions.flatMap(({ actor, requests }) => requestsOf(actor, requests));
   return {
@@ -63,13 +77,7 @@ export function planUpgrade(plan: ServicePlan, old: OldVersion, settings: Upgrad
       ...plan,
       testbed: {
         ...testbed,
-        actors: [
-          ...VERSIONS,
-          MIGRATION,
-          ...workers.old,
-          ...workers.new,
-          ...services.flatMap(([, { replicas }]) => replicas),
-        ],
+        actors: [...new Set(actors)],
         services: Object.fromEntries(services),
         commands: [
           ...testbed.commands,

@@ -13,7 +13,9 @@ export function compareCatalogs(before: Catalog, after: Catalog): CatalogChanges
     removed: missingFrom(after, before),
     required: pairs.flatMap(({ table, old, current }) =>
       current.columns.flatMap((column) =>
-        isRequired(column) && !isRequired(columnOf(old, column.name)) ? { table, column: column.name } : [],
+        !column.isNullable && !column.hasDefault && columnOf(old, column.name)?.hasDefault !== false
+          ? { table, column: column.name }
+          : [],
       ),
     ),
     tightened: pairs.flatMap(({ table, old, current }) =>
@@ -40,10 +42,6 @@ export function missingFrom(catalog: Catalog, other: Catalog): SchemaObject[] {
 
 function columnOf({ columns }: Relation, name: string): Column | undefined {
   return columns.find((column) => column.name === name);
-}
-
-function isRequired(column: Column | undefined): boolean {
-  return column !== undefined && !column.isNullable && !column.hasDefault;
 }
 
 function tightenedColumn(old: Relation, { name, sql, type, isNullable, domain }: Column): Omit<Tightening, 'table'>[] {

@@ -1,5 +1,6 @@
 /** The planner of an upgrade. A rollout sends the whole traffic, and deploys versions between its requests. */
 
+import { itemAt } from '../../../kernel/invariant.ts';
 import { MIGRATION, parseReplicaName } from '../../../kernel/service-names.ts';
 import type { Rollout, RolloutStep } from '../model/rollout.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
@@ -133,6 +134,26 @@ export class RolloutPlanner {
       case 'old-restart':
         return [this.mixed(...deploy('new'), send('new', roundLength), ...deploy('old'), send('old'))];
     }
+  }
+
+  /**
+   * For any two writes or reads, each version serves the first in some rollout while the other serves the second. The
+   * version of a request is one bit of the number of boundaries before it.
+   */
+  pairwise(): Rollout[] {
+    const { roundLength } = this.plan;
+    const ends = [...new Set([...this.boundaries.map(({ position }) => position), roundLength])];
+    const bits = Array.from({ length: Math.max(1, Math.ceil(Math.log2(ends.length))) }, (_, bit) => bit);
+    return bits.flatMap((bit) =>
+      [0, 1].map((first) => {
+        const steps = [0, 1].flatMap((round) =>
+          ends.flatMap((end, index) =>
+            this.serve(itemAt(VERSIONS, ((index >> bit) + first + round) % 2), end + round * roundLength),
+          ),
+        );
+        return withRoutes(this.mixed(...steps), this.plan, this.onlyOn);
+      }),
+    );
   }
 
   /** The request with this index races with the migration. The new version then serves the others. */

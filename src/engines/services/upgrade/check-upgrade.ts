@@ -1,6 +1,7 @@
 /** Gives the rollouts of an upgrade to the search: those of its order, of a rollback, and of other orders. */
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import type { Executor } from '../execution/executor.ts';
 import { covers } from '../findings/finding-id.ts';
@@ -10,6 +11,7 @@ import { asRollout, type RolloutRun } from '../model/rollout-run.ts';
 import { isPassed, type ServiceSchedule, workOf } from '../model/schedule.ts';
 import { type Order, testbedOf } from '../model/upgrade-plan.ts';
 import {
+  type Boundary,
   type Direction,
   directionsOf,
   REPEATED_MIGRATION,
@@ -19,8 +21,8 @@ import {
 } from '../plans/rollouts.ts';
 import { type Candidate, childPath, STAGE, scheduleKey } from '../search/frontier.ts';
 import { A_DAY, Search } from '../search/search.ts';
-import { preemptionsOf, racingRequests } from './races.ts';
-import { boundariesOf, onlyVersionsOf } from './references.ts';
+import { preemptionsOf, racingRequests, usesDataOf, writesOf } from './races.ts';
+import { boundariesOf, onlyVersionsOf, writeAlike } from './references.ts';
 import { type Assessment, addResult, type DirectionResult, statusOf, type UpgradeRecord } from './upgrade-record.ts';
 
 const ORDERS = (['first', 'last', 'offline'] as const).flatMap((migration) =>
@@ -29,7 +31,8 @@ const ORDERS = (['first', 'last', 'offline'] as const).flatMap((migration) =>
 /** The other directions include these, and would only repeat their failure. */
 const PREREQUISITES: readonly Direction[] = ['old-code-new-schema', 'new-code-old-schema', 'old-jobs'];
 /** One rollout of each runs before all others, the likeliest failure first. */
-const FIRST_PASS: readonly Direction[] = ['old-code-new-schema', 'new-code-old-schema', 'old-data'];
+const FIRST_PASS = ['old-code-new-schema', 'new-code-old-schema', 'old-data'] as const;
+const HANDOVERS: readonly Direction[] = ['old-to-new', 'new-to-old', 'alternating'];
 /** These include the other directions. */
 const COMPOSITES: readonly Direction[] = ['alternating', 'live-migration'];
 
@@ -47,10 +50,14 @@ export class UpgradeCheck {
   private readonly options: UpgradeOptions;
   /** Orders share batches of rollouts, which run only once. */
   private readonly results = new Map<string, DirectionResult>();
+  /** Three requests can fail together where no two do, but only if the versions write different fields. */
+  private readonly isPairwiseEnough: boolean;
 
   constructor(record: UpgradeRecord, options: UpgradeOptions) {
     this.record = record;
     this.options = options;
+    this.isPairwiseEnough =
+      record.plan.depth === 'quick' && options.accepted.length === 0 && writeAlike(record.references);
   }
 
   /** The results so far stay valid if this throws `Inconclusive`. */
@@ -60,7 +67,7 @@ export class UpgradeCheck {
     const hasTraffic = record.plan.roundLength > 0;
     await this.assess(record.deployment, order, hasTraffic ? directionsOf(order) : ['old-data'], true);
     const [first] = record.deployment.results;
-    if (first?.problem?.run.abort?.step === 'migration') {
+    if (first?.problem?.run.abort?.step === 'migration' && record.plan.usesSchemaCommand) {
       const { result } = await this.options.executor.run(record.plan.base, scheduleOf(REPEATED_MIGRATION), {
         ...A_DAY,
         purpose: 'comparison',
@@ -96,9 +103,10 @@ export class UpgradeCheck {
   ): Promise<void> {
     const { plan, references } = this.record;
     const planner = new RolloutPlanner(plan, order, boundariesOf(plan, references), onlyVersionsOf(plan, references));
-    const { results } = assessment;
-    const failures = (): DirectionResult[] => results.filter(({ problem }) => problem?.status === 'violated');
-    for (const [direction, isFirstPass] of stagesOf(directions)) {
+    const failures = (): DirectionResult[] =>
+      assessment.results.filter(({ problem }) => problem?.status === 'violated');
+    await this.runFirstPass(assessment, planner, directions);
+    for (const direction of directions.toSorted((a, b) => costOf(a) - costOf(b))) {
       const isDecided = failures().some(
         (each) =>
           !listsAll ||
@@ -106,38 +114,88 @@ export class UpgradeCheck {
           PREREQUISITES.includes(each.direction) ||
           COMPOSITES.includes(direction),
       );
-      // The report needs the observation of the migration, whatever the verdict is.
-      if (isDecided && !(listsAll && isFirstPass)) break;
-      for (const batch of this.batchesOf(direction, isFirstPass, planner, order)) {
-        if (failures().some((each) => each.direction === direction)) break;
-        const key = fingerprint(batch).slice(0, 12);
-        const result = this.results.get(key) ?? (await this.search(direction, batch, key));
-        this.results.set(key, result);
-        addResult(assessment, result);
-      }
+      if (isDecided) break;
+      for (const batch of await this.batchesOf(direction, planner, order))
+        if (!failures().some((each) => each.direction === direction))
+          addResult(assessment, await this.resultOf(direction, batch));
     }
     assessment.isComplete = true;
   }
 
-  private *batchesOf(
-    direction: Direction,
-    isFirstPass: boolean,
+  /** Each of these rollouts restarts everything, so each gets a testbed of its own. */
+  private async runFirstPass(
+    assessment: Assessment,
     planner: RolloutPlanner,
-    order: Order,
-  ): Generator<ServiceSchedule[]> {
-    const { plan, references, migration } = this.record;
-    if (direction === 'live-migration') {
-      const requests = references[planner.liveVersion].second.requests.slice(0, plan.roundLength).map(workOf);
-      return yield* racingRequests(requests, [...migration.values()], plan.depth).map((index) => planner.races(index));
-    }
-    const schedules = planner.rolloutsOf(direction).map((rollout) => scheduleOf(rollout));
-    if (isFirstPass) return yield schedules.slice(0, 1);
-    // Without a migration, the rollouts of the other directions cover the remaining boundaries at a lower cost.
-    const isCovered = migration.size === 0 && !this.record.startupMigration && order.migration !== 'offline';
-    if (direction !== 'old-data' || !isCovered) yield schedules.slice(Number(FIRST_PASS.includes(direction)));
+    directions: readonly Direction[],
+  ): Promise<void> {
+    const { executor, others } = this.options;
+    const run = async (direction: (typeof FIRST_PASS)[number], own: Executor): Promise<void> =>
+      addResult(
+        assessment,
+        await this.resultOf(
+          direction,
+          planner
+            .rolloutsOf(direction)
+            .slice(0, 1)
+            .map((each) => scheduleOf(each)),
+          own,
+        ),
+      );
+    const [first, second] = FIRST_PASS.filter((each) => directions.includes(each));
+    const main = first && run(first, executor);
+    const rest = async (): Promise<void> => {
+      const other = await Promise.race([others[0], main?.then(() => undefined)]);
+      if (other === undefined) await main;
+      if (second) await run(second, other ?? executor);
+    };
+    for (const each of await Promise.allSettled([main, rest()])) if (each.status === 'rejected') throw each.reason;
   }
 
-  private async search(direction: Direction, batch: readonly ServiceSchedule[], key: string): Promise<DirectionResult> {
+  private async batchesOf(direction: Direction, planner: RolloutPlanner, order: Order): Promise<ServiceSchedule[][]> {
+    const { plan, references, migration } = this.record;
+    if (direction === 'live-migration') {
+      if (this.record.isPlainSchemaChange) return [];
+      const requests = references[planner.liveVersion].second.requests.slice(0, plan.roundLength).map(workOf);
+      return racingRequests(requests, [...migration.values()], plan.depth).map((index) => planner.races(index));
+    }
+    const all = planner.rolloutsOf(direction).map((rollout) => scheduleOf(rollout));
+    const schedules = all.slice(Number(FIRST_PASS.some((each) => each === direction)));
+    if (direction === 'old-data' && order.migration !== 'offline') {
+      const boundaries = boundariesOf(plan, references).toReversed();
+      return [schedules.filter((_, index) => this.needsOldData(itemAt(boundaries, index)))];
+    }
+    if (!HANDOVERS.includes(direction) || !this.isPairwiseEnough) return [schedules];
+    const pairwise = planner.pairwise().map((rollout) => scheduleOf(rollout));
+    // Only the rollouts of the single directions can tell which of them has failed.
+    const { problem } = await this.resultOf('alternating', pairwise);
+    return [...(problem ? [schedules] : []), ...(direction === 'alternating' ? [pairwise] : [])];
+  }
+
+  /** The other directions cover a boundary at a lower cost, unless the migration may meet the data of its request. */
+  private needsOldData({ position }: Boundary): boolean {
+    const { plan, references, migration, startupMigration } = this.record;
+    const work = workOf(itemAt(references.old.second.requests, position - 1));
+    if (migration.size === 0 || plan.depth === 'full') return migration.size > 0 || startupMigration !== undefined;
+    return !this.record.isPlainSchemaChange && usesDataOf(writesOf(work), [...migration.values()]);
+  }
+
+  private async resultOf(
+    direction: Direction,
+    batch: readonly ServiceSchedule[],
+    own?: Executor,
+  ): Promise<DirectionResult> {
+    const key = fingerprint(batch).slice(0, 12);
+    const result = this.results.get(key) ?? (await this.search(direction, batch, key, own));
+    this.results.set(key, result);
+    return result;
+  }
+
+  private async search(
+    direction: Direction,
+    batch: readonly ServiceSchedule[],
+    key: string,
+    own?: Executor,
+  ): Promise<DirectionResult> {
     const { record, options } = this;
     const { plan, covered, runs } = record;
     const keyOf = (schedule: ServiceSchedule): string => `${key} ${scheduleKey(schedule)}`;
@@ -171,7 +229,7 @@ export class UpgradeCheck {
       },
     };
     search.add(candidatesOf(batch, ''));
-    await search.explore(options.executor, options.others);
+    await search.explore(own ?? options.executor, own ? [] : options.others);
     const { failure, unconfirmed, levels, schedules } = search.record;
     if (failure)
       return {
@@ -206,14 +264,9 @@ export class UpgradeCheck {
   }
 }
 
-/** Each rollout of `old-data` restarts everything, so all but its first follow the directions that share their processes. */
-function stagesOf(directions: readonly Direction[]): (readonly [Direction, isFirstPass: boolean])[] {
-  const rankOf = (direction: Direction): number =>
-    COMPOSITES.includes(direction) ? 2 : Number(direction === 'old-data');
-  return [
-    ...FIRST_PASS.filter((each) => directions.includes(each)).map((each) => [each, true] as const),
-    ...directions.toSorted((a, b) => rankOf(a) - rankOf(b)).map((each) => [each, false] as const),
-  ];
+/** Each rollout of `old-data` restarts everything, so it follows the directions that share their processes. */
+function costOf(direction: Direction): number {
+  return COMPOSITES.includes(direction) ? 2 : Number(direction === 'old-data');
 }
 
 function candidatesOf(schedules: readonly ServiceSchedule[], parent: string): Candidate[] {

@@ -1,7 +1,8 @@
 /** Selects the requests that race with the migration, and the preemptions of each race. */
 
+import type { LockTrace } from '../../../kernel/migration.ts';
 import { MIGRATION } from '../../../kernel/service-names.ts';
-import { isOpaque, resourcesOf } from '../model/conflicts.ts';
+import { isOpaque, resourcesOf, unqualified } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { type Exchange, labelOf, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
@@ -24,6 +25,27 @@ export function writesOf(work: readonly Exchange[]): Exchange[] {
 export function touches(statement: Exchange, names: readonly string[]): boolean {
   const own = isOpaque(statement) ? statement.template.split(/\W+/) : resourcesOf(statement);
   return names.some((name) => own.includes(name));
+}
+
+/**
+ * The migration reads no row of the tables that the `work` uses, and takes at most one lock on them. A statement of a
+ * request then runs entirely before or after it, and a deadlock would need a second lock.
+ */
+export function isPlainSchemaChange(trace: LockTrace | undefined, work: readonly Exchange[]): boolean {
+  if (trace === undefined || trace.unobserved.length > 0 || work.some(({ routines }) => routines)) return false;
+  const used = new Set(work.flatMap(resourcesOf).map(unqualified));
+  const isUsed = (name: string): boolean => used.has(unqualified(name));
+  const locks = new Set<string>();
+  for (const { sql, operations, transaction, locks: held, work: scanned } of trace.statements) {
+    const mayReadRows = operations.includes('query') || /^do\b/i.test(sql);
+    if ([...scanned.keys()].some(isUsed) || (mayReadRows && sql.split(/\W+/).some(isUsed))) return false;
+    for (const [table, mode] of held) if (isUsed(table)) locks.add(`${transaction} ${table} ${mode}`);
+  }
+  return locks.size <= 1;
+}
+
+export function usesDataOf(work: readonly Exchange[], migration: readonly Exchange[]): boolean {
+  return work.some((statement) => migration.some((write) => mayConflict(statement, write)));
 }
 
 /** Returns one index for each sequence of statements. `requests` has the round trips of each request and its jobs. */

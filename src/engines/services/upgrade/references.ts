@@ -5,9 +5,10 @@ import type { Catalog } from '../../../kernel/migration.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import type { Executor } from '../execution/executor.ts';
 import { asRollout, type RolloutRun } from '../model/rollout-run.ts';
-import { workOf } from '../model/schedule.ts';
+import { effectsOf, workOf } from '../model/schedule.ts';
 import { type UpgradePlan, VERSIONS, type Version } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
+import { factsOf } from '../oracles/facts.ts';
 import { type Boundary, referenceSchedules } from '../plans/rollouts.ts';
 import { A_DAY } from '../search/search.ts';
 
@@ -45,6 +46,21 @@ export function onlyVersionsOf({ traffic }: UpgradePlan, references: References)
     const [only, other] = servingVersions(references, index);
     return other === undefined ? only : undefined;
   });
+}
+
+/** Whether each request sends the same writes in both versions, and only fields that vary between runs end up different. */
+export function writeAlike({ old, new: current }: References): boolean {
+  const writesOf = ({ second }: Reference): string =>
+    JSON.stringify(second.requests.map((request) => effectsOf(workOf(request)).map(({ name }) => name)));
+  const dataOf = ({ first, second }: Reference): string => {
+    const repeated = factsOf(second, []);
+    const facts = [...factsOf(first, [])].filter(
+      ([key, { subject, aspect, value }]) =>
+        subject.kind === 'data' && aspect !== 'time' && repeated.get(key)?.value === value,
+    );
+    return JSON.stringify(facts.map(([key, { value }]) => key + value).sort());
+  };
+  return writesOf(old) === writesOf(current) && dataOf(old) === dataOf(current);
 }
 
 /** A boundary after a request that leaves no state would repeat the previous one. */

@@ -9,7 +9,7 @@ import { type Exchange, labelOf, workOf } from '../model/schedule.ts';
 import type { Order, UpgradePlan } from '../model/upgrade-plan.ts';
 import { Agreement } from '../oracles/agreement.ts';
 import { DIRECTIONS, type Direction } from '../plans/rollouts.ts';
-import { writesOf } from './races.ts';
+import { isPlainSchemaChange, writesOf } from './races.ts';
 import { boundariesOf, type References, runsOf } from './references.ts';
 
 /** Raise it when the keys of the rollouts change. */
@@ -71,6 +71,12 @@ export class UpgradeRecord {
     this.planDigest = fingerprint([FORMAT, plan.roundLength, boundariesOf(plan, references)]);
     this.covered = resume?.planDigest === this.planDigest ? [...resume.covered] : [];
     this.resumed = this.covered.length;
+  }
+
+  /** A quick test then needs no races, and no further states of the data. */
+  get isPlainSchemaChange(): boolean {
+    const { plan, effects, references } = this;
+    return plan.depth === 'quick' && isPlainSchemaChange(effects?.locks, runsOf(references).flatMap(workOf));
   }
 
   /** Takes every run, because only the first one has the locks. */

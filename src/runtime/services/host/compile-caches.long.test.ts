@@ -62,7 +62,10 @@ test.each([
 test('a cache inside the repository is no code of the new version', () => {
   const entry = '.cache/quorate/node-compile-cache/v22/entry';
   const [root, newRoot] = [folderWith(), folderWith({ [entry]: 'code' })];
-  const guard = new VersionGuard({ old: { directory: root, root, newRoot, changedFiles: [] }, oldActors: ['old'], schema: 'old' }, ['old']);
+  const guard = new VersionGuard(
+    { old: { directory: root, root, newRoot, changedFiles: [] }, oldActors: ['old'], schema: 'old' },
+    ['old'],
+  );
   const onFile = guard.observerOf('old', { directory: root, command: ['node'], env: {}, signals: 'tree' });
   onFile?.(join(newRoot, entry), false);
   expect([existsSync(join(newRoot, entry)), typeof onFile, guard.escapes]).toEqual([true, 'function', []]);
