@@ -68,3 +68,38 @@ test('an upload gives a verdict only in a folder that both versions share', asyn
     verdict: 'holds',
   });
 });
+
+const TOKENS = { migrate: ['create table if not exists notes (a text, token text default gen_random_uuid())'] };
+
+test.each([
+  ['a, token', 'violated'],
+  ['a', 'holds'],
+])('new tokens are a finding only if a client has read the old ones: select %s', async (columns, verdict) => {
+  const old = { ...TOKENS, GET: `select ${columns} from notes` };
+  const report = await upgrade(old, {
+    ...old,
+    migrate: [...TOKENS.migrate, 'update notes set token = gen_random_uuid()'],
+  });
+  expect(report).toMatchObject({ verdict, upgrade: { migration: { overwritten: ['notes.token'] } } });
+});
+
+test.each([
+  ['drops a column', { migrate: [...TOKENS.migrate, 'alter table notes drop if exists token'] }, 'removed:notes.token'],
+  ['was edited', { migrate: ['create table if not exists notes (a text, token text, b int)'] }, 'missing:notes.b'],
+])('a migration that %s has no verdict if no request shows that', async (_, current, id) => {
+  expect(await upgrade(TOKENS, current)).toMatchObject({
+    reason_codes: ['upgrade/unaccepted_change'],
+    summary: expect.stringContaining(id),
+    upgrade: { rollback: 'unknown' },
+  });
+});
+
+test('a new route with a variable holds', async () => {
+  const actions = [[{ post: '/' }, { put: '/', save: { id: 'rows.0.a' } }, { get: '/' }, { delete: '/$id' }]];
+  const routes = {
+    PUT: "insert into notes values ('draft') returning a",
+    DELETE: "delete from notes where a = 'draft'",
+  };
+  const report = await upgrade({}, routes, { actions });
+  expect(report, report.summary).toMatchObject({ verdict: 'holds', upgrade: { rollback: 'holds' } });
+});

@@ -153,7 +153,9 @@ class UpgradeSession {
     const first = testbeds.open();
     first.catch(() => {});
     if (input.recording) await this.replay(input.recording);
-    if (input.recording && (await this.isUnchanged())) return;
+    // A separate migration may load a change that the new version alone does not.
+    const { usesSchemaCommand } = input.settings;
+    if (input.recording && usesSchemaCommand && (await this.isUnchanged())) return;
     const plan = this.upgradePlan;
     const endMs = context.programs.nowMs() + 1_000 * seconds;
     context.progress(1, 1_000, 'running each version alone');
@@ -161,7 +163,7 @@ class UpgradeSession {
     const reference = opening.then((executor) => runReference(plan, 'old', executor)).catch(blameOldVersion);
     reference.catch(() => {});
     const fresh = await (plan.roundLength > 0 ? this.runNewVersion(plan, shared) : reference);
-    if (!input.recording && plan.roundLength > 0 && (await this.isUnchanged())) return;
+    if (!input.recording && usesSchemaCommand && plan.roundLength > 0 && (await this.isUnchanged())) return;
     const record = new UpgradeRecord(plan, { old: await reference, new: fresh }, this.saved?.resume);
     result.record = record;
     const count = plan.roundLength > 0 ? Math.min(threads, testbeds.cores) - 1 : 0;
@@ -169,6 +171,7 @@ class UpgradeSession {
       executor: await opening,
       others: Array.from({ length: count }, () => openAdditional(() => Executor.openUpgrade(plan, testbeds, shared))),
       accepted: this.accepted,
+      isUnchanged: () => this.isUnchanged(),
       hasBudget: (started) => record.resumed + started < schedules && context.programs.nowMs() < endMs,
       onProgress: (direction) => this.onProgress(record, direction),
     });
@@ -182,13 +185,13 @@ class UpgradeSession {
     );
   }
 
-  /** Whether the new version alone has shown that the upgrade changes nothing. A separate migration has not run yet. */
+  /** Whether the new version has loaded no change, so that the rollouts could show nothing. */
   private async isUnchanged(): Promise<boolean> {
     const { input, result, testbeds } = this;
-    if (!input.settings.usesSchemaCommand || testbeds.opened.some(({ isIsolated }) => !isIsolated)) return false;
+    if (testbeds.opened.some(({ isIsolated }) => !isIsolated)) return false;
     const versions = await this.compareWith(input.base);
     if (versions.hasChange || versions.hasRemoval) return false;
-    result.versions = versions;
+    [result.versions, result.record] = [versions, undefined];
     return true;
   }
 

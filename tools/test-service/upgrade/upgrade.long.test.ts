@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -121,6 +121,61 @@ test('install builds the exported revision, and not the work tree', async () => 
   writeFileSync(join(root, 'built.json'), JSON.stringify(RENAMED));
   const report = await callerIn(root, false, 'test_service').resultOf({ upgrade_from: 'HEAD' });
   expect(report).toMatchObject({ findings: [{ kind: 'new-to-old' }] });
+});
+
+test.each([
+  [{}, { verdict: 'unknown', reason_codes: ['upgrade/identical'] }],
+  [{ since: 'HEAD' }, { verdict: 'holds', summary: expect.stringContaining('No process read the changed notes.txt') }],
+])('a change that nothing loads needs no rollout: %j', async (input, expected) => {
+  for (const document of [{}, { upgrade: { migrate: 'true' } }]) {
+    const root = repositoryWith(OLD, document);
+    git(root, 'clean', '--quiet', '--force', '*.ts', '*.mjs');
+    writeFileSync(join(root, 'notes.txt'), 'text');
+    const report = await callerIn(root).resultOf({ file: 'quorate.yaml', upgrade_from: 'HEAD', ...input });
+    expect(report).toMatchObject({ ...expected, exercised: { schedules: 0 } });
+  }
+});
+
+test('since does not pass a change that runs', async () => {
+  const root = repositoryWith(RENAMED, { scan: { recording: REQUESTS } });
+  expect(await upgrade(root, { scan: true, since: 'HEAD' })).toMatchObject({ verdict: 'violated' });
+});
+
+test('a client that is generated into the shared packages gives no verdict', async () => {
+  const root = repositoryWith(RENAMED, { env: { VERSION: './node_modules/.client/index.js' } });
+  rmSync(join(root, 'node_modules'));
+  mkdirSync(join(root, 'node_modules/.client'), { recursive: true });
+  writeFileSync(join(root, 'node_modules/.client/index.js'), `module.exports = ${JSON.stringify(RENAMED)}`);
+  writeFileSync(join(root, 'service.cjs'), `${readFileSync(join(root, 'service.cjs'), 'utf8')}\n`);
+  expect(await upgrade(root)).toMatchObject({ reason_codes: ['upgrade/stale_build'] });
+});
+
+test('a stale build does not pass as an unchanged one', async () => {
+  const root = repositoryWith(RENAMED, {
+    env: { VERSION: './built.json' },
+    upgrade: { install: 'cp version.json built.json' },
+  });
+  writeFileSync(join(root, '.gitignore'), 'built.json');
+  writeFileSync(join(root, 'built.json'), JSON.stringify(OLD));
+  utimesSync(join(root, 'built.json'), 1, 1);
+  const report = await callerIn(root, false, 'test_service').resultOf({ upgrade_from: 'HEAD', since: 'HEAD' });
+  expect(report).toMatchObject({ reason_codes: ['upgrade/stale_build'] });
+});
+
+test('the old version has its own commit of a submodule', async () => {
+  const root = repositoryWith(OLD, { env: { VERSION: './format/version.json' } });
+  const submodule = join(root, 'format');
+  git(root, 'init', '--quiet', 'format');
+  const commit = (version: object): void => {
+    writeFileSync(join(submodule, 'version.json'), JSON.stringify(version));
+    git(submodule, 'add', '.');
+    git(submodule, 'commit', '--quiet', '--message', 'format');
+  };
+  commit(OLD);
+  git(root, 'update-index', '--add', 'format');
+  git(root, 'commit', '--quiet', '--message', 'submodule');
+  commit(RENAMED);
+  expect(await upgrade(root, { depth: 'quick' })).toMatchObject({ findings: [{ kind: 'new-to-old' }] });
 });
 
 test('the example breaks the old code', async () => {

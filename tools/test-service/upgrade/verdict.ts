@@ -39,8 +39,8 @@ export interface UpgradeResult {
   readonly from: string;
   /** A change since this revision passes if nothing loads it. */
   readonly since: string | undefined;
-  /** Absent if the test ended before both references had run. */
-  record?: UpgradeRecord;
+  /** Absent if the test ended before both references had run, or if the versions load the same files. */
+  record?: UpgradeRecord | undefined;
   /** The reason why the test could not continue. */
   obstacle?: Reason;
   /** Absent after an early obstacle. */
@@ -109,7 +109,6 @@ export function upgradeVerdict(result: ObservedResult): CodedVerdict {
   return withNotes(withBlocking(verdict), [...notes, ...codeNotes]);
 }
 
-/** The test has ended after the new version alone, which had loaded no change. */
 function unchangedVerdict(result: ObservedResult, evidence: Parameters<typeof unknownBecause>[1]): CodedVerdict {
   const { since, versions, requests } = result;
   const verdict = holdsOrUnknown({

@@ -76,6 +76,18 @@ test('the finding of an upgrade has its id, statement, source line and test in e
     expect(read(name)).toMatch(/drop column.*app\.py:7.*quorate test saved\.yaml.*unsafe-upgrade-1/s);
 });
 
+test('a blocking migration is a warning at its line, which fails no test', async () => {
+  const blocking = [
+    { id: 'blocking:users:1', text: 'It blocks.', safe_forms: ['Use CONCURRENTLY.'], source: '2.sql:3' },
+  ];
+  const upgrade = { findings: [], directions: [], migration: { blocking, tightened: [] } };
+  await withScanReports(flags, cli, ({ postProcess }) => postProcess({ verdict: 'holds', summary: '', upgrade }));
+  expect(read('annotations')).toMatch(/^::warning file=api\/2.sql,line=3,.*Use CONCURRENTLY/);
+  expect(sarif()).toMatchObject({ results: [{ level: 'warning' }] });
+  expect(read('junit')).toContain('failures="0" errors="0"');
+  expect(read('html')).toContain('Use CONCURRENTLY');
+});
+
 test('a finding is located at its write, relative to the repository', async () => {
   await report('violated', { findings: [finding('a b,c.py:7')] });
   expect(sarif()).toMatchObject({

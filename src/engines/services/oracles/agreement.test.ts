@@ -24,6 +24,10 @@ function response(body: Json, status = 200): Result {
 }
 
 const rows = (...states: string[]): Result => ({ data: new Map([['orders', states.map((state) => ({ state }))]]) });
+const users = (...names: string[]): Result => ({
+  data: new Map([['users', names.map((name, age) => ({ name, age }))]]),
+});
+const onNew = (body: Json): Result => ({ requests: [{ ...response(body).requests![0]!, version: 'new' }] });
 const mails = (length: number): Result => ({
   calls: Array.from({ length }, () => ({ stub: 'mail', method: 'POST', path: '/', route: null })),
 });
@@ -58,6 +62,8 @@ test.each([
   ['an error of a new route', response('', 404), response({}), response('', 500)],
   ['a job whose only effect is a row', rows('sent'), rows('sent'), rows('queued')],
   ['an expiry in another unit', expiry(3_600), expiry(3_610, NOW_MS + 9e8), expiry(86_400)],
+  ['values in other rows', users('Ann', 'Bob'), users('Ann', 'Bob'), users('Bob', 'Ann')],
+  ['a renamed field in its old unit', response({ years: 3 }), onNew({ months: 36 }), onNew({ months: 3 })],
   ['an additional call', mails(0), mails(0), mails(1)],
   ['a check that needs the new schema', {}, check(), check(['{}'])],
 ])('finds %s', (_, old, current, mixed) => {
@@ -70,6 +76,12 @@ test.each([
   ['an intended change of an expiry', expiry(3_600), expiry(86_400), expiry(86_420)],
   ['another order of a list', response([1, 2]), response([1, 2]), response([2, 1])],
   ['a new field that old rows lack', response({}), response({ by: 'Ann' }), response({ by: null })],
+  [
+    'the default of a field that replaces another',
+    response({ tier: 3 }),
+    onNew({ plan: 'pro' }),
+    onNew({ plan: 'free' }),
+  ],
   ['a route of one version', response('', 404), response({}), response('', 404)],
   ['a check that the old version fails', check(['{}']), check(), check(['{}'])],
 ])('accepts %s', (_, old, current, mixed) => {

@@ -42,6 +42,8 @@ export interface UpgradeOptions {
   readonly accepted: readonly string[];
   /** Gets the number of rollouts that have started in this call. */
   readonly hasBudget: (started: number) => boolean;
+  /** Is asked once the migration has run without any effect, and ends the check if it returns true. */
+  readonly isUnchanged: () => Promise<boolean>;
   readonly onProgress: (direction: Direction) => void;
 }
 
@@ -65,7 +67,10 @@ export class UpgradeCheck {
     const { record } = this;
     const { order } = record.plan;
     const hasTraffic = record.plan.roundLength > 0;
-    await this.assess(record.deployment, order, hasTraffic ? directionsOf(order) : ['old-data'], true);
+    const directions = hasTraffic ? directionsOf(order) : (['old-data'] as const);
+    await this.runFirstPass(record.deployment, order, directions);
+    if (hasTraffic && record.hasNoEffect && (await this.options.isUnchanged())) return;
+    await this.runRest(record.deployment, order, directions, true);
     const [first] = record.deployment.results;
     if (first?.problem?.run.abort?.step === 'migration' && record.plan.usesSchemaCommand) {
       const { result } = await this.options.executor.run(record.plan.base, scheduleOf(REPEATED_MIGRATION), {
@@ -94,18 +99,26 @@ export class UpgradeCheck {
     return isDecided ? null : undefined;
   }
 
+  private async assess(assessment: Assessment, order: Order, directions: readonly Direction[]): Promise<void> {
+    await this.runFirstPass(assessment, order, directions);
+    await this.runRest(assessment, order, directions, false);
+  }
+
+  private plannerOf(order: Order): RolloutPlanner {
+    const { plan, references } = this.record;
+    return new RolloutPlanner(plan, order, boundariesOf(plan, references), onlyVersionsOf(plan, references));
+  }
+
   /** Stops at the first violated direction, unless it `listsAll` that fail independently. */
-  private async assess(
+  private async runRest(
     assessment: Assessment,
     order: Order,
     directions: readonly Direction[],
-    listsAll = false,
+    listsAll: boolean,
   ): Promise<void> {
-    const { plan, references } = this.record;
-    const planner = new RolloutPlanner(plan, order, boundariesOf(plan, references), onlyVersionsOf(plan, references));
+    const planner = this.plannerOf(order);
     const failures = (): DirectionResult[] =>
       assessment.results.filter(({ problem }) => problem?.status === 'violated');
-    await this.runFirstPass(assessment, planner, directions);
     for (const direction of directions.toSorted((a, b) => costOf(a) - costOf(b))) {
       const isDecided = failures().some(
         (each) =>
@@ -123,11 +136,8 @@ export class UpgradeCheck {
   }
 
   /** Each of these rollouts restarts everything, so each gets a testbed of its own. */
-  private async runFirstPass(
-    assessment: Assessment,
-    planner: RolloutPlanner,
-    directions: readonly Direction[],
-  ): Promise<void> {
+  private async runFirstPass(assessment: Assessment, order: Order, directions: readonly Direction[]): Promise<void> {
+    const planner = this.plannerOf(order);
     const { executor, others } = this.options;
     const run = async (direction: (typeof FIRST_PASS)[number], own: Executor): Promise<void> =>
       addResult(

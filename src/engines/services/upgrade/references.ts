@@ -48,19 +48,16 @@ export function onlyVersionsOf({ traffic }: UpgradePlan, references: References)
   });
 }
 
-/** Whether each request sends the same writes in both versions, and only fields that vary between runs end up different. */
+/** Whether each request sends the same writes in both versions, and the rows end up with the same fields. */
 export function writeAlike({ old, new: current }: References): boolean {
   const writesOf = ({ second }: Reference): string =>
     JSON.stringify(second.requests.map((request) => effectsOf(workOf(request)).map(({ name }) => name)));
-  const dataOf = ({ first, second }: Reference): string => {
-    const repeated = factsOf(second, []);
-    const facts = [...factsOf(first, [])].filter(
-      ([key, { subject, aspect, value }]) =>
-        subject.kind === 'data' && aspect !== 'time' && repeated.get(key)?.value === value,
-    );
-    return JSON.stringify(facts.map(([key, { value }]) => key + value).sort());
-  };
-  return writesOf(old) === writesOf(current) && dataOf(old) === dataOf(current);
+  const fieldsOf = ({ second }: Reference): string =>
+    [...factsOf(second, [])]
+      .flatMap(([key, { subject, aspect, value }]) => (subject.kind === 'data' && aspect === 'type' ? key + value : []))
+      .sort()
+      .join();
+  return writesOf(old) === writesOf(current) && fieldsOf(old) === fieldsOf(current);
 }
 
 /** A boundary after a request that leaves no state would repeat the previous one. */

@@ -73,6 +73,15 @@ export class UpgradeRecord {
     this.resumed = this.covered.length;
   }
 
+  /** The rollouts so far have passed, and the migration has kept the catalog and the rows without a lock. */
+  get hasNoEffect(): boolean {
+    const { effects, deployment, references } = this;
+    if (effects === undefined || deployment.results.some(({ problem }) => problem)) return false;
+    const hasLocked = effects.locks?.statements.some(({ locks }) => locks.size > 0);
+    const isSame = JSON.stringify([...effects.catalog]) === JSON.stringify([...references.old.catalog]);
+    return isSame && !hasLocked && effects.overwritten.length + effects.deleted.length === 0;
+  }
+
   /** A quick test then needs no races, and no further states of the data. */
   get isPlainSchemaChange(): boolean {
     const { plan, effects, references } = this;

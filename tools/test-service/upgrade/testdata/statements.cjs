@@ -15,6 +15,7 @@ const roles = {
   },
   serve() {
     const server = require('node:http').createServer((request, response) => {
+      if (!version[request.method]) return response.writeHead(404).end();
       if (version.hasUploads && request.method === 'POST') writeFileSync(upload, 'text');
       pool.query(version[request.method]).then(
         ({ rows }) => response.end(JSON.stringify({ rows, hasUpload: existsSync(upload) })),

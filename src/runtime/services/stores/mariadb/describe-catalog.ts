@@ -11,7 +11,7 @@ const DIALECT: Dialect = {
 };
 const COLUMNS = `
   select table_schema as db, table_name as owner, table_type = 'VIEW' as isView, column_name as name, column_type as type,
-    is_nullable = 'YES' as isNullable, column_default is not null or extra rlike 'auto_increment|GENERATED' as hasDefault
+    is_nullable = 'YES' as isNullable, nullif(column_default, 'NULL') is not null or extra rlike 'auto_increment|GENERATED' as hasDefault
   from information_schema.columns join information_schema.tables using (table_schema, table_name)
   where ${isApplication('table_schema')} and table_type <> 'SEQUENCE' order by db, owner, ordinal_position`;
 const KEYS = `
