@@ -1,5 +1,5 @@
 # The bug is a 500 without a fault, which needs no check.
-service: java -XX:TieredStopAtLevel=1 -cp 'target/classes:target/dependency/*' shop.Shop
+service: sh start.sh
 postgres: org/springframework/session/jdbc/schema-postgresql.sql
 env:
   SERVER_ADDRESS: 127.0.0.1

@@ -88,7 +88,7 @@ test('a blocking scan leads the summary, and fails with strict unless it is acce
     verdict: 'holds',
     summary: expect.stringMatching(/^The migration blocks writes of users/),
   });
-  const [{ id, ...blocking }] = report.upgrade!.migration!.blocking as [{ id: string }];
+  const { id, ...blocking } = report.upgrade!.migration!.blocking[0]!;
   expect(blocking).toMatchObject({
     source: 'migrations/2.sql:2',
     safe_forms: [expect.stringContaining('CONCURRENTLY')],

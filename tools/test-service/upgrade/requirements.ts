@@ -111,7 +111,7 @@ export function upgradeNotes(record: UpgradeRecord): string[] {
     }),
     migration.size === 0 && record.plan.migrations.length > 0 ? 'The migration changed nothing.' : '',
     migration.size > 0 && !hasRaced && record.plan.order.migration !== 'offline'
-      ? `No request raced with the migration, which ${record.isPlainSchemaChange ? 'reads no row of their tables, and locks at most one' : 'changes none of their tables'}.`
+      ? `No request raced with the migration, which ${record.isPlainSchemaChange ? 'changes no row of their tables, and locks at most one' : 'changes none of their tables'}.`
       : '',
     small.length === 0 ? '' : `The requests left fewer than two rows for the migration in ${formatList(small)}.`,
     routines.size === 0 ? '' : `No request ran inside ${formatList([...routines])} of the migration.`,

@@ -28,7 +28,7 @@ export function touches(statement: Exchange, names: readonly string[]): boolean 
 }
 
 /**
- * The migration reads no row of the tables that the `work` uses, and takes at most one lock on them. A statement of a
+ * The migration changes and checks no row of the tables that the `work` uses, and takes at most one lock on them. A statement of a
  * request then runs entirely before or after it, and a deadlock would need a second lock.
  */
 export function isPlainSchemaChange(trace: LockTrace | undefined, work: readonly Exchange[]): boolean {
@@ -37,8 +37,10 @@ export function isPlainSchemaChange(trace: LockTrace | undefined, work: readonly
   const isUsed = (name: string): boolean => used.has(unqualified(name));
   const locks = new Set<string>();
   for (const { sql, operations, transaction, locks: held, work: scanned } of trace.statements) {
-    const mayReadRows = operations.includes('query') || /^do\b/i.test(sql);
-    if ([...scanned.keys()].some(isUsed) || (mayReadRows && sql.split(/\W+/).some(isUsed))) return false;
+    const mayCopyRows = operations.includes('query') || /^do\b/i.test(sql);
+    const usesRows = [...scanned.keys()].some(isUsed) || (mayCopyRows && sql.split(/\W+/).some(isUsed));
+    // A mere read gives no request a conflict.
+    if (usesRows && !/^select\b/i.test(sql)) return false;
     for (const [table, mode] of held) if (isUsed(table)) locks.add(`${transaction} ${table} ${mode}`);
   }
   return locks.size <= 1;
@@ -48,22 +50,50 @@ export function usesDataOf(work: readonly Exchange[], migration: readonly Exchan
   return work.some((statement) => migration.some((write) => mayConflict(statement, write)));
 }
 
-/** Returns one index for each sequence of statements. `requests` has the round trips of each request and its jobs. */
+/**
+ * Returns one index for each sequence of statements, or in a quick test, enough of them to have each kind of access.
+ * `requests` has the round trips of each request and its jobs.
+ */
 export function racingRequests(
   requests: readonly (readonly Exchange[])[],
   migration: readonly Exchange[],
   depth: UpgradePlan['depth'],
 ): number[] {
   const writes = writesOf(migration);
-  const signatures = requests.map((work) => work.map(labelOf).join());
-  const conflicts = (statement: Exchange): boolean =>
-    writes.some((write) => write.target === statement.target && (depth === 'full' || mayConflict(statement, write)));
+  const featuresOf = (work: readonly Exchange[]): Set<string> => {
+    if (depth === 'quick') return new Set(accessesOf(work, writes).values());
+    const conflicts = work.some((statement) => writes.some(({ target }) => target === statement.target));
+    return new Set(conflicts ? [work.map(labelOf).join()] : []);
+  };
+  const covered = new Set<string>();
   // A later request meets more data, so it goes first, and stands for equal ones.
   return requests
-    .flatMap((work, index) =>
-      work.some(conflicts) && !signatures.includes(signatures[index] ?? '', index + 1) ? index : [],
-    )
-    .reverse();
+    .map((work, index) => ({ index, features: featuresOf(work) }))
+    .reverse()
+    .sort((a, b) => b.features.size - a.features.size)
+    .flatMap(({ index, features }) => {
+      const { size } = covered;
+      for (const feature of features) covered.add(feature);
+      return covered.size > size ? index : [];
+    });
+}
+
+/** The command of each statement that may conflict, and the tables that it locks after those of its transaction. */
+function accessesOf(work: readonly Exchange[], writes: readonly Exchange[]): Map<Exchange, string> {
+  const accesses = new Map<Exchange, string>();
+  const held = new Map<number | undefined, string[]>();
+  for (const statement of work) {
+    const { connection, template, isInTransaction } = statement;
+    const earlier = held.get(connection) ?? [];
+    const tables = resourcesOf(statement).filter((name) =>
+      writes.some((write) => mayConflict({ ...statement, reads: [name], writes: [] }, write)),
+    );
+    const locked = [...new Set([...earlier, ...tables])];
+    if (writes.some((write) => mayConflict(statement, write)))
+      accesses.set(statement, `${/\w+/.exec(template)?.[0].toLowerCase()} ${tables.at(0)} ${locked.join()}`);
+    held.set(connection, isInTransaction ? locked : []);
+  }
+  return accesses;
 }
 
 /** The schedules that hold one side of a serial run between two of its statements, while the other side runs. */
@@ -77,12 +107,16 @@ export function preemptionsOf(serial: ServiceRun, space: Space, depth: UpgradePl
       : depth === 'full' || shared.includes(each),
   );
   const iterations = new Counter();
+  const accesses = depth === 'quick' ? accessesOf(shared, writes) : undefined;
   return branchesOf(serial, space, 1)
     .filter(({ exchange, deviation: { kind, actor, first: [rival] = [] } }) => {
       if (!relevant.includes(exchange) || ![actor, rival].includes(MIGRATION)) return false;
       if (kind !== 'switch') return kind === 'split-batch';
       const isFirst = relevant.find((each) => each.actor === actor) === exchange;
-      return !isFirst && iterations.add(`${actor} ${rival} ${labelOf(exchange)}`) <= ITERATIONS_MAX;
+      const access = accesses?.get(exchange);
+      return (
+        !isFirst && iterations.add(`${actor} ${rival} ${access ?? labelOf(exchange)}`) <= (access ? 1 : ITERATIONS_MAX)
+      );
     })
     .map(({ deviation }) => ({ ...serial.schedule, deviations: [deviation] }));
 }

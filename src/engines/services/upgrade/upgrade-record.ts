@@ -85,7 +85,12 @@ export class UpgradeRecord {
   /** A quick test then needs no races, and no further states of the data. */
   get isPlainSchemaChange(): boolean {
     const { plan, effects, references } = this;
-    return plan.depth === 'quick' && isPlainSchemaChange(effects?.locks, runsOf(references).flatMap(workOf));
+    const hasRoutine = [...this.migration.values()].some(
+      ({ template, routines }) => routines && /^select\b/i.test(template),
+    );
+    return (
+      plan.depth === 'quick' && !hasRoutine && isPlainSchemaChange(effects?.locks, runsOf(references).flatMap(workOf))
+    );
   }
 
   /** Takes every run, because only the first one has the locks. */

@@ -89,7 +89,7 @@ async function exportRevision({ directory, from, install }: OldVersionRequest, h
   );
   const changedFiles = files.filter((name) => !haveSameContent(join(root, name), join(newRoot, name)));
   const old = { directory: join(root, project), root, newRoot, changedFiles };
-  if (install === undefined) requireSamePackages(old, files);
+  if (install === undefined) requireSamePackages(old, files, host);
   return old;
 }
 
@@ -138,7 +138,11 @@ async function runInstall(command: ServiceCommand, directory: string, root: stri
     );
 }
 
-function requireSamePackages({ directory, root, changedFiles }: OldVersion, files: readonly string[]): void {
+function requireSamePackages(
+  { directory, root, changedFiles }: OldVersion,
+  files: readonly string[],
+  { scope }: Host,
+): void {
   const applies = (name: string): boolean =>
     isWithin(dirname(join(root, name)), directory) || isWithin(directory, join(root, name));
   const pattern = files.some((name) => LOCK_FILE.test(name) && applies(name)) ? LOCK_FILE : MANIFEST;
@@ -149,6 +153,8 @@ function requireSamePackages({ directory, root, changedFiles }: OldVersion, file
     path: 'field upgrade.install',
     received: `no command, although ${changed} has changed`,
     expected: 'the command that installs and builds a fresh checkout',
-    nextStep: 'For example: upgrade: { install: npm ci }, or upgrade: { install: uv sync }',
+    nextStep: scope.isConfined
+      ? 'Commit a script with that command to both versions, and set upgrade: { install: sh install.sh }. The command line also accepts install: npm ci.'
+      : 'For example: upgrade: { install: npm ci }, or upgrade: { install: uv sync }',
   });
 }

@@ -92,11 +92,19 @@ export class SqliteProtocol implements Protocol {
     this.isInTransaction = this.requested === (code === '0' ? 'write' : 'try-commit');
     if (code !== '0') return { text: ERRORS[code] ?? `SQLite error ${code}`, isError: true, hasEffect: false };
     if (this.step !== 'commit') return { text: 'ok', isError: false, hasEffect: this.isInTransaction };
-    const changed = Object.entries(compareVersions(this.beforeCommit, this.committed())).filter(
-      ([, { rows, removed }]) => rows.length + removed.length > 0,
+    const [before, after] = [this.beforeCommit, this.committed()];
+    const isAltered = (table: string): boolean =>
+      before.tables.has(table) && before.tables.get(table)?.definition !== after.tables.get(table)?.definition;
+    const changed = Object.entries(compareVersions(before, after)).filter(
+      ([table, { rows, removed }]) => rows.length + removed.length > 0 || isAltered(table),
     );
     return {
-      text: changed.map(([table, changes]) => describeChanges(table, changes)).join('; ') || 'ok',
+      text:
+        changed
+          .map(([table, changes]) =>
+            isAltered(table) ? `changed the schema of ${table}` : describeChanges(table, changes),
+          )
+          .join('; ') || 'ok',
       isError: false,
       hasEffect: true,
       writes: changed.map(([table]) => table),

@@ -7,6 +7,7 @@ import { layoutOf, withoutWal } from './database-file.ts';
 
 const LIST_RELATIONS =
   "select name, type from pragma_table_list where schema = 'main' and name not glob 'sqlite_*' order by name";
+const DEFINITION = 'select sql from sqlite_schema where tbl_name = ? order by name';
 const LIST_COLUMNS = `
   with serials as (
     select t.name as owner, c.name from sqlite_schema t, pragma_table_info(t.name) c
@@ -21,6 +22,8 @@ type Columns = Omit<Table, 'rows'>;
 
 interface StoredTable {
   readonly columns: Columns;
+  /** The statements that create it, with its indexes and triggers. */
+  readonly definition: string;
   readonly rows: readonly string[];
   readonly pages: readonly { readonly start: number; readonly end: number }[];
 }
@@ -61,7 +64,7 @@ export function readVersion(database: Database, content: Buffer, previous: Versi
       'select (pageno - 1) * pgsize as start, pageno * pgsize as end from dbstat where name = ?',
       name,
     );
-    return [name, { columns: table.columns, rows, pages: pages as unknown as StoredTable['pages'] }];
+    return [name, { ...table, rows, pages: pages as unknown as StoredTable['pages'] }];
   });
   return { content, tables: new Map(entries), views };
 }
@@ -96,7 +99,12 @@ function readEmptyTables(database: Database): Omit<Version, 'content'> {
   };
   const tables = relations.filter(({ type }) => type === 'table');
   return {
-    tables: new Map(tables.map(({ name }) => [name, { columns: columnsOf(name), rows: [], pages: [] }])),
+    tables: new Map(
+      tables.map(({ name }) => [
+        name,
+        { columns: columnsOf(name), definition: JSON.stringify(database.all(DEFINITION, name)), rows: [], pages: [] },
+      ]),
+    ),
     views: relations.filter(({ type }) => type !== 'table').map(({ name }) => name),
   };
 }
