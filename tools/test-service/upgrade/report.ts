@@ -59,7 +59,7 @@ export function reportUpgrade(
   const blocking =
     verdict.verdict === 'violated' ? (result.review?.blocking.filter(({ isFailure }) => isFailure) ?? []) : [];
   const all = [...findings, ...blocking.map(blockingFinding)];
-  const upgrade = record && detailsOf(result, record, all);
+  const upgrade = record ? detailsOf(result, record, all) : result.versions && unchangedDetails(result, verdict);
   const responses = (record?.runs ?? []).flatMap(({ requests }) => requests.map(({ response }) => response?.ok));
   const count = (ok: boolean | undefined): number => responses.filter((each) => each === ok).length;
   return {
@@ -95,6 +95,10 @@ export function reportUpgrade(
         .map(({ id }) => `If that is intended, list ${id} under upgrade.accepted.`),
     ],
   };
+}
+
+function unchangedDetails({ depth }: ObservedResult, { verdict }: Verdict): TestReport['upgrade'] {
+  return { findings: [], accepted: [], depth, directions: [], rollback: verdict, not_compared: [] };
 }
 
 function blockingFinding(blocking: Blocking): UpgradeFinding {

@@ -103,7 +103,7 @@ class UpgradeSession {
     this.testbeds = new UpgradeTestbeds(services, input.file);
     this.recordedSecrets = [...(input.source.maskedValues ?? [])];
     this.execution = executorOptions(context.programs, request.reference);
-    this.result = { from: input.from, since: request.since, requests: 0, notReplayed: [] };
+    this.result = { from: input.from, depth: input.settings.depth, since: request.since, requests: 0, notReplayed: [] };
   }
 
   async run(): Promise<TestReport> {

@@ -37,6 +37,7 @@ const UNTESTED_CODE = 'The code was not tested, because the test has no requests
 
 export interface UpgradeResult {
   readonly from: string;
+  readonly depth: 'quick' | 'full';
   /** A change since this revision passes if nothing loads it. */
   readonly since: string | undefined;
   /** Absent if the test ended before both references had run, or if the versions load the same files. */
