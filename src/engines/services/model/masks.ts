@@ -3,6 +3,7 @@ import { memoizeByText } from '../../../kernel/text-cache.ts';
 
 const WORD = /[\w-]+/g;
 const TIME = /\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|\b\d{9,}(?:\.\d+)?/g;
+const BASE64 = /[A-Za-z\d+/]{20,}/g;
 /** Queue libraries append a counter to the random token of a worker. */
 const TOKEN = /[\w-]{16,}(?::\d+)?/g;
 
@@ -10,6 +11,13 @@ const TOKEN = /[\w-]{16,}(?::\d+)?/g;
 export const maskValues = memoizeByText((text): string =>
   text.replace(WORD, (word) =>
     /^\d+$/.test(word) || (word.length > 3 && /\d/.test(word)) || isRandom(word) ? '?' : word,
+  ),
+);
+
+/** `maskValues` would split such a value at each slash and plus sign, into words that are too short to recognize. */
+export const maskBase64 = memoizeByText((text): string =>
+  text.replace(BASE64, (value) =>
+    isRandom(value) || [/[\d+]/, /[A-Z]/, /[a-z]/].every((each) => each.test(value)) ? '?' : value,
   ),
 );
 
