@@ -31,10 +31,9 @@ export async function confirmLocks(bench: UpgradeBench): Promise<Check[]> {
     const admin = await connect('postgres');
     await admin.query('create database seed');
     const seed = await connect('seed');
-    await seed
-      .query(SCHEMA + ROWS)
-      .then(() => seed.query('vacuum analyze'))
-      .finally(() => seed.end());
+    await seed.query(SCHEMA + ROWS);
+    await seed.query('vacuum analyze');
+    await seed.end();
     for (const name of CASES)
       for (const label of ['unsafe', 'safe'] as const) {
         const sql = RULES[name]![label];

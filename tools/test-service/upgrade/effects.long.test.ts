@@ -52,7 +52,7 @@ test.each([
     const kind = change.split(' ')[0];
     return `select '${kind}' as kind, ${kind === 'unique' ? '5' : 'id'} as id from (${query}) q`;
   });
-  const expected = ['not 2', 'check 3', 'foreign 4', 'unique 5', ...types].map((each) => each.split(' '));
+  const expected = ['not 2', 'check 3', 'foreign 4', 'unique 5', ...types];
   const union = `select * from (${found.join(' union all ')}) f`;
   const document = {
     service: undefined,
@@ -62,7 +62,7 @@ test.each([
     finally: { found: union },
   };
   const { rows } = await run(document, {}, { 'old.sql': SCHEMA + OFFENDERS });
-  expect(rows!.map((row) => Object.values(JSON.parse(row)).map(String)).sort()).toEqual(expected.sort());
+  expect(rows!.map((row) => Object.values(JSON.parse(row)).map(String).join(' ')).sort()).toEqual(expected.sort());
 });
 
 test('a removal or deletion withholds holds until it is accepted', async () => {

@@ -7,7 +7,7 @@ import { RolloutPlanner } from './rollouts.ts';
 function versionsOf({ steps, routes = {} }: Rollout, length = 6): string {
   let text = '';
   for (const step of steps) if (step.kind === 'send') text = text.padEnd(step.until ?? length, step.version[0]);
-  return [...text].map((initial, index) => routes[index]?.[0] ?? initial).join('');
+  return text.replaceAll(/./g, (initial, index: number) => routes[index]?.[0] ?? initial);
 }
 
 const ORDER = { migration: 'first', hasWorkersFirst: false } as const;

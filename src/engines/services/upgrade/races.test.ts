@@ -16,6 +16,6 @@ test('a quick test races one request for each command and order of the tables', 
     [read('select reversed', 'entries', 'feeds')],
     [write('update name', 'users')],
   ];
-  expect(racingRequests(requests, migration, 'quick').sort()).toEqual([1, 2, 3, 4]);
+  expect(racingRequests(requests, migration, 'quick').sort((a, b) => a - b)).toEqual([1, 2, 3, 4]);
   expect(racingRequests(requests, migration, 'full')).toEqual([5, 4, 3, 2, 1, 0]);
 });
