@@ -301,6 +301,6 @@ function failOnSince(revision: string): never {
     path: 'since',
     received: renderReceived(revision),
     expected: 'scan or upgrade_from beside it, and no actions or checks',
-    nextStep: 'For example: "scan":"requests.yaml","since":"origin/main"',
+    nextStep: 'Add "upgrade_from":"origin/main", or scan a recording without inline actions.',
   });
 }

@@ -103,3 +103,16 @@ test('a new route with a variable holds', async () => {
   const report = await upgrade({}, routes, { actions });
   expect(report, report.summary).toMatchObject({ verdict: 'holds', upgrade: { rollback: 'holds' } });
 });
+
+test('an old version whose children crash at their startup cannot be rolled back', async () => {
+  const migrate = [CREATE, 'create table if not exists history (n int)'];
+  const current = {
+    migrate: [...migrate, 'insert into history values (2)'],
+    startup: 'select from history where n > 2',
+  };
+  const report = await upgrade({ migrate, startup: 'select from history where n > 1' }, current, {
+    service: 'node service.cjs prefork',
+  });
+  expect(report, report.summary).toMatchObject({ verdict: 'holds', upgrade: { rollback: 'violated' } });
+  expect(report.summary).toContain('the process old did not start');
+});

@@ -4,6 +4,7 @@ import type { Testbed } from '../../../kernel/testbed.ts';
 import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import type { BootOptions, Started } from './boot.ts';
+import { StartupStatements } from './crash-loop.ts';
 import type { RestBudget, RunOptions } from './execution.ts';
 import { Housekeeping } from './housekeeping.ts';
 import type { IdleDay, IdleWork } from './idle-work.ts';
@@ -50,6 +51,7 @@ export class ExecutorContext {
   writtenTables: readonly string[] = [];
   /** In an upgrade, false once the locks of the migration have been observed, or it has failed under that observation. */
   observesLocks = true;
+  readonly startupStatements = new StartupStatements();
   readonly idleWork: Partial<Record<RestBudget, Promise<IdleWork | undefined>>> = {};
 
   constructor(options: ExecutorOptions) {

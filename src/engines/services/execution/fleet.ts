@@ -1,10 +1,13 @@
 /** The running processes of both versions on one testbed. */
 
 import { FailureError } from '../../../kernel/failure.ts';
+import { replicaName } from '../../../kernel/service-names.ts';
+import { Counter } from '../model/counter.ts';
 import type { Abort } from '../model/rollout.ts';
 import type { ServiceEvent } from '../model/schedule.ts';
 import type { Action, ServicePlan } from '../model/service-plan.ts';
 import { awaitStartup, type BootOptions, logOf } from './boot.ts';
+import type { StartupStatements } from './crash-loop.ts';
 import { Scheduler } from './scheduler.ts';
 import { Supervisor } from './supervisor.ts';
 
@@ -22,6 +25,7 @@ export class Fleet {
   readonly supervisor: Supervisor;
   private readonly base: ServicePlan;
   private readonly sleep: BootOptions['sleep'];
+  private readonly sent = new Counter();
 
   constructor(
     base: ServicePlan,
@@ -41,8 +45,19 @@ export class Fleet {
     return [...this.supervisor.plan.processes.keys()];
   }
 
+  /** From now on, a crash loop of a replica ends the rollout. */
+  guard(statements: StartupStatements): void {
+    const { supervisor, base, sent } = this;
+    supervisor.onExchange = (exchange) => {
+      const actor = replicaName(exchange.actor, exchange.service);
+      if (base.processes.has(actor) && !base.workers.includes(actor) && statements.isLoop(exchange, sent))
+        throw new Aborted({ step: 'startup', actor, output: logOf(supervisor.testbed, actor) });
+    };
+  }
+
   /** The process of the first action also receives the webhooks. */
   assign(...actions: Action[]): void {
+    this.sent.clear();
     this.supervisor.plan = { ...this.supervisor.plan, actions };
   }
 
@@ -65,6 +80,7 @@ export class Fleet {
     };
     const stopped = running.filter((name) => !processes.has(name));
     const started = [...processes.keys()].filter((name) => !running.includes(name) || exits.has(name));
+    this.sent.clear();
     // A process that the plan no longer has stays down.
     for (const name of [...stopped, ...started]) await supervisor.restart(name);
     if (started.length === 0) return [];

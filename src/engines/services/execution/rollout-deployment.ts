@@ -82,6 +82,7 @@ export class RolloutDeployment implements Deployment {
     const { testbed, context } = this;
     const { fleet } = this.state;
     const { steps = [], isReference, isShifted } = schedule.rollout ?? {};
+    if (!isReference) fleet.guard(context.startupStatements);
     const before = isReference && (await readStoredData(testbed));
     await this.unlessAborted(schedule, async (execution) => {
       for (const step of steps) {
@@ -95,6 +96,7 @@ export class RolloutDeployment implements Deployment {
     const isFirst = before && !isShifted;
     const tables = before ? changedSources(before, await readStoredData(testbed)) : context.writtenTables;
     const run = this.resultOf(schedule, this.state.abort ? { data: new Map() } : await this.readData(tables));
+    if (isReference) context.startupStatements.learn(run);
     if (!isFirst) return run;
     const idle = await runIdlePeriod(fleet.supervisor, IDLE_JUMPS_MS);
     context.housekeeping = new Housekeeping([...context.housekeeping.idle, ...idle]);

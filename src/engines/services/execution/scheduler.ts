@@ -146,6 +146,7 @@ export class Scheduler implements ClientContext {
     };
     this.events.push(exchange);
     this.supervisor.journal.exchanges.push(exchange);
+    this.supervisor.onExchange?.(exchange);
     this.lastExchanges.set(point.actor, exchange);
     progress.onRelease(exchange, onDone !== undefined);
     this.prefer([point.actor]);

@@ -1,6 +1,7 @@
 /** Starts the replicas and workers of a testbed, and tracks which of them are listening or have exited. */
 
 import type { Exit, Testbed } from '../../../kernel/testbed.ts';
+import type { Exchange } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { Journal } from './ledger.ts';
 
@@ -13,6 +14,8 @@ export class Supervisor {
   plan: ServicePlan;
   readonly testbed: Testbed;
   journal: Journal;
+  /** Precedes each release, and may end the run by throwing. */
+  onExchange: ((exchange: Exchange) => void) | undefined;
 
   constructor(plan: ServicePlan, testbed: Testbed, journal = new Journal()) {
     this.journal = journal;

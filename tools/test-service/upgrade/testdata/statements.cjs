@@ -13,7 +13,28 @@ const roles = {
   async work() {
     for (; ; await setTimeout(5_000)) await pool.query(version.work);
   },
-  serve() {
+  /** A prefork server, whose main process listens and replaces a child that has exited. */
+  prefork() {
+    const socket = require('node:net').createServer({ pauseOnConnect: true }).listen(process.env.PORT);
+    const waiting = [];
+    let ready;
+    const start = () =>
+      require('node:child_process')
+        .fork(__filename, ['child'])
+        .on('exit', () => setTimeout(100).then(start))
+        .on('message', function () {
+          ready = this;
+          for (const each of waiting.splice(0)) ready.send('', each);
+        });
+    socket.on('connection', (each) => (ready ? ready.send('', each) : waiting.push(each)));
+    start();
+  },
+  async child() {
+    if ((await pool.query(version.startup)).rowCount > 0) process.exit(1);
+    const server = roles.serve(false);
+    process.on('message', (_, socket) => server.emit('connection', socket) && socket.resume()).send('ready');
+  },
+  serve(listens = true) {
     const server = require('node:http').createServer((request, response) => {
       if (!version[request.method]) return response.writeHead(404).end();
       if (version.hasUploads && request.method === 'POST') writeFileSync(upload, 'text');
@@ -22,7 +43,7 @@ const roles = {
         (error) => response.writeHead(500).end(error.message),
       );
     });
-    server.listen(process.env.PORT);
+    return listens ? server.listen(process.env.PORT) : server;
   },
 };
 void roles[process.argv[2] ?? 'serve']();
