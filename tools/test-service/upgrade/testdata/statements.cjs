@@ -21,7 +21,7 @@ const roles = {
     const start = () =>
       require('node:child_process')
         .fork(__filename, ['child'])
-        .on('exit', () => setTimeout(100).then(start))
+        .on('exit', () => void setTimeout(100).then(start))
         .on('message', function () {
           ready = this;
           for (const each of waiting.splice(0)) ready.send('', each);
