@@ -1,4 +1,7 @@
-/** What a testbed observes of a migration: the catalog of its SQL databases, and the locks of each statement. */
+/** The catalog of the SQL databases, and the locks of each statement of a migration. */
+
+/** The command `[APPLY_FILES, ...files]` applies SQL files to the database with the store's own client. */
+export const APPLY_FILES = 'apply-sql';
 
 /** The tables and views, by the name that checks and reports use. A function or a sequence is a view without columns. */
 export type Catalog = ReadonlyMap<string, Relation>;

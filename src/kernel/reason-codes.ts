@@ -196,6 +196,10 @@ export const REASON_CODES = {
     cause: 'The migration removes, requires, deletes or omits something that no request needed.',
     fix: 'Record a request that uses it, or list the id under `upgrade.accepted`.',
   },
+  'upgrade/locks_not_judged': {
+    cause: 'With `--strict` or `large_tables`, a lock was not observed or a listed table does not exist.',
+    fix: 'Correct the name, or review the statement and run without those settings.',
+  },
   'upgrade/fails_alone': {
     cause: 'A request, process or check failed with one version alone.',
     fix: 'Test that version without the upgrade.',

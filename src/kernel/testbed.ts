@@ -16,8 +16,6 @@ import type { LoadedFile, OldVersion, SchemaChange, VersionComparison } from './
 
 /** A list of words, or a line that a shell runs if it has shell syntax. */
 export type ServiceCommand = string | readonly string[];
-/** Followed by files of SQL, it is a command that applies them to the database with the store's own client. */
-export const APPLY_FILES = 'apply-sql';
 export type Row = Readonly<Record<string, Json>>;
 
 export interface TestbedSpec {

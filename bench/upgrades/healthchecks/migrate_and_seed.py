@@ -15,4 +15,4 @@ if not User.objects.exists():
     user = _make_user("ann@example.com", "Europe/Kiev")
     user.set_password("correct-horse")
     user.save()
-    user.project_set.update(api_key="X" * 32)
+    user.project_set.update(api_key="benchmark-key-with-32-characters")

@@ -9,7 +9,7 @@ scan:
       form: { action: login, email: ann@example.com, password: correct-horse, csrfmiddlewaretoken: $csrf }
       status: 302
     - post: /api/v3/checks/
-      headers: &key { X-Api-Key: XXXXXXXXXXXXXXXXXXXXXXXXXXXXXXXX }
+      headers: &key { X-Api-Key: benchmark-key-with-32-characters }
       json: { name: Backup, schedule: 0 3 * * *, tz: Europe/Kiev, channels: '*' }
       save: { check: uuid }
     - { post: /ping/$check, body: done }

@@ -3,6 +3,7 @@
 import { join, resolve } from 'node:path';
 import type { CodeChange } from '../../kernel/code-change.ts';
 import { variableText } from '../../kernel/expand-variables.ts';
+import { APPLY_FILES } from '../../kernel/migration.ts';
 import { storeName } from '../../kernel/service-names.ts';
 import type {
   BrokerMessage,
@@ -18,7 +19,6 @@ import type {
   Testbed,
   TestbedSpec,
 } from '../../kernel/testbed.ts';
-import { APPLY_FILES } from '../../kernel/testbed.ts';
 import type { ProcessSpec } from '../processes/start-process.ts';
 import { FunctionTracer } from './changes/function-tracer.ts';
 import { Endpoints } from './endpoints.ts';

@@ -1,6 +1,8 @@
 /** The sentences and the result field about the catalog, the rows and the locks of a migration. */
 
+import { unqualified } from '../../../src/engines/services/model/conflicts.ts';
 import type { Tightening } from '../../../src/engines/services/model/migration-effects.ts';
+import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts';
 import type { LockReport } from '../../../src/engines/services/oracles/lock-reports.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
@@ -8,6 +10,7 @@ import { formatList, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { Operation } from '../../../src/kernel/migration.ts';
+import { parseStoreName } from '../../../src/kernel/service-names.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { MigrationDetails } from '../../testing/upgrade-schema.ts';
 import { type Blocking, type MigrationReview, nameOf, type Risk } from './review-migration.ts';
@@ -55,6 +58,29 @@ export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
   }));
 }
 
+/** With `strict` or `large_tables`, the locks decide the verdict, so one that was not judged withholds `holds`. */
+export function lockRequirement(record: UpgradeRecord, { blocking }: MigrationReview, order: Order): CodedRequirement {
+  const { effects, plan, migration } = record;
+  const hasPostgres = Object.keys(plan.base.testbed.stores).some((name) => parseStoreName(name).kind === 'postgres');
+  const areRequired =
+    order.migration !== 'offline' && (plan.largeTables.length > 0 || (plan.base.isStrict === true && hasPostgres));
+  const areJudged = effects?.locks ? effects.locks.unobserved.length === 0 : migration.size === 0;
+  const isAmbiguous = unknownTables(record).length > 0 && blocking.some(({ isAccepted }) => !isAccepted);
+  return {
+    code: 'upgrade/locks_not_judged',
+    isMet: !areRequired || (areJudged && !isAmbiguous),
+    missing: areJudged
+      ? 'upgrade.large_tables names an unknown table'
+      : 'The test requires safe locks, but could not observe all of them',
+    remedy: areJudged ? 'correct the name' : 'review those statements, and run without strict and large_tables',
+  };
+}
+
+function unknownTables({ effects, plan }: UpgradeRecord): string[] {
+  const tables = [...(effects?.catalog.keys() ?? []), ...(effects?.removed.map(nameOf) ?? [])].map(unqualified);
+  return plan.largeTables.filter((name) => !tables.includes(unqualified(name)));
+}
+
 export function describeRisks(risks: readonly Risk[]): string[] {
   return riskRequirements(risks).map(({ missing }) => `${missing}.`);
 }
@@ -82,15 +108,12 @@ export function safeFormsOf({ locks }: Blocking): string[] {
   return isEarlier ? [SAFE_FORMS.query] : operations.map((each) => SAFE_FORMS[each]);
 }
 
-export function migrationNotes({ effects, plan, migration }: UpgradeRecord, { locks }: MigrationReview): string[] {
+export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview): string[] {
+  const { effects, plan, migration } = record;
   if (effects === undefined) return [];
   const { tightened, overwritten, locks: trace } = effects;
   const waiting = locks.filter(({ blocks, hasLockTimeout }) => blocks !== 'schema changes' && !hasLockTimeout);
-  const tables = [...(trace?.statements ?? [])].length > 0 ? [...effects.catalog.keys()] : [];
-  const unknown = plan.largeTables.filter(
-    (name) =>
-      tables.length > 0 && ![...tables, ...effects.removed.map(nameOf)].some((each) => `.${each}`.endsWith(`.${name}`)),
-  );
+  const unknown = unknownTables(record);
   const lockNotes = [
     waiting.length === 0
       ? ''

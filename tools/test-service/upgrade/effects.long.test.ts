@@ -122,3 +122,10 @@ test('a migration that fails only beside the probes has no lock report', async (
     summary: expect.stringContaining('Locks were not judged'),
   });
 });
+
+test.each([
+  ['do $$ begin create index on users (age); commit; end $$;', { strict: true }],
+  [INDEX, { upgrade: { large_tables: ['user'] } }],
+])('a lock that could fail the test does not hold unjudged: %s %j', async (sql, document) => {
+  expect(await migrate(sql, document)).toMatchObject({ reason_codes: ['upgrade/locks_not_judged'] });
+});

@@ -3,13 +3,8 @@
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import type { Order, UpgradePlan, UpgradeSettings } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import {
-  APPLY_FILES,
-  type ServiceCommand,
-  type StoreSpec,
-  type TestbedServices,
-  type TestbedSpec,
-} from '../../../src/kernel/testbed.ts';
+import { APPLY_FILES } from '../../../src/kernel/migration.ts';
+import type { ServiceCommand, StoreSpec, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
 import type { OldVersion } from '../../../src/kernel/versions.ts';
 import type { TestRequest } from '../../testing/schema.ts';
 import type { ResolvedFile } from '../file/load-environment.ts';

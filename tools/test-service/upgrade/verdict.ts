@@ -21,7 +21,14 @@ import type { Escape } from '../../../src/kernel/testbed.ts';
 import { type VerdictStatus, violated, withNotes } from '../../../src/kernel/verdict.ts';
 import type { VersionComparison } from '../../../src/kernel/versions.ts';
 import { describeIncomplete } from '../report/describe-run.ts';
-import { describeRisks, listOf, migrationNotes, riskRequirements, summarizeBlocking } from './describe-migration.ts';
+import {
+  describeRisks,
+  listOf,
+  lockRequirement,
+  migrationNotes,
+  riskRequirements,
+  summarizeBlocking,
+} from './describe-migration.ts';
 import { describeFailure } from './describe-upgrade.ts';
 import { formatOrder } from './load-upgrade.ts';
 import { buildRequirement, upgradeNotes, upgradeRequirements } from './requirements.ts';
@@ -186,6 +193,7 @@ function requirementsOf(
   return [
     ...environmentRequirements(result, hasTraffic),
     ...riskRequirements(openRisks(result.review ?? NO_REVIEW, record, order)),
+    lockRequirement(record, result.review ?? NO_REVIEW, order),
     ...(hasTraffic ? upgradeRequirements(record) : []),
   ];
 }

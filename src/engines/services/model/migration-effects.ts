@@ -1,4 +1,4 @@
-/** What one run of the migration did to the catalog and to the rows. */
+/** The changes of one migration to the catalog and the rows. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Catalog, Constraint, LockTrace } from '../../../kernel/migration.ts';
 

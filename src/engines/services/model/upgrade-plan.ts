@@ -1,6 +1,8 @@
 /** The plan of an upgrade test: each process in two versions, and the requests as one sequence. */
+
+import { APPLY_FILES } from '../../../kernel/migration.ts';
 import { MIGRATION, parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
-import { APPLY_FILES, type ServiceSpec, type TestbedSpec } from '../../../kernel/testbed.ts';
+import type { ServiceSpec, TestbedSpec } from '../../../kernel/testbed.ts';
 import type { OldVersion } from '../../../kernel/versions.ts';
 import type { ClientRequest, ServicePlan } from './service-plan.ts';
 
