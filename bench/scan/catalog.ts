@@ -1,6 +1,6 @@
 /** The subjects of the scan benchmarks. Each has a `scan.yaml` in bench/applications and a file in bench/recordings. */
 import { DJANGO } from '../applications/catalog.ts';
-import { npmInstall, pipInstall } from '../applications/install.ts';
+import { installScriptOf, npmInstall, pipInstall } from '../applications/install.ts';
 
 export interface Subject {
   readonly name: string;
@@ -28,17 +28,7 @@ export const SUBJECTS: readonly Subject[] = [
     isHeldOut: true,
     installCommand: pipInstall("'pretalx[redis]==2025.2.2' psycopg2-binary==2.9.13"),
   },
-  {
-    name: 'mealie',
-    isHeldOut: true,
-    // Mealie has no package. Its python-ldap needs the headers of OpenLDAP and SASL.
-    installCommand: [
-      'git clone --quiet --depth 1 --branch v2.0.0 https://github.com/mealie-recipes/mealie source',
-      'ln -s source/alembic alembic',
-      'python3 constraints.py > constraints.txt',
-      pipInstall('--constraint constraints.txt --editable source'),
-    ].join(' && '),
-  },
+  { name: 'mealie', isHeldOut: true, installCommand: installScriptOf('mealie') },
 ];
 
 /** A small service that was written for the scaling benchmark. */

@@ -1,44 +1,31 @@
 /** Tests the upgrade from the parent of thirty published commits, as the job of a pull request does. */
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { CACHE } from '../applications/install.ts';
+import { installScriptOf, SOURCES } from '../applications/install.ts';
 import { select } from '../applications.ts';
 import { type Check, median } from '../topic.ts';
 import type { UpgradeBench } from './scan-upgrade.ts';
 
 const TARGET = { share: 0.9, seconds: 60 };
-const UV = join(CACHE, 'uv', 'bin', 'uv');
 
 interface Application {
-  readonly repository: string;
-  /** Prepares a fresh checkout. */
-  readonly install: string;
-  /** The old version needs `install` only if one of these files has changed. */
+  /** The old version needs its own installation only if one of these files has changed. */
   readonly inputs: RegExp;
   /** The five newest commits of the main branch that add a migration, and the five newest others, in August 2026. */
   readonly commits: readonly string[];
 }
 
-const pipInstall = (python: string, packages: string): string =>
-  `${UV} venv --quiet --allow-existing --python ${python} venv && ${UV} pip install --quiet --compile-bytecode --python venv -r requirements.txt ${packages}`;
-
 const APPLICATIONS: Readonly<Record<string, Application>> = {
   healthchecks: {
-    repository: 'healthchecks/healthchecks',
-    install: pipInstall('3.12', 'gunicorn'),
     inputs: /^requirements\.txt$/m,
     commits: '255df72f b9eac590 6ab5df35 8f05ce4e 2cd4042a 29b5ec25 a2f0af2d 17b60843 b1b865be bcdb1dba'.split(' '),
   },
   ctfd: {
-    repository: 'CTFd/CTFd',
-    install: pipInstall('3.11', "psycopg2-binary 'setuptools>=70'"),
     inputs: /^requirements\.txt$/m,
     commits: 'dd9b9964 fc7886d3 8a89bdef 4b7bb6d5 8c204602 91ced62d 39eadf75 24c61438 596ba7cd 8bcafd66'.split(' '),
   },
   miniflux: {
-    repository: 'miniflux/v2',
-    install: 'go build -trimpath -buildvcs=false -o miniflux .',
     inputs: /./,
     commits: 'd456718c f22c0883 bdd7f4f3 0642e8a3 56c80f30 106cdd09 2f9e07bd b3039d6c 3b5a7ee4 69756868'.split(' '),
   },
@@ -79,15 +66,15 @@ export async function testCommits({ scan, options, record }: UpgradeBench): Prom
 
 /** The test files become a part of both revisions. Returns the folder, with the commit installed. */
 function checkOut(name: string, commit: string): string {
-  const { repository, install, inputs } = APPLICATIONS[name]!;
-  const folder = join(CACHE, name, 'history');
+  const { inputs } = APPLICATIONS[name]!;
+  const [folder, install] = [join(SOURCES, name), installScriptOf(name)];
+  if (!existsSync(join(folder, '.git')) || !existsSync(`${folder}.sh`))
+    throw new Error(`expected a disposable clone in ${folder}, and ${folder}.sh to install it; see bench/README.md`);
   const git = (...parameters: string[]): string =>
     execFileSync('git', ['-c', 'user.name=bench', '-c', 'user.email=bench@example.com', ...parameters], {
       cwd: folder,
       encoding: 'utf8',
     });
-  mkdirSync(folder, { recursive: true });
-  if (!existsSync(join(folder, '.git'))) git('clone', '--quiet', `https://github.com/${repository}`, '.');
   const needsInstall = inputs.test(git('diff', '--name-only', `${commit}^`, commit));
   const glue = new URL(name, import.meta.url);
   git('checkout', '--quiet', '--force', '--detach', `${commit}^`);
