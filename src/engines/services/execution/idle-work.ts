@@ -6,7 +6,7 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { RoundTrip } from '../../../kernel/testbed.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
-import { maskValues } from '../model/masks.ts';
+import { maskValues, statementName } from '../model/masks.ts';
 import { type Delta, subjectsOf } from '../model/outcome.ts';
 import { type Exchange, effectsOf, labelOf } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
@@ -90,8 +90,8 @@ export class IdleWork {
   }
 
   /** Whether the round trip is no poll, but the result of a notification, for example. */
-  isMessage({ actor, template }: RoundTrip): boolean {
-    return !this.sends(actor, maskValues(template));
+  isMessage(trip: RoundTrip): boolean {
+    return !this.sends(trip.actor, statementName(trip));
   }
 
   private workOf(actor: string): readonly Exchange[] {

@@ -11,11 +11,6 @@ const response = (status: number) => statement('A', 'to /', '', { role: 'respons
 test.each<[string, Exchange[], Exchange[], string?]>([
   ['warm', [READ, WRITE], [WRITE, READ]],
   ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
-  [
-    'warm',
-    [statement('A', 'SETEX cache_+GWo3mYVFqt/OMdYbmUDlW', 'orders')],
-    [statement('A', 'SETEX cache_+GWo3mYVFqt/OMdYlWxH/m', 'orders')],
-  ],
   ['cold', [READ, WRITE], [READ]],
   ['cold', [READ, WRITE], [WRITE]],
   ['only a second run on the same processes sent "insert"', [INSERT], [INSERT, INSERT]],

@@ -7,7 +7,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { affects, isOpaque } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
-import { maskBase64, maskValues } from '../model/masks.ts';
+import { maskValues } from '../model/masks.ts';
 import { type Exchange, labelOf } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import type { Housekeeping } from './housekeeping.ts';
@@ -94,7 +94,7 @@ export class ProcessMemory {
     const skipped = lacking.find((step) => isEssential(step, before, plan));
     const added = onlyIn(after, before).find((step) => isEssential(step, after, plan));
     for (const { isWrite, exchange } of before)
-      if (isWrite && !isOpaque(exchange)) this.writes.set(stableLabelOf(exchange), exchange);
+      if (isWrite && !isOpaque(exchange)) this.writes.set(labelOf(exchange), exchange);
     // The steps after an essential one may be missing as its consequence.
     for (const step of lacking.slice(0, skipped && lacking.indexOf(skipped))) {
       const isSole = second.exchanges.every(({ target }) => target !== step.exchange.target);
@@ -104,7 +104,7 @@ export class ProcessMemory {
     // The branches leave out the first-use steps, which have just changed.
     const steps = this.stepsOf(first.exchanges, plan);
     const reason = describeDifference(skipped, added, first.end === second.end);
-    const doubtful = new Set(reason ? lacking.map(({ exchange }) => stableLabelOf(exchange)) : []);
+    const doubtful = new Set(reason ? lacking.map(({ exchange }) => labelOf(exchange)) : []);
     // An interleaving may differ by chance, which must not condemn a step that most runs have.
     const candidates = steps.filter(
       ({ branch, slot }) => !this.examined.has(branch) || (isSerial && slot === skipped?.slot),
@@ -116,7 +116,7 @@ export class ProcessMemory {
     if (reason && blamed)
       this.remembered.set(isSerial ? blamed.id : blamed.branch, { reason, exchange: blamed.exchange });
     for (const { id, branch, exchange } of steps)
-      if (!doubtful.has(stableLabelOf(exchange))) this.examined.add(id).add(branch);
+      if (!doubtful.has(labelOf(exchange))) this.examined.add(id).add(branch);
   }
 
   /** A clause, if a comparison has shown that processes remember some of this work. */
@@ -165,7 +165,7 @@ export class ProcessMemory {
       // A queue may redeliver a periodic job that was unacknowledged in the snapshot.
       if (scope === '' && this.housekeeping().isBookkeeping(exchange)) return [];
       const isWrite = hasEffect === true && !isRead;
-      const label = role === 'response' ? status : stableLabelOf(exchange);
+      const label = role === 'response' ? status : labelOf(exchange);
       const count = Math.min(counts.add(`${scope} ${isWrite} ${label}`), isWrite ? Infinity : scope ? READS_MAX : 1);
       const id = `${testbed.upgrade?.oldActors.includes(actor)} ${route} ${label} ${count}`;
       const branch = `${previous.get(scope || task)} ${isWrite} ${id}`;
@@ -181,13 +181,6 @@ export class ProcessMemory {
     if (!isSignificant || isRoutine || isCommit || housekeeping.isStartupWork(exchange)) return false;
     return !housekeeping.isPeriodic(exchange) || (hasEffect === true && !housekeeping.isRoutine(exchange, reply));
   }
-}
-
-/** A memoizing cache may put a random version into its keys, and a repetition would then lack each of its writes. */
-function stableLabelOf(exchange: Exchange): string {
-  const { role, isStubCall, template } = exchange;
-  const masked = role === 'round-trip' && !isStubCall ? maskBase64(template) : template;
-  return labelOf(masked === template ? exchange : { ...exchange, name: maskValues(masked) });
 }
 
 function routeKeyOf({ name }: Exchange): string {

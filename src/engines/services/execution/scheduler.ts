@@ -2,7 +2,7 @@
 
 import { parseReplicaName } from '../../../kernel/service-names.ts';
 import type { Fate, OnReply, ResponseRow, RoundTrip, Testbed } from '../../../kernel/testbed.ts';
-import { maskValues } from '../model/masks.ts';
+import { statementName } from '../model/masks.ts';
 import {
   type Choice,
   type DeviationKind,
@@ -240,7 +240,7 @@ export class Scheduler implements ClientContext {
     const keyOf = (point: Point): string => `${labelOf(point)} ${point.text}`;
     const added = roundTrips
       .filter((trip) => !arrivals.has(trip))
-      .map((trip) => [trip, { role: 'round-trip', name: maskValues(trip.template), ...trip }] as const)
+      .map((trip) => [trip, { role: 'round-trip', name: statementName(trip), ...trip }] as const)
       .sort(([, a], [, b]) => (keyOf(a) < keyOf(b) ? -1 : 1));
     for (const [trip, point] of added)
       arrivals.set(

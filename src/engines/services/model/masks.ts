@@ -1,4 +1,5 @@
 /** Removes the parts of statements and data that differ between two runs of one schedule. */
+import type { Statement } from '../../../kernel/testbed.ts';
 import { memoizeByText } from '../../../kernel/text-cache.ts';
 
 const WORD = /[\w-]+/g;
@@ -14,12 +15,19 @@ export const maskValues = memoizeByText((text): string =>
   ),
 );
 
+/** The template without the values that vary between runs. A cache may put a random version into its keys, in Base64. */
+export function statementName({ template, isStubCall }: Pick<Statement, 'template' | 'isStubCall'>): string {
+  return maskValues(isStubCall ? template : maskBase64(template));
+}
+
 /** `maskValues` would split such a value at each slash and plus sign, into words that are too short to recognize. */
-export const maskBase64 = memoizeByText((text): string =>
-  text.replace(BASE64, (value) =>
-    isRandom(value) || [/[\d+]/, /[A-Z]/, /[a-z]/].every((each) => each.test(value)) ? '?' : value,
-  ),
+const maskBase64 = memoizeByText((text): string =>
+  text.replace(/[\w+/-]{20,}/g, (word) => (word.match(BASE64)?.some(isRandomBase64) ? '?' : word)),
 );
+
+function isRandomBase64(value: string): boolean {
+  return isRandom(value) || [/[\d+]/, /[A-Z]/, /[a-z]/].every((each) => each.test(value));
+}
 
 export function maskTimes(text: string): string {
   return text.replace(TIME, '?');
