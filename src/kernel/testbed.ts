@@ -11,6 +11,7 @@ import type { Project } from './project.ts';
 import type { ProjectState } from './project-state.ts';
 import type { ReasonCode } from './reason-codes.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
+import type { TestbedReuse } from './testbed-reuse.ts';
 import type { UserModule } from './user-module.ts';
 import type { LoadedFile, OldVersion, SchemaChange, VersionComparison } from './versions.ts';
 
@@ -425,8 +426,7 @@ export interface TestbedProcesses {
   onStarted?(): void;
   readonly fileCaches?: FileCaches;
   readonly changeTracer?: ChangeTracer | undefined;
-  /** Runs `start`, and returns a test of whether every file that its processes have used is unchanged. */
-  traceInputs?(start: () => Promise<void>): Promise<() => boolean>;
+  readonly reuse?: TestbedReuse;
 }
 
 /** A shared file may be a cache entry if a schedule creates it, and it always has the same content. */

@@ -1,8 +1,12 @@
 /** Verdicts on a consumer with librdkafka, which gives up its session after a long jump of the clock. */
 import { dirname } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { createPrograms } from '../../src/runtime/programs/programs.ts';
+import { createWarmStore } from '../../src/runtime/programs/warm-store.ts';
 import { installClients } from '../../src/runtime/services/stores/testdata/broker-clients.ts';
-import { run } from './testdata/project.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
+import type { TestReport } from '../testing/schema.ts';
+import { projectWith, run } from './testdata/project.ts';
 
 const CONSUMER = `
 import os, urllib.request
@@ -21,18 +25,29 @@ while True:
 const MESSAGE = { publish: 'in', body: 'a' };
 const SENT = { finally: { unsent: 'unsent.mjs' } };
 
-function search(MODE: string, keys: object, input = {}) {
+function fileOf(MODE: string, keys: object) {
   const env = { MODE, PYTHONPATH: dirname(installClients('kafka').python[1]!) };
   const workers = { consumer: 'python3 consumer.py' };
   const common = { service: undefined, workers, kafka: true, stubs: ['mail'], env, actions: [MESSAGE], faults: [] };
-  return run({ ...common, ...keys }, { depth: 'quick', ...input }, { 'consumer.py': CONSUMER });
+  return { ...common, ...keys };
+}
+
+function search(MODE: string, keys: object, input = {}) {
+  return run(fileOf(MODE, keys), { depth: 'quick', ...input }, { 'consumer.py': CONSUMER });
 }
 
 describe('Kafka', () => {
-  test('the clock does not cause a redelivery', async () => {
-    const { findings, exercised } = await search('no commit', { never: { twice: 'twice.ts' } }, { schedules: 1 });
-    expect(findings).toEqual([]);
-    expect(exercised).toMatchObject({ schedules: 1, round_trips: 2 });
+  test('neither the clock nor a broker that an earlier call has used causes a redelivery', async () => {
+    const directory = projectWith(fileOf('no commit', { never: { twice: 'twice.ts' } }), { 'consumer.py': CONSUMER });
+    const scope = { directory, isConfined: false, path: process.env.PATH ?? '', simulator: { threadsMax: 1 } };
+    const [programs, warm] = [createPrograms(scope), createWarmStore(scope)];
+    onTestFinished(() => warm.clear().then(() => programs.close()));
+    const { resultOf } = toolCaller<TestReport>('test_service', { programs: { ...programs, warm } });
+    for (let call = 0; call < 2; call++) {
+      const { findings, exercised } = await resultOf({ depth: 'quick', schedules: 1 });
+      expect([findings, warm.isEmpty()]).toEqual([[], false]);
+      expect(exercised).toMatchObject({ schedules: 1, round_trips: 2 });
+    }
   });
 
   test('the clock does not repair a skipped record', async () => {

@@ -21,9 +21,11 @@ export const TESTBEDS_DEFAULT_MAX = 8;
 const REPORT_RESERVE_MS = 1_500;
 const SAVE_INTERVAL_MS = 5_000;
 
+export type Warmth = Required<Pick<TestOptions, 'sleep' | 'prepared' | 'prestarted' | 'onBackground'>>;
+
 export type SearchSettings = Pick<TestOptions, 'onSerialResults' | 'faults' | 'depth' | 'shard' | 'scenario' | 'runs'> &
   Pick<TestRequest, 'seconds' | 'schedules' | 'threads' | 'reference'> & {
-    readonly warmth?: Pick<TestOptions, 'sleep' | 'prestarted' | 'onBackground'> | undefined;
+    readonly warmth?: Warmth | undefined;
   };
 
 interface SearchOutcome extends Pick<ServiceResult, 'record' | 'stoppedBy'> {

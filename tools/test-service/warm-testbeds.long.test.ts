@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createPrograms } from '../../src/runtime/programs/programs.ts';
 import { createWarmStore } from '../../src/runtime/programs/warm-store.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
@@ -9,8 +9,8 @@ import { createShop, LOCK, TOKEN } from './testdata/shop.ts';
 
 const QUESTION = { actions: [{ post: '/sell', headers: { Authorization: `Bearer ${TOKEN}` }, times: 2 }] };
 
-function open<Report extends object>() {
-  const shop = createShop();
+function open<Report extends object>(files = {}, environment = {}) {
+  const shop = createShop(files, environment);
   const scope = { directory: shop.root, isConfined: true, path: process.env.PATH ?? '' };
   const [programs, warm] = [createPrograms(scope), createWarmStore(scope)];
   onTestFinished(async () => {
@@ -19,21 +19,22 @@ function open<Report extends object>() {
   });
   const callerWith = (deadlineMs?: number) =>
     toolCaller<Report>('test_service', { programs: { ...programs, warm, deadlineMs } });
-  return { ...shop, callerWith };
+  const keep = vi.spyOn(warm, 'keep');
+  /** Waits until the deployments of the next call have loaded the old code. */
+  const prestarted = () => Promise.all(Object(keep.mock.lastCall![1]).background);
+  return { ...shop, callerWith, prestarted };
 }
 
 test('a warm call starts no process, and sees each edit of the code or the schema', async () => {
-  const { callerWith, edit, write } = open<TestReport>();
+  const { callerWith, edit, write, prestarted } = open<TestReport>();
   const ask = async () => {
-    const { verdict, cost } = await callerWith().resultOf(QUESTION);
-    const startup = cost!.purposes.find(({ purpose }) => purpose === 'startup')!;
-    return `${verdict}, ${startup.starts === 0 ? 'warm' : 'cold'}`;
+    const report = await callerWith().resultOf(QUESTION);
+    return `${report.verdict}, ${startupOf(report).starts === 0 ? 'warm' : 'cold'}`;
   };
   expect([await ask(), await ask()]).toEqual(['holds, cold', 'holds, warm']);
   write('NOTES.md', 'text');
   expect(await ask()).toBe('holds, warm');
-  // The processes of the next call load the old code meanwhile.
-  await new Promise((resolve) => setTimeout(resolve, 3_000));
+  await prestarted();
   edit('stock.cjs', LOCK, '');
   expect((await ask()).split(',')[0]).toBe('violated');
   expect(await ask()).toBe('violated, warm');
@@ -44,6 +45,74 @@ test('a warm call starts no process, and sees each edit of the code or the schem
   );
   expect(await ask()).not.toMatch(/violated|warm/);
 });
+
+const startupOf = ({ cost }: TestReport) => cost!.purposes.find(({ purpose }) => purpose === 'startup')!;
+
+test('a warm call keeps an equal setup, and runs another one on fresh processes', async () => {
+  const { resultOf } = open<TestReport>().callerWith();
+  const sales = (count: number) => Array(count).fill({ post: '/sell', headers: QUESTION.actions[0]!.headers });
+  const ask = (count: number, total: number) =>
+    resultOf({
+      ...QUESTION,
+      threads: 1,
+      faults: [],
+      setup: sales(count),
+      finally: { total: `select from counters where n <> ${total}` },
+    });
+  const [cold, kept, otherCheck, otherSetup] = [await ask(3, 5), await ask(3, 5), await ask(3, 4), await ask(2, 4)];
+  expect([cold, kept, otherCheck, otherSetup].map(({ verdict }) => verdict === 'holds')).toEqual([
+    true,
+    true,
+    false,
+    true,
+  ]);
+  expect([cold, kept, otherSetup].map((each) => startupOf(each).round_trips > 0)).toEqual([true, false, true]);
+});
+
+test.each([
+  ['only its readers', '', 1],
+  [
+    'all processes, if the old code has written at startup',
+    "require('./db.cjs').transaction((sql) => sql('insert into likes values (7)'));",
+    3,
+  ],
+])('an edit restarts %s', async (_, startup, starts) => {
+  const files = { 'worker.cjs': `${startup} setInterval(() => {}, 1e9);` };
+  const { callerWith, write, prestarted } = open<TestReport>(files, { workers: { mailer: 'node worker.cjs' } });
+  const ask = (keys = {}) => callerWith().resultOf({ ...QUESTION, threads: 1, faults: [], ...keys });
+  await ask();
+  await prestarted();
+  write('worker.cjs', 'setInterval(() => {}, 2e9);');
+  const report = await ask({ never: { stale: 'select from likes where total = 7' } });
+  expect([report.findings, startupOf(report).starts]).toEqual([[], starts]);
+});
+
+test.each([[undefined], [[{ post: '/charge' }]]])(
+  'a warm call reads an edited stub module, with the setup %j',
+  async (setup) => {
+    const stub = (status: number) => `export default () => ({ status: ${status}, json: {} });`;
+    const files = {
+      'bank.mjs': stub(200),
+      'charge.cjs': `require('node:http').createServer(async (_, response) =>
+      response.writeHead((await fetch(process.env.BANK_URL, { method: 'POST' })).status).end()).listen(process.env.PORT);`,
+    };
+    const { callerWith, write, prestarted } = open<TestReport>(files, {
+      service: 'node charge.cjs',
+      stubs: { bank: { module: 'bank.mjs' } },
+    });
+    const never = { accepted: 'select from quorate.calls where status = 202' };
+    const ask = (keys = {}) =>
+      callerWith().resultOf({ actions: [{ post: '/charge' }], setup, never, faults: [], threads: 1, ...keys });
+    expect((await ask()).findings).toEqual([]);
+    const warm = await ask();
+    expect([warm.findings, startupOf(warm).starts]).toEqual([[], 0]);
+    await prestarted();
+    write('bank.mjs', stub(202));
+    const old = { old: 'select from quorate.calls where status = 200' };
+    expect((await ask({ never: old })).findings).toEqual([]);
+    expect((await ask({ never: undefined, finally: never })).verdict).toBe('violated');
+  },
+);
 
 test('a warm scenario runs on the spare processes', async () => {
   const { resultOf } = open<TestReport>().callerWith();

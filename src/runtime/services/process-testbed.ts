@@ -19,20 +19,21 @@ import type {
   Testbed,
   TestbedSpec,
 } from '../../kernel/testbed.ts';
+import type { TestbedReuse } from '../../kernel/testbed-reuse.ts';
 import type { ProcessSpec } from '../processes/start-process.ts';
 import { FunctionTracer } from './changes/function-tracer.ts';
 import { Endpoints } from './endpoints.ts';
 import { Activity } from './host/activity.ts';
 import { TimeController } from './host/clock/time-controller.ts';
 import { VirtualClock } from './host/clock/virtual-clock.ts';
-import { InputTrace } from './host/input-trace.ts';
+import { InputTrace, type ProcessInputs, staleActorsOf } from './host/input-trace.ts';
 import { Isolation } from './host/isolation/isolation.ts';
 import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { Proxies } from './proxy/proxies.ts';
-import { areUnchanged, type Inputs } from './stores/migration-inputs.ts';
+import type { Inputs } from './stores/migration-inputs.ts';
 import { requireVirtualTime } from './stores/store.ts';
 import { type SharedMigrations, StoreSets } from './stores/store-sets.ts';
 import { StubSet } from './stubs/stub-set.ts';
@@ -124,13 +125,22 @@ export class ProcessTestbed implements Testbed {
     this.changeTracer = new FunctionTracer(change, this.launcher, this.inputs, () => this.stores.inputs);
   }
 
-  async traceInputs(start: () => Promise<void>): Promise<() => boolean> {
-    this.inputs.begin();
-    let inputs: Inputs | undefined;
-    await start().finally(() => {
-      inputs = this.inputs.end();
-    });
-    return () => inputs !== undefined && areUnchanged(inputs);
+  get reuse(): TestbedReuse {
+    const { inputs, stubs } = this;
+    return {
+      traceInputs: async (start) => {
+        const calls = stubs.userCodeCalls;
+        let processes: readonly ProcessInputs[] | undefined;
+        inputs.begin();
+        await start().finally(() => {
+          processes = inputs.end();
+        });
+        // The files of a stub module or a mock server are not traced.
+        if (stubs.userCodeCalls > calls) return () => 'all';
+        return () => staleActorsOf(processes);
+      },
+      reloadStubs: () => stubs.reload(),
+    };
   }
 
   async recreate(): Promise<void> {
@@ -215,7 +225,7 @@ export class ProcessTestbed implements Testbed {
     };
     this.isolation.files.store.onStart(actor);
     const hooked = this.sources.instrument(actor, this.stubs.instrument(spec));
-    const traced = this.inputs.instrument(this.changeTracer?.instrument(actor, hooked) ?? hooked);
+    const traced = this.inputs.instrument(actor, this.changeTracer?.instrument(actor, hooked) ?? hooked);
     void this.launcher.start(actor, traced, onLine).then(onExit);
   }
 

@@ -49,12 +49,12 @@ create table likes (total int); insert into likes values (0);`,
 };
 
 /** `like` has a race, and `sell` has a lock. */
-export function createShop(files: Readonly<Record<string, string>> = {}) {
+export function createShop(files: Readonly<Record<string, string>> = {}, keys: object = {}) {
   // Without the cache, a migration is not traced.
   vi.stubEnv('QUORATE_MIGRATION_CACHE', 'on');
   onTestFinished(() => void vi.unstubAllEnvs());
   const environment = { service: 'node app.cjs', postgres: 'schema.sql', env: { PREFIX: TOKEN.slice(0, 8) } };
-  const root = projectWith(environment, { ...FILES, ...files });
+  const root = projectWith({ ...environment, ...keys }, { ...FILES, ...files });
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], { cwd: root });
   git('init', '-q');

@@ -54,22 +54,6 @@ export async function startFresh(
   return { seeds, supervisor: await awaitStartup(new Supervisor(plan, testbed, journal), options) };
 }
 
-/** Starts the processes for a later call, which may use them only while `isCurrent`. */
-export async function prestart(
-  plan: ServicePlan,
-  testbed: Testbed,
-  sleep: BootOptions['sleep'],
-): Promise<(Started & { readonly isCurrent: () => boolean }) | undefined> {
-  let started: Started | undefined;
-  const areUnchanged = await testbed.traceInputs?.(async () => {
-    started = await startFresh(plan, testbed, { isLazy: false, sleep });
-  });
-  // A program with real timers would continue meanwhile.
-  if (started === undefined || areUnchanged === undefined || testbed.realTimePrograms().length > 0) return undefined;
-  const { exits } = started.supervisor;
-  return { ...started, isCurrent: () => exits.size === 0 && areUnchanged() };
-}
-
 export async function entriesOf(testbed: Testbed): Promise<string[]> {
   const views = await testbed.views();
   const entries = storeViews(testbed.spec).flatMap(([name, { entry }]) =>

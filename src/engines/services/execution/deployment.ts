@@ -3,12 +3,13 @@
 import type { Testbed } from '../../../kernel/testbed.ts';
 import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
-import type { BootOptions, Started } from './boot.ts';
+import type { BootOptions } from './boot.ts';
 import { StartupStatements } from './crash-loop.ts';
 import type { RestBudget, RunOptions } from './execution.ts';
 import { Housekeeping } from './housekeeping.ts';
 import type { IdleDay, IdleWork } from './idle-work.ts';
 import type { Journal, Ledger } from './ledger.ts';
+import type { Prestart } from './prestart.ts';
 import { ProcessMemory } from './process-memory.ts';
 import { Turns } from './turns.ts';
 
@@ -38,11 +39,11 @@ export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
   /** The idle days of an earlier call with the same inputs. The executor adds those that it observes. */
   readonly idleDays?: IdleDays;
   /** Returns, at most once, the processes that have started on the testbed before this call. */
-  readonly prestarted?: (testbed: Testbed) => Started | undefined;
+  readonly prestarted?: (testbed: Testbed) => Prestart | undefined;
 }
 
 export class ExecutorContext {
-  readonly options: ExecutorOptions;
+  options: ExecutorOptions;
   readonly memory: ProcessMemory = new ProcessMemory(() => this.housekeeping);
   /** Two testbeds that confirm similar violations at once would mostly repeat each other's work. */
   readonly confirmations = new Turns();

@@ -76,6 +76,13 @@ export class Executor {
     this.unused = unused;
   }
 
+  /** Hands an unused executor to a later call, whose plan has the same setup. */
+  async adopt(plan: ServicePlan, options: ExecutorOptions): Promise<Executor> {
+    this.context.options = options;
+    if (await this.measure('preparation', 'startup', () => this.service().adopt(plan))) return this;
+    return Executor.open(plan, { open: async () => this.testbed }, options);
+  }
+
   /** Deploys the same service on another testbed. */
   async openAnother(testbed: Testbed, isTraced = false): Promise<Executor> {
     const deployment = this.service().copyTo(testbed);

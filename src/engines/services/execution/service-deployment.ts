@@ -71,7 +71,7 @@ interface RestoreOptions {
 export class ServiceDeployment implements Deployment {
   readonly testbed: Testbed;
   readonly journal = new Journal();
-  readonly firstPlan: ServicePlan;
+  firstPlan: ServicePlan;
   private readonly context: ExecutorContext;
   private options: BootOptions;
   /** `open` or `start` assigns it. */
@@ -112,6 +112,17 @@ export class ServiceDeployment implements Deployment {
     this.options = { ...this.options, isLazy };
     await (isLazy ? this.start(plan) : this.setUp(supervisor));
     await validateChecks(plan, testbed);
+  }
+
+  /** Continues `open` with another plan, whose setup is equal. Returns false if a process has exited meanwhile. */
+  async adopt(plan: ServicePlan): Promise<boolean> {
+    const { state } = this;
+    if (state.supervisor.exits.size > 0) return false;
+    this.firstPlan = plan;
+    state.supervisor.plan = plan;
+    state.snapshot = { ...state.snapshot, requests: plan.setup };
+    await validateChecks(plan, this.testbed);
+    return true;
   }
 
   async start(plan = this.firstPlan): Promise<void> {
@@ -168,10 +179,9 @@ export class ServiceDeployment implements Deployment {
 
   private async boot(plan: ServicePlan): Promise<Started> {
     const { testbed, options, journal } = this;
-    const started = this.context.options.prestarted?.(testbed);
-    if (started === undefined || options.isLazy) return startFresh(plan, testbed, options, journal);
-    Object.assign(started.supervisor, { plan, journal });
-    return started;
+    const prestart = this.context.options.prestarted?.(testbed);
+    const started = options.isLazy ? undefined : await prestart?.take(plan, journal);
+    return started ?? startFresh(plan, testbed, options, journal);
   }
 
   /** Returns false if all processes must start, as when they have to serve the first plan's setup again. */

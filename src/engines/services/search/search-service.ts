@@ -24,6 +24,8 @@ export interface TestOptions
   readonly runs: number;
   readonly threads: number;
   readonly onProgress: (record: SearchRecord) => void;
+  /** Returns an executor that has run the same setup before this call, on a testbed of its own. */
+  readonly prepared?: () => Executor | undefined;
   /** Gets the work on further testbeds, which may outlast the search. */
   readonly onBackground?: (work: Promise<unknown>) => void;
   /** Gets the current serial results, which are then not compared with the remembered ones. */
@@ -39,7 +41,7 @@ export async function searchService(
   const spare = new Spare();
   let record = new SearchRecord(plan, options.depth);
   try {
-    const executor = await Executor.open(plan, testbeds, options);
+    const executor = await (options.prepared?.()?.adopt(plan, options) ?? Executor.open(plan, testbeds, options));
     const search = new RaceSearch(
       { ...plan, ...(onSerialResults && { serialResults: undefined }) },
       {

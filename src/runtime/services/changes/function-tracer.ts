@@ -49,7 +49,7 @@ export class FunctionTracer implements ChangeTracer {
   async finish(): Promise<CodeUsage> {
     await this.advance(EPOCH_OFF);
     const { change, functions, started, hooked } = this;
-    const traces = [this.trace.end(), this.migrationInputs()];
+    const traces = [this.trace.end()?.flatMap(({ inputs }) => inputs), this.migrationInputs()];
     const read = new Set(traces.flatMap((each = []) => each.map(([path]) => path)));
     const isComplete = !traces.includes(undefined) && [...started].every((actor) => hooked.has(actor));
     const isUnread = isComplete && !this.usesBuild(read) ? unreadIn(read) : () => false;

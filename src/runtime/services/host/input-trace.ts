@@ -1,11 +1,18 @@
 /** Records the files that the actors of a testbed use between `begin` and `end`. */
 import type { ProcessSpec } from '../../processes/start-process.ts';
-import { FileTrace, type Inputs } from '../stores/migration-inputs.ts';
+import { areUnchanged, FileTrace, type Inputs } from '../stores/migration-inputs.ts';
+import { ToolchainFiles } from './files/toolchain-files.ts';
 import type { IsolatedSpec, Isolation } from './isolation/isolation.ts';
+
+export interface ProcessInputs {
+  readonly actor: string;
+  readonly inputs: Inputs;
+  readonly hasWritten: boolean;
+}
 
 export class InputTrace {
   private readonly isolation: Isolation;
-  private traces: { readonly trace: FileTrace; readonly temporaryFolder: string }[] | undefined;
+  private traces: { readonly actor: string; readonly trace: FileTrace; readonly spec: ProcessSpec }[] | undefined;
 
   constructor(isolation: Isolation) {
     this.isolation = isolation;
@@ -16,11 +23,11 @@ export class InputTrace {
     this.traces = [];
   }
 
-  instrument(spec: ProcessSpec): IsolatedSpec {
+  instrument(actor: string, spec: ProcessSpec): IsolatedSpec {
     const { traces, isolation } = this;
     if (traces === undefined) return spec;
     const trace = new FileTrace(spec);
-    traces.push({ trace, temporaryFolder: spec.env.TMPDIR ?? '' });
+    traces.push({ actor, trace, spec });
     return {
       ...spec,
       onFile: (path, ...access) => {
@@ -30,11 +37,22 @@ export class InputTrace {
   }
 
   /** Returns undefined without isolation, or if a file has changed since it was read. */
-  end(): Inputs | undefined {
-    const all = (this.traces ?? []).map(({ trace, temporaryFolder }) => trace.finish(temporaryFolder)?.inputs);
+  end(): readonly ProcessInputs[] | undefined {
+    const traces = this.traces ?? [];
     this.traces = undefined;
-    return this.isolation.isOn && all.every((each) => each !== undefined)
-      ? [...new Map(all.flat().map(([path, signature]) => [path, signature]))]
-      : undefined;
+    const all = traces.flatMap(({ actor, trace, spec: { env, directory } }) => {
+      const [temporaryFolder, toolchain] = [env.TMPDIR ?? '', new ToolchainFiles(env, directory)];
+      const hasWritten = trace.leftovers(temporaryFolder).some((path) => !toolchain.has(path));
+      const inputs = trace.finish(temporaryFolder)?.inputs;
+      return inputs === undefined ? [] : { actor, inputs, hasWritten };
+    });
+    return this.isolation.isOn && all.length === traces.length ? all : undefined;
   }
+}
+
+/** A file that stale code has written would outlast the restart of its process. */
+export function staleActorsOf(processes: readonly ProcessInputs[] | undefined): readonly string[] | 'all' {
+  const stale = processes?.filter(({ inputs }) => !areUnchanged(inputs));
+  if (stale === undefined || stale.some(({ hasWritten }) => hasWritten)) return 'all';
+  return [...new Set(stale.map(({ actor }) => actor))];
 }

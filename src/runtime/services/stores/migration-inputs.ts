@@ -61,6 +61,15 @@ export class FileTrace {
     return { inputs, outputs };
   }
 
+  /** The files that the process may have left behind, other than logs. */
+  leftovers(temporaryFolder: string): string[] {
+    return [...this.written].filter((path) =>
+      path.startsWith(dirname(temporaryFolder))
+        ? path.startsWith(temporaryFolder) && isFile(path)
+        : !IRRELEVANT.test(path) && !LOG.test(path),
+    );
+  }
+
   /** A file that was opened more often than the hook loaded it has another reader, to which all of its text may matter. */
   private outlines(log: FunctionLog): Map<string, Outline> {
     const entries = log.take().flatMap((entry) => ('file' in entry ? entry : []));

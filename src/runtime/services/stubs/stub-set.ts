@@ -51,6 +51,14 @@ export class StubSet {
     }
   }
 
+  async reload(): Promise<void> {
+    for (const stub of this.all) if (stub.options.module !== undefined) stub.module = await this.loadModule(stub);
+  }
+
+  get userCodeCalls(): number {
+    return this.all.reduce((sum, stub) => sum + stub.userCodeCalls, 0);
+  }
+
   /** Opens the ports of an actor, and returns its variables. */
   async listen(actor: string): Promise<Variables> {
     const variables = {};

@@ -33,6 +33,8 @@ export class Stub {
   readonly outbox: Webhook[] = [];
   module: StubModule | undefined;
   mock: MockServer | undefined;
+  /** The calls that the user's module or mock server may have seen. */
+  userCodeCalls = 0;
   /** If it returns, the caller gets an error response. */
   onUnsupported: (error: Unsupported) => void = (error) => {
     throw error;
@@ -62,6 +64,7 @@ export class Stub {
     const [original, parameters] = [log.savedResult(scope), parametersOf(request)];
     // A mock server applies its own rules to a repeated key.
     const mock = route === undefined ? this.mock : undefined;
+    if (options.module ?? mock) this.userCodeCalls += 1;
     if (original && !mock && !isDeepStrictEqual(original.parameters, parameters))
       return { response: KEY_REUSED, isRecorded: false };
     const result: Result = mock
