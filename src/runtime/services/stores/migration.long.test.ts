@@ -37,7 +37,7 @@ function migrateWith(value: string): void {
 }
 
 test('testbeds and runs share a migration and its time of day until one of its inputs changes', async () => {
-  migrateWith('cat ../package/* optional 2>/dev/null; printf "$SUFFIX"');
+  migrateWith('cat ../package/* optional 2>/dev/null; printf "$SUFFIX"; date > $TMPDIR/run.log');
   project.write('../package/1', 'a');
   const [first, second] = await run(2);
   expect(second).toEqual(first);

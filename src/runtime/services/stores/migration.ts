@@ -102,7 +102,7 @@ async function applySchema(
   );
   if (!isTraced || launcher.isolation.recorded().length > 0) return undefined;
   const files = trace.finish(spec.env.TMPDIR ?? '', functions);
-  const outputs = launcher.isolation.files.migrationOutputs()?.filter((path) => !LOG.test(path));
+  const outputs = launcher.isolation.files.migrationOutputs(LOG);
   if (files === undefined || outputs === undefined) return undefined;
   const ports = Object.values(variables)
     .flatMap((value) => /(?:^|:)(\d{4,5})(?:\/|$)/.exec(value)?.[1] ?? [])

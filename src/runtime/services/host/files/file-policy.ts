@@ -145,8 +145,9 @@ export class FilePolicy implements FileCaches {
   }
 
   /** The private files of the migrations so far. Undefined if one is in a temporary folder, whose name is the testbed's own. */
-  migrationOutputs(): string[] | undefined {
-    const files = [...this.migrated].map((path) => this.view.lookUp(path)).filter(({ stats }) => stats?.isFile());
+  migrationOutputs(ignored: RegExp): string[] | undefined {
+    const paths = [...this.migrated].filter((path) => !ignored.test(path));
+    const files = paths.map((path) => this.view.lookUp(path)).filter(({ stats }) => stats?.isFile());
     return files.some(({ path }) => this.isTemporary(path)) ? undefined : files.map(({ location }) => location);
   }
 
