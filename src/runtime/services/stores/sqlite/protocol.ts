@@ -91,7 +91,9 @@ export class SqliteProtocol implements Protocol {
     this.hasTableLocks = true;
     this.isInTransaction = this.requested === (code === '0' ? 'write' : 'try-commit');
     if (code !== '0') return { text: ERRORS[code] ?? `SQLite error ${code}`, isError: true, hasEffect: false };
-    if (this.step !== 'commit') return { text: 'ok', isError: false, hasEffect: this.isInTransaction };
+    // The shim sees the lock of a write, but not whether its statement succeeds.
+    if (this.step !== 'commit')
+      return { text: this.isInTransaction ? 'lock granted' : 'ok', isError: false, hasEffect: this.isInTransaction };
     const [before, after] = [this.beforeCommit, this.committed()];
     const isAltered = (table: string): boolean =>
       before.tables.has(table) && before.tables.get(table)?.definition !== after.tables.get(table)?.definition;
