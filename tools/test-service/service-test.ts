@@ -258,12 +258,18 @@ export function faultDeviations(request: TestRequest): DeviationKind[] {
 /** A read replica makes lag a default, except in the test of a scan's finding. */
 function searchedFaults(plan: ServicePlan, request: TestRequest, isFinding: boolean): DeviationKind[] {
   if (plan.isAtomic) return ['kill'];
+  if (plan.pausesUnderLock) return ['pause'];
   const kinds = faultDeviations(request).filter((kind) => plan.checks.length > 0 || isTopologyFault(kind));
   return plan.testbed.hasReadReplica && request.faults === undefined && !isFinding ? [...kinds, 'lag'] : kinds;
 }
 
-function validateFaults({ checks, isAtomic, testbed }: ServicePlan, kinds: readonly DeviationKind[]): void {
-  if (checks.length === 0 && !isAtomic && !kinds.every(isTopologyFault)) failWithoutChecks();
+function validateFaults(
+  { checks, isAtomic, pausesUnderLock, testbed }: ServicePlan,
+  kinds: readonly DeviationKind[],
+): void {
+  const needsNoCheck = (kind: DeviationKind): boolean =>
+    isTopologyFault(kind) || (kind === 'pause' && pausesUnderLock === true);
+  if (checks.length === 0 && !isAtomic && !kinds.every(needsNoCheck)) failWithoutChecks();
   if (kinds.includes('lag') && !testbed.hasReadReplica)
     fail('input/conflict', {
       message: 'the fault lag needs a read replica',

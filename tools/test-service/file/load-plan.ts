@@ -114,7 +114,7 @@ function findingOf(
       'either the checks or the key finding',
     );
   if (finding === undefined || checks.length > 0) return {};
-  const { atomic = false, unread, minor, serial } = finding;
+  const { atomic = false, pause = false, job_seconds: jobSeconds = 0, unread, minor, serial } = finding;
   if (atomic && requests !== 1)
     reject('finding.atomic', 'this applies to one request', requests, 'one action with one request');
   const actors = actions.map(({ actor }) => actor);
@@ -122,7 +122,13 @@ function findingOf(
     (order) => order.replace(/,.*/, '').split(' ').sort().join() !== actors.toSorted().join(),
   );
   if (stale !== undefined) reject('finding.serial', 'the actions have no such order', stale, actors.join(' '));
-  return { isAtomic: atomic, usage: { unread, minor, incidental: minor }, serialResults: serial };
+  return {
+    isAtomic: atomic,
+    pausesUnderLock: pause,
+    jobDelayMs: 1_000 * jobSeconds,
+    usage: { unread, minor, incidental: minor },
+    serialResults: serial,
+  };
 }
 
 function checksOf(file: ServiceFile, directory: string, services: TestbedServices): Promise<Check[]> {

@@ -112,6 +112,8 @@ const upgrade = z.strictObject({
 });
 const finding = z.strictObject({
   atomic: z.boolean().optional().describe('Kills the only request between its writes.'),
+  pause: z.boolean().optional().describe('Pauses a request while it holds a lock that can expire.'),
+  job_seconds: z.number().min(0).max(82_800).optional().describe('The wait for a late job between two requests.'),
   unread: z.array(text).default([]).describe('Tables in which a refused request may log its refusal.'),
   minor: z.array(text).default([]).describe('Tables and keys in which a difference is only a note.'),
   serial: z
@@ -266,7 +268,7 @@ export const serviceFileSchema = z.strictObject({
   never: checks.describe('Queries that must return no rows at any step.'),
   finally: checks.describe('Queries that must return no rows once all work has finished.'),
   allow_errors: z
-    .array(z.union([z.int().min(500).max(599), z.enum(['5xx', 'deadlock'])]))
+    .array(z.union([z.int().min(200).max(599), z.enum(['5xx', 'deadlock'])]))
     .default([])
     .describe('Errors that concurrent requests may get by design, e.g. [503, deadlock].'),
   retry: z

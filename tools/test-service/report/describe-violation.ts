@@ -41,7 +41,9 @@ const NOTES: Readonly<Record<NoteReason, string>> = {
   timestamp: 'only a past time differs',
   bookkeeping: 'only bookkeeping differs',
   idempotent: 'both requests can succeed, which is idempotent',
-  'unsent-call': 'a kill can leave an outside call unsent',
+  'unsent-call': 'a kill can leave an outside call unsent, but changes no other data',
+  'job-in-progress': 'a request ran between two commits of a job, and nothing was overwritten',
+  'stalled-process': 'a process that stalls for longer than its lock overwrites the next holder',
   compensated: 'another call may compensate for the fault',
   reported: 'a call is lost, but the response differs and may say so',
   'access-token': 'the call only fetches an access token',
@@ -50,7 +52,11 @@ const NOTES: Readonly<Record<NoteReason, string>> = {
 export function titleOf(violation: Violation): string {
   if (violation.kind === 'check') return violation.check;
   if (violation.kind === 'failed-request') return TITLES[violation.fault];
-  return violation.kind === 'error' ? `A race causes a ${violation.errors[0]?.code}` : TITLES[violation.kind];
+  if (violation.kind !== 'error') return TITLES[violation.kind];
+  const code = violation.errors[0]?.code;
+  return Number(code) < 500
+    ? `A race causes a store error, and the request fails with ${code}`
+    : `A race causes a ${code}`;
 }
 
 export function rowsOf(violation: Violation | undefined): readonly string[] {

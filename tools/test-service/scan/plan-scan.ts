@@ -48,7 +48,9 @@ export async function planScan(
     hasKills: faults.includes('kill'),
   });
   // A request that came too late for a job still gets its chance in the race with that job.
-  const idle = silent.filter((step) => !cases.some(({ kind, second }) => kind === 'job' && second === step));
+  const idle = silent.filter(
+    (step) => !cases.some(({ kind, isLate, second }) => kind === 'job' && !isLate && second === step),
+  );
   const notReplayed = [
     ...failures,
     ...idle.map(

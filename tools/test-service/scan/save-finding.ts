@@ -263,7 +263,13 @@ function oracleOf({ plan, run, serialResults }: Evidence, isSecret: (text: strin
     // A test without checks rejects faults.
     faults: undefined,
     strict: noteOf(run, plan) === undefined ? undefined : true,
-    finding: { atomic: plan.isAtomic, ...Object.fromEntries(lists), serial },
+    finding: {
+      atomic: plan.isAtomic,
+      pause: run.schedule.deviations.some(({ kind }) => kind === 'pause') || undefined,
+      job_seconds: plan.jobDelayMs && plan.jobDelayMs / 1_000,
+      ...Object.fromEntries(lists),
+      serial,
+    },
   };
 }
 

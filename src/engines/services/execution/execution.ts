@@ -234,7 +234,9 @@ export class Execution {
   private awaitsPredecessor({ actor, role }: Arrival): boolean {
     const { clients, progress, plan, responses } = this.scheduler;
     if (role !== 'request' || this.reached.some(({ kind }) => !isTopologyFault(kind))) return false;
-    const isEarly = progress.quietMs < MINUTE_MS;
+    const isEarly = progress.quietMs < Math.max(MINUTE_MS, plan.jobDelayMs ?? 0);
+    if (this.schedule.hasLateWebhooks && isWebhook(actor))
+      return isEarly && this.clients.some(({ state }) => state !== 'done');
     if (clients.get(actor)?.state !== 'new')
       return (
         this.schedule.isSpaced === true &&

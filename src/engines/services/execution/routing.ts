@@ -11,12 +11,15 @@ export class Routing {
   readonly sharing: readonly string[];
   /** The calls between services that await their response, oldest first. */
   readonly openCalls = new Set<Exchange>();
-  /** For each delivery of a webhook, the actor whose replicas it uses. */
+  /** For each delivery of a webhook, and each action that a scan has added, the actor whose replicas it uses. */
   readonly hosts = new Map<string, string>();
   private readonly plan: ServicePlan;
 
   constructor(plan: ServicePlan, isShared: boolean) {
     this.plan = plan;
+    const actors = plan.actions.map(({ actor }) => actor);
+    const host = actors.findLast((actor) => plan.testbed.actors.includes(actor));
+    for (const actor of actors) if (host && !plan.testbed.actors.includes(actor)) this.hosts.set(actor, host);
     const sharing = plan.actions.filter(
       (action, index) =>
         index === 0 ||

@@ -3,10 +3,11 @@
 import { invariant } from '../../../kernel/invariant.ts';
 import { maskValues } from '../model/masks.ts';
 import { CALLS, RESPONSES, subjectOf } from '../model/outcome.ts';
-import { exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
+import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { type Anomaly, type Difference, differencesOf, errorsOf, type Violation } from '../model/violation.ts';
 import { isMinorDifference, isTimestampField, noteOf } from '../oracles/notes.ts';
+import { findStoreError } from '../oracles/race-errors.ts';
 import { checkedResources, findConflict } from './conflict.ts';
 
 /** From the most severe to the least. */
@@ -86,7 +87,7 @@ export function causeOf(
   const isImportant = (subject: string): boolean => !unread.includes(subject) && !incidental.includes(subject);
   const subjects = preferred([...new Set(differences.map(subjectOf))], isImportant);
   const failures = errorsOf(violation).map(({ actor, code }) => `${operationOf(actor)} ${code}`);
-  const failed = failures.length > 0 ? exchangesOf(run.events).find(({ isError }) => isError) : undefined;
+  const failed = failures.length > 0 ? failedStatementOf(run) : undefined;
   const details = [
     ...differences.flatMap(fieldNamesOf),
     ...failures,
@@ -127,6 +128,13 @@ export function causeOf(
         : undefined,
     rank: FINDING_KINDS.indexOf(kind) + (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
   };
+}
+
+/** A released id of a 5xx response names only a statement whose error was visible. */
+function failedStatementOf({ events, violation }: ServiceRun): Exchange | undefined {
+  const all = exchangesOf(events);
+  const refused = errorsOf(violation).flatMap(({ actor, code }) => (Number(code) < 500 ? actor : []));
+  return all.find(({ isError }) => isError) ?? findStoreError(all.filter(({ actor }) => refused.includes(actor)));
 }
 
 /** Released ids hash these texts, which must therefore stay the same even if the names of the checks change. */

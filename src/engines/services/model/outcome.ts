@@ -36,9 +36,19 @@ export interface Outcome extends Delta {
   readonly serials: Readonly<Record<string, Table['serials']>>;
   /** The tables and keys that a killed process wrote while it restarted. */
   readonly startupWrites?: readonly string[];
+  readonly timeOrders?: readonly TimeOrder[];
   /** The time of day at the start of the run, and at its last work. */
   readonly startMs: number;
   readonly endMs: number;
+}
+
+/** How often a new time in a column is before or after one in `other`, with which some statement compares it. */
+export interface TimeOrder {
+  readonly source: string;
+  readonly column: string;
+  readonly other: string;
+  readonly before: number;
+  readonly after: number;
 }
 
 /** The `resource` of a response names the request, and is equal for the copies of an action. */

@@ -69,6 +69,8 @@ export interface ServiceSchedule {
   readonly deviations: readonly Deviation[];
   /** Each action, or each request of the only action, also waits for the background work of its predecessor. */
   readonly isSpaced?: true;
+  /** The webhooks wait until the actions have ended. */
+  readonly hasLateWebhooks?: true;
   /** The time of day is later by this much. */
   readonly shiftMs?: number;
   /** Each action sends this many requests, and begins again after its last. */

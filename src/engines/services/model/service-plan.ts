@@ -47,6 +47,10 @@ export interface ServicePlan {
   readonly isStrict?: boolean;
   /** The only request must take effect completely or not at all, also after a kill. */
   readonly isAtomic?: boolean;
+  /** A request is paused while it holds a lock, and must still end as in a serial order. */
+  readonly pausesUnderLock?: boolean;
+  /** The quiet period between the requests of a spaced order, if a job needs more than the default. */
+  readonly jobDelayMs?: number;
   /** Present for the cases of a scan, and for the tests that it saves. */
   readonly usage?: DataUsage | undefined;
   /** The results that a saved test remembers, by serial order. */

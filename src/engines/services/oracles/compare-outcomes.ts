@@ -5,10 +5,34 @@ import { itemAt } from '../../../kernel/invariant.ts';
 import type { Answer, Item, Outcome } from '../model/outcome.ts';
 import type { Difference, Mismatch } from '../model/violation.ts';
 import { baseName } from './check-inputs.ts';
-import { contentOf, eraseIds, flatten, itemDifference, stateDifference, subtract } from './state-difference.ts';
+import {
+  contentOf,
+  eraseIds,
+  flatten,
+  itemDifference,
+  showIds,
+  stateDifference,
+  subtract,
+} from './state-difference.ts';
+import { timeOrderDifferences } from './time-order.ts';
 
 /** `isMinor` marks the differences that should not decide which serial run is the closest. */
 export function compareOutcomes(
+  own: Outcome,
+  references: readonly Outcome[],
+  isMinor: (difference: Difference) => boolean,
+): Mismatch | undefined {
+  const mismatch = compareValues(own, references, isMinor);
+  if (mismatch !== undefined && mismatch.kind !== 'response') return mismatch;
+  const shared = findSharedIds(own, references);
+  if (mismatch !== undefined || shared !== undefined) return shared ?? mismatch;
+  const [differences] = references.map((each) => timeOrderDifferences(own, each)).filter(({ length }) => length > 0);
+  const agreeing = references.filter((each) => timeOrderDifferences(own, each).length === 0);
+  if (differences === undefined || (agreeing.length > 0 && !compareValues(own, agreeing, isMinor))) return undefined;
+  return { kind: 'state', differences };
+}
+
+function compareValues(
   own: Outcome,
   references: readonly Outcome[],
   isMinor: (difference: Difference) => boolean,
@@ -108,6 +132,32 @@ function compareResponses(own: Outcome, matching: readonly Outcome[], all: reado
   const leaks = pairs.filter(({ got }) => isLeak(got, own, serial));
   if (leaks.length > 0) return { kind: 'leak', differences: listed(leaks) };
   return pairs.length === 0 ? undefined : { kind: 'response', differences: listed(pairs) };
+}
+
+/** Finds the fields in which two clients get one new id, although each gets its own in every serial order. */
+function findSharedIds(own: Outcome, references: readonly Outcome[]): Mismatch | undefined {
+  const idsOf = ({ responses }: Outcome) => {
+    const cells = responses.flatMap((answer) =>
+      Object.entries(answer.isOk ? flatten(answer.row) : {}).flatMap(([name, value]) =>
+        typeof value === 'string' && eraseIds(value) === '?' && value !== '?'
+          ? { answer, name, id: showIds(value) }
+          : [],
+      ),
+    );
+    return [...groupBy(cells, ({ name }) => name)].flatMap(([name, [first, second, third]]) =>
+      first && second && !third && first.answer.actor !== second.answer.actor
+        ? { ...second, name, isShared: first.id === second.id }
+        : [],
+    );
+  };
+  const serial = references.flatMap(idsOf);
+  const differences = idsOf(own).flatMap(({ answer: { source, resource }, name, id, isShared }) => {
+    const same = serial.filter((each) => each.name === name);
+    if (!isShared || same.length === 0 || same.some((each) => each.isShared)) return [];
+    const field = { name, got: `${id}, which the other client gets too`, serial: 'an id of its own' };
+    return { source, resource, got: { [name]: id }, serial: {}, fields: [field] };
+  });
+  return differences.length === 0 ? undefined : { kind: 'leak', differences };
 }
 
 /** A value leaks if only other clients get it in serial runs, and no write to a table that the request read explains it. */

@@ -102,6 +102,10 @@ export class Normalizer {
       const [id = '', second] = new Set(samples.flatMap(({ newIds }) => [...(newIds.get(serial) ?? [])]));
       return second !== undefined || !ownIds.get(serial)?.has(id);
     };
+    // An upsert or a rollback has consumed an id, so that later rows have other ids than in any serial order.
+    const hasGap = (serial: string): boolean =>
+      [...(ownIds.get(serial) ?? [])].some((id) => !samples.some(({ newIds }) => newIds.get(serial)?.has(id))) &&
+      samples.some(({ newIds }) => newIds.get(serial)?.size === ownIds.get(serial)?.size);
     for (const serial of new Set(samples.flatMap(({ newIds }) => [...newIds.keys()]).filter(mayDiffer)))
       for (const slot of this.known.keys()) {
         const uses = samples
@@ -113,6 +117,7 @@ export class Normalizer {
         const ids = [...new Set(uses.flatMap(({ used }) => used))];
         // The counters of several updated rows can equal several ids, but they are the same in every order.
         const follows =
+          hasGap(serial) ||
           ids.filter((id) => created.get(slot)?.has(id)).length > 1 ||
           uses.some(({ used }) => used.length < ids.length);
         if (ids.length === 0 || uses.some(({ all, used }) => used.length < (follows ? 1 : all.length))) continue;

@@ -1,9 +1,10 @@
 /** Decides which anomalies are probably harmless. Such a note is listed, and fails only a strict test or scan. */
 
 import { CALLS, subjectOf } from '../model/outcome.ts';
-import type { ServiceRun } from '../model/schedule.ts';
+import type { ServiceEvent, ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import type { Difference, FieldDifference } from '../model/violation.ts';
+import { interruptsJobHarmlessly } from './job-progress.ts';
 import { isPastTime } from './normalizer.ts';
 
 export type NoteReason =
@@ -12,6 +13,8 @@ export type NoteReason =
   | 'bookkeeping'
   | 'idempotent'
   | 'unsent-call'
+  | 'job-in-progress'
+  | 'stalled-process'
   | 'compensated'
   | 'reported'
   | 'access-token';
@@ -20,14 +23,22 @@ export type NoteReason =
 const CONFLICTS = [409, 412];
 const UNAUTHENTICATED = [401, 403];
 
-export function noteOf(run: Pick<ServiceRun, 'violation' | 'outcome'>, plan: ServicePlan): NoteReason | undefined {
-  const { violation } = run;
+export function noteOf(
+  run: Pick<ServiceRun, 'violation' | 'outcome' | 'events'>,
+  plan: ServicePlan,
+): NoteReason | undefined {
+  const { violation, events } = run;
   if (violation === undefined || !('differences' in violation) || violation.kind === 'regression') return undefined;
   const { kind, differences, refusedWith = 0 } = violation;
   if (kind === 'response') return 'response';
+  // An outside call can take any time, whereas a process rarely stalls for longer than its lock.
+  const isStall = (event: ServiceEvent): boolean =>
+    event.kind === 'deviation' && event.deviation.kind === 'pause' && !event.message.isStubCall;
+  if (events.some(isStall)) return 'stalled-process';
   if (kind === 'acknowledgement') return plan.usage && isIdempotent(plan, run, refusedWith) ? 'idempotent' : undefined;
   if (differences.every(isTimestamp)) return 'timestamp';
-  const { unread = [], incidental = [] } = plan.usage ?? {};
+  if (kind === 'state' && interruptsJobHarmlessly(run, plan)) return 'job-in-progress';
+  const { unread = [], incidental = [], minor = [] } = plan.usage ?? {};
   const major = differences.filter(
     (each) =>
       !isMinorDifference(each, plan) &&
@@ -35,7 +46,10 @@ export function noteOf(run: Pick<ServiceRun, 'violation' | 'outcome'>, plan: Ser
       !(kind === 'expiring' && incidental.includes(subjectOf(each))),
   );
   if (major.length > 0) return undefined;
-  return differences.some(isUnsentCall) ? 'unsent-call' : 'bookkeeping';
+  if (!differences.some(isUnsentCall)) return 'bookkeeping';
+  const { added = [], removed = [], startupWrites = [] } = run.outcome ?? {};
+  const changed = [...added, ...removed].filter(({ source }) => source !== CALLS).map(subjectOf);
+  return changed.every((each) => minor.includes(each) || startupWrites.includes(each)) ? 'unsent-call' : undefined;
 }
 
 export function isMinorDifference(difference: Difference, { usage, isAtomic = false }: ServicePlan): boolean {

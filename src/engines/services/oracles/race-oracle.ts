@@ -1,11 +1,11 @@
 /** The oracle of a test or a case of a scan: its checks, the errors that only a race causes, and the serial orders. */
 
 import { formatList } from '../../../kernel/format.ts';
-import { movesWebhook } from '../model/deviations.ts';
+import { isWebhookRequest, movesWebhook } from '../model/deviations.ts';
 import { subjectOf } from '../model/outcome.ts';
 import { exchangesOf, isFault, type ServiceRun, type ServiceSchedule, topologyFaultOf } from '../model/schedule.ts';
 import type { SerialResult, ServicePlan } from '../model/service-plan.ts';
-import type { Violation } from '../model/violation.ts';
+import type { Mismatch, Violation } from '../model/violation.ts';
 import { type NoteReason, noteOf } from './notes.ts';
 import type { Inquiry, Oracle } from './oracle.ts';
 import { RaceErrors } from './race-errors.ts';
@@ -62,7 +62,7 @@ export class RaceOracle implements Oracle {
     const { schedule, pending } = run;
     const sample = sampleOf(run);
     if (sample !== undefined && pending === undefined) this.serial.add(sample, hasBackgroundWork(run));
-    if (schedule.requestCounts) return;
+    if (schedule.requestCounts ?? schedule.hasLateWebhooks) return;
     this.raceErrors.learn(run);
     this.topologyErrors.learn(run);
     this.serialRuns.set(orderName(schedule), run);
@@ -100,13 +100,31 @@ export class RaceOracle implements Oracle {
         pending: `no two runs of a serial order made the same writes, so ${subjects} could not be compared`,
       };
     // The serial orders deliver each webhook at once, so they lack the states that another timing rightly gives.
-    if (schedule.deviations.some(movesWebhook) && mismatch.kind !== 'response')
-      return {
-        ...run,
-        pendingCode: 'check/not_compared',
-        pending: `the final state depended on the timing of a webhook (${subjects}); add a check that says which states are right`,
-      };
-    return failing({ ...mismatch, when: 'serial' });
+    const isTimed = schedule.deviations.some(movesWebhook) && mismatch.kind !== 'response';
+    const anomaly = isTimed ? await this.compareWithLateWebhook(run, sample, inquiry) : mismatch;
+    if (anomaly !== undefined) return failing({ ...anomaly, when: 'serial' });
+    return {
+      ...run,
+      pendingCode: 'check/not_compared',
+      pending: `the final state depended on the timing of a webhook (${subjects}); add a check that says which states are right`,
+    };
+  }
+
+  /** With one webhook and two requests, it runs whole either at once or last. Returns the mismatch with both timings. */
+  private async compareWithLateWebhook(
+    run: ServiceRun,
+    sample: Sample,
+    inquiry: Inquiry,
+  ): Promise<Mismatch | undefined> {
+    const requests = exchangesOf(run.events).filter(({ role }) => role === 'request');
+    const isPreemption = run.schedule.deviations.every(({ kind }) => kind === 'switch' || kind.startsWith('split'));
+    if (!isPreemption || requests.length > 3 || requests.filter(isWebhookRequest).length !== 1) return undefined;
+    const { mismatch } =
+      (await this.serial.judge(
+        { ...sample, schedule: { ...sample.schedule, hasLateWebhooks: true } },
+        { ...inquiry, suspect: inquiry.suspect?.outcome },
+      )) ?? {};
+    return mismatch?.kind === 'response' ? undefined : mismatch;
   }
 }
 

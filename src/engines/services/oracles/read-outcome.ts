@@ -10,6 +10,7 @@ import type { Action, ServicePlan } from '../model/service-plan.ts';
 import { type Entry, readEntries } from '../model/store-views.ts';
 import { isObject } from '../model/success.ts';
 import { subtract } from './state-difference.ts';
+import { timeOrdersOf } from './time-order.ts';
 
 export async function readStoredData(testbed: TestbedData): Promise<StoredData> {
   return { tables: await testbed.changes(), entries: await readEntries(testbed) };
@@ -42,6 +43,7 @@ export function outcomeOf(
     responses: plan.actions.flatMap((action) => answersOf(action, plan, run.responses, work)),
     serials: Object.fromEntries(Object.entries(after.tables).map(([name, { serials }]) => [name, serials])),
     startupWrites: startupWritesOf(work),
+    timeOrders: timeOrdersOf({ added, removed }, work),
     startMs,
     // Each step moves the time of day by a millisecond.
     endMs: startMs + (last?.atMs ?? 0) + work.length,

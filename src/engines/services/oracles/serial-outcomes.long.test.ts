@@ -229,7 +229,10 @@ test('a random value that a stale write restores is found, and an old timestamp 
     ({ run, now }) => ({ '-t': [old], t: [{ hash: token(run), at: iso(now), n: 1, ...stale }] });
   const noteFor = async (stale: Row) => {
     const { mismatch } = await judge(model({}), model(stale));
-    return [mismatch?.kind, noteOf({ violation: { ...mismatch!, when: 'serial' }, outcome: undefined }, PLAN)];
+    return [
+      mismatch?.kind,
+      noteOf({ violation: { ...mismatch!, when: 'serial' }, outcome: undefined, events: [] }, PLAN),
+    ];
   };
   expect(await noteFor({ hash: old.hash })).toEqual(['state', undefined]);
   expect(await noteFor({ at: old.at })).toEqual(['state', 'timestamp']);

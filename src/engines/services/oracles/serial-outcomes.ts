@@ -70,7 +70,8 @@ export class SerialOutcomes {
     const { outcome, schedule } = sample;
     const fault = topologyFaultOf(schedule);
     if (fault === 'stop') return this.refine(sample, this.ordersOf(schedule), experiments, compareCalls);
-    if (fault !== 'lag' && schedule.deviations.some(isFault)) return this.judgeFault(sample, experiments);
+    const isRace = fault === 'lag' || this.plan.pausesUnderLock === true;
+    if (!isRace && schedule.deviations.some(isFault)) return this.judgeFault(sample, experiments);
     const complete = this.ordersOf(schedule);
     const countsOf = (isAccepted: (answer: Answer) => boolean): Record<string, number> =>
       Object.fromEntries(
@@ -224,7 +225,10 @@ export class SerialOutcomes {
     };
   }
 
-  private ordersOf({ isShared }: ServiceSchedule, requestCounts?: ServiceSchedule['requestCounts']): ServiceSchedule[] {
+  private ordersOf(
+    { isShared, hasLateWebhooks }: ServiceSchedule,
+    requestCounts?: ServiceSchedule['requestCounts'],
+  ): ServiceSchedule[] {
     const hasOwnOrders = isShared && this.samples.some(({ schedule }) => schedule.isShared);
     const base = { deviations: [], ...(requestCounts && { requestCounts }), ...(hasOwnOrders && { isShared }) };
     const actions = this.plan.actions.filter(({ actor }) => requestCounts?.[actor] !== 0);
@@ -236,6 +240,7 @@ export class SerialOutcomes {
     return [
       ...orders,
       ...(this.hasBackgroundWork && sent > 1 ? orders.map((order) => ({ ...order, isSpaced: true as const })) : []),
+      ...(hasLateWebhooks ? orders.map((order) => ({ ...order, hasLateWebhooks })) : []),
     ];
   }
 
@@ -249,6 +254,7 @@ export class SerialOutcomes {
     return [
       schedule.isShared,
       schedule.isSpaced,
+      schedule.hasLateWebhooks,
       ...schedule.order.map((actor) => this.identityOf(actor, schedule)),
     ].join();
   }

@@ -24,6 +24,10 @@ export function eraseIds(line: string): string {
   return line.replace(ID, '?');
 }
 
+export function showIds(line: string): string {
+  return line.replace(ID, '$1');
+}
+
 /** Equal for two items that differ only in their ids. */
 export function contentOf(item: Item): string {
   return eraseIds(lineOf(item));
@@ -38,7 +42,7 @@ export function stateDifference(own: Delta, serial: Delta): Difference[] {
     subtract(rows, rest, ({ color }) => color).flatMap((row) => (row.isAdded === isAdded ? row.item : []));
   const added = [only(left, right, true), only(right, left, true)] as const;
   const [extra, missing] = added.flat().length > 0 ? added : [only(right, left, false), only(left, right, false)];
-  const rows = pairRows(extra, missing, (text) => text.replace(ID, '$1'));
+  const rows = pairRows(extra, missing, showIds);
   const changed = rows.filter(({ fields }) => fields.length > 0);
   return changed.length > 0 ? changed : rows;
 }
@@ -92,11 +96,11 @@ function colored({
 }
 
 /** Matches each extra row with the most similar missing row of its table, and lists the fields in which they differ. */
-function pairRows(extra: readonly Item[], missing: readonly Item[], showIds: (text: string) => string): Difference[] {
+function pairRows(extra: readonly Item[], missing: readonly Item[], render: (text: string) => string): Difference[] {
   const shown = ({ source, resource, row }: Item): Item => ({
     source,
     resource,
-    row: JSON.parse(showIds(JSON.stringify(row))),
+    row: JSON.parse(render(JSON.stringify(row))),
   });
   const [own, serial] = [new Set(extra.map(shown)), new Set(missing.map(shown))];
   const partners = groupBy(serial, subjectOf);

@@ -131,7 +131,11 @@ function splitLike(example: string, text: string): string[] {
 
 /** The times that a text contains, in milliseconds since 1970. */
 export function timesIn(text: string): number[] {
-  return text.split(VALUE).flatMap((part) => asTimeMs(part) ?? []);
+  return timeTextsIn(text).flatMap((part) => asTimeMs(part) ?? []);
+}
+
+export function timeTextsIn(text: string): string[] {
+  return text.split(VALUE).filter((part) => asTimeMs(part) !== undefined);
 }
 
 /** The milliseconds since 1970 that the text would stand for if it were a time. A number may have any usual unit. */

@@ -11,7 +11,7 @@ import { maskValues } from '../model/masks.ts';
 import { subjectOf, subjectsOf } from '../model/outcome.ts';
 import { type Exchange, effectsOf, labelOf } from '../model/schedule.ts';
 import type { ClientRequest, DataUsage } from '../model/service-plan.ts';
-import { itemDifference } from '../oracles/state-difference.ts';
+import { itemDifference, subtract } from '../oracles/state-difference.ts';
 import { asTimeMs } from '../oracles/values.ts';
 import { CSRF_NAME } from '../recording/correlator.ts';
 import { statementsOf } from '../recording/operations.ts';
@@ -47,6 +47,8 @@ export interface ScanCase {
   readonly hasTwoUsers?: boolean;
   /** The two users send the same request, so one order mirrors the other. */
   readonly isSymmetric?: boolean;
+  /** The case applies only if a worker changes the data of `first` later than the replay has waited. */
+  readonly isLate?: boolean;
   readonly pass: number;
 }
 
@@ -114,7 +116,8 @@ class CasePlanner {
     const pass = isMain ? PASS[isNew ? 'likely' : 'other'] : PASS.last;
     const single = { first, prelude: [], operations: { A: [name] } };
     const copies = { ...single, second: first, operations: { A: [name], B: [name] } };
-    const cases: ScanCase[] = [{ ...copies, kind: 'race', name: `${name} twice`, pass }];
+    const operations = { ...copies.operations, C: [name] };
+    const cases: ScanCase[] = [{ ...copies, operations, kind: 'race', name: `${name} twice`, pass }];
     const hasCall = effectsOf(first.work).some(({ target }) => faultyStubs.includes(target));
     // A job may call a stub long after the replay has moved on.
     if (hasCall || (isMain && isNew && hasWorkers && faultyStubs.length > 0))
@@ -136,25 +139,20 @@ class CasePlanner {
     return this.requests
       .filter(({ number }) => number > first.number)
       .flatMap((second) => {
-        const isJobRival = !isGet(second) && effectsOf(first.jobs).length > 0 && conflicts(first.jobs, second.work);
+        const isJobRival = effectsOf(first.jobs).length > 0 && conflicts(first.jobs, second.work);
+        const isLateRival = this.options.hasWorkers && !isGet(second) && this.changesRowOf(first, second);
         const isRival =
           JSON.stringify(first.request) !== JSON.stringify(second.request) && conflicts(first.work, second.work);
-        if (!isJobRival && !isRival) return [];
+        if (!isJobRival && !isLateRival && !isRival) return [];
         const [a, b] = [this.nameOf(first), this.nameOf(second)];
         const isOtherUser = this.users.get(first) !== this.users.get(second);
         const kind = `${this.operationOf(second)} ${isOtherUser}`;
         const { prelude, needsFirst } = this.preludeOf(first, second, second.request);
         const cases: ScanCase[] = [];
-        if (isJobRival && seen.add(`job ${kind}`) === 1)
-          cases.push({
-            kind: 'job',
-            name: `${b} and the job of ${a}`,
-            operations: { A: [a, b] },
-            first,
-            second,
-            prelude,
-            pass: PASS.other,
-          });
+        const job = { kind: 'job', operations: { A: [a, b] }, first, second, prelude, pass: PASS.other } as const;
+        if (isJobRival && seen.add(`job ${kind}`) === 1) cases.push({ ...job, name: `${b} and the job of ${a}` });
+        if (isLateRival && this.planned.add(`late ${this.operationOf(first)} ${kind}`) === 1)
+          cases.push({ ...job, name: `${b} and a late job of ${a}`, isLate: true, pass: PASS.last });
         // No client can race a request with the one whose response it needs.
         if (!isRival || needsFirst || seen.add(kind) > 1) return cases;
         const pass = this.passOfPair(first, second);
@@ -166,6 +164,13 @@ class CasePlanner {
         };
         return [...cases, { kind: 'race', name: `${a} and ${b}`, operations, first, second, prelude, pass, ...users }];
       });
+  }
+
+  /** Whether `second` updates or deletes a row in the version that `first` has left. */
+  private changesRowOf(first: Step, second: Step): boolean {
+    const { incidental } = this.options.usage;
+    const written = first.delta.added.filter((item) => !incidental.includes(subjectOf(item)));
+    return subtract(written, second.delta.removed, JSON.stringify).length < written.length;
   }
 
   /** Returns undefined if an earlier pair has the same conflict. */

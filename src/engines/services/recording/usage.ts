@@ -1,5 +1,6 @@
 /** Tells bookkeeping from other data by how the recording uses it. */
 
+import { variableText } from '../../../kernel/expand-variables.ts';
 import { decodeCookie } from '../execution/cookies.ts';
 import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
@@ -7,6 +8,8 @@ import { type Item, subjectOf, subjectsOf } from '../model/outcome.ts';
 import { effectsOf } from '../model/schedule.ts';
 import type { DataUsage } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
+import { itemDifference } from '../oracles/state-difference.ts';
+import { asTimeMs } from '../oracles/values.ts';
 import { isGet, type Step } from './step.ts';
 
 const SESSION_ID = /[\w-]{16,}/g;
@@ -31,9 +34,17 @@ export function usageOf(steps: readonly Step[]): DataUsage {
         isGet(step) && subjectsOf(step.delta).includes(subject) ? JSON.stringify(step.request) : [],
       ),
     );
+  // A request that invalidates a cache, or edits a row with a view counter, makes a change that no page view makes.
+  const belongsToViews = (subject: string): boolean => {
+    const ofViews = steps.filter(isGet).flatMap((step) => changesOf(step, subject));
+    return (
+      viewsOf(subject).size > 2 &&
+      steps.every((step) => changesOf(step, subject).every((each) => ofViews.includes(each)))
+    );
+  };
   return {
     unread: changed.filter((subject) => !read.has(baseName(subject))),
-    incidental: changed.filter((subject) => sessions.includes(subject) || viewsOf(subject).size > 2),
+    incidental: changed.filter((subject) => sessions.includes(subject) || belongsToViews(subject)),
     minor: [],
     credentials: steps.flatMap(({ delta, headers = [] }) =>
       delta.added.length > 0 ? [] : holdersOf(headers, delta.removed),
@@ -50,6 +61,17 @@ export function hasMainEffect(step: Step, { incidental }: DataUsage): boolean {
       changed.some((each) => !incidental.includes(each)) ||
       effectsOf(step.work).some(({ isStubCall }) => isStubCall))
   );
+}
+
+/** The kinds of the step's changes to a table or key. Whether a request renews a time depends on its age. */
+function changesOf({ delta }: Step, subject: string): string[] {
+  const own = (items: readonly Item[]): Item[] => items.filter((item) => subjectOf(item) === subject);
+  return itemDifference(own(delta.added), own(delta.removed)).flatMap(({ got, serial, fields }) => {
+    if (got === undefined || serial === undefined) return got ? 'insert' : 'delete';
+    return fields.flatMap(({ name, got: value }) =>
+      asTimeMs(variableText(value) ?? '') ? [] : `update ${maskValues(name)}`,
+    );
+  });
 }
 
 /** The tables and keys of the items that contain a token from one of the texts. */

@@ -6,20 +6,23 @@ import type { Executor } from '../execution/executor.ts';
 import type { AttemptOptions } from '../execution/runner.ts';
 import { maskValues } from '../model/masks.ts';
 import { subjectsOf } from '../model/outcome.ts';
-import { effectsOf, isFault, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';
+import { type Exchange, effectsOf, isFault, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
 import { effectChecks, noteOfEffect, promisesIdempotency } from '../oracles/effects.ts';
 import { planOfCase } from '../plans/case-plan.ts';
 import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
-import type { Step } from '../recording/step.ts';
+import { isGet, type Step } from '../recording/step.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { incompleteCode, interleavingRequirements } from '../search/incomplete.ts';
 import { type RaceOptions, RaceSearch } from '../search/race-search.ts';
 import { A_DAY } from '../search/search.ts';
+import { delayOfJob, hasWritingRefusal, lateWritesOf, mayWriteBeforeJob } from './preconditions.ts';
 
 /** A request is repeated this often in search of a limit, which finds those of up to ten. */
 export const REPEATS_MAX = 12;
+/** A request that has waited for a day counts as unanswered. */
+const JOB_DELAY_MS_MAX = 23 * 3_600_000;
 const ALONE = { order: ['A'], deviations: [] };
 
 /** The case has no result. The message is a clause. */
@@ -39,6 +42,8 @@ export interface CaseContext extends Pick<RaceOptions, 'faults' | 'footprint' | 
   readonly steps: readonly Step[];
   /** The environment and the setup of the test file. */
   readonly plan: ServicePlan;
+  /** The cases of one request share this observation. */
+  readonly lateWrites: Map<Step, readonly Exchange[]>;
   readonly hasBudget: () => boolean;
   readonly isCovered: (schedule: ServiceSchedule) => boolean;
   readonly isKnown: (run: ServiceRun, plan: ServicePlan) => boolean;
@@ -54,6 +59,7 @@ export class CaseSearch {
   private readonly context: CaseContext;
   private quota = 0;
   private isLastVisit = false;
+  private needsThirdCopy = false;
 
   constructor(subject: ScanCase, context: CaseContext) {
     this.subject = subject;
@@ -65,9 +71,17 @@ export class CaseSearch {
   async visit(executor: Executor, quota: number, isLastVisit: boolean): Promise<boolean> {
     this.quota = quota;
     this.isLastVisit = isLastVisit;
-    this.search ??= await this.begin(executor);
+    this.search ??= await this.runSerialOrders(executor, await this.openSearch(executor));
     await this.search.explore(executor);
-    return this.search.record.level(1).isExhausted;
+    const { plan, record } = this.search;
+    if (!record.level(1).isExhausted) return false;
+    if (!this.needsThirdCopy || plan.actions.length > 2 || record.failure || this.problems().length > 0) return true;
+    const actions = [...plan.actions, { ...itemAt(plan.actions, 0), actor: 'C' }];
+    this.search = await this.runSerialOrders(
+      executor,
+      await this.open(executor, { ...plan, actions, pausesUnderLock: false }),
+    );
+    return this.visit(executor, this.quota, isLastVisit);
   }
 
   /** Clauses that say why the finished search did not cover the case. */
@@ -94,9 +108,8 @@ export class CaseSearch {
     ];
   }
 
-  private async begin(executor: Executor): Promise<RaceSearch> {
+  private async runSerialOrders(executor: Executor, search: RaceSearch): Promise<RaceSearch> {
     const { subject } = this;
-    const search = await this.openSearch(executor);
     // The prelude may have taken what the first request needs.
     const isAsRecorded = (run: ServiceRun): boolean =>
       Boolean(search.plan.prelude?.length) ||
@@ -107,6 +120,8 @@ export class CaseSearch {
     if (first.pending !== undefined) throw new Undecided(incompleteCode(first), `without any race, ${first.pending}`);
     if (!isAsRecorded(first))
       throw new Undecided('search/diverged', 'the request did not behave as it did in the recording');
+    const isReader = subject.kind === 'job' && subject.second !== undefined && isGet(subject.second);
+    if (isReader && !mayWriteBeforeJob(first, search.plan)) throw new Inapplicable();
     const runs = await search.runSerialOrders(executor, first);
     if (!runs?.length) throw new Undecided('search/diverged', 'its serial order did not repeat');
     if (
@@ -134,9 +149,19 @@ export class CaseSearch {
   private async openSearch(executor: Executor): Promise<RaceSearch> {
     const { plan, subject, context } = this;
     if (subject.kind === 'crash') return this.open(executor, plan, { faults: ['kill'] });
+    if (isRaceWithItself(subject) && context.faults.includes('pause'))
+      return this.open(executor, { ...plan, pausesUnderLock: true }, { faults: ['pause'] });
     const search = await this.open(executor, plan);
     const alone = (count: number, options?: AttemptOptions): Promise<ServiceRun> =>
       search.runner.attempt(executor, { ...ALONE, requestCounts: { A: count, B: 0 } }, { ...options, ...A_DAY });
+    if (subject.isLate) {
+      const writes = context.lateWrites.get(subject.first) ?? lateWritesOf(await alone(1), plan);
+      context.lateWrites.set(subject.first, writes);
+      const delayMs = delayOfJob(writes, subject.second ?? subject.first);
+      if (delayMs === undefined || delayMs >= JOB_DELAY_MS_MAX) throw new Inapplicable();
+      // The job ran somewhere within a jump of the clock, and the request must not end that jump.
+      return this.open(executor, { ...plan, jobDelayMs: Math.min(2 * Math.ceil(delayMs), JOB_DELAY_MS_MAX) });
+    }
     if (subject.kind === 'limit') {
       const responses = (await alone(REPEATS_MAX)).outcome?.responses ?? [];
       const successes = responses.findIndex(
@@ -187,8 +212,10 @@ export class CaseSearch {
         ...(subject.hasTwoUsers ? [] : (['shared-replica'] as const)),
         ...(isRaceWithItself(subject) && hasScheduler ? [] : (['scheduled-jobs'] as const)),
       ],
-      hasBudget: () => this.search === undefined || (this.quota > 0 && context.hasBudget()),
-      isWanted: (schedule) => schedule.deviations.some(isFault) === faults.length > 0 && !context.isCovered(schedule),
+      hasBudget: () => this.search?.plan !== plan || (this.quota > 0 && context.hasBudget()),
+      isWanted: (schedule) =>
+        (plan.pausesUnderLock === true || schedule.deviations.some(isFault) === faults.length > 0) &&
+        !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
       postpone: () => {
         if (!this.isLastVisit) this.quota = 0;
@@ -196,7 +223,14 @@ export class CaseSearch {
       },
       onEvent: (event) => {
         if (event.type === 'schedule' && event.candidate) this.quota -= 1;
-        context.onEvent(event, plan);
+        const needsThirdCopy =
+          event.type === 'schedule' &&
+          event.candidate !== undefined &&
+          isRaceWithItself(subject) &&
+          hasWritingRefusal(event.run, plan);
+        this.needsThirdCopy ||= needsThirdCopy;
+        // A resumed scan must see that refusal again.
+        context.onEvent(needsThirdCopy ? { ...event, isLeaf: false } : event, plan);
       },
     });
   }

@@ -51,6 +51,7 @@ export class Scan<Details> {
   private readonly options: ScanOptions<Details>;
   private readonly tasks: Task[];
   private readonly sharedVariation: SharedVariation = new Map();
+  private readonly lateWrites: CaseContext['lateWrites'] = new Map();
   private hasFailed = false;
 
   constructor(options: ScanOptions<Details>) {
@@ -152,6 +153,7 @@ export class Scan<Details> {
       footprint,
       isFirstUse,
       sharedVariation: this.sharedVariation,
+      lateWrites: this.lateWrites,
       hasBudget: this.hasBudget,
       isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
       isKnown: (run, plan) => {

@@ -24,6 +24,8 @@ import { isHttpAction, isWebhook, type ServicePlan } from '../model/service-plan
 
 /** The limit of a name in a scenario. */
 const LABEL_LENGTH_MAX = 200;
+/** A conditional write, or a script, as libraries for locks send them. */
+const ACQUISITION = /\b(?:(?:set)?nx|eval(?:sha)?)\b/i;
 
 export interface Branch {
   readonly deviation: Deviation;
@@ -73,6 +75,7 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
     let location: Omit<Deviation, 'kind'> | undefined;
     const branches = variants
       .filter(({ kind }) => !space.plan.isAtomic || (kind === 'kill' && walk.isBetweenWrites(exchange)))
+      .filter(({ kind }) => !space.plan.pausesUnderLock || kind !== 'pause' || walk.isWriteUnderLock(exchange))
       .filter(({ kind }) => APPLIES_TO[kind](exchange) && !(kind === 'switch' && isForced(index)))
       .map((variant): Branch => {
         location ??= walk.locate(exchange);
@@ -166,6 +169,21 @@ class Walk {
       isOwnWrite(exchange) &&
       !exchange.isStubCall &&
       this.exchanges.slice(this.index + 1).some(isOwnWrite)
+    );
+  }
+
+  /** Whether the exchange is a write between the acquisition of a key that can expire, and its release. */
+  isWriteUnderLock(exchange: Exchange): boolean {
+    const { exchanges, index } = this;
+    const isOwn = (each: Exchange): boolean => each.actor === exchange.actor && each.hasEffect === true && !each.isRead;
+    const isLock = (each: Exchange): boolean =>
+      isOwn(each) && this.space.plan.testbed.stores[each.target]?.canEvict === true && ACQUISITION.test(each.text);
+    const later = exchanges.slice(index + 1).filter(isOwn);
+    return (
+      isOwn(exchange) &&
+      exchanges
+        .slice(0, index)
+        .some((lock) => isLock(lock) && !affects(exchange, lock) && later.some((each) => affects(each, lock)))
     );
   }
 

@@ -74,7 +74,9 @@ export class Equivalence {
     this.timestamped = new Set(runs.flatMap(timestampedTables).map(baseName));
     // Requests in one process also share its memory.
     const sharesProcesses = hasOneReplica || Object.keys(testbed.services ?? {}).length > 0;
-    if (actions.length !== 2 || sharesProcesses || ![...steps].every(isSequential)) return;
+    // Writes to different tables do not commute if the service compares their times.
+    const ordersTimes = runs.some(({ outcome }) => outcome?.timeOrders?.length);
+    if (actions.length !== 2 || sharesProcesses || ordersTimes || ![...steps].every(isSequential)) return;
     for (const { actor } of actions) {
       const [first, last] = [workAt(0, actor), workAt(1, actor)];
       if (first === undefined || last === undefined) return;

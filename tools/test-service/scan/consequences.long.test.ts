@@ -1,0 +1,72 @@
+/** Scans services whose bugs need more than two overlapping requests and a 5xx response, and their corrected forms. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { createPrng } from '../../../src/kernel/prng.ts';
+import { callerIn, projectWith, scanIn } from '../testdata/project.ts';
+
+const FILES = {
+  'service.cjs': readFileSync(new URL('testdata/consequences.cjs', import.meta.url), 'utf8'),
+  'schema.sql': `create table accounts as select 9 as balance, false as owes, timestamptz '2020-01-01' as fetched;
+    create table prices as select generate_series(1, 9) as id, 1 as cents;
+    create table labels (id serial primary key, name text unique);
+    create table links (label int references labels); create table loose_links (label int);
+    create table mails (id serial, sent timestamptz default now());
+    create table tickets (id serial primary key, state text default 'new', tries int default 0, refunded bool, created timestamptz default now());`,
+};
+const post = (...paths: string[]) => paths.map((path) => ({ post: path, status: 200 }));
+const view = (id: number) => ({ get: `/prices?id=${id}` });
+const WORKER = { workers: { worker: 'node service.cjs work' } };
+const BANK = { stubs: ['bank'] };
+const REDIS = { redis: true };
+
+function projectOf(SERVICE: string, recording: object[], keys = {}, env = {}): string {
+  return projectWith({ postgres: 'schema.sql', env: { SERVICE, ...env }, scan: { recording }, ...keys }, FILES);
+}
+
+test.each<[string, string, object[], object?, object?]>([
+  ['label', 'error', post('/labels')],
+  ['ticket', 'leak', post('/tickets')],
+  ['payout', 'partial-write', post('/payouts'), { ...BANK, ...WORKER }, { faults: ['kill'] }],
+  ['cache', 'stale-cache', [view(1), view(2), view(3), ...post('/prices?id=1')], REDIS],
+  ['inbox', 'race', post('/mails', '/fetch'), {}, { only: 'POST /mails and POST /fetch' }],
+  ['lease', 'race', post('/withdrawals'), { ...BANK, ...REDIS }, { only: 'POST /withdrawals twice' }],
+  ['unlock', 'race', post('/withdrawals'), REDIS, { only: 'POST /withdrawals twice' }],
+  ['expiry', 'both-succeed', [{ post: '/tickets', save: { id: 'id' } }, ...post('/pay?id=$id')], WORKER],
+  ['status', 'race', [...post('/tickets'), { get: '/status' }], WORKER, { faults: [] }],
+  ['cancel', 'race', post('/tickets', '/cancel'), WORKER],
+])('%s has a finding of the kind %s, which its fix removes', async (service, kind, recording, keys, input) => {
+  const root = projectOf(service, recording, keys);
+  const { findings } = (await scanIn(root, input)).scan;
+  expect(findings.map((each) => each.kind)).toEqual([kind]);
+  const saved = await callerIn(root, false, 'test_service').resultOf({ file: findings[0]!.test_file, threads: 1 });
+  expect(saved.verdict, saved.summary).toBe('violated');
+  const fixed = await scanIn(projectOf(service, recording, keys, { FIXED: '1' }), input);
+  expect(fixed.verdict, fixed.summary + JSON.stringify(fixed.scan.findings)).toBe('holds');
+});
+
+test.each([
+  ['a deliberate conflict after a store error', 'label', { STATUS: '409' }],
+  ['an id that an upsert skips, with a foreign key', 'upsert', { FIXED: '1' }],
+  ['an id that an upsert skips, without a foreign key', 'upsert', {}],
+])('%s holds', async (_, service, env) => {
+  const { verdict, scan } = await scanIn(projectOf(service, post('/labels'), {}, env), { faults: [] });
+  expect([verdict, scan.findings]).toEqual(['holds', []]);
+});
+
+test('neither more page views nor another error status removes a finding', async () => {
+  const base = [view(1), ...post('/labels', '/prices?id=1')];
+  const subjectsOf = async (recording: object[], STATUS: number) => {
+    const { scan } = await scanIn(projectOf('label', recording, REDIS, { STATUS: `${STATUS}` }), { faults: [] });
+    return scan.findings.map(({ id }) => id.replace(/-+[\da-f-]{7,}$/, ''));
+  };
+  const expected = await subjectsOf(base, 500);
+  expect(expected).toEqual(['error-labels', 'stale-cache-price']);
+  for (let seed = 1; seed <= (process.env.FULL_TESTS ? 20 : 3); seed++) {
+    const prng = createPrng(seed);
+    const recording: object[] = [...base];
+    for (let count = 3 + prng.nextInt(4); count > 0; count--)
+      recording.splice(prng.nextInt(recording.length + 1), 0, view(1 + prng.nextInt(9)));
+    const found = await subjectsOf(recording, [400, 403, 422][prng.nextInt(3)]!);
+    expect(found, JSON.stringify(recording)).toEqual(expect.arrayContaining(expected));
+  }
+});
