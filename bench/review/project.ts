@@ -1,6 +1,6 @@
 /** A scan subject as its developers have it: the source of the package in a git repository. */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { install } from '../applications/install.ts';
 import { ROOT } from '../run-test-command.ts';
@@ -39,8 +39,14 @@ export function applyEdits(folder: string, edits: readonly Edit[]): void {
     const path = join(folder, name);
     const content = text === '' ? '' : readFileSync(path, 'utf8');
     if (!content.includes(text)) throw new Error(`${path} lacks ${text}`);
-    writeFileSync(path, content.replace(text, replacement));
+    replaceFile(path, content.replace(text, replacement));
   }
+}
+
+/** The installed file is a hard link, which other installations share. */
+export function replaceFile(path: string, content: string | Buffer): void {
+  rmSync(path, { force: true });
+  writeFileSync(path, content);
 }
 
 function git(cwd: string, ...parameters: string[]): string {
