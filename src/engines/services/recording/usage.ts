@@ -18,7 +18,9 @@ export function usageOf(steps: readonly Step[]): DataUsage {
   const changed = [...new Set(steps.flatMap(({ delta }) => subjectsOf(delta)))];
   const read = new Set(
     [
-      ...steps.flatMap(({ work }) => work.filter(isQuery).flatMap(({ reads = [] }) => reads.map(maskValues))),
+      ...steps.flatMap(({ work }) =>
+        work.filter(isQuery).flatMap(({ reads = [] }) => [...reads, ...reads.map(maskValues)]),
+      ),
       ...steps.flatMap(({ delta }) => delta.removed.map(subjectOf)),
     ].map(baseName),
   );
