@@ -31,3 +31,16 @@ test('a shell is not idle while it reaps its child', async () => {
     expect(shell.exitCode).toBe(0);
   }
 });
+
+test('work that begins during a scan delays idleness', async () => {
+  const activity = new Activity(10_000);
+  let isDone = false;
+  const idle = activity.idle();
+  activity.track(
+    new Promise((resolve) => setTimeout(resolve, 100)).then(() => {
+      isDone = true;
+    }),
+  );
+  await idle;
+  expect(isDone).toBe(true);
+});

@@ -60,6 +60,8 @@ export class Activity {
   /** The testbed becomes idle only after this work of quorate itself, and `idle` throws its error. */
   track(work: Promise<void>): void {
     this.incomplete.add(work);
+    // A scan may already have found the processes idle.
+    this.events += 1;
     void work
       .catch((error: Error) => {
         this.failure ??= error;
