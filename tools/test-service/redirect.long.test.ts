@@ -39,6 +39,15 @@ test.each([
   expect(contacts()).toBe(0);
 });
 
+test('a MySQL client reaches the schema through a name that it selects after the login', async () => {
+  const script = `import mysql from 'mysql2/promise'; const db = await mysql.createConnection({ host: 'db', user: 'shop' });
+    await db.query('use shop_dev'); ${SQL_INCREMENT('[0]')}`;
+  const files = { 'counters.sql': 'create table counters as select 0 as n;' };
+  expect(await job({ mysql: 'counters.sql', redirect: { mysql: 'db' } }, script, files)).toMatchObject({
+    verdict: 'violated',
+  });
+});
+
 test('a role of the migration keeps its password and its privileges', async () => {
   const schema = "create table counters (n int); create role shop login password 'secret';";
   const script = `${CLIENTS.postgres("host: 'db', port: 5432")}\n${SQL_INCREMENT('.rows')}`;

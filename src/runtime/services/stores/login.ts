@@ -1,7 +1,7 @@
 /** Relays a connection whose client has the credentials of another server, and logs it in to the private store. */
 import type { Duplex } from 'node:stream';
 
-/** Translates the handshake. All bytes that it has not read then pass unchanged. */
+/** Translates the handshake. Once it resolves, all bytes that it has not read pass unchanged. */
 export type Login = (client: Peer, server: Peer) => Promise<void>;
 
 export function relayLogin(client: Duplex, server: Duplex, login: Login): void {

@@ -1,4 +1,4 @@
-/** Translates the handshake of a client that expects another MySQL server. */
+/** Translates the login and the database names of a client that expects another MySQL server. */
 import { createHash } from 'node:crypto';
 import type { Login } from '../login.ts';
 import { NAME, quote, type Run } from './schema.ts';
@@ -8,6 +8,8 @@ const HEADER_BYTES = 4;
 /** The capabilities, the packet size, the character set and a filler precede the user name. */
 const FIXED_BYTES = 32;
 const CAPABILITY = { database: 1 << 3, pluginName: 1 << 19, attributes: 1 << 20 };
+const COM = { initDatabase: 2, query: 3 };
+const SELECT_BYTES_MAX = 300;
 
 /** `databaseFor` maps the name that the client asks for. */
 export function mysqlLogin(password: string, databaseFor: (name: string) => Promise<string>): Login {
@@ -32,7 +34,29 @@ export function mysqlLogin(password: string, databaseFor: (name: string) => Prom
     const rewritten = Buffer.concat(parts.map((part) => Buffer.from(part)));
     rewritten.writeUIntLE(rewritten.length - HEADER_BYTES, 0, 3);
     server.write(rewritten);
+    server.forward();
+    for (;;) {
+      const packet = await client.read(packetLength);
+      const selected = selectedDatabase(packet);
+      server.write(selected === undefined ? packet : selectPacket(await databaseFor(selected)));
+    }
   };
+}
+
+/** Only a command has the sequence number 0. */
+function selectedDatabase(packet: Buffer): string | undefined {
+  if (packet[HEADER_BYTES - 1] !== 0 || packet.length > SELECT_BYTES_MAX) return undefined;
+  const [command, text] = [packet[HEADER_BYTES], packet.toString('utf8', HEADER_BYTES + 1)];
+  if (command === COM.initDatabase) return text;
+  const [, quoted, plain] = (command === COM.query && /^\s*use\s*(?:`([^`]+)`|\s([\w$]+))[\s;]*$/i.exec(text)) || [];
+  return quoted ?? plain;
+}
+
+/** `USE` gets the same reply as this command. */
+function selectPacket(name: string): Buffer {
+  const packet = Buffer.concat([Buffer.alloc(HEADER_BYTES), Buffer.of(COM.initDatabase), Buffer.from(name)]);
+  packet.writeUIntLE(packet.length - HEADER_BYTES, 0, 3);
+  return packet;
 }
 
 /**
