@@ -22,8 +22,8 @@ import { Routing } from './routing.ts';
 import type { Supervisor } from './supervisor.ts';
 import { Webhooks } from './webhooks.ts';
 
-/** An actor that polls without sleeping yields after this many repetitions. A request may well repeat a statement. */
-const REPETITIONS_MAX = { background: 3, request: 25 };
+/** An actor that polls without sleeping yields after this many repetitions. A request may well repeat a statement, and a startup more so. */
+const REPETITIONS_MAX = { background: 3, request: 25, startup: 1_000 };
 const NO_CHOICE: Choice = { rivals: [], siblings: [], isFree: true };
 
 export type Arrival = Point & Pick<Exchange, 'task' | 'connection'>;
@@ -110,7 +110,8 @@ export class Scheduler implements ClientContext {
     this.collectArrivals();
     const points = [...this.arrivals.values()];
     return this.order.flatMap((actor) => {
-      const limit = REPETITIONS_MAX[this.clients.get(actor)?.state === 'waiting' ? 'request' : 'background'];
+      const phase = this.clients.get(actor)?.state === 'waiting' ? 'request' : 'background';
+      const limit = REPETITIONS_MAX[this.supervisor.starting.has(actor) ? 'startup' : phase];
       const isSpinning = this.progress.repetitions(actor) >= limit;
       return points.filter(
         (point) => point.actor === actor && !(isSpinning && point.role === 'round-trip') && !this.awaitsListener(point),
