@@ -86,7 +86,7 @@ export function gapsOf(scan: ScanDetails | undefined): Record<string, readonly s
   return {
     'Not replayed': scan.not_replayed,
     Undecided: scan.undecided,
-    'Not reached': scan.not_reached,
+    Unfinished: scan.not_reached,
     'Not compared': scan.since?.not_compared.map(({ id }) => id) ?? [],
   };
 }

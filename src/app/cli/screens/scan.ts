@@ -43,7 +43,7 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
     ...broad.flatMap(({ id, covers, narrower: ids }) =>
       section(`The accepted id ${id} covers`, list(covers.map((text, index) => `${text} [${ids[index]}]`))),
     ),
-    ...section('Not reached', list(notReached)),
+    ...section('Unfinished', list(notReached)),
     ...section('Not replayed', list(notReplayed)),
     ...section('Tables that no request wrote', names(coverage?.unwritten_tables ?? [])),
     ...section('Operations that the recording lacks', list(coverage?.missing_operations ?? [])),

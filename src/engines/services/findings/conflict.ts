@@ -168,8 +168,8 @@ function* staleReads(steps: readonly Step[]): Generator<StaleRead> {
   for (const read of steps.filter(({ exchange }) => isQuery(exchange))) {
     const { actor, target, isLocal, template } = read.exchange;
     // An embedded store also lists the tables that its transaction may read.
-    const reads =
-      read.exchange.reads?.filter((name) => !isLocal || template.toLowerCase().includes(baseName(name))) ?? [];
+    const words = template.toLowerCase().split(/[^\p{L}\w]+/u);
+    const reads = read.exchange.reads?.filter((name) => !isLocal || words.includes(baseName(name))) ?? [];
     const own = attempted.filter(({ exchange, index }) => exchange.actor === actor && index >= read.index);
     for (const missed of committed) {
       const { exchange } = missed;
