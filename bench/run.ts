@@ -12,6 +12,7 @@
  * npm run bench -- scan-scaling [--cases=views,workers,ids] [--seconds=SECONDS]
  * npm run bench -- scan-races [--cases=CASE…]
  * npm run bench -- review [--parts=proofs,verify,calls,changes,warm] [--cases=CASE…] [--changes=CHANGE…]
+ * npm run bench -- scan-recall [--cases=APPLICATION…] [--stress=reuse]
  * npm run bench -- upgrades [--parts=rules,locks,commits] [--cases=APPLICATION…] [--commits=COMMIT…]
  * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]
  *   [--baseline=OTHER/dist/quorate.mjs] [--cache=cold,warm] [--seconds=SECONDS]
@@ -35,6 +36,7 @@ import { retry } from './retry.ts';
 import { review } from './review.ts';
 import { scan } from './scan.ts';
 import { scanRaces } from './scan-races.ts';
+import { scanRecall } from './scan-recall.ts';
 import { scanScaling } from './scan-scaling.ts';
 import { services } from './services.ts';
 import { simulation } from './simulation.ts';
@@ -64,6 +66,7 @@ const TOPICS: readonly Topic[] = [
   scanScaling,
   scanRaces,
   review,
+  scanRecall,
   upgrades,
   crash,
   knownBugs,

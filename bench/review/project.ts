@@ -4,21 +4,30 @@ import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { install } from '../applications/install.ts';
 import { ROOT } from '../run-test-command.ts';
-import { SUBJECTS } from '../scan/catalog.ts';
+import { SUBJECTS, type Subject } from '../scan/catalog.ts';
 import type { Edit } from './changes.ts';
 
 export const SCAN = { file: 'scan.yaml', scan: 'requests.yaml' };
 
+export interface Checkout extends Pick<Subject, 'installCommand'> {
+  /** The Python package, if it has another name than the application. */
+  readonly module?: string;
+  readonly version?: string;
+}
+
 /** Returns the folder, without uncommitted changes. */
-export async function checkOut(name: string, note: (line: string) => void): Promise<string> {
-  const { installCommand } = SUBJECTS.find((each) => each.name === name)!;
+export async function checkOut(
+  name: string,
+  note: (line: string) => void,
+  { installCommand, module = name, version = 'review' }: Checkout = SUBJECTS.find((each) => each.name === name)!,
+): Promise<string> {
   const command = [
     installCommand,
-    `mv venv/lib/*/site-packages/${name} .`,
+    `mv venv/lib/*/site-packages/${module} .`,
     "printf 'venv\\n__pycache__\\ninstalled\\n' > .gitignore",
     'git init --quiet',
   ];
-  const folder = await install(name, 'review', command.join(' && '), note);
+  const folder = await install(name, version, command.join(' && '), note);
   copyFileSync(join(ROOT, 'bench', 'recordings', `${name}.yaml`), join(folder, SCAN.scan));
   if (git(folder, 'rev-list', '--all') === '') {
     git(folder, 'add', '.');

@@ -62,7 +62,10 @@ export function substitute<Value>(value: Value, variables: NodeJS.ProcessEnv): V
   ) as Value;
 }
 
-function requestOptions({ headers, json, form }: Step, cookies: Client['cookies']): RequestInit {
+export function requestOptions(
+  { headers, json, form }: Pick<Step, 'headers' | 'json' | 'form'>,
+  cookies: Client['cookies'],
+): RequestInit {
   return {
     headers: {
       ...(form === undefined && { 'Content-Type': 'application/json' }),

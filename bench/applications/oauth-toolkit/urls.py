@@ -3,7 +3,7 @@ from django.http import JsonResponse
 from django.urls import path
 from oauth2_provider.decorators import protected_resource
 from oauth2_provider.models import Application
-from oauth2_provider.views import TokenView
+from oauth2_provider.views import RevokeTokenView, TokenView
 
 
 def register(request):
@@ -17,4 +17,4 @@ def report(request):
     return JsonResponse({"authorized": True})
 
 
-urlpatterns = [path("clients", register), path("token", TokenView.as_view()), path("report", report)]
+urlpatterns = [path("clients", register), path("token", TokenView.as_view()), path("revoke", RevokeTokenView.as_view()), path("report", report)]

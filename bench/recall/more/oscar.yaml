@@ -1,0 +1,13 @@
+# The customers view a product, vote, save an address, and check out again with a voucher.
+- { get: /catalogue/x_1/, headers: *ann }
+- { post: /accounts/wishlists/add/1/, headers: *ann, status: 302 }
+- { post: /catalogue/x_1/reviews/1/vote/, headers: *bob, form: { delta: 1 }, status: 302 }
+- { post: /accounts/addresses/add/, headers: *ann, form: { first_name: Ann, last_name: Lee, line1: 1 High St, line4: York, postcode: YO1 7HH, country: GB }, status: 302 }
+- { post: /basket/add/2/, headers: *ann, form: { quantity: 1 }, status: 302 }
+- { post: /basket/vouchers/add/, headers: *ann, form: { code: TENTH }, status: 302 }
+- { get: /checkout/shipping-method/, headers: *ann }
+- { post: /checkout/preview/, headers: *ann, form: { action: place_order }, status: 302 }
+- { post: /basket/add/2/, headers: *bob, form: { quantity: 1 }, status: 302 }
+- { post: /basket/vouchers/add/, headers: *bob, form: { code: TENTH }, status: 302 }
+- { get: /checkout/shipping-method/, headers: *bob }
+- { post: /checkout/preview/, headers: *bob, form: { action: place_order }, status: 302 }
