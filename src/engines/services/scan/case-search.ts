@@ -42,7 +42,7 @@ export interface CaseContext extends Pick<RaceOptions, 'faults' | 'footprint' | 
   readonly steps: readonly Step[];
   /** The environment and the setup of the test file. */
   readonly plan: ServicePlan;
-  /** The cases of one request share this observation. */
+  /** The race of a request with itself observes these for its other cases. */
   readonly lateWrites: Map<Step, readonly Exchange[]>;
   readonly hasBudget: () => boolean;
   readonly isCovered: (schedule: ServiceSchedule) => boolean;
@@ -120,6 +120,7 @@ export class CaseSearch {
     if (first.pending !== undefined) throw new Undecided(incompleteCode(first), `without any race, ${first.pending}`);
     if (!isAsRecorded(first))
       throw new Undecided('search/diverged', 'the request did not behave as it did in the recording');
+    if (isRaceWithItself(subject)) this.context.lateWrites.set(subject.first, lateWritesOf(first, search.plan));
     const isReader = subject.kind === 'job' && subject.second !== undefined && isGet(subject.second);
     if (isReader && !mayWriteBeforeJob(first, search.plan)) throw new Inapplicable();
     const runs = await search.runSerialOrders(executor, first);

@@ -136,6 +136,7 @@ export class Scan<Details> {
     const { cases, steps } = this.options;
     const subject = itemAt(cases, index);
     const { kind, first, second = first, prelude } = subject;
+    if (subject.isLate) return [...steps.filter(({ number }) => number <= first.number), ...prelude, second];
     if (kind === 'job' || kind === 'effects') return undefined;
     return isRaceWithItself(subject) || kind === 'crash'
       ? steps.filter(({ number }) => number <= first.number)
