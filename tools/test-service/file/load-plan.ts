@@ -106,7 +106,7 @@ function findingOf(
   checks: readonly Check[],
 ): Partial<ServicePlan> {
   const requests = actions.flatMap((action) => action.requests).length;
-  if (checks.length > 0 && (finding?.atomic ?? finding?.serial))
+  if (checks.length > 0 && (finding?.atomic ?? finding?.pause ?? finding?.job_seconds ?? finding?.serial))
     reject(
       'finding',
       'checks replace the comparison with the serial orders',

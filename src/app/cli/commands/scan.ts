@@ -34,7 +34,7 @@ interface ScanFlags extends FieldFlags<typeof FIELDS> {
 const DESCRIPTION =
   'Replays one ordinary sequence of requests against the service of quorate.yaml, which needs no actions or checks. ' +
   'Each writing request then races with itself and with the requests that conflict with it. It is killed between its writes, and gets faults if it calls a stub. ' +
-  'The scan reports outcomes that no serial order gives, 5xx responses, deadlocks, partial writes, and duplicated or lost outside effects. ' +
+  'The scan reports outcomes that no serial order gives, failed requests, deadlocks, partial writes, and duplicated or lost outside effects. ' +
   'It saves each finding in quorate-findings, as a test file with its scenario.\n\n' +
   'Exit codes: 0 no new finding, 1 a new finding, 2 bad input, 3 no verdict (e.g. a request could not be replayed), 70 internal error.';
 

@@ -12,7 +12,7 @@ import { subtract } from './state-difference.ts';
 import { preciseTimeMs, timeTextsIn } from './values.ts';
 
 /** The names on both sides of an inequality, or the field of MongoDB's range operators. */
-const INEQUALITY = /(\w+)["`]?\s*(?<!-)[<>]=?(?![<>])\s*(?:["`]?\w+["`]?\.)?["`]?(\w*)|(\w+)\W+\$[gl]te?\b/g;
+const INEQUALITY = /\b(\w+)["`]?\s*(?<!-)[<>]=?(?![<>])\s*(?:["`]?\w+["`]?\.)?["`]?(\w*)|\b(\w+)\W+\$[gl]te?\b/g;
 
 interface Time {
   readonly source: string;

@@ -228,6 +228,7 @@ export class CaseSearch {
           event.type === 'schedule' &&
           event.candidate !== undefined &&
           isRaceWithItself(subject) &&
+          plan.actions.length === 2 &&
           hasWritingRefusal(event.run, plan);
         this.needsThirdCopy ||= needsThirdCopy;
         // A resumed scan must see that refusal again.
