@@ -48,7 +48,7 @@ describe.each(['delete', 'wal'])('in journal mode %s', (mode) => {
     expect([await step(), await step(), await step(), await step()]).toEqual([
       'select n from t => ok',
       'select n from t => ok',
-      'update t set n = 1 => ok',
+      'update t set n = 1 => lock granted',
       'commit => updated t {"n":1}',
     ]);
     expect(userFiles()).toEqual(original);
