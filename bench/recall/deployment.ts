@@ -10,8 +10,7 @@ import type { Stores } from '../services/stress-stores.ts';
 const LATENCY_MS = 2;
 const QUIET_MS = 60;
 /** A write, followed by the status of a connection outside any transaction. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: the bytes of ReadyForQuery
-const COMMITTED = /(?:COMMIT|(?:INSERT 0|UPDATE|DELETE) [1-9]\d*)\0Z\0\0\0\x05I$/;
+const COMMITTED = /(?:COMMIT|(?:INSERT 0|UPDATE|DELETE) [1-9]\d*).Z.{4}I$/s;
 
 export interface Environment {
   readonly service: string;

@@ -126,8 +126,8 @@ class WarmTestbeds implements Lease, WarmEntry {
     if (this.prepared && (setupKey(plan) !== setupKey(this.plan) || this.prepared.staleActors().length > 0)) {
       this.prepared = undefined;
       // The search begins on the unused processes, while the others restart.
-      if (this.prestarts.get(await this.openAt(Math.min(1, this.all.length - 1))))
-        this.all.splice(0, TESTBEDS, ...this.all.slice(0, TESTBEDS).reverse());
+      const [first, second] = this.all;
+      if (first && second && this.prestarts.get(await second)) [this.all[0], this.all[1]] = [second, first];
     }
     this.plan = plan;
     this.opened = Number(this.prepared !== undefined);

@@ -123,12 +123,10 @@ const SERVICES = {
 };
 
 const routes = { ...SERVICES.cache, ...SERVICES[SERVICE] };
-if (process.argv[2] === 'work') setInterval(() => routes.work().catch(() => {}), SERVICE === 'expiry' ? 60_000 : 2_000);
-else
-  require('node:http')
-    .createServer(async ({ method, url }, response) => {
-      const { pathname, searchParams } = new URL(url, 'http://localhost');
-      const result = await routes[`${method} ${pathname}`](Object.fromEntries(searchParams)).catch(() => 500);
-      response.writeHead(typeof result === 'number' ? result : 200).end(JSON.stringify(typeof result === 'object' ? result : {}));
-    })
-    .listen(process.env.PORT);
+async function handle({ method, url }, response) {
+  const { pathname, searchParams } = new URL(url, 'http://localhost');
+  const result = await routes[`${method} ${pathname}`](Object.fromEntries(searchParams)).catch(() => 500);
+  response.writeHead(typeof result === 'number' ? result : 200).end(JSON.stringify(typeof result === 'object' ? result : {}));
+}
+if (process.argv[2] === 'work') setInterval(() => void routes.work().catch(() => {}), SERVICE === 'expiry' ? 60_000 : 2_000);
+else require('node:http').createServer((request, response) => void handle(request, response)).listen(process.env.PORT);
