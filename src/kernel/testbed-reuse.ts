@@ -1,4 +1,4 @@
-/** What a testbed offers to a later call, which must never get an answer from stale code. */
+/** The interface for reusing a testbed in a later call. It detects edits, so that stale code never answers. */
 
 export interface TestbedReuse {
   /**

@@ -159,7 +159,9 @@ export class CaseSearch {
       const writes = context.lateWrites.get(subject.first) ?? lateWritesOf(await alone(1), plan);
       context.lateWrites.set(subject.first, writes);
       const delayMs = delayOfJob(writes, subject.second ?? subject.first);
-      if (delayMs === undefined || delayMs >= JOB_DELAY_MS_MAX) throw new Inapplicable();
+      if (delayMs === undefined) throw new Inapplicable();
+      if (delayMs >= JOB_DELAY_MS_MAX)
+        throw new Undecided('search/unfinished', 'its job ran about a day later, which is too late for a race');
       // The job ran somewhere within a jump of the clock, and the request must not end that jump.
       return this.open(executor, { ...plan, jobDelayMs: Math.min(2 * Math.ceil(delayMs), JOB_DELAY_MS_MAX) });
     }
