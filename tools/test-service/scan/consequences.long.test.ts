@@ -53,6 +53,13 @@ test.each([
   expect([verdict, scan.findings]).toEqual(['holds', []]);
 });
 
+test('a job that is too late for a race withholds holds', async () => {
+  const recording = [{ post: '/tickets', save: { id: 'id' } }, ...post('/pay?id=$id')];
+  const root = projectOf('expiry', recording, WORKER, { LIFETIME: '20 h' });
+  const { verdict, scan } = await scanIn(root, { only: 'POST /pay and a late job of POST /tickets' });
+  expect([verdict, scan.undecided.length]).toEqual(['unknown', 1]);
+});
+
 test('neither more page views nor another error status removes a finding', async () => {
   const base = [view(1), ...post('/labels', '/prices?id=1')];
   const subjectsOf = async (recording: object[], STATUS: number) => {

@@ -1,6 +1,6 @@
 // Small services whose bugs show only in their consequences. SERVICE selects one, and FIXED corrects it.
 const { Pool } = require('pg');
-const { FIXED, SERVICE, STATUS = 400, DATABASE_URL, REDIS_URL, BANK_URL } = process.env;
+const { FIXED, SERVICE, STATUS = 400, LIFETIME = '10 min', DATABASE_URL, REDIS_URL, BANK_URL } = process.env;
 const pool = new Pool({ connectionString: DATABASE_URL }).on('error', () => {});
 pool.on('connect', (client) => client.on('error', () => {}));
 const sql = async (text, ...values) => (await pool.query(text, values)).rows;
@@ -96,7 +96,7 @@ const SERVICES = {
     'POST /tickets': async () => (await sql('insert into tickets default values returning id'))[0],
     'POST /pay': async ({ id }) => ((await sql("update tickets set state = 'paid' where id = $1 and state = 'new' returning 1", id)).length ? 200 : 410),
     work: async () => {
-      for (const { id } of await sql("select id from tickets where state = 'new' and created < now() - interval '10 min'"))
+      for (const { id } of await sql("select id from tickets where state = 'new' and created < now() - $1::interval", LIFETIME))
         await sql(`update tickets set state = 'void' where id = $1 ${FIXED ? "and state = 'new'" : ''}`, id);
     },
   },
