@@ -261,8 +261,9 @@ export interface HttpRequest {
 }
 
 export interface HttpResponse {
-  /** The address of the replica that answered. */
+  /** The origin that the request named, and the port on which the replica listens. */
   readonly origin?: string;
+  readonly replicaPort?: number;
   readonly status: number;
   readonly body: string;
   /** Present if `body` lacks some of it, because the content is binary or long. */
@@ -580,10 +581,8 @@ export interface IsolatedTestbeds extends Testbeds {
   readonly isIsolated: boolean;
   /** The escapes of all testbeds, including those that failed to open. */
   escapes(): readonly Escape[];
-  /** The existing files of which the processes overwrote, renamed or deleted private copies. */
-  preservedFiles(): readonly string[];
-  /** The shared files that are verified cache entries. */
-  cacheFiles(): readonly string[];
+  /** The existing files whose private copies changed, and the shared files that are verified caches or sessions. */
+  files(): { readonly preserved: string[]; readonly caches: string[]; readonly hasSessions: boolean };
   redirects(): readonly Redirect[];
   usage(): Usage;
   /** Whether new stores would get the same data and settings. */

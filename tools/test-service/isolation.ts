@@ -49,13 +49,16 @@ export function isolationOf(file: z.output<z.ZodObject<typeof isolationFields>>)
 export function isolationNotes(testbeds: IsolatedTestbeds): string[] {
   if (!testbeds.isIsolated)
     return ['Isolation was off, so outside connections and files were neither protected nor checked.'];
-  const [preserved, caches] = maskSecrets([testbeds.preservedFiles(), testbeds.cacheFiles()], testbeds).map(listFiles);
+  const files = maskSecrets(testbeds.files(), testbeds);
+  const [preserved, caches] = [files.preserved, files.caches].map(listFiles);
   const redirects = testbeds.redirects().map(({ store, address }) => `${address} to the private ${store}`);
   return [
     redirects.length > 0 && `The test redirected ${formatList(redirects.sort())}.`,
     preserved && `The test changed or deleted only private copies of ${preserved}; the originals are still in place.`,
     caches &&
       `The actors shared ${caches} as a cache: they regenerated each deleted file, and sent the same messages. Reads of a partly written file were not tested.`,
+    files.hasSessions &&
+      'The actors shared a session file. Its accesses were not scheduled, and its content was not compared.',
   ].flatMap((note) => note || []);
 }
 

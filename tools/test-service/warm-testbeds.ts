@@ -162,6 +162,6 @@ class WarmTestbeds implements Lease, WarmEntry {
   /** A later test must not inherit the escapes or cache files of an earlier one. */
   private isUntainted(): boolean {
     const { testbeds } = this;
-    return !this.isClosed && testbeds.escapes().length + testbeds.cacheFiles().length === 0;
+    return !this.isClosed && testbeds.escapes().length + testbeds.files().caches.length === 0;
   }
 }

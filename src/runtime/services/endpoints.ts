@@ -8,6 +8,7 @@ import { freePort } from '../processes/relay.ts';
 import type { Launcher, Variables } from './host/launcher.ts';
 import { LOOPBACK } from './proxy/link.ts';
 import type { Proxies } from './proxy/proxies.ts';
+import { fixedPortOf, SharedOrigin, sharedOriginOf } from './shared-origin.ts';
 import { redirectStore } from './store-redirects.ts';
 import type { Store } from './stores/store.ts';
 import { scopeVariables } from './stores/store-sets.ts';
@@ -19,6 +20,7 @@ interface Endpoint {
   readonly variables: Record<string, string>;
   readonly port: number;
   host: string;
+  readonly origin: SharedOrigin;
 }
 
 export class Endpoints {
@@ -51,13 +53,19 @@ export class Endpoints {
 
   async open(stubs: StubSet): Promise<void> {
     const { actors, services = {} } = this.launcher.spec;
+    const origins = new Map(
+      [undefined, ...Object.keys(services)].map((service) => [service, new SharedOrigin(this.originOf(service))]),
+    );
     for (const actor of actors) {
       const [service] =
         Object.entries(services).find(([, { replicas, workers }]) => [...replicas, ...workers].includes(actor)) ?? [];
       const port = await this.unusedPort();
       const own = { ACTOR: parseReplicaName(actor).actor, PORT: String(port), SERVICE_URL: urlOf(port) };
-      this.byActor.set(actor, { service, variables: { ...own, ...(await stubs.listen(actor)) }, port, host: LOOPBACK });
+      const [variables, origin] = [{ ...own, ...(await stubs.listen(actor)) }, origins.get(service)];
+      invariant(origin !== undefined, 'every service has an origin');
+      this.byActor.set(actor, { service, variables, port, host: LOOPBACK, origin });
       this.moveFixedPorts(actor);
+      this.redirectOwnOrigin(actor);
       await this.openServiceProxies(actor);
       this.redirectCommonUrls(actor);
     }
@@ -100,7 +108,29 @@ export class Endpoints {
     return [...this.byActor.values()].some((each) => each.port === port) ? this.unusedPort() : port;
   }
 
-  /** A replica that binds or calls its fixed port gets its own. */
+  /** Without isolation, a call to a shared origin could reach another program. */
+  private originOf(service: string | undefined): URL | undefined {
+    const { isolation, spec } = this.launcher;
+    return isolation.isOn ? sharedOriginOf(spec, service) : undefined;
+  }
+
+  private publicPortOf(service: string | undefined): number | undefined {
+    const origin = this.originOf(service);
+    return fixedPortOf(this.launcher.spec, service) ?? (origin && Number(origin.port));
+  }
+
+  /** A replica that calls its public port reaches itself. With several services, all others use the service's proxy. */
+  private redirectOwnOrigin(actor: string): void {
+    const { redirects } = this.launcher.isolation;
+    const { service, port } = this.of(actor);
+    const publicPort = this.publicPortOf(service);
+    if (publicPort === undefined) return;
+    if (service === undefined) redirects.addReplica(publicPort, actor, port);
+    else if (parseReplicaName(actor).service !== undefined)
+      redirects.add(actor, { host: LOOPBACK, port: publicPort }, () => port);
+  }
+
+  /** A replica that binds its fixed port gets its own. */
   private moveFixedPorts(actor: string): void {
     const { service, port } = this.of(actor);
     const { isolation, spec } = this.launcher.forService(service);
@@ -109,8 +139,6 @@ export class Endpoints {
     if (!isolation.isOn) failWithoutIsolation(main);
     isolation.redirects.addListener(actor, main, port);
     for (const other of others) isolation.redirects.addListener(actor, other, 0);
-    if (service === undefined || parseReplicaName(actor).service !== undefined)
-      isolation.redirects.add(actor, { host: LOOPBACK, port: main }, () => port);
   }
 
   private async openServiceProxies(actor: string): Promise<void> {
@@ -118,14 +146,14 @@ export class Endpoints {
     const { service, variables } = this.of(actor);
     const servers = Object.entries(spec.services ?? {}).filter(([, { replicas }]) => replicas.length > 0);
     for (const [name, server] of servers) {
-      const [fixed] = server.fixedPorts;
+      const publicPort = this.publicPortOf(name);
       const port = await this.proxies.openService(actor, name, (replica) => connect(this.of(replica)));
       variables[urlVariableOf(name)] = urlOf(port);
       if (service === undefined && name === servers[0]?.[0]) variables.SERVICE_URL = urlOf(port);
       for (const host of server.hosts) isolation.redirects.add(actor, { host }, () => port);
       // Services with the same port can be told apart only by their hosts.
-      if (fixed !== undefined && servers.filter(([, { fixedPorts }]) => fixedPorts[0] === fixed).length === 1)
-        isolation.redirects.add(actor, { host: LOOPBACK, port: fixed }, () => port);
+      if (publicPort !== undefined && servers.filter(([each]) => this.publicPortOf(each) === publicPort).length === 1)
+        isolation.redirects.add(actor, { host: LOOPBACK, port: publicPort }, () => port);
     }
   }
 

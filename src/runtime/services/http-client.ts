@@ -21,15 +21,15 @@ export async function findListener(port: number): Promise<string | undefined> {
   return undefined;
 }
 
-/** Resolves to undefined after a connection error. */
+/** Resolves to undefined after a connection error. By default, the request names `address` as its origin. */
 export function sendRequest(
   address: { readonly host: string; readonly port: number },
   { method, path, headers, body: text, chunks: upload }: HttpRequest,
   watch: (socket: Socket) => Socket,
+  origin = `http://${address.host === LOOPBACK ? LOOPBACK : `[${address.host}]`}:${address.port}`,
 ): Promise<HttpResponse | undefined> {
-  const origin = `http://${address.host === LOOPBACK ? LOOPBACK : `[${address.host}]`}:${address.port}`;
   const body = upload === undefined ? text : Buffer.concat(upload);
-  // Only now is the replica known that a header such as Origin must name. An empty Cookie header only overrides the jar.
+  // An empty Cookie header only overrides the jar.
   const sent = Object.entries(headers)
     .filter(([name, value]) => name !== 'cookie' || value !== '')
     .map(([name, value]) => [name, value.replace(/^\$\{?SERVICE_URL\}?/, origin)]);
@@ -39,6 +39,7 @@ export function sendRequest(
       method,
       path: path.replaceAll(/[^\x21-\x7e]+/g, encodeURI),
       headers: {
+        host: new URL(origin).host,
         ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }),
         ...Object.fromEntries(sent),
       },
@@ -55,6 +56,7 @@ export function sendRequest(
       response.on('end', () =>
         resolve({
           origin,
+          replicaPort: address.port,
           status,
           ...contentOf(Buffer.concat(chunks)),
           cookies: response.headers['set-cookie'] ?? [],

@@ -65,8 +65,11 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     isIsolated: isolation.supervisor !== undefined,
     escapes: () =>
       testbeds.flatMap(({ isolation: each }) => [...each.recorded(), ...each.obstacles.dismissed.values()]),
-    preservedFiles: () => [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
-    cacheFiles: () => [...isolation.caches.keys()].sort(),
+    files: () => ({
+      preserved: [...new Set(testbeds.flatMap((testbed) => [...testbed.isolation.files.preserved]))].sort(),
+      caches: [...isolation.caches.keys()].sort(),
+      hasSessions: testbeds.some((testbed) => testbed.isolation.files.hasSharedSession),
+    }),
     redirects: () => [...isolation.observed.redirects.values()],
     usage: () => ({
       stores: [...isolation.observed.stores].sort(),

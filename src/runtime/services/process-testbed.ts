@@ -1,5 +1,6 @@
 /** Implements `Testbed` with real processes. */
 
+import type { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
 import type { CodeChange } from '../../kernel/code-change.ts';
 import { variableText } from '../../kernel/expand-variables.ts';
@@ -58,6 +59,7 @@ export class ProcessTestbed implements Testbed {
   private readonly stores: StoreSets;
   private readonly stubs: StubSet;
   private lines: { readonly actor: string; readonly text: string }[] = [];
+  private steps = 0;
 
   /** The stores' user must be able to read `preload` and `clockFolder`. */
   constructor(host: Host, spec: TestbedSpec, preload: string, clockFolder: string, isolation: IsolationSetup) {
@@ -258,14 +260,20 @@ export class ProcessTestbed implements Testbed {
       return;
     }
     this.isolation.unshared?.onRequest();
-    const { host, port } = this.endpoints.of(actor);
-    void sendRequest({ host, port }, request, (socket) => this.activity.watch(socket, actor)).then(
-      onResponse,
-      (error: Error) => {
+    const { host, port, origin } = this.endpoints.of(actor);
+    const { store } = this.isolation.files;
+    const watch = (socket: Socket): Socket => this.activity.watch(socket, actor);
+    void origin
+      .send(request, port, async (presented) => {
+        const { steps } = this;
+        const response = await sendRequest({ host, port }, request, watch, presented);
+        store.onCookies([...(request.headers.cookie?.split(';') ?? []), ...(response?.cookies ?? [])]);
+        return { response, hasWork: this.steps > steps };
+      })
+      .then(onResponse, (error: Error) => {
         this.lines.push({ actor, text: `The request could not be sent: ${error.message}` });
         onResponse(undefined);
-      },
-    );
+      });
   }
 
   publish(actor: string, message: BrokerMessage, onResult: (error: string | undefined) => void): void {
@@ -276,6 +284,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   onStep(actor: string, process: string): void {
+    this.steps += 1;
     this.isolation.files.store.onStep(actor, process);
   }
 

@@ -6,7 +6,8 @@ import { Isolation } from './host/isolation/isolation.ts';
 import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher } from './host/launcher.ts';
 import { LOOPBACK } from './proxy/link.ts';
-import { fixedPortOf, RecordingProxy } from './recording-proxy.ts';
+import { RecordingProxy } from './recording-proxy.ts';
+import { fixedPortOf } from './shared-origin.ts';
 
 const OWNER = 'The recorded command';
 

@@ -7,6 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { fail } from '../../kernel/failure.ts';
 import type { HttpRequest, RequestHandler, TestbedSpec } from '../../kernel/testbed.ts';
 import { LOOPBACK } from './proxy/link.ts';
+import { fixedPortOf, sharedOriginOf } from './shared-origin.ts';
 
 const FRAMING_HEADER = /^(?:connection|keep-alive|content-length|transfer-encoding|set-cookie)$/;
 
@@ -27,12 +28,12 @@ export class RecordingProxy {
   /** Returns the origin that leads to the service. The port 0 is any free one. */
   async listen(service: string | undefined, port = 0): Promise<string> {
     const server = createServer((request, response) => {
-      const fixedPort = fixedPortOf(this.spec, service);
+      const [fixedPort, shared] = [fixedPortOf(this.spec, service), sharedOriginOf(this.spec, service)];
       // A client that is slow to send its body must not block the others.
       void buffer(request).then(
         (body) => {
           this.queue = this.queue.then(() =>
-            forward({ request, body, response, fixedPort }, (each) => this.handle(each, service)),
+            forward({ request, body, response, fixedPort, shared }, (each) => this.handle(each, service)),
           );
           this.queue.catch(() => response.destroy());
         },
@@ -59,46 +60,50 @@ export class RecordingProxy {
   }
 }
 
-/** The HTTP port that is fixed in the source of the service. */
-export function fixedPortOf(spec: TestbedSpec, service: string | undefined): number | undefined {
-  return (service === undefined ? spec : spec.services?.[service])?.fixedPorts?.[0];
-}
-
 interface Received {
   readonly request: IncomingMessage;
   readonly body: Buffer;
   readonly response: ServerResponse;
   readonly fixedPort: number | undefined;
+  readonly shared: URL | undefined;
 }
 
 /** The service sees its own origin in the request, and the client sees the proxy's in the response. */
 async function forward(
-  { request: incoming, body, response: outgoing, fixedPort }: Received,
+  { request: incoming, body, response: outgoing, fixedPort, shared }: Received,
   handle: (request: HttpRequest) => ReturnType<RequestHandler>,
 ): Promise<void> {
   const { host = '' } = incoming.headers;
-  const origin = `http://${/^(?:localhost|127\.0\.0\.1):\d+$/.test(host) ? host : `${LOOPBACK}:${incoming.socket.localPort}`}`;
+  const origin = new URL(
+    `http://${/^(?:localhost|127\.0\.0\.1):\d+$/.test(host) ? host : `${LOOPBACK}:${incoming.socket.localPort}`}`,
+  );
+  const toService = (text: string): string => (shared ? relocate(text, [origin.port], shared) : text);
   const headers = Object.entries(incoming.headers).map(([name, value]) => [
     name,
-    String(value).replace(origin, '$$SERVICE_URL'),
+    String(value).replace(origin.origin, '$$SERVICE_URL'),
   ]);
   const response = await handle({
     method: incoming.method ?? '',
-    path: (incoming.url ?? '').replace(/^(?:\w+:\/\/[^/]*)?\/?/, '/'),
+    path: toService((incoming.url ?? '').replace(/^(?:\w+:\/\/[^/]*)?\/?/, '/')),
     headers: Object.fromEntries(headers),
-    ...(isUtf8(body) ? { body: body.toString() } : { body: '', chunks: [body] }),
+    ...(isUtf8(body) ? { body: toService(body.toString()) } : { body: '', chunks: [body] }),
   });
   if (response === undefined) return void outgoing.destroy();
   // A link to the fixed port would lead the client to the user's real server.
-  const ports = [response.origin?.replace(/.*:/, '') ?? [], fixedPort ?? []].flat();
-  const own = new RegExp(`http://(?:localhost|127\\.0\\.0\\.1|\\[::1\\]):(?:${ports.join('|') || '0'})(?!\\d)`, 'g');
-  const relocate = (text: string): string => text.replace(own, origin);
+  const ports = [response.replicaPort, fixedPort, shared?.port].flatMap((port) => port ?? []).map(String);
+  const toClient = (text: string): string => relocate(text, ports, origin);
   for (const [name, value] of Object.entries(response.headers ?? {}))
-    if (!FRAMING_HEADER.test(name)) outgoing.setHeader(name, relocate(value));
+    if (!FRAMING_HEADER.test(name)) outgoing.setHeader(name, toClient(value));
   outgoing
     .setHeader('set-cookie', response.cookies)
     .writeHead(response.status)
-    .end(response.bytes ?? relocate(response.body));
+    .end(response.bytes ?? toClient(response.body));
+}
+
+/** Moves the URLs with a local host and one of the ports, also where JSON or a query string escapes them. */
+function relocate(text: string, ports: readonly string[], { hostname, port }: URL): string {
+  const url = `(//|\\\\/\\\\/|%2F%2F)(?:localhost|127\\.0\\.0\\.1|\\[::1\\])(:|%3A)(?:${ports.join('|') || '0'})(?!\\d)`;
+  return text.replace(new RegExp(url, 'gi'), (_, slashes, colon) => `${slashes}${hostname}${colon}${port}`);
 }
 
 function failToListen(port: number, { code }: NodeJS.ErrnoException): never {

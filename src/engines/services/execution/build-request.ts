@@ -4,7 +4,7 @@ import { expandVariables, variableText } from '../../../kernel/expand-variables.
 import { invariant } from '../../../kernel/invariant.ts';
 import type { BrokerMessage, HttpRequest } from '../../../kernel/testbed.ts';
 import type { HttpAction, PublishAction, Uploads } from '../model/service-plan.ts';
-import { type CookieJar, cookieHeader } from './cookies.ts';
+import { type CookieJar, cookieHeader, cookiesFor } from './cookies.ts';
 import { describeMultipart, encodeMultipart, MULTIPART_TYPE, mapPartTexts } from './multipart.ts';
 
 export interface Session {
@@ -18,7 +18,6 @@ export interface Session {
 
 /** Without `uploads`, the request only describes its files. */
 export function buildRequest(action: HttpAction, session: Session, uploads?: Uploads): HttpRequest {
-  const { cookies } = session;
   const expand = (text: string): string => fillText(text, session);
   const { method, path, json, form } = action;
   const headers: Record<string, string> = {};
@@ -34,7 +33,8 @@ export function buildRequest(action: HttpAction, session: Session, uploads?: Upl
     );
   }
   if (action.bodyFile !== undefined) headers['content-type'] = 'application/octet-stream';
-  if (cookies.size > 0) headers.cookie = cookieHeader(cookies);
+  const cookies = cookiesFor(session.cookies, expand(path));
+  if (cookies.length > 0) headers.cookie = cookieHeader(cookies);
   for (const [name, value] of Object.entries(action.headers)) headers[name.toLowerCase()] = expand(value);
   const request = {
     method,

@@ -12,7 +12,7 @@ import type { Message } from '../model/schedule.ts';
 import type { ClientRequest, HttpAction, PublishAction, SaveSource, ServicePlan } from '../model/service-plan.ts';
 import { graphqlField, isSuccess } from '../model/success.ts';
 import { buildMessage, buildRequest, fillJson, fillText, type Session } from './build-request.ts';
-import { encodeCookie, storeCookies } from './cookies.ts';
+import { encodeCookie, setCookie, storeCookies } from './cookies.ts';
 import { MINUTE_MS } from './progress.ts';
 import { describeSource, readFromCalls, readFromResponse } from './save.ts';
 
@@ -128,7 +128,7 @@ export class Client {
   private prepare(): void {
     const request = itemAt(this.requests, this.index);
     for (const [name, value] of Object.entries(('method' in request && request.cookies) || {}))
-      this.session.cookies.set(name, encodeCookie(fillText(value, this.session)));
+      setCookie(this.session.cookies, name, encodeCookie(fillText(value, this.session)));
     const { method, path, body } = this.describe(request);
     const attempt = this.attempts > 0 && `(attempt ${this.attempts + 1})`;
     this.offer('request', [method, path, body, attempt].filter(Boolean).join(' '), () => {

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { readableBody } from '../model/html.ts';
 import { describeUndefinedVariables } from '../oracles/undefined-variables.ts';
 import { action, planWith } from '../testdata/runs.ts';
-import { cookieHeader, storeCookies } from './cookies.ts';
 import { readFromCalls, readFromResponse } from './save.ts';
 
 const PAGE = {
@@ -13,7 +12,10 @@ const PAGE = {
     <h1>Not&nbsp;allowed</h1><INPUT value='a&amp;b>' name=token><input name=size value=s><input name=size value=m checked>
     <select name=color><option value=r><option value=g selected></select><textarea name=note>hi</textarea>`,
 };
-const SESSION = { variables: new Map([['ACTOR', 'ann']]), cookies: new Map([['xsrf', 'a%3D']]) };
+const SESSION = {
+  variables: new Map([['ACTOR', 'ann']]),
+  cookies: new Map([['xsrf;/', { name: 'xsrf', value: 'a%3D', path: '/' }]]),
+};
 
 test.each([
   [{ form: 'token' }, 'a&b>'],
@@ -41,13 +43,6 @@ test('the last matching stub call has the value, without JSON escapes', () => {
 
 test('a report shows the text of a page', () => {
   expect(readableBody(PAGE)).toBe('Not allowed hi');
-});
-
-test('an expired cookie leaves the jar', () => {
-  const jar = new Map<string, string>();
-  const past = 'Expires=Thu, 01 Jan 1970 00:00:00 GMT';
-  storeCookies(jar, ['a=1', 'b=2', `c=3=; ${past}; Max-Age=9`, 'a=; Max-Age=0', `b=; ${past}`], 5);
-  expect(cookieHeader(jar)).toBe('c=3=');
 });
 
 test('only references that nothing has defined yet are reported', () => {

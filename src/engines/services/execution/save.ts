@@ -6,7 +6,7 @@ import type { HttpResponse, Row } from '../../../kernel/testbed.ts';
 import { formValue } from '../model/html.ts';
 import type { SaveSource } from '../model/service-plan.ts';
 import { fillText, type Session } from './build-request.ts';
-import { decodeCookie } from './cookies.ts';
+import { cookieValue, decodeCookie } from './cookies.ts';
 
 /** A recording has no variables, and its requests carry their own cookies. */
 const NO_SESSION: Session = { variables: new Map(), cookies: new Map() };
@@ -20,7 +20,7 @@ export function readFromResponse(
   if (header !== undefined) return refine(valueAt(headers, [header.toLowerCase()]), source);
   if (form !== undefined) return refine(formValue(body, form), source);
   if (cookie === undefined) return refine(body, source);
-  const value = cookies.get(cookie);
+  const value = cookieValue(cookies, cookie);
   return refine(value && decodeCookie(value), source);
 }
 

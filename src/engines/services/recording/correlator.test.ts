@@ -29,6 +29,13 @@ const CONVERSATIONS: Record<string, Conversation> = {
     const cookie = `XSRF=${encodeURIComponent(token)}`;
     return [[{}, { cookies: [cookie], headers: { 'set-cookie': cookie } }], [{ headers: { cookie, 'x-xsrf': token } }]];
   },
+  'cookies that are named after the origin': ({ token, slug }) => {
+    const cookies = [`auth_${slug}=${encodeURIComponent(token)}`, `auth_seen_${slug}=1`];
+    return [
+      [{}, { cookies, headers: { 'set-cookie': cookies.join() } }],
+      [{ headers: { cookie: cookies.join('; ') } }],
+    ];
+  },
   'a hidden field, a redirect and a link': ({ token, order, slug }) => [
     [{}, { body: `<input type="hidden" name="state" value="${token}"> <a href="/files/${slug}/edit">` }],
     [{ headers: FORM, body: `state=${encodeURIComponent(token)}` }, { headers: { location: `/orders/${order}/` } }],

@@ -10,6 +10,7 @@ import { readFromCalls, readFromResponse } from '../execution/save.ts';
 import { Counter } from '../model/counter.ts';
 import { maskValues } from '../model/masks.ts';
 import type { HttpAction, SaveSource } from '../model/service-plan.ts';
+import { CookieNames } from './cookie-names.ts';
 import { type Field, rewriteFields } from './request-fields.ts';
 import { type ResponseValue, valuesOf } from './response-values.ts';
 import { routeOf } from './step.ts';
@@ -48,12 +49,14 @@ export class Correlator {
   })[] = [];
   private readonly sent = new Set<string>();
   private readonly names = new Counter();
+  private readonly cookieNames = new CookieNames();
 
   correlate(action: HttpAction): CorrelatedRequest {
-    return { ...rewriteFields(action, (field) => this.referenceFor(field)), save: {} };
+    return { ...rewriteFields(this.cookieNames.apply(action), (field) => this.referenceFor(field)), save: {} };
   }
 
-  learn(request: CorrelatedRequest, recorded: HttpResponse, live: HttpResponse, calls: Calls = NO_CALLS): void {
+  learn(request: CorrelatedRequest, original: HttpResponse, live: HttpResponse, calls: Calls = NO_CALLS): void {
+    const recorded = this.cookieNames.learn(original, live);
     for (const value of valuesOf(recorded)) {
       const origins = this.byValue.get(value.text) ?? [];
       origins.push({ ...value, request, live, isEcho: this.sent.has(value.text) });

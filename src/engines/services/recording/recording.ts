@@ -92,8 +92,8 @@ export class Recording {
   private withoutRenewals(request: HttpRequest): HttpRequest {
     const cookies = parseCookies(request.headers.cookie ?? '');
     if (!cookies.some((cookie) => this.renewals.has(cookie.join('=')))) return request;
-    const jar = new Map(cookies.map(([name, value]) => [name, this.renewals.get(`${name}=${value}`) ?? value]));
-    return { ...request, headers: { ...request.headers, cookie: cookieHeader(jar) } };
+    const earlier = cookies.map(([name, value]) => [name, this.renewals.get(`${name}=${value}`) ?? value] as const);
+    return { ...request, headers: { ...request.headers, cookie: cookieHeader(earlier) } };
   }
 }
 

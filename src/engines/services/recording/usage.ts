@@ -1,7 +1,7 @@
 /** Tells bookkeeping from other data by how the recording uses it. */
 
 import { variableText } from '../../../kernel/expand-variables.ts';
-import { decodeCookie } from '../execution/cookies.ts';
+import { sessionIdsOf } from '../../../kernel/session-ids.ts';
 import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
 import { type Item, subjectOf, subjectsOf } from '../model/outcome.ts';
@@ -11,8 +11,6 @@ import { baseName } from '../oracles/check-inputs.ts';
 import { itemDifference } from '../oracles/state-difference.ts';
 import { asTimeMs } from '../oracles/values.ts';
 import { isGet, type Step } from './step.ts';
-
-const SESSION_ID = /[\w-]{16,}/g;
 
 export function usageOf(steps: readonly Step[]): DataUsage {
   const changed = [...new Set(steps.flatMap(({ delta }) => subjectsOf(delta)))];
@@ -78,6 +76,6 @@ function changesOf({ delta }: Step, subject: string): string[] {
 
 /** The tables and keys of the items that contain a token from one of the texts. */
 function holdersOf(texts: readonly string[], items: readonly Item[]): string[] {
-  const ids = texts.flatMap((text) => decodeCookie(text).match(SESSION_ID) ?? []);
+  const ids = texts.flatMap(sessionIdsOf);
   return items.filter(({ row }) => ids.some((id) => JSON.stringify(row).includes(id))).map(subjectOf);
 }

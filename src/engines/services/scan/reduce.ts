@@ -236,9 +236,7 @@ function withoutHeaders(request: ClientRequest, edits: readonly Edit[]): ClientR
     .filter(([name]) => isKept('header', name))
     .map(([name, text]) => [
       name,
-      /^cookie$/i.test(name)
-        ? cookieHeader(new Map(parseCookies(text).filter(([each]) => isKept('cookie', each))))
-        : text,
+      /^cookie$/i.test(name) ? cookieHeader(parseCookies(text).filter(([each]) => isKept('cookie', each))) : text,
     ]);
   return { ...request, headers: Object.fromEntries(headers) };
 }

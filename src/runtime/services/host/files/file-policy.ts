@@ -38,6 +38,7 @@ export class FilePolicy implements FileCaches {
 
   /** The existing files that the processes have overwritten, renamed or deleted in the view. */
   readonly preserved = new Set<string>();
+  hasSharedSession = false;
   private readonly recorded = new Map<string, Escape>();
   /** The shared files that have had one content in all schedules. Each is an escape until it is in `caches`. */
   private readonly candidates = new Map<string, Escape & { readonly digest: string }>();
@@ -167,8 +168,9 @@ export class FilePolicy implements FileCaches {
   /** Call it at the end of a schedule. */
   recordSharedFiles(): void {
     const { candidates, store } = this;
-    for (const { path, writer, peer } of store.sharedFiles()) {
-      if (this.isListed(path)) continue;
+    for (const { path, writer, peer, isSession } of store.sharedFiles()) {
+      this.hasSharedSession ||= isSession;
+      if (isSession || this.isListed(path)) continue;
       const shared = this.escapeOf({ kind: 'shared-file', process: writer, peer }, path);
       const digest = candidates.size < CANDIDATES_MAX ? store.created.constantDigest(path) : undefined;
       const known = candidates.get(path);

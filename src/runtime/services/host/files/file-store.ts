@@ -145,6 +145,10 @@ export class FileStore {
     this.served.set(process, [...(this.served.get(process) ?? []).filter((each) => each !== actor), actor]);
   }
 
+  onCookies(cookies: readonly string[]): void {
+    this.sharing.addCookies(cookies);
+  }
+
   onChange(entry: Entry, launch: Launch, isState: boolean): void {
     const { path } = entry;
     if (this.marks.schedule === undefined) this.startupPaths.add(path);

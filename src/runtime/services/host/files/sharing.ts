@@ -1,5 +1,6 @@
 /** Finds the files that two actors use in one schedule while one of them writes. No schedule orders these accesses. */
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
+import { sessionIdsOf } from '../../../../kernel/session-ids.ts';
 
 /** `examine` is a call such as stat, and `list` reads a folder. */
 export type Access = 'examine' | 'list' | 'read' | 'append' | 'write';
@@ -10,21 +11,33 @@ interface SharedFile {
   readonly path: string;
   readonly writer: string;
   readonly peer: string;
+  /** Its name has a token from a client's cookie, or it is a folder above such a file. */
+  readonly isSession: boolean;
 }
 
 export class Sharing {
   private readonly uses = new Map<string, Map<string, Set<Use>>>();
+  private readonly sessionIds = new Set<string>();
 
   add(path: string, actor: string, use: Use): void {
     const users = this.uses.get(path) ?? new Map<string, Set<Use>>();
     this.uses.set(path, users.set(actor, (users.get(actor) ?? new Set<Use>()).add(use)));
   }
 
+  /** Each cookie is `name=value`, with any attributes. */
+  addCookies(cookies: readonly string[]): void {
+    for (const cookie of cookies)
+      for (const id of sessionIdsOf(cookie.replace(/^[^=]*=|;.*/gs, ''))) this.sessionIds.add(id);
+  }
+
   clear(): void {
     this.uses.clear();
+    this.sessionIds.clear();
   }
 
   sharedFiles(): SharedFile[] {
+    const ids = [...this.sessionIds];
+    const sessions = [...this.uses.keys()].filter((path) => ids.some((id) => basename(path).includes(id)));
     return [...this.uses].flatMap(([path, users]) => {
       const listers = [...(this.uses.get(dirname(path)) ?? [])].flatMap(([actor, uses]) =>
         uses.has('list') ? actor : [],
@@ -37,7 +50,9 @@ export class Sharing {
       }));
       for (const writer of accesses) {
         const peer = accesses.find((each) => each !== writer && affects(writer.kinds, each.kinds));
-        if (peer !== undefined) return { path, writer: writer.actor, peer: peer.actor };
+        if (peer === undefined) continue;
+        const isSession = sessions.some((each) => `${each}/`.startsWith(`${path}/`));
+        return { path, writer: writer.actor, peer: peer.actor, isSession };
       }
       return [];
     });

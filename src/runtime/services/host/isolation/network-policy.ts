@@ -58,6 +58,8 @@ export class NetworkPolicy {
     const isUdp = number === 1;
     const sinkPort = isUdp || operation !== 'connect' ? undefined : this.redirects.portFor(caller.launch, address);
     if (sinkPort !== undefined) return { sinkPort };
+    const replicaPorts = isUdp || operation !== 'connect' ? [] : this.redirects.replicaPortsFor(caller.launch, address);
+    if (replicaPorts.length > 0) return this.routeToReplica(address, replicaPorts, caller);
     if (this.isExternal(address) || USER_DIRECTORY.test(host)) return 'proceed';
     if (SYSTEM_SOCKET.test(host)) return { error: 'ENOENT' };
     if (!isUdp && port !== undefined && isLocalhost(host) && this.isTestbedPort(port))
@@ -101,6 +103,17 @@ export class NetworkPolicy {
     }));
     const owners = listeners.map((socket) => files.find(({ open }) => open.includes(socket))?.owner);
     return owners.includes(undefined) ? undefined : owners[0];
+  }
+
+  private routeToReplica(address: Address, ports: readonly number[], caller: Caller): Decision {
+    for (const sinkPort of ports) {
+      const peer = this.ownerOf({ host: LOOPBACK, port: sinkPort }, false);
+      if (peer === undefined) continue;
+      if (this.isExternal(address)) this.activity.notify(peer);
+      else this.allowInternal(address, peer, caller);
+      return { sinkPort };
+    }
+    return REFUSED;
   }
 
   private allowInternal(address: Address, peer: string, { launch, process }: Caller): Decision {

@@ -16,6 +16,7 @@ export class Redirects {
   private readonly rules: Rule[] = [];
   private readonly names: string[] = [];
   private readonly listeners = new Map<string, number>();
+  private readonly replicas: { readonly publicPort: number; readonly owner: string; readonly port: number }[] = [];
 
   add(owner: Rule['owner'], pattern: Address, localPort: Rule['localPort']): void {
     this.rules.push({ owner, pattern, localPort });
@@ -33,6 +34,19 @@ export class Redirects {
 
   listenerPortFor(owner: string, { port }: Address): number | undefined {
     return this.listeners.get(`${owner} ${port}`);
+  }
+
+  /** A connection to `publicPort` may reach the owner, if that listens on `port`. */
+  addReplica(publicPort: number, owner: string, port: number): void {
+    this.replicas.push({ publicPort, owner, port });
+  }
+
+  /** The ports that may serve the address, the caller's own first. */
+  replicaPortsFor({ owner, isActor }: Launch, { host, port }: Address): number[] {
+    return this.replicas
+      .filter(({ publicPort }) => isActor && publicPort === port && isLocalhost(host))
+      .sort((a, b) => Number(b.owner === owner) - Number(a.owner === owner))
+      .map((each) => each.port);
   }
 
   /** Returns the IP address of a redirected name. */
