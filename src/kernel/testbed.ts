@@ -106,6 +106,8 @@ export interface ViewSpec {
   readonly entry: { readonly key: string; readonly value: string; readonly ttl?: string; readonly isDocument?: true };
   /** For a broker, the columns with the destination of a message and the number of its deliveries. */
   readonly message?: { readonly destination: string; readonly deliveries: string };
+  /** The values of the column `type` whose entries may be job queues. */
+  readonly queueTypes?: readonly string[];
 }
 
 export interface StoreSpec extends StoreTraits {

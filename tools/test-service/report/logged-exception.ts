@@ -1,11 +1,10 @@
 /** Finds the exception that a process logged in a run in which it failed. */
 import { exchangesOf, type ServiceRun } from '../../../src/engines/services/model/schedule.ts';
+import { ERROR_LINES } from '../../../src/kernel/output-excerpt.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 
 const LENGTH_MAX = 180;
 const QUOTE_LENGTH = 30;
-/** In order of preference: the first line of an exception in most languages, and any line at the level error. */
-const PATTERNS = [/^(?!\s).*?(?:(?:Error|Exception)(?: \[\w+\])?: |\bpanic: )|^error: /, /^(?!\s).*\berror\b/i];
 
 export function loggedException({ events, attempts, log }: ServiceRun): string | undefined {
   const failed = new Set([
@@ -33,7 +32,7 @@ export function findException(
     ?.reply?.replace(/^ERR\w*:? /, '')
     .slice(0, QUOTE_LENGTH);
   // A shared replica logs under the name of the first action.
-  const candidates = PATTERNS.flatMap((pattern) => [
+  const candidates = ERROR_LINES.flatMap((pattern) => [
     log.findLast(({ text }) => quote !== undefined && text.includes(quote) && pattern.test(text)),
     log.findLast(({ actor, text }) => failed.has(actor) && pattern.test(text)),
     log.findLast(({ text }) => pattern.test(text)),

@@ -33,7 +33,7 @@ export async function planScan(
 ): Promise<ScanPlan> {
   const { changeTracer } = executor.testbed;
   const startup = (await changeTracer?.takeCalls()) ?? [];
-  const { steps, warmSteps, failures, silent, ignored, tables, operations } = await replayRecording(
+  const { steps, warmSteps, failures, silent, ignored, tables, unconsumed, operations } = await replayRecording(
     input,
     testbeds,
     executor,
@@ -58,7 +58,10 @@ export async function planScan(
         `${step.number}. ${names.get(step)}: it changed nothing; if that is right, give it its status or expect`,
     ),
   ];
-  const coverage = coverageOf(steps, (step) => names.get(step) ?? '', tables, operations);
+  const coverage = {
+    ...coverageOf(steps, (step) => names.get(step) ?? '', tables, operations),
+    ...(unconsumed.length > 0 && { unconsumed_queues: unconsumed }),
+  };
   for (const line of [...coverage.writes.map(describeWrite), ...describeGaps(coverage)]) notice(line);
   const { change } = plan.testbed;
   const scope =

@@ -41,6 +41,7 @@ export async function replayRecording(
     readonly warmSteps: Replay['steps'];
     readonly ignored: readonly string[];
     readonly tables: string[];
+    readonly unconsumed: string[];
     readonly operations: readonly Operation[] | undefined;
   }
 > {
@@ -61,7 +62,8 @@ export async function replayRecording(
     const player = new Player(start);
     const each = await player.replay(entries);
     replays.push(each);
-    return { ...each, tables: player.tables(), operations: await operations?.(player) };
+    const unconsumed = await player.unconsumedQueues(each.steps);
+    return { ...each, unconsumed, tables: player.tables(), operations: await operations?.(player) };
   });
   return {
     ...replay,

@@ -4,6 +4,7 @@ import { covers, findingId } from '../../../src/engines/services/findings/findin
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
 import type { ChangeScope } from '../../../src/engines/services/plans/change-scope.ts';
+import { describeUnconsumed } from '../../../src/engines/services/recording/queues.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
 import { type Label, labelOf } from '../../../src/engines/services/scan/baseline.ts';
 import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
@@ -67,6 +68,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
     scan.since?.existing.length
       ? `${result.revision} has ${plural(scan.since.existing.length, 'finding')} of these cases too.`
       : '',
+    describeUnconsumed(scan.coverage?.unconsumed_queues ?? []),
     describeGaps(scan.coverage),
     ...singleStepNotes(result.progress?.singleSteps ?? []),
     scan.notes.length > 0 ? `${plural(scan.notes.length, 'note')} would fail only a strict scan.` : '',

@@ -18,6 +18,7 @@ const coverage = z.object({
     )
     .describe('The replayed requests, except those that only read with GET.'),
   unwritten_tables: lines.describe('The SQL tables that no request changed.'),
+  unconsumed_queues: lines.optional().describe('The queues that got jobs, but have no consumer.'),
   missing_operations: lines.optional().describe('The writing operations of scan.openapi without a successful request.'),
 });
 

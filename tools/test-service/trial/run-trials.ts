@@ -3,6 +3,7 @@ import { parse } from 'yaml';
 import { type Correction, correctionsOf } from '../../../src/engines/services/draft/corrections.ts';
 import { draftTestFile, MISSING_STORE, PLACEHOLDER_ACTIONS } from '../../../src/engines/services/draft/draft.ts';
 import { problemOf, runTrial, type Trial } from '../../../src/engines/services/draft/trial.ts';
+import { describeUnconsumed } from '../../../src/engines/services/recording/queues.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import type { Project } from '../../../src/kernel/project.ts';
@@ -177,7 +178,10 @@ function reportTrials(
         remedy: 'Repeat the call, which continues with the corrected file.',
       }
     : problem;
-  const summary = problem && failure ? `Not ready: ${failure.cause}.` : `Ready: ${formatList(facts)}.${caveat}`;
+  const summary =
+    problem && failure
+      ? `Not ready: ${failure.cause}.`
+      : `Ready: ${formatList(facts)}.${caveat} ${describeUnconsumed(trial.unconsumed ?? [])}`.trim();
   return {
     // A trial checks no property of the service.
     ...unknown({ summary, basis: 'observed', exercised: { trials: count } }),

@@ -77,6 +77,7 @@ function failOnUnknownProject({ directory, unreadableFiles }: Project): never {
     received: renderReceived(directory),
     expected:
       'the folder of a backend, with a manifest such as package.json, pyproject.toml, go.mod, pom.xml, composer.json or Gemfile',
-    nextStep: 'Name that folder, as in quorate init backend, or adapt the test file of quorate example payments.',
+    nextStep:
+      'Give the command that starts the service, as in quorate init --try -- ./server, or write it into quorate.yaml as service: COMMAND and repeat the trial. Or name the folder of the backend, as in quorate init backend.',
   });
 }

@@ -13,11 +13,13 @@ import {
   TLS_REMEDY,
 } from '../execution/boot.ts';
 import { IDLE_JUMPS_MS } from '../execution/housekeeping.ts';
+import { Journal } from '../execution/ledger.ts';
 import { Scheduler } from '../execution/scheduler.ts';
 import { Supervisor } from '../execution/supervisor.ts';
 import { readableBody } from '../model/html.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
+import { unconsumedQueues } from '../recording/queues.ts';
 
 const REDIRECTS_MAX = 3;
 const BODY_LENGTH_MAX = 500;
@@ -44,6 +46,8 @@ export interface Trial extends Usage {
   readonly tables: number;
   /** The response to the request, such as `GET / returned 200`. */
   readonly response?: string | undefined;
+  /** The queues that got jobs, but have no consumer. */
+  readonly unconsumed?: readonly string[];
 }
 
 /** The first action of the plan is a GET request, which is sent unless the plan has a setup. */
@@ -54,21 +58,25 @@ export async function runTrial(
 ): Promise<Trial> {
   let stage: Trial['stage'] = 'migration';
   let testbed: Testbed | undefined;
-  let outcome: Pick<Trial, 'problem' | 'response'>;
+  let outcome: Pick<Trial, 'problem' | 'response' | 'unconsumed'>;
+  const journal = new Journal();
   try {
     testbed = await testbeds.open();
     await testbed.recreate();
     stage = 'startup';
-    const supervisor = await awaitStartup(new Supervisor(plan, testbed), { isLazy: false, sleep });
+    const supervisor = await awaitStartup(new Supervisor(plan, testbed, journal), { isLazy: false, sleep });
     stage = 'request';
     outcome = await probe(supervisor);
     if (outcome.problem === undefined) {
-      await runIdlePeriod(supervisor, IDLE_JUMPS_MS);
+      const sent = journal.exchanges.filter(({ actor }) => !plan.workers.includes(actor));
+      const idle = await runIdlePeriod(supervisor, IDLE_JUMPS_MS);
+      outcome = { ...outcome, unconsumed: await unconsumedQueues(testbed, sent, idle) };
       stage = 'stores';
     }
   } catch (error) {
     outcome = { problem: problemOf(error) };
   }
+  if (outcome.problem) outcome = { problem: withEvidence(outcome.problem, testbed, journal) };
   const tables = await countTables(testbed);
   const trial = { ...testbeds.usage(), ...outcome, stage, tables, refusals: refusalsOf(testbeds.escapes()) };
   const refusal = findEscapeObstacle(trial.refusals)?.message;
@@ -84,6 +92,17 @@ export function problemOf(error: unknown): Problem {
   if (!(error instanceof FailureError)) throw error;
   const { message, received = '', nextStep, path } = error.failure;
   return { cause: message.replace(/^The /, 'the '), output: received, remedy: nextStep, field: path };
+}
+
+/** A timeout has no output of its own, and a service may hide the error that its store returned. */
+function withEvidence(problem: Problem, testbed: Testbed | undefined, { exchanges }: Journal): Problem {
+  const logs = (problem.output === '' && testbed ? testbed.spec.actors : []).flatMap((actor) => {
+    const log = testbed && logOf(testbed, actor);
+    return log ? `The output of ${actor}:\n${log}` : [];
+  });
+  const failed = exchanges.findLast(({ isError, role }) => isError && role === 'round-trip');
+  const storeError = failed && `The last error of ${failed.target}: ${failed.reply?.slice(0, BODY_LENGTH_MAX)}`;
+  return { ...problem, output: [problem.output, ...logs, storeError].filter(Boolean).join('\n') };
 }
 
 /** The start page often only redirects to one that uses the database. */

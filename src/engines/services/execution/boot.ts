@@ -2,6 +2,7 @@
 
 import { FailureError, fail } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import { excerptOf } from '../../../kernel/output-excerpt.ts';
 import { parseReplicaName } from '../../../kernel/service-names.ts';
 import type { Testbed } from '../../../kernel/testbed.ts';
 import { type Exchange, exchangesOf } from '../model/schedule.ts';
@@ -25,7 +26,7 @@ const REST_MS = 1_000;
 const WORKER_STARTUP_MS = { lazy: 60, quiet: 2_000, max: 30_000 };
 /** After a second of virtual time, a process may be waiting for something real, such as a DNS response. */
 const REAL_WAIT = { afterMs: 1_000, ms: 50 };
-const LOG_LENGTH_MAX = 1_500;
+const RESPONSE_LENGTH_MAX = 1_500;
 
 export const TLS_REMEDY =
   'turn TLS off for this test, for example with sslmode=disable, or a URL scheme without the final s';
@@ -206,7 +207,7 @@ export async function runRequests(
   return fail('program/not_started', {
     message: `setup failed: ${problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
     path: plan.setup.includes(itemAt(requests, 0)) ? 'field setup' : `field setup of the action ${actor}`,
-    received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, scheduler.processOf(actor, last?.service))}`,
+    received: `${last?.text.slice(0, RESPONSE_LENGTH_MAX)}\n${logOf(testbed, scheduler.processOf(actor, last?.service))}`,
     nextStep: testbed.demandsTls()
       ? `It demands TLS: ${TLS_REMEDY}.`
       : (describeUndefinedVariables(plan) ?? 'Correct the request, so that it succeeds without any fault.'),
@@ -298,9 +299,6 @@ function failToStart({ plan, testbed }: Supervisor, actor: string, problem: stri
 }
 
 export function logOf(testbed: Testbed, actor: string): string {
-  return testbed
-    .log()
-    .flatMap((line) => (line.actor === actor ? line.text : []))
-    .join('\n')
-    .slice(-LOG_LENGTH_MAX);
+  const lines = testbed.log().flatMap((line) => (line.actor === actor ? line.text : []));
+  return excerptOf(lines.join('\n'));
 }

@@ -17,6 +17,7 @@ import type { ClientRequest, HttpAction } from '../model/service-plan.ts';
 import { graphqlField, isSuccess } from '../model/success.ts';
 import { deltaOf, readStoredData } from '../oracles/read-outcome.ts';
 import { Correlator } from './correlator.ts';
+import { unconsumedQueues } from './queues.ts';
 import { toAction } from './request-fields.ts';
 import { isWriting, routeOf, type Step } from './step.ts';
 import { hasMainEffect, usageOf } from './usage.ts';
@@ -107,6 +108,12 @@ export class Player {
   /** The tables of the SQL stores, once a request has been sent. */
   tables(): string[] {
     return Object.keys(this.data?.tables ?? {});
+  }
+
+  unconsumedQueues(steps: readonly Step[]): Promise<string[]> {
+    const jobs = steps.flatMap((step) => step.jobs);
+    const own = steps.flatMap(({ work, jobs: later }) => work.filter((each) => !later.includes(each)));
+    return unconsumedQueues(this.supervisor.testbed, own, [...jobs, ...this.housekeeping.idle]);
   }
 
   /** The request of the step expects the response that it got, so that it can be a part of a setup. */

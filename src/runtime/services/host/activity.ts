@@ -11,6 +11,7 @@ const POLL_MS_MAX = 10;
 /** Most steps end sooner than a timer of the event loop can fire. These waits block it, so they are short and few. */
 const FIRST_POLLS_MS = [0.02, 0.04, 0.08, 0.1, 0.15, 0.2];
 const SCANS_PER_STALL = 20;
+const QUOTE_LENGTH_MAX = 300;
 /** Each consecutive write that got a reply extends the wait for the next reply by this much. */
 const WAIT_MS_PER_REPLY = 0.25;
 
@@ -19,6 +20,8 @@ export class Activity {
   /** Messages that have arrived in part. Nagle's algorithm can delay the rest while the sender sleeps. */
   readonly incomplete = new Set<object>();
   readonly timeoutMs: number;
+  /** The last line of each owner's output, which a timeout quotes. */
+  readonly lastLines = new Map<string, string>();
   /** Called repeatedly while one of these owners stays busy. */
   onStall: ((owners: Owners) => void) | undefined;
   private readonly sockets = new Map<Socket, { readonly peer: string; bytesWritten: number }>();
@@ -109,10 +112,8 @@ export class Activity {
         }
       }
       if (waitedMs > this.timeoutMs && this.failure === undefined) {
-        throw new Inconclusive(
-          'service/timeout',
-          `${this.monitor.busyOwner ?? 'A process'} was still busy after ${this.timeoutMs / 1_000} s: end its busy loop, or raise timeout_seconds in the test file.`,
-        );
+        const owner = this.monitor.busyOwner ?? [...this.woken.keys()][0] ?? 'A process';
+        throw this.timeout(owner, 'was still busy after', 'end its busy loop, or raise');
       }
     }
   }
@@ -121,8 +122,7 @@ export class Activity {
   async limit<Result>(what: string, operation: Promise<Result>): Promise<Result> {
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<never>((_, reject) => {
-      const message = `${what} did not finish within ${this.timeoutMs / 1_000} s: raise timeout_seconds in the test file.`;
-      timer = setTimeout(() => reject(new Inconclusive('service/timeout', message)), this.timeoutMs);
+      timer = setTimeout(() => reject(this.timeout(what, 'did not finish within', 'raise')), this.timeoutMs);
     });
     return Promise.race([operation, timeout]).finally(() => {
       clearTimeout(timer);
@@ -144,6 +144,15 @@ export class Activity {
     this.isClosed = true;
     for (const socket of this.sockets.keys()) socket.destroy();
     this.monitor.close();
+  }
+
+  private timeout(owner: string, problem: string, remedy: string): Inconclusive {
+    const line = this.lastLines.get(owner);
+    const output = line === undefined ? '' : ` Its last output was ${JSON.stringify(line.slice(0, QUOTE_LENGTH_MAX))}.`;
+    return new Inconclusive(
+      'service/timeout',
+      `${owner} ${problem} ${this.timeoutMs / 1_000} s: ${remedy} timeout_seconds in the test file.${output}`,
+    );
   }
 
   /** Returns whether quorate has written to a socket since the last call. */

@@ -2,6 +2,7 @@
 import { relative, resolve } from 'node:path';
 import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { attempt, type Failure, FailureError, fail, renderReceived } from '../../../kernel/failure.ts';
+import { excerptOf } from '../../../kernel/output-excerpt.ts';
 import type { ProgramListener, RunningProgram } from '../../../kernel/programs.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
 import type { Exit, ServiceCommand, TestbedSpec, Unsupported } from '../../../kernel/testbed.ts';
@@ -142,11 +143,13 @@ export class Launcher {
   start(owner: string, spec: IsolatedSpec, onLine?: (text: string) => void): Promise<Exit> {
     const { activity, running } = this;
     activity.throwIfClosed();
+    activity.lastLines.delete(owner);
     const [stdout, both]: [string[], string[]] = [[], []];
     const collect = (text: string, ...lists: string[][]): void => {
       const line = text.slice(0, LINE_LENGTH_MAX);
       for (const list of lists) if (list.push(line) > OUTPUT_LINES_MAX) list.shift();
       onLine?.(line);
+      if (line.trim() !== '') activity.lastLines.set(owner, line);
       activity.notify(owner);
     };
     return new Promise((onExit) => {
@@ -203,7 +206,7 @@ function relocated(variables: Variables, { directory, upgrade }: TestbedSpec): V
 export function failOnExit(what: string, { reason, output }: Exit, nextStep: string): never {
   return fail('program/not_started', {
     message: `${what} failed with ${reason}`,
-    received: output.slice(-1_500),
+    received: excerptOf(output),
     nextStep,
   });
 }

@@ -77,6 +77,7 @@ const DEFINITIONS = {
         columns: { db: 'int', key: 'text', type: 'text', value: 'text', json: 'jsonb', ttl_ms: 'bigint' },
         shown: ['key', 'value', 'ttl_ms'],
         entry: { key: 'key', value: 'json', ttl: 'ttl_ms' },
+        queueTypes: ['list', 'stream'],
       },
     },
     start: async (context) => (await import('./redis/server.ts')).Redis.start(context),

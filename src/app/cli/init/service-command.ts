@@ -1,0 +1,32 @@
+/** Writes the command of `quorate init -- COMMAND` into a test file. */
+import { parseDocument } from 'yaml';
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { joinShellWords } from '../../../kernel/shell-words.ts';
+
+const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)/s;
+
+/** Leading `NAME=value` words become `env`, so that the migration gets them too. One word is a whole command line. */
+export function withServiceCommand(text: string, words: readonly string[]): string {
+  const all = words[0] === 'env' ? words.slice(1) : words;
+  const start = all.length === 1 && /\s/.test(all[0] ?? '') ? 0 : all.findIndex((word) => !ASSIGNMENT.test(word));
+  const document = parseDocument(text);
+  const problem =
+    (start < 0 && 'the command has no program') ||
+    (document.errors.length > 0 && 'the file is not valid YAML') ||
+    (document.has('services') && 'the file has several services');
+  if (problem)
+    fail('input/invalid', {
+      message: `the command cannot be written to the test file: ${problem}`,
+      received: renderReceived(words.join(' ')),
+      expected: 'the command that starts the only service of the test file',
+      nextStep: 'For example: quorate init --try -- ./server --port 3000',
+    });
+  const command = all.slice(start);
+  document.set('service', command.length === 1 ? command[0] : joinShellWords(command));
+  for (const word of all.slice(0, start)) {
+    const [, name = '', value = ''] = ASSIGNMENT.exec(word) ?? [];
+    document.setIn(['env', name], value);
+  }
+  if (text === '') document.set('depth', 'quick');
+  return document.toString({ lineWidth: 0 });
+}
