@@ -7,7 +7,9 @@ import { layoutOf, withoutWal } from './database-file.ts';
 
 const LIST_RELATIONS =
   "select name, type from pragma_table_list where schema = 'main' and name not glob 'sqlite_*' order by name";
-const DEFINITION = 'select sql from sqlite_schema where tbl_name = ? order by name';
+const LIST_DEFINITIONS = `
+  select tbl_name as name, json_group_array(sql order by name) as definition, max(iif(type = 'table', rootpage, 0)) as root
+  from sqlite_schema group by tbl_name collate nocase`;
 const LIST_COLUMNS = `
   with serials as (
     select t.name as owner, c.name from sqlite_schema t, pragma_table_info(t.name) c
@@ -24,6 +26,7 @@ interface StoredTable {
   readonly columns: Columns;
   /** The statements that create it, with its indexes and triggers. */
   readonly definition: string;
+  readonly rootPage: number;
   readonly rows: readonly string[];
   readonly pages: readonly { readonly start: number; readonly end: number }[];
 }
@@ -50,15 +53,19 @@ export function withDatabase<Result>(path: string, content: Buffer, use: (databa
   }
 }
 
-/** Reads only the tables of which a page differs from `previous`. */
+/** Reads only the tables whose definition or pages differ from `previous`, as a migration makes hundreds of commits. */
 export function readVersion(database: Database, content: Buffer, previous: Version): Version {
   const hasSameSchema = layoutOf(content) === layoutOf(previous.content);
   const { tables, views } = hasSameSchema ? previous : readEmptyTables(database);
   const entries = [...tables].map(([name, table]): [string, StoredTable] => {
+    const earlier = previous.tables.get(name);
     const isUnchanged =
-      hasSameSchema &&
-      table.pages.every(({ start, end }) => content.subarray(start, end).equals(previous.content.subarray(start, end)));
-    if (isUnchanged) return [name, table];
+      earlier?.definition === table.definition &&
+      earlier.rootPage === table.rootPage &&
+      earlier.pages.every(({ start, end }) =>
+        content.subarray(start, end).equals(previous.content.subarray(start, end)),
+      );
+    if (isUnchanged) return [name, { ...earlier, columns: table.columns }];
     const rows = database.all(`select * from "${name.replaceAll('"', '""')}"`).map((row) => JSON.stringify(toRow(row)));
     const pages = database.all(
       'select (pageno - 1) * pgsize as start, pageno * pgsize as end from dbstat where name = ?',
@@ -91,20 +98,17 @@ export function toRow(record: object): Row {
 function readEmptyTables(database: Database): Omit<Version, 'content'> {
   const relations = database.all(LIST_RELATIONS) as Record<'name' | 'type', string>[];
   const all = database.all(LIST_COLUMNS) as { owner: string; name: string; serial: string | null }[];
-  const columnsOf = (table: string): Columns => {
+  const definitions = database.all(LIST_DEFINITIONS) as { name: string; definition: string; root: number }[];
+  const tableOf = (table: string): StoredTable => {
     const own = all.filter(({ owner }) => owner === table);
-    return {
-      serials: Object.fromEntries(own.flatMap(({ name, serial }) => (serial === null ? [] : [[name, serial]]))),
-    };
+    const serials = Object.fromEntries(own.flatMap(({ name, serial }) => (serial === null ? [] : [[name, serial]])));
+    const { definition = '', root = 0 } =
+      definitions.find(({ name }) => name.toLowerCase() === table.toLowerCase()) ?? {};
+    return { columns: { serials }, definition, rootPage: root, rows: [], pages: [] };
   };
   const tables = relations.filter(({ type }) => type === 'table');
   return {
-    tables: new Map(
-      tables.map(({ name }) => [
-        name,
-        { columns: columnsOf(name), definition: JSON.stringify(database.all(DEFINITION, name)), rows: [], pages: [] },
-      ]),
-    ),
+    tables: new Map(tables.map(({ name }) => [name, tableOf(name)])),
     views: relations.filter(({ type }) => type !== 'table').map(({ name }) => name),
   };
 }
