@@ -22,8 +22,8 @@ export class Activity {
   readonly timeoutMs: number;
   /** The last line of each owner's output, which a timeout quotes. */
   readonly lastLines = new Map<string, string>();
-  /** Called repeatedly while one of these owners stays busy. */
-  onStall: ((owners: Owners) => void) | undefined;
+  /** `onStall` is called repeatedly while one of these owners stays busy. */
+  stallHandler: { onStall(owners: Owners, count: number): void; onIdle(): void } | undefined;
   private readonly sockets = new Map<Socket, { readonly peer: string; bytesWritten: number }>();
   /** The owners that may have been woken, each with its socket if that was the only cause. */
   private readonly woken = new Map<string, Socket | undefined>();
@@ -88,7 +88,7 @@ export class Activity {
     for (let [scans, polls] = [1, 0]; ; scans++) {
       this.throwIfClosed();
       if (this.failure !== undefined) throw this.failure;
-      if (scans % SCANS_PER_STALL === 0) this.onStall?.(this.woken);
+      if (scans % SCANS_PER_STALL === 0) this.stallHandler?.onStall(this.woken, scans / SCANS_PER_STALL);
       const waitedMs = performance.now() - startMs;
       let replyWaitMs = 0;
       if (this.noticeWrites()) {
@@ -108,6 +108,7 @@ export class Activity {
         this.throwIfClosed();
         if (events === this.events && !this.noticeWrites() && isStillIdle()) {
           if (events === eventsAtWrite) this.answeredWrites = 0;
+          this.stallHandler?.onIdle();
           return this.woken.clear();
         }
       }

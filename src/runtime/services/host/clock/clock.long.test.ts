@@ -142,6 +142,39 @@ func main() {
   expect(outputOf(testbed)).toEqual(['5m50s']);
 });
 
+test.runIf(process.arch === 'x64')('a Go timer that spins until its time of day survives an alignment', async () => {
+  const program = `package main
+import "time"
+func main() {
+  time.Sleep(time.Second)
+  for {
+    next := time.Now().Round(0).Add(time.Hour)
+    time.Sleep(time.Hour)
+    for time.Now().Round(0).Before(next) {}
+    println("ran")
+  }
+}`;
+  const testbed = await openTestbed({ 'cron.go': program });
+  execFileSync('go', ['build', 'cron.go'], { cwd: testbed.spec.directory });
+  const start = async () => {
+    testbed.kill('A');
+    testbed.start('A', './cron', ignoreExit);
+    await testbed.settle();
+    await testbed.advance(1_000, []);
+  };
+  await start();
+  await testbed.snapshot();
+  expect(await testbed.restore()).toBe(false);
+  expect([testbed.staleSchedulers(), outputOf(testbed)]).toEqual([['A'], ['ran']]);
+  await start();
+  expect(await testbed.restore()).toBe(true);
+  await testbed.advance(3_500_000, []);
+  expect(outputOf(testbed)).toEqual([]);
+  await testbed.advance(110_000, []);
+  expect(outputOf(testbed)).toEqual(['ran']);
+  expect(await testbed.restore()).toBe(false);
+});
+
 test('a program with real timers counts unless it is a helper without network use', async () => {
   const server = "import socket, time\ns = socket.create_server(('127.0.0.1', 0))\ntime.sleep(1000)";
   const testbed = await openTestbed({ 'server.py': server });

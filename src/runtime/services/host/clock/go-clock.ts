@@ -35,6 +35,10 @@ const RUNNING = { retriesMax: 500, waitMs: 0.1 };
 export interface GoClock {
   /** The process moves by at least `minimumMs`, even if that puts it ahead of the virtual clock. */
   copyTime(minimumMs?: number): void;
+  /** Whether its monotonic clock follows the time of day, so that it ignores alignments and moves back with a reset. */
+  readonly isTied: boolean;
+  /** While this is on, the time of day has moved as far as the monotonic clock. */
+  catchUp(isOn: boolean): void;
   /** The process's next timer, and the thread that waits for it. */
   nextTimer(): { readonly thread: number; readonly remainingMs: number } | undefined;
 }
@@ -52,21 +56,23 @@ export function isGoProgram(pid: number): boolean {
 }
 
 /** The process must be idle. Returns undefined if the system does not allow the change. */
-export function attachGoClock(pid: number, clock: VirtualClock): GoClock | undefined {
+export function attachGoClock(pid: number, clock: VirtualClock, isTied: boolean): GoClock | undefined {
   const [, from, to] = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(readProc(`${pid}/maps`)) ?? [];
   if (process.arch !== 'x64' || from === undefined || to === undefined) return undefined;
   if (readProc(`${pid}/syscall`) === '') return undefined;
   const start = Number.parseInt(from, 16);
   const size = Number.parseInt(to, 16) - start;
-  const code = size - CLOCK_GETTIME.length;
-  const times = code - TIMES_BYTES;
+  const times = size - CLOCK_GETTIME.length - TIMES_BYTES;
   // The process has already read the real monotonic clock, which must not go back.
   const offsetNs = process.hrtime.bigint() - clock.monotonicNs;
-  let copiedNs = 0n;
+  const skewNs = clock.monotonicNs - clock.wallNs;
+  let [copiedNs, leadNs] = [0n, 0n];
   const writeTimes = (memory: number, minimumMs = 0): number => {
     copiedNs += BigInt(minimumMs * 1e6);
     if (clock.monotonicNs > copiedNs) copiedNs = clock.monotonicNs;
-    const fields = [clock.wallNs, copiedNs + offsetNs].flatMap((ns) => [ns / NS_PER_SECOND, ns % NS_PER_SECOND]);
+    const wallNs = clock.wallNs + (isTied ? copiedNs - clock.monotonicNs : leadNs);
+    const monotonicNs = offsetNs + (isTied ? wallNs + skewNs : copiedNs);
+    const fields = [wallNs, monotonicNs].flatMap((ns) => [ns / NS_PER_SECOND, ns % NS_PER_SECOND]);
     return writeSync(memory, BigInt64Array.from(fields), 0, TIMES_BYTES, start + times);
   };
   let wait: (Poller & { readonly sinceNs: bigint }) | undefined;
@@ -83,18 +89,27 @@ export function attachGoClock(pid: number, clock: VirtualClock): GoClock | undef
     if (minimumMs === undefined) nextTimer();
     withFile(path, 'r+', (file) => writeTimes(file, minimumMs));
   };
+  const catchUp: GoClock['catchUp'] = (isOn) => {
+    const lagNs = copiedNs - skewNs - clock.wallNs;
+    // Steps move the two clocks apart too, by less than a second.
+    leadNs = isOn ? (lagNs > 0n ? lagNs : 0n) + NS_PER_SECOND : 0n;
+    copyTime(0);
+  };
   const path = `/proc/${pid}/mem`;
-  return withFile(path, 'r+', (memory) => {
-    const image = read(memory, start, size);
-    const entry = findSymbol(image, '__vdso_clock_gettime');
-    if (entry === undefined || image.subarray(times).some((byte) => byte !== 0)) return undefined;
-    const jump = Buffer.of(JUMP, 0, 0, 0, 0);
-    jump.writeInt32LE(code - entry - jump.length, 1);
-    writeTimes(memory);
-    writeSync(memory, CLOCK_GETTIME, 0, CLOCK_GETTIME.length, start + code);
-    writeSync(memory, jump, 0, jump.length, start + entry);
-    return { copyTime, nextTimer };
-  });
+  const isPatched = withFile(path, 'r+', (memory) => patchVdso(memory, start, size, () => writeTimes(memory)));
+  return isPatched ? { isTied, copyTime, catchUp, nextTimer } : undefined;
+}
+
+function patchVdso(memory: number, start: number, size: number, writeTimes: () => void): boolean {
+  const image = read(memory, start, size);
+  const [entry, code] = [findSymbol(image, '__vdso_clock_gettime'), size - CLOCK_GETTIME.length];
+  if (entry === undefined || image.subarray(code - TIMES_BYTES).some((byte) => byte !== 0)) return false;
+  const jump = Buffer.of(JUMP, 0, 0, 0, 0);
+  jump.writeInt32LE(code - entry - jump.length, 1);
+  writeTimes();
+  writeSync(memory, CLOCK_GETTIME, 0, CLOCK_GETTIME.length, start + code);
+  writeSync(memory, jump, 0, jump.length, start + entry);
+  return true;
 }
 
 /** One thread of an idle Go process waits in epoll_pwait until the next timer. That real timeout may just have woken it. */

@@ -16,6 +16,8 @@ interface Process {
 }
 
 export class ProcessClocks {
+  /** The actors whose Go processes must start with tied clocks. */
+  readonly tied = new Set<string>();
   private readonly processes = new Map<number, Process>();
   private readonly clock: VirtualClock;
   private readonly monitor: ThreadMonitor;
@@ -41,7 +43,7 @@ export class ProcessClocks {
       if (program === '' || program === processes.get(pid)?.program) continue;
       const isGo = isGoProgram(pid);
       if (isGo) this.onGoProcess();
-      const go = isGo ? attachGoClock(pid, clock) : undefined;
+      const go = isGo ? attachGoClock(pid, clock, this.tied.has(owner)) : undefined;
       const isVirtual = isGo ? go !== undefined : clock.isMappedBy(pid);
       processes.set(pid, { pid, owner, program, go, isVirtual, knownSockets: new Set(), hasUsedTcp: false });
     }

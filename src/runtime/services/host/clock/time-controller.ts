@@ -2,6 +2,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Deadline, Revert } from '../../../../kernel/testbed.ts';
+import { GoStalls } from './go-stalls.ts';
 import { BRIEF_MS } from './page-layout.ts';
 import { PendingTimers, type TimeContext, type Timer } from './pending-timers.ts';
 import { ProcessClocks } from './process-clocks.ts';
@@ -26,6 +27,7 @@ export class TimeController {
   readonly processes: ProcessClocks;
   private readonly context: TimeContext;
   private readonly timers: PendingTimers;
+  private readonly goStalls: GoStalls;
   private readonly tickers = new Tickers();
   private history = new WaitHistory();
   private suspended: readonly string[] = [];
@@ -45,10 +47,8 @@ export class TimeController {
       if (this.snapshotWallMs === undefined && clock.wallMs < Date.now()) clock.setWallToPresent();
     });
     this.timers = new PendingTimers(context, this.processes);
-    // Go waits for a timer in real time, so it spins while one is almost due.
-    activity.onStall = (owners) => {
-      for (const { owner, go } of this.processes.goClocks()) if (owners.has(owner)) go.copyTime(1);
-    };
+    this.goStalls = new GoStalls(this.processes);
+    activity.stallHandler = this.goStalls;
   }
 
   /** Every deployment starts at the same whole second, so that cron jobs fire at repeatable times. */
@@ -96,7 +96,10 @@ export class TimeController {
     await this.jumpToAlignment();
     const after = this.deadlines();
     const staleClients = this.context.stores().flatMap((store) => store.staleClients?.() ?? []);
-    this.schedulers = [...new Set([...this.history.findSchedulers(before, after, setbackMs), ...staleClients])];
+    const behind = this.history
+      .findSchedulers(before, after, setbackMs)
+      .filter((each) => !this.processes.tied.has(each));
+    this.schedulers = [...new Set([...behind, ...this.goStalls.staleActors(setbackMs), ...staleClients])];
     this.history.onAligned(after);
     return this.schedulers.length === 0;
   }
