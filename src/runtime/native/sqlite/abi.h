@@ -32,7 +32,11 @@ struct vfs {
 
 struct busy_handler { int (*should_retry)(void *); void *argument; };
 
-/* The functions that reveal the running statement. A stripped library does not name them. */
+/* Positions in sqlite3_api_routines, the table of functions that SQLite gives to extensions and only ever appends to. */
+enum { API_FREE = 58, API_GET_AUTOCOMMIT = 60, API_LIBVERSION_NUMBER = 67, API_NEXT_STMT = 152 };
+enum { API_STMT_BUSY = 184, API_STMT_READONLY = 185, API_EXPANDED_SQL = 215, EXPANDED_SQL_VERSION = 3014000 };
+
+/* The functions that reveal the running statement. */
 struct api {
   void *(*next_stmt)(void *, void *);
   int (*stmt_busy)(void *), (*stmt_readonly)(void *), (*get_autocommit)(void *);

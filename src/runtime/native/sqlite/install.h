@@ -52,6 +52,59 @@ static int contains(const struct dl_phdr_info *object, const void *address) {
   return 0;
 }
 
+#ifdef __x86_64__
+/* Whether the function begins with `mov eax, VERSION`, after any prologue. */
+static int returns_version(const unsigned char *code) {
+  for (int offset = 0; offset <= 8; offset++) {
+    uint32_t version;
+    memcpy(&version, code + offset + 1, sizeof version);
+    if (code[offset] == 0xb8 && version >= EXPANDED_SQL_VERSION && version < 4000000) return 1;
+  }
+  return 0;
+}
+
+/* Whether the start of the function has the relative or absolute address of a text such as "3.50.4". */
+static int returns_version_text(const struct dl_phdr_info *object, const char *code) {
+  for (const char *end = code + 5; end <= code + 16; end++) {
+    int32_t operand;
+    memcpy(&operand, end - sizeof operand, sizeof operand);
+    const char *texts[] = {end + operand, (const char *)(intptr_t)operand};
+    for (int each = 0; each < 2; each++)
+      if (contains(object, texts[each]) && contains(object, texts[each] + 1) && !memcmp(texts[each], "3.", 2)) return 1;
+  }
+  return 0;
+}
+
+/* A stripped binary still has the table for extensions: a long run of functions, of which two return the version. */
+static int find_api_table(const struct dl_phdr_info *object, struct api *api) {
+  const Elf64_Phdr *first = object->dlpi_phdr, *last = first + object->dlpi_phnum - 1;
+  uintptr_t code = 0, code_bytes = 0;
+  for (const Elf64_Phdr *segment = first; segment <= last; segment++)
+    if (segment->p_type == PT_LOAD && segment->p_flags & PF_X && segment->p_filesz > code_bytes + 16)
+      code = object->dlpi_addr + segment->p_vaddr, code_bytes = segment->p_filesz - 16;
+  for (const Elf64_Phdr *segment = last; segment >= first; segment--) {
+    if (segment->p_type != PT_LOAD || !(segment->p_flags & PF_R)) continue;
+    uintptr_t start = object->dlpi_addr + segment->p_vaddr, end = start + segment->p_filesz;
+    for (void **table = (void **)((start + 7) & ~7UL); (uintptr_t)(table + API_EXPANDED_SQL + 1) <= end; table++) {
+#define HAS(index) ((uintptr_t)table[index] - code < code_bytes)
+      if (!HAS(API_LIBVERSION_NUMBER) || !HAS(API_FREE) || !HAS(API_GET_AUTOCOMMIT) || !HAS(API_NEXT_STMT) || !HAS(API_STMT_BUSY) ||
+          !HAS(API_STMT_READONLY) || !HAS(API_EXPANDED_SQL) || !returns_version(table[API_LIBVERSION_NUMBER]))
+        continue;
+      int index = 0;
+      while (index < API_EXPANDED_SQL && (HAS(index) || !table[index])) index++;
+      if (index < API_EXPANDED_SQL || !HAS(API_LIBVERSION_NUMBER - 1) || !returns_version_text(object, table[API_LIBVERSION_NUMBER - 1]))
+        continue;
+      *api = (struct api){table[API_NEXT_STMT], table[API_STMT_BUSY], table[API_STMT_READONLY],
+                          table[API_GET_AUTOCOMMIT], table[API_EXPANDED_SQL], table[API_FREE]};
+      return 1;
+    }
+  }
+  return 0;
+}
+#else
+#define find_api_table(object, api) 0
+#endif
+
 static int is_default_vfs(const struct dl_phdr_info *object, const struct vfs *vfs) {
   return vfs->version == 3 && vfs->path_bytes >= 512 && vfs->path_bytes <= PATH_MAX && contains(object, vfs->open) &&
          contains(object, vfs->name) && !strcmp(vfs->name, "unix");
@@ -70,7 +123,7 @@ static int scan_object(struct dl_phdr_info *object, size_t size, void *counts) {
       if (!is_default_vfs(object, vfs) || library_count == LIBRARIES_MAX) continue;
       struct library *library = &libraries[library_count++];
       library->original = *vfs;
-      library->has_api = find_api(object, &library->api);
+      library->has_api = find_api(object, &library->api) || find_api_table(object, &library->api);
       vfs->open = shim_open;
     }
   }
