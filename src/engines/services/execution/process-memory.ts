@@ -170,7 +170,13 @@ export class ProcessMemory {
       const id = `${testbed.upgrade?.oldActors.includes(actor)} ${route} ${label} ${count}`;
       const branch = `${previous.get(scope || task)} ${isWrite} ${id}`;
       if (!this.firstUse.has(id)) previous.set(scope || task, id);
-      return { exchange, isWrite, route, id, branch, slot: `${scope} ${isWrite} ${id}` };
+      // The threads of one process wait for each other unseen in an embedded store, so either action may get a step.
+      const shared = `${route} ${isWrite} ${label}`;
+      const slot =
+        exchange.isLocal && scope
+          ? `${shared} ${Math.min(counts.add(shared), isWrite ? Infinity : 2 * READS_MAX)}`
+          : `${scope} ${isWrite} ${id}`;
+      return { exchange, isWrite, route, id, branch, slot };
     });
   }
 
