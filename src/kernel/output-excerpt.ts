@@ -5,13 +5,14 @@ const ERROR_LENGTH_MAX = 300;
 
 /** In order of preference: the first line of an exception in most languages, and any line at the level error. */
 export const ERROR_LINES = [
-  /^(?!\s).*?(?:(?:Error|Exception)(?: \[\w+\])?: |\bpanic: )|^error: /,
+  /^(?!\s).*?(?:(?:Error|Exception)(?: \[\w+\])?: |\b(?:panic|[Ff]atal error): )|^error: /,
   /^(?!\s).*\b(?:error|fatal)\b/i,
 ];
 
 /** The end of the output. The last error precedes it if a stack trace or a shutdown has pushed that out. */
 export function excerptOf(output: string): string {
   const tail = output.slice(-LENGTH_MAX);
-  const error = output.split('\n').findLast((line) => ERROR_LINES.some((pattern) => pattern.test(line)));
+  const lines = output.split('\n');
+  const error = ERROR_LINES.map((pattern) => lines.findLast((line) => pattern.test(line))).find(Boolean);
   return error === undefined || tail.includes(error) ? tail : `${error.slice(0, ERROR_LENGTH_MAX)}\n…${tail}`;
 }

@@ -105,10 +105,15 @@ export class NetworkPolicy {
     return owners.includes(undefined) ? undefined : owners[0];
   }
 
+  /** An installer may probe its site before that runs, which is no outside access. A check must not send requests. */
   private routeToReplica(address: Address, ports: readonly number[], caller: Caller): Decision {
     for (const sinkPort of ports) {
       const peer = this.ownerOf({ host: LOOPBACK, port: sinkPort }, false);
       if (peer === undefined) continue;
+      if (!caller.launch.isActor) {
+        this.recordRefusal(address, caller);
+        break;
+      }
       if (this.isExternal(address)) this.activity.notify(peer);
       else this.allowInternal(address, peer, caller);
       return { sinkPort };

@@ -42,9 +42,9 @@ export class Redirects {
   }
 
   /** The ports that may serve the address, the caller's own first. */
-  replicaPortsFor({ owner, isActor }: Launch, { host, port }: Address): number[] {
+  replicaPortsFor({ owner }: Launch, { host, port }: Address): number[] {
     return this.replicas
-      .filter(({ publicPort }) => isActor && publicPort === port && isLocalhost(host))
+      .filter(({ publicPort }) => publicPort === port && isLocalhost(host))
       .sort((a, b) => Number(b.owner === owner) - Number(a.owner === owner))
       .map((each) => each.port);
   }
