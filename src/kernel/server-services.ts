@@ -12,6 +12,7 @@ export interface ServerServices {
   isInstalled(program: string, options: LaunchOptions): boolean;
   /** Writes a file below a folder from `Programs.folder`. */
   writeFile(folder: string, name: string, text: string | Uint8Array): void;
+  removeFile(folder: string, name: string): void;
   /** Frees a folder from `Programs.folder` before the end of the call. */
   removeFolder(folder: string): void;
   /** Creates the files of a clock in a folder from `Programs.folder`. */

@@ -12,6 +12,19 @@ const conflictStatement = z.object({
   source: z.string().optional().describe('The file and line that sent it.'),
 });
 
+const findingStep = z.object({
+  step: conflictStatement.shape.step.describe('Its number in the run.'),
+  actor: z.string().describe('The action or worker.'),
+  target: z.string().optional().describe('The store or stub. Absent for a request, a response or a fault.'),
+  text: z.string().describe('The whole statement.'),
+  reply: z.string().optional().describe('Its reply.'),
+  part: z.string().optional().describe('Its part in the conflict.'),
+  source: conflictStatement.shape.source,
+  stack: lines.optional().describe('That line with its callers, the innermost first.'),
+});
+
+export type FindingStep = z.output<typeof findingStep>;
+
 export const findingSchema = z.object({
   id: z.string().describe('List it under scan.accepted in the test file to accept the finding.'),
   kind: z.enum(FINDING_KINDS).describe('The class of the finding.'),
@@ -26,6 +39,7 @@ export const findingSchema = z.object({
     })
     .optional()
     .describe("The conflict that best explains a service's violation."),
+  steps: z.array(findingStep).optional().describe('The steps that explain it; only with include: [history].'),
   rows: lines.describe('The differences from a serial order, or the errors.'),
   exception: z.string().optional().describe('An exception that the service logged.'),
   test_file: z.string().optional().describe('The saved test; absent if it could not be written.'),

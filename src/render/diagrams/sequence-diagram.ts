@@ -6,7 +6,7 @@ export interface SequenceDiagram {
   readonly steps: readonly SequenceStep[];
 }
 
-/** Only the SVG shows `number` and `isMarked`. */
+/** Only the SVG shows `number`, `isMarked`, `title`, `source` and `isAlarm`. */
 export type SequenceStep = { readonly number?: number; readonly isMarked?: boolean } & (
   | {
       readonly kind: 'message';
@@ -14,8 +14,10 @@ export type SequenceStep = { readonly number?: number; readonly isMarked?: boole
       readonly to: string;
       readonly label: string;
       readonly lost?: boolean;
+      readonly title?: string | undefined;
+      readonly source?: string | undefined;
     }
-  | { readonly kind: 'note'; readonly over: readonly string[]; readonly text: string }
+  | { readonly kind: 'note'; readonly over: readonly string[]; readonly text: string; readonly isAlarm?: true }
 );
 
 /** Returns Mermaid source. Names and labels may contain any text; Mermaid syntax is escaped. */

@@ -196,6 +196,7 @@ function createServerServices(
         mode: typeof text === 'string' && text.startsWith('#!') ? 0o700 : 0o600,
       });
     },
+    removeFile: (folder, name) => rmSync(join(folder, name), { force: true }),
     removeFolder: (folder) => {
       // A server that is still dying may add a file. The end of the call removes the rest.
       rm(folder, { recursive: true, force: true, maxRetries: 3 }, () => {});

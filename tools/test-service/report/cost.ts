@@ -25,17 +25,18 @@ const WORK: Readonly<Record<Purpose | 'restart', readonly [name: string, remedy:
 
 export function withCost<Report extends Verdict>(
   report: Report,
-  { events }: Ledger,
+  ledger: Ledger,
   isStopped: boolean,
 ): Report & { cost: Cost } {
+  const { events } = ledger;
   const purposes = PURPOSES.flatMap((purpose) => {
     const own = events.filter((event) => event.purpose === purpose);
     return own.length === 0 ? [] : { purpose, ...totalsOf(own) };
   });
-  return { ...withNotes(report, isStopped ? describeTime(events) : []), cost: { ...totalsOf(events), purposes } };
+  return { ...withNotes(report, isStopped ? describeTime(ledger) : []), cost: { ...totalsOf(events), purposes } };
 }
 
-function describeTime(events: readonly LedgerEvent[]): string[] {
+export function describeTime({ events }: Ledger): string[] {
   const groups = groupBy(events, ({ type, purpose, starts }) =>
     type === 'preparation' && starts > 0 && purpose !== 'startup' ? WORK.restart : WORK[purpose],
   );

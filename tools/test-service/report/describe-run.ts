@@ -227,7 +227,7 @@ export function actorOf(event: ServiceEvent): string | undefined {
   return participant && parseReplicaName(participant).actor;
 }
 
-function participantOf(event: ServiceEvent): string | undefined {
+export function participantOf(event: ServiceEvent): string | undefined {
   if (event.kind === 'exchange') return senderOf(event);
   return event.kind === 'clock' ? undefined : event.kind === 'deviation' ? senderOf(event.message) : event.actor;
 }
@@ -241,7 +241,7 @@ function nameOf({ template, role }: Message): string {
 }
 
 /** The end of a statement has its conditions and values, and stays. */
-function shorten(text: string, lengthMax: number): string {
+export function shorten(text: string, lengthMax: number): string {
   const line = oneLine(text, Infinity);
   const short = ABBREVIATIONS.reduce(
     (each, [pattern, replacement, share]) =>

@@ -1,7 +1,7 @@
 /** Explains the reported run: its conflict, its key steps and its page. */
 
 import { type Conflict, checkedResources, findConflict } from '../../../src/engines/services/findings/conflict.ts';
-import type { Exchange, RowChanges, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
+import type { Exchange, RowChanges, ServiceEvent, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import type { Check } from '../../../src/engines/services/model/service-plan.ts';
 import { distinctiveLines } from '../../../src/engines/services/model/source-lines.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
@@ -21,6 +21,8 @@ export interface Explanation {
   readonly key: readonly Step[];
   readonly conflict: TestReport['conflict'];
   readonly check: Check | undefined;
+  /** The part that each statement of the conflict has in it. */
+  readonly parts: ReadonlyMap<ServiceEvent, string>;
 }
 
 export function explainRun(run: ServiceRun, checks: readonly Check[]): Explanation {
@@ -32,7 +34,25 @@ export function explainRun(run: ServiceRun, checks: readonly Check[]): Explanati
     check !== undefined && (!('sql' in check) || readsView(check, 'responses') || readsView(check, 'attempts'));
   if (conflict?.staleRead) checked.add(conflict.staleRead.resource);
   const key = keySteps(all, { conflict, checked, needsAllActors });
-  return { all, key, check, conflict: conflict && describeConflict(conflict, all) };
+  return { all, key, check, conflict: conflict && describeConflict(conflict, all), parts: new Map(partsOf(conflict)) };
+}
+
+function partsOf(conflict: Conflict | undefined): [ServiceEvent, string][] {
+  if (conflict === undefined) return [];
+  const [first, second] = conflict.statements;
+  const { anomaly, staleRead } = conflict;
+  const named = (own: string, other: string): [ServiceEvent, string][] => [
+    [first, own],
+    [second, other],
+  ];
+  if (staleRead === undefined && anomaly === 'deadlock') return named('Waits for a lock', 'Deadlock victim');
+  if (staleRead === undefined)
+    return anomaly ? named('Effect', 'Repeated effect') : [[first, 'Last write before the kill']];
+  const { next } = staleRead;
+  return [
+    [next, next.isError ? 'Fails after the stale read' : 'Acts on the stale read'],
+    ...named('Stale read', 'Other write'),
+  ];
 }
 
 /** Replaces the cause of a violation if its one preemption is at a statement that has no part in the conflict. */
@@ -103,7 +123,7 @@ export function pageSteps({ all, key, conflict }: Explanation): PageStep[] {
   });
 }
 
-function sourcesOf(steps: readonly Step[]): (exchange: Exchange) => string {
+export function sourcesOf(steps: readonly Step[]): (exchange: Exchange) => string {
   return distinctiveLines(steps.flatMap(({ event }) => (event.kind === 'exchange' ? event : [])));
 }
 

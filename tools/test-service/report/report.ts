@@ -8,7 +8,8 @@ import { plural } from '../../../src/kernel/format.ts';
 import { shellQuote } from '../../../src/kernel/shell-words.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../src/render/diagrams/sequence-diagram.ts';
-import { renderSequencePage, renderSequenceSvg } from '../../../src/render/diagrams/sequence-page.ts';
+import { renderSequencePage } from '../../../src/render/diagrams/sequence-page.ts';
+import { renderSequenceSvg } from '../../../src/render/diagrams/sequence-svg.ts';
 import { SECONDS_MAX, type TestReport, type TestRequest } from '../../testing/schema.ts';
 import { toScenario } from '../scenario.ts';
 import { describeDeviation, describeEvent, formatDuration, sequenceOf } from './describe-run.ts';
@@ -20,7 +21,7 @@ import { describeViolation, type ServiceResult, serviceVerdict } from './verdict
 const ROW_LENGTH_MAX = 300;
 const LOG_LINES_MAX = 8;
 const NO_STEPS = { steps: [], sequence_diagram: 'sequenceDiagram' };
-const NO_EXPLANATION = { all: [], key: [], conflict: undefined, check: undefined };
+const NO_EXPLANATION = { all: [], key: [], conflict: undefined, check: undefined, parts: new Map() };
 const TOPOLOGY_ASSUMPTIONS = {
   lag: 'the replica lags by',
   stop: 'SIGKILL follows SIGTERM after',

@@ -3,7 +3,7 @@ import { type ClientRequest, uploadsOf } from '../../../src/engines/services/mod
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { WAIT_MS } from '../../../src/engines/services/recording/replay.ts';
 import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
-import { routeOf, variablesOf } from '../../../src/engines/services/recording/step.ts';
+import { identityOf, routeOf, variablesOf } from '../../../src/engines/services/recording/step.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
@@ -89,7 +89,9 @@ function predecessorsOf(named: readonly Recorded[], all: readonly Recorded[]): R
 
 /** A route names its first request. */
 function find(all: readonly Recorded[], wanted: unknown, index: number): Recorded {
-  const found = all.find(({ number, request }) => wanted === number || wanted === routeOf(request));
+  const found = all.find(({ number, request }) =>
+    [number, routeOf(request), identityOf(routeOf(request))].some((each) => each === wanted),
+  );
   if (found !== undefined) return found;
   const writes = all.filter(({ request }) => !routeOf(request).startsWith('GET ')).slice(0, LISTED_MAX);
   return fail('input/invalid', {

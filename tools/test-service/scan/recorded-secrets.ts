@@ -2,7 +2,7 @@
 import type { ClientRequest } from '../../../src/engines/services/model/service-plan.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
-import { routeOf } from '../../../src/engines/services/recording/step.ts';
+import { identityOf, routeOf } from '../../../src/engines/services/recording/step.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { FailureError } from '../../../src/kernel/failure.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
@@ -63,5 +63,5 @@ export function pathIn({ directory }: ResolvedFile, path: string): string {
 /** A path may itself contain a secret. */
 function maskedRoute(request: ClientRequest, values: OpaqueValues): string {
   const texts = new Map(values.find([request]).map(({ text }) => [text, '0']));
-  return routeOf(values.replace(request, texts));
+  return identityOf(routeOf(values.replace(request, texts)));
 }

@@ -26,6 +26,7 @@ import { describeUnused, violated, withNotes } from '../../../src/kernel/verdict
 import type { TestReport } from '../../testing/schema.ts';
 import { describeNote } from '../report/describe-violation.ts';
 import { singleStepNotes } from '../report/vacuity.ts';
+import { summarizeFindings } from './consequence.ts';
 import type { SavedFinding } from './save-finding.ts';
 import type { ScanCoverage, ScanDetails } from './schema.ts';
 import type { Selection } from './select-cases.ts';
@@ -78,9 +79,14 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
       ? `Replace ${formatList(scan.broad_ids.map(({ id }) => id))} by the narrower ids, or other bugs may hide behind the same statement.`
       : '',
   ];
+  const { verdict, remarks } = verdictOf(result, scan, escapes);
   return {
-    ...withNotes(verdictOf(result, scan, escapes), notes),
-    scan: result.shard === undefined ? scan : { ...scan, shard: shardOf(result, scan, escapes) },
+    ...verdict,
+    scan: {
+      ...scan,
+      remarks: [...remarks, ...notes].filter(Boolean),
+      ...(result.shard && { shard: shardOf(result, scan, escapes) }),
+    },
     evidence: [],
     assumptions: ASSUMPTIONS,
     references: [],
@@ -91,6 +97,14 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
             'After a fix, pass the id as verify, or run quorate scan --verify ID. To accept a finding, list its id under scan.accepted in the test file.',
           ],
   };
+}
+
+/** The summary stays short, so further sentences go below it. */
+export function withRemarks<Report extends { readonly scan: ScanDetails }>(
+  report: Report,
+  remarks: readonly string[],
+): Report {
+  return { ...report, scan: { ...report.scan, remarks: [...(report.scan.remarks ?? []), ...remarks.filter(Boolean)] } };
 }
 
 export function describeGaps(coverage: ScanCoverage | undefined): string {
@@ -164,7 +178,7 @@ function rankedFindings(result: ScanResult): Finding<SavedFinding>[] {
 function shardOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[]): ScanDetails['shard'] {
   return {
     plan: result.planDigest ?? '',
-    passed: verdictOf(result, scan, escapes, false).verdict === 'holds',
+    passed: verdictOf(result, scan, escapes, false).verdict.verdict === 'holds',
     causes: rankedFindings(result).map(({ kind, subject, rank, keys, read }) => ({
       prefix: findingId(kind, subject, []),
       rank,
@@ -200,25 +214,31 @@ function runsChange({ scope }: ScanResult): CodedRequirement {
   };
 }
 
-function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[], needsCase = true): CodedVerdict {
+function describeExtent({ steps, progress }: ScanResult): string {
+  if (progress === undefined) return '';
+  const { inapplicable, schedules, faults, cases, finished } = progress;
+  const skipped = inapplicable === 0 ? '' : `; ${inapplicable} of these cases did not apply`;
+  return `The scan replayed ${plural(steps.length, 'request')}, of which ${steps.filter(isWriting).length} wrote, and finished ${finished.length} of ${plural(cases.length, 'case')} in ${plural(schedules, 'schedule')} with ${plural(faults, 'fault')}${skipped}.`;
+}
+
+function verdictOf(
+  result: ScanResult,
+  scan: ScanDetails,
+  escapes: readonly Escape[],
+  needsCase = true,
+): { readonly verdict: CodedVerdict; readonly remarks: readonly string[] } {
   const { plan, steps, progress, obstacle, only, shard } = result;
-  const { inapplicable = 0, schedules = 0, faults = 0 } = progress ?? {};
-  const [cases = 0, finished = 0] = [progress?.cases.length, progress?.finished.length];
+  const { inapplicable = 0, schedules = 0, faults = 0, finished = [] } = progress ?? {};
   const idle = unusedTargets(isPartial(result) ? [] : idleTargets(result));
   const writes = steps.filter(isWriting).length;
   const exercised = {
     requests: steps.length,
     writing_requests: writes,
-    cases: finished - inapplicable,
+    cases: finished.length - inapplicable,
     schedules,
     faults,
   };
   const evidence = { basis: 'sampled', exercised } as const;
-  const skipped = inapplicable === 0 ? '' : `; ${inapplicable} of these cases did not apply`;
-  const extent =
-    progress === undefined
-      ? ''
-      : `The scan replayed ${plural(steps.length, 'request')}, of which ${writes} wrote, and finished ${finished} of ${plural(cases, 'case')} in ${plural(schedules, 'schedule')} with ${plural(faults, 'fault')}${skipped}.`;
   const unused = [
     {
       code: 'scan/not_replayed' as const,
@@ -237,17 +257,16 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
   ].flatMap(({ code, count, noun, what, remedy }) =>
     count === 0 ? [] : { code, what: `${plural(count, noun)} ${what}`, remedy },
   );
-  const notes = [extent, ...unused.map(describeUnused)];
+  const gaps = unused.map(describeUnused);
   const [first] = scan.findings;
   if (first !== undefined) {
-    const summary = `${plural(scan.findings.length, 'new finding')}; the most severe is in ${first.requests[0]}.`;
-    return withNotes(violated({ ...evidence, summary }), [
-      ...notes,
-      obstacle?.message ?? idle.map(describeUnused).join(''),
-    ]);
+    const [gap = '', ...others] = obstacle ? [obstacle.message, ...gaps] : [...gaps, ...idle.map(describeUnused)];
+    const verdict = violated({ ...evidence, summary: summarizeFindings(first, scan.findings.length) });
+    return { verdict: withNotes(verdict, [gap]), remarks: [describeExtent(result), ...others] };
   }
   const related = [...unused.map(({ code }) => code), ...(progress?.undecidedCodes ?? [])];
-  if (obstacle !== undefined) return withNotes(unknownBecause(obstacle, evidence, related), notes);
+  if (obstacle !== undefined)
+    return { verdict: unknownBecause(obstacle, evidence, related), remarks: [describeExtent(result), ...gaps] };
   const hasWrite: CodedRequirement = {
     isMet: writes > 0,
     code: 'scan/no_case',
@@ -266,16 +285,7 @@ function verdictOf(result: ScanResult, scan: ScanDetails, escapes: readonly Esca
     exercised.cases === 0 && result.scope
       ? 'The recording replays, and no race of its requests involves the change.'
       : `No new finding in a quick search${scope}: two requests at a time on ${plan.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption${faults > 0 ? ' or fault' : ''}.`;
-  return withNotes(
-    holdsOrUnknown(
-      {
-        ...evidence,
-        summary,
-        requires: [hasWrite, hasCase, runsChange(result), ...escapeRequirements(escapes)],
-        unused: [...unused, ...idle],
-      },
-      related,
-    ),
-    [extent],
-  );
+  const requires = [hasWrite, hasCase, runsChange(result), ...escapeRequirements(escapes)] as const;
+  const verdict = holdsOrUnknown({ ...evidence, summary, requires, unused: [...unused, ...idle] }, related);
+  return { verdict, remarks: [describeExtent(result)] };
 }

@@ -8,7 +8,7 @@ import type { ScanProgress } from '../../../src/engines/services/scan/scan-recor
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import type { TestbedServices } from '../../../src/kernel/testbed.ts';
+import type { IsolatedTestbeds, TestbedServices } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import type { TestContext } from '../../testing/context.ts';
@@ -28,7 +28,7 @@ import { loadOpenApi } from './coverage.ts';
 import { FILE_NAME, loadRecording, USAGE } from './load-recording.ts';
 import { valuesByPlace } from './recorded-secrets.ts';
 import type { RecordingInput } from './replay-recording.ts';
-import type { ScanReport } from './report.ts';
+import { type ScanReport, withRemarks } from './report.ts';
 import type { Destination, SavedFinding } from './save-finding.ts';
 import { environmentAndSetup, fingerprintInput, TEST_KEYS } from './scan-input.ts';
 import { ScanSession } from './scan-session.ts';
@@ -48,6 +48,7 @@ const ARGUMENTS = [
   'since',
   'shard',
   'threads',
+  'include',
   'response_format',
 ];
 
@@ -118,7 +119,7 @@ export async function runScan(
     try {
       const session = new ScanSession({ ...settings, saved, execution, since: revision }, testbeds, own);
       onOpen(() => session.reportProgress());
-      return withNotes(await session.run({ recording, operations, uploads: plan.uploads }), isolationNotes(testbeds));
+      return withIsolation(await session.run({ recording, operations, uploads: plan.uploads }), testbeds);
     } catch (error) {
       throw explainError(error, testbeds);
     } finally {
@@ -134,11 +135,27 @@ export async function runScan(
     ? task(context, () => {})
     : runInBackground({ key, fingerprint, task, mayJoin: request.restart !== true }, warm, context));
   const ignoredFaults = [...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)];
-  return withNotes(report, [...notes, ...describeUnused(source, providedArguments, ignoredFaults)]);
+  const shown = withRemarks(request.include.includes('history') ? report : withoutSteps(report), notes);
+  return withNotes(shown, describeUnused(source, providedArguments, ignoredFaults, request.include));
 }
 
-function describeUnused({ document }: ResolvedFile, provided: readonly string[], faults: readonly string[]): string[] {
+function withIsolation(report: ScanReport, testbeds: IsolatedTestbeds): ScanReport {
+  const notes = isolationNotes(testbeds);
+  return testbeds.isIsolated ? withRemarks(report, notes) : withNotes(report, notes);
+}
+
+function withoutSteps({ scan, ...report }: ScanReport): ScanReport {
+  return { ...report, scan: { ...scan, findings: scan.findings.map(({ steps: _, ...finding }) => finding) } };
+}
+
+function describeUnused(
+  { document }: ResolvedFile,
+  provided: readonly string[],
+  faults: readonly string[],
+  include: readonly string[],
+): string[] {
   const unused = [
+    ...include.flatMap((name) => (name === 'history' ? [] : `include: ${name}`)),
     ...provided.filter((name) => !ARGUMENTS.includes(name)),
     ...Object.keys(document as object).filter((key) => TEST_KEYS.includes(key)),
     ...[...new Set(faults)].map((kind) => `the fault ${kind}`),

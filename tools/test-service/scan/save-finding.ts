@@ -1,6 +1,6 @@
 /** Describes a finding, and saves it in the folder of the findings as an ordinary test with its scenario. */
 
-import { parseDocument, stringify } from 'yaml';
+import { type Document, parseDocument, stringify } from 'yaml';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { Counter } from '../../../src/engines/services/model/counter.ts';
@@ -30,12 +30,15 @@ import { multipartOf } from '../file/load-uploads.ts';
 import type { ServiceFile } from '../file/service-file-schema.ts';
 import { rowsOf } from '../report/describe-violation.ts';
 import { explainRun } from '../report/explain-run.ts';
+import { findingSteps } from '../report/finding-steps.ts';
 import { loggedException } from '../report/logged-exception.ts';
 import { describeViolation } from '../report/verdict.ts';
 import { toScenario } from '../scenario.ts';
 import type { ScanFinding } from './schema.ts';
 
 const ROW_LENGTH_MAX = 300;
+/** A file name has at most 255 bytes. */
+const FILE_ID_LENGTH_MAX = 200;
 const TWO_REPLICAS = ' This schedule needs two processes: if only one is deployed, set replicas: 1.';
 
 export interface Destination {
@@ -65,9 +68,11 @@ export function describeFinding(
   mask: Mask,
 ): Omit<SavedFinding, keyof SavedTest> {
   const run = maskDeep(evidence.run, mask);
+  const explanation = explainRun(run, plan.checks);
   return {
     text: describeViolation(run, plan.checks) + (needsTwoReplicas ? TWO_REPLICAS : ''),
-    conflict: explainRun(run, plan.checks).conflict,
+    conflict: explanation.conflict,
+    steps: findingSteps(explanation),
     rows: rowsOf(run.violation).map((row) => oneLine(row, ROW_LENGTH_MAX)),
     exception: loggedException(run),
   };
@@ -175,17 +180,31 @@ function originOf(
   return { recording, ...(places.length > 0 && { secrets: Object.fromEntries(places) }) };
 }
 
-/** Lists the cases of a finding in its saved test, for `verify`. */
-export async function saveCases(
-  { cases, details: { test_file: file } }: Finding<SavedFinding>,
-  { readTestFile, writeFile }: Pick<ServerServices, 'readTestFile' | 'writeFile'>,
+/** Once all symptoms of a finding are known, its test gets the finding's id as its name, and its cases for `verify`. */
+export async function completeTest(
+  { kind, subject, symptoms, cases, details }: Finding<SavedFinding>,
+  { readTestFile, writeFile, removeFile }: Pick<ServerServices, 'readTestFile' | 'writeFile' | 'removeFile'>,
 ): Promise<void> {
-  if (file === undefined || cases.length < 2) return;
-  try {
+  const id = findingId(kind, subject, symptoms);
+  const move = async (file: string, suffix: string, edit: (document: Document) => void): Promise<string> => {
     const { directory, text } = await readTestFile({ file });
-    const edited = parseDocument(text);
-    edited.setIn(['finding', 'cases'], cases);
-    writeFile(directory, file.replace(/.*\//s, ''), edited.toString({ lineWidth: 0 }));
+    const [document, old] = [parseDocument(text), file.replace(/.*\//s, '')];
+    const name = id.length > FILE_ID_LENGTH_MAX ? old : id + suffix;
+    edit(document);
+    writeFile(directory, name, document.toString({ lineWidth: 0 }));
+    if (name !== old) removeFile(directory, old);
+    return file.slice(0, -old.length) + name;
+  };
+  try {
+    if (details.test_file === undefined) return;
+    const test = await move(details.test_file, '.yaml', (document) => {
+      if (cases.length > 1) document.setIn(['finding', 'cases'], cases);
+    });
+    details.test_file = test;
+    if (details.scenario_file === undefined) return;
+    details.scenario_file = await move(details.scenario_file, '.scenario.yaml', (document) =>
+      document.set('file', String(document.get('file')).replace(/[^/]*$/, test.replace(/.*\//s, ''))),
+    );
   } catch {
     // The user may have deleted the test before the scan resumed.
   }

@@ -16,20 +16,19 @@ import type { Reason } from '../../../src/kernel/reason-codes.ts';
 import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
-import { withNotes } from '../../../src/kernel/verdict.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
-import { withCost } from '../report/cost.ts';
+import { describeTime, withCost } from '../report/cost.ts';
 import { onStop } from '../run-search.ts';
 import type { SavedSearch } from '../saved-search.ts';
 import { planScan } from './plan-scan.ts';
 import { openForReplay, type RecordingInput } from './replay-recording.ts';
-import { reportScan, type ScanReport, type ScanResult } from './report.ts';
+import { reportScan, type ScanReport, type ScanResult, withRemarks } from './report.ts';
 import {
+  completeTest,
   type Destination,
   describeFinding,
   opaqueValuesOf,
   type SavedFinding,
-  saveCases,
   saveFinding,
 } from './save-finding.ts';
 import { type Selection, selectCases } from './select-cases.ts';
@@ -103,7 +102,7 @@ export class ScanSession {
     }
     // The scan of a verification leaves the saved tests as they are.
     for (const finding of (!result.names && result.progress?.findings) || [])
-      await saveCases(finding, requireServers(this.context.programs));
+      await completeTest(finding, requireServers(this.context.programs));
     // Only a reduction was stopped.
     if (result.obstacle?.message === OUT_OF_BUDGET && isFinished(result.progress)) result.obstacle = undefined;
     if (result.obstacle === undefined) await saved?.discard();
@@ -113,7 +112,7 @@ export class ScanSession {
         ? `It resumed after ${plural(earlier ?? 0, 'case')}.`
         : saved?.describeStart(digest);
     const { obstacle } = result;
-    return withNotes(this.report(obstacle), [
+    return withRemarks(this.report(obstacle), [
       // The summary of a violation would not say why a request failed.
       obstacle === undefined && result.progress?.findings.length
         ? this.mask(findEscapeObstacle(testbeds.escapes())?.message ?? '')
@@ -138,7 +137,12 @@ export class ScanSession {
       progress: this.maskedProgress(),
     };
     const report = reportScan(masked, settings.accepted, testbeds.escapes());
-    return withCost(report, settings.execution.ledger, obstacle?.code === 'search/stopped');
+    const { ledger } = settings.execution;
+    return withCost(
+      withRemarks(report, obstacle?.code === 'search/stopped' ? describeTime(ledger) : []),
+      ledger,
+      false,
+    );
   }
 
   /** Reports and saves the progress at intervals, and stops the scan at its limits. Returns a function that ends both. */

@@ -47,6 +47,7 @@ const since = z.object({
 
 export const scanSchema = z.object({
   findings: z.array(findingSchema).describe('The new findings, the most severe first.'),
+  remarks: lines.optional().describe('The counts, and what else the verdict covers or omits.'),
   since: since.optional().describe('The comparison with a revision.'),
   accepted: lines.describe('The accepted findings that occurred.'),
   broad_ids: z

@@ -1,5 +1,6 @@
 /** Selects the cases of one route or shard. */
 import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
+import { identityOf } from '../../../src/engines/services/recording/step.ts';
 import type { RaceOptions } from '../../../src/engines/services/search/race-search.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 
@@ -14,10 +15,15 @@ export function selectCases(
   cases: readonly ScanCase[],
   { only, names: wanted, shard = { index: 1, count: 1 } }: Selection,
 ): ScanCase[] {
-  if (wanted !== undefined) return cases.filter(({ name }) => wanted.includes(name));
+  if (wanted !== undefined) return cases.filter(({ name }) => wanted.map(identityOf).includes(identityOf(name)));
   const namesOf = ({ operations }: ScanCase): string[] => Object.values(operations).flat();
+  const formsOf = (name: string): string[] => [name, identityOf(name)];
   const matching = cases.filter(
-    (each) => each.name === only || namesOf(each).some((name) => name.includes(only ?? '')),
+    (each) =>
+      formsOf(each.name).includes(only ?? '') ||
+      namesOf(each)
+        .flatMap(formsOf)
+        .some((name) => name.includes(only ?? '')),
   );
   const names = [...new Set(cases.flatMap(namesOf))];
   if (matching.length === 0 && cases.length > 0)

@@ -47,6 +47,7 @@ export function explainFailure(run: RolloutRun): Explanation {
     all,
     key,
     check: undefined,
+    parts: new Map(pair?.map((event, index) => [event, index === 0 ? 'Change' : error ? 'Fails on it' : 'Uses it'])),
     conflict:
       pair &&
       describeConflict(
@@ -70,6 +71,7 @@ function explainOverwrite(
     all,
     key: all.filter(({ event }) => key.has(event)).slice(0, KEY_STEPS_MAX),
     check: undefined,
+    parts: new Map(),
     conflict: undefined,
   };
 }

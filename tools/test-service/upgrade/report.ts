@@ -8,12 +8,14 @@ import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { Verdict } from '../../../src/kernel/verdict.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../src/render/diagrams/sequence-diagram.ts';
-import { renderSequencePage, renderSequenceSvg } from '../../../src/render/diagrams/sequence-page.ts';
+import { renderSequencePage } from '../../../src/render/diagrams/sequence-page.ts';
+import { renderSequenceSvg } from '../../../src/render/diagrams/sequence-svg.ts';
 import { migrationListings } from '../../testing/migration-listings.ts';
 import type { TestReport, TestRequest } from '../../testing/schema.ts';
 import type { MigrationDetails, UpgradeFinding } from '../../testing/upgrade-schema.ts';
 import { describeEvent, sequenceOf } from '../report/describe-run.ts';
 import { conflictLines, pageSteps } from '../report/explain-run.ts';
+import { findingSteps } from '../report/finding-steps.ts';
 import { findException } from '../report/logged-exception.ts';
 import type { SavedTest } from '../scan/save-finding.ts';
 import { describeBlocking, migrationDetails, safeFormsOf } from './describe-migration.ts';
@@ -46,6 +48,7 @@ export function reportUpgrade(
       text,
       requests: [direction],
       conflict: explainFailure(run).conflict,
+      ...(request.include.includes('history') && { steps: findingSteps(explainFailure(run)) }),
       rows: [
         ...new Set(
           incompatibilitiesOf(run.violation).flatMap((each) =>
@@ -154,6 +157,7 @@ function evidenceOf(
   const explanation = {
     all: [],
     check: undefined,
+    parts: new Map(),
     ...(run && explainFailure(run)),
     ...(!finding && { key: [], conflict: undefined }),
   };

@@ -59,12 +59,13 @@ export async function withScanReports<Value>(
     if (error instanceof FailureError) outcome = { verdict: 'unknown', summary: renderFailure(error.failure) };
     throw error;
   } finally {
-    const problems = problemsOf(outcome, createLocator(flags.file ?? '.'));
+    const locator = createLocator(flags.file ?? '.');
+    const problems = problemsOf(outcome, locator);
     const renderers: Record<Format, () => string> = {
       annotations: () => renderAnnotations(problems),
       sarif: () => renderSarif(problems, version),
       junit: () => renderScanJunit(problems, (terminal.nowMs() - startMs) / 1_000),
-      html: () => renderScanPage(outcome),
+      html: () => renderScanPage(outcome, locator),
     };
     for (const format of FORMATS) {
       const path = flags[format];

@@ -86,6 +86,7 @@ async function runScan(cli: CommandContext, words: readonly string[], flags: Sca
     const input = {
       ...(applyAssignments({}, fieldAssignments(FIELDS, flags), inputSchemaOf(tool)) as object),
       ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
+      ...(flags.html !== undefined && flags.verify === undefined && { include: ['history'] }),
       ...((words.length > 0 || flags.verify === undefined) && { scan: words.length > 1 ? words : (words[0] ?? true) }),
     };
     return runCall(cli, tool, input, { ...options, json: flags.json === true, limitsResultSize: false });

@@ -50,7 +50,7 @@ export function problemsOf({ verdict, summary, scan, upgrade }: ScanOutcome, loc
     kind: INCOMPLETE,
     level: 'error',
     title: 'The scan is incomplete',
-    message: [`Verdict: ${verdict}. ${summary}`, ...gaps].join('\n'),
+    message: [`Verdict: ${verdict}. ${summary}`, ...(scan?.remarks ?? []), ...gaps].join('\n'),
     location: locator.testFile,
     related: [],
   };

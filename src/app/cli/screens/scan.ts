@@ -23,6 +23,7 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
     not_compared: notCompared,
     coverage,
     since,
+    remarks = [],
   } = scan as ScanDetails;
   const inner = narrower(page);
   const section = (heading: string, lines: readonly string[]): Section[] =>
@@ -33,6 +34,7 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
   return joinSections([
     ...resultSections({ summary, verdict }, page),
     ...findings.flatMap((finding, index) => section(`${index + 1}. ${finding.id}`, findingLines(finding, inner))),
+    ...section('Extent', bullets(remarks.map(withoutControls), inner)),
     ...section(`Also in ${since?.revision}`, list(since?.existing.map(({ id }) => id) ?? [])),
     ...section(
       `Not tried on ${since?.revision}`,

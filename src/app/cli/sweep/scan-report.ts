@@ -1,7 +1,9 @@
 /** The report of a sweep over the shards of a scan: one verdict, and one list of findings. */
+import { summarizeFindings } from '../../../../tools/test-service/scan/consequence.ts';
 import { mergeShards } from '../../../../tools/test-service/scan/merge-shards.ts';
 import { describeGaps, unusedTargets } from '../../../../tools/test-service/scan/report.ts';
 import { type ScanDetails, scanSchema } from '../../../../tools/test-service/scan/schema.ts';
+import { describeUnconsumed } from '../../../engines/services/recording/queues.ts';
 import { type CodedVerdict, holdsOrUnknown } from '../../../kernel/coded-verdict.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { plural } from '../../../kernel/format.ts';
@@ -33,18 +35,21 @@ export function reportOnScanSweep(sweep: Sweep, byIndex: ReadonlyMap<number, Job
   };
   const open = outcomes.filter(({ scan: each, verdict }) => verdict === 'unknown' && each?.shard?.passed !== true);
   const verdict = verdictOf(sweep, byIndex, { shards, scan, open, exercised });
-  const notes = [
+  const remarks = [
     `${shards.length} of ${plural(sweep.jobs.length, 'shard')} ran ${plural(exercised.cases, 'case')} in ${plural(exercised.schedules, 'schedule')}.`,
+    describeGaps(scan.coverage),
+    describeUnconsumed(scan.coverage?.unconsumed_queues ?? []),
+  ].filter(Boolean);
+  const notes = [
     scan.not_reached.length > 0
       ? `The budget ended before ${plural(scan.not_reached.length, 'case')}: run the same command again, or raise seconds.`
       : '',
     open[0] === undefined ? '' : `The first shard without a verdict: ${open[0].summary}`,
-    describeGaps(scan.coverage),
   ];
   const { tool, jobs, done, verdicts, totals, failure, rows, hash } = reportOnSweep(sweep, byIndex);
   return {
     ...withNotes(verdict, notes),
-    scan,
+    scan: { ...scan, remarks },
     tool,
     jobs,
     done,
@@ -110,7 +115,7 @@ function verdictOf(
     : withNotes(
         violated({
           ...evidence,
-          summary: `${plural(scan.findings.length, 'new finding')}; the most severe is in ${first.requests[0]}.`,
+          summary: summarizeFindings(first, scan.findings.length),
         }),
         [
           ...requires.flatMap(({ isMet, missing, remedy }) => (isMet ? [] : `${missing}: ${remedy}.`)),

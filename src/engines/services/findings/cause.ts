@@ -8,6 +8,7 @@ import type { ServicePlan } from '../model/service-plan.ts';
 import { type Anomaly, type Difference, differencesOf, errorsOf, type Violation } from '../model/violation.ts';
 import { isMinorDifference, isTimestampField, noteOf } from '../oracles/notes.ts';
 import { findStoreError } from '../oracles/race-errors.ts';
+import { identityOf } from '../recording/step.ts';
 import { checkedResources, findConflict } from './conflict.ts';
 
 /** From the most severe to the least. */
@@ -67,17 +68,13 @@ export interface Cause {
   readonly rank: number;
 }
 
-/** `operations` has the operations of each action. */
-export function causeOf(
-  run: ServiceRun,
-  plan: ServicePlan,
-  operations: Readonly<Record<string, readonly string[]>>,
-): Cause {
+/** `shown` has the operations of each action. */
+export function causeOf(run: ServiceRun, plan: ServicePlan, shown: Readonly<Record<string, readonly string[]>>): Cause {
   const { violation } = run;
   invariant(violation !== undefined, 'only a violation has a cause');
   const kind = kindOf(violation);
-  const names = [...new Set(Object.values(operations).flat())].sort();
-  const operationOf = (actor = ''): string => operations[actor]?.join() ?? 'a worker';
+  const names = [...new Set(Object.values(shown).flat().map(identityOf))].sort();
+  const operationOf = (actor = ''): string => shown[actor]?.map(identityOf).join() ?? 'a worker';
   const all = differencesOf(violation).filter(({ source }) => source !== RESPONSES);
   const { unread = [], incidental = [] } = plan.usage ?? {};
   const differences = preferred(
@@ -118,7 +115,7 @@ export function causeOf(
   const isSideEffect = subjects.length > 0 && (isPageView || !subjects.some(isImportant));
   return {
     symptom,
-    subject: maskValues(
+    subject: maskIds(
       failed?.writes?.[0] ?? subjects[0] ?? run.calls.find(() => violation.check)?.stub ?? resource ?? names.join(),
     ),
     keys: [...keys, symptom].map((key) => JSON.stringify(key)),
@@ -128,6 +125,11 @@ export function causeOf(
         : undefined,
     rank: FINDING_KINDS.indexOf(kind) + (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
   };
+}
+
+/** A table such as `oauth2_tokens` keeps its name. */
+function maskIds(subject: string): string {
+  return /^[a-z_.]+\d{0,2}[a-z_]*$/i.test(subject) ? subject : maskValues(subject);
 }
 
 /** A released id of a 5xx response names only a statement whose error was visible. */

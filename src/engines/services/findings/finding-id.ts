@@ -9,7 +9,7 @@ import { maskValues } from '../model/masks.ts';
 import { exchangesOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { differencesOf } from '../model/violation.ts';
-import { routeOf } from '../recording/step.ts';
+import { identityOf, routeOf } from '../recording/step.ts';
 import { checkIdOf, type FindingKind, type Symptom } from './cause.ts';
 import { checkedResources, staleWrites } from './conflict.ts';
 
@@ -45,7 +45,7 @@ export function broadIdsOf(run: ServiceRun, plan: ServicePlan, kind: FindingKind
   const { violation, events, calls } = run;
   const idOf = (subject: string, details: unknown): string =>
     slugify(`${kind} ${subject.slice(0, SUBJECT_LENGTH_MAX)} ${fingerprint(details).slice(0, 6)}`);
-  const routes = [...new Set(plan.actions.flatMap(({ requests }) => requests.map(routeOf)))].sort();
+  const routes = [...new Set(plan.actions.flatMap(({ requests }) => requests.map(routeOf).map(identityOf)))].sort();
   if (!BROAD_KINDS.includes(kind)) return [];
   if (violation?.kind === 'check')
     return [...calls.map(({ stub }) => stub), ...exchangesOf(events).map(({ target }) => target)].map((stub) =>

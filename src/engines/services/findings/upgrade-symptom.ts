@@ -4,7 +4,7 @@ import { itemAt } from '../../../kernel/invariant.ts';
 import type { Incompatibility } from '../model/rollout.ts';
 import type { RolloutRun } from '../model/rollout-run.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
-import { routeOf } from '../recording/step.ts';
+import { identityOf, routeOf } from '../recording/step.ts';
 import type { Symptom } from './cause.ts';
 
 export const UNSAFE_UPGRADE = 'unsafe-upgrade';
@@ -17,7 +17,7 @@ export function symptomOf(each: Incompatibility, { requests }: RolloutRun, { tra
   const { subject, aspect, field } = each.expected;
   const operations =
     subject.kind === 'response'
-      ? [routeOf(itemAt(traffic, subject.index).request), `${requests[subject.index]?.version}`]
+      ? [identityOf(routeOf(itemAt(traffic, subject.index).request)), `${requests[subject.index]?.version}`]
       : Object.values(subject);
   // Another status or number of rows changes arbitrary fields with it.
   const isStatus = subject.kind === 'response' && field === 'status';

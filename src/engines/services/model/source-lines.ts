@@ -48,7 +48,7 @@ export function distinctiveLines<Each extends Traced & { readonly name: string }
   };
 }
 
-function framesOf({ source, callers = [] }: Traced): SourceLocation[] {
+export function framesOf({ source, callers = [] }: Traced): SourceLocation[] {
   return source === undefined ? [] : [source, ...callers];
 }
 

@@ -13,7 +13,7 @@ import type { HttpAction, SaveSource } from '../model/service-plan.ts';
 import { CookieNames } from './cookie-names.ts';
 import { type Field, rewriteFields } from './request-fields.ts';
 import { type ResponseValue, valuesOf } from './response-values.ts';
-import { routeOf } from './step.ts';
+import { identityOf, routeOf } from './step.ts';
 import { type Calls, patternsFor, sourceInCalls } from './token-patterns.ts';
 
 const ID_SUFFIX = /(?:(?:^|[_-])(?:ids?|pk|uuid|number|slug)|Ids?|IDs?)$/;
@@ -163,7 +163,7 @@ function liveValueOf({ source, live, calls }: Origin): Json | undefined {
 /** For example `order` for `order_id`, `order.id`, and the `id` of `POST /orders`. */
 function entityOf({ name, owner, request }: Origin): string {
   const collection =
-    routeOf(request)
+    identityOf(routeOf(request))
       .replaceAll(':id', '')
       .match(/[\w-]+/g)
       ?.at(-1) ?? '';

@@ -9,21 +9,25 @@ import type { SecretDetector } from '../../../kernel/secret-detector.ts';
 import { maskValues } from '../model/masks.ts';
 import { labelOf } from '../model/schedule.ts';
 import { fieldsOf } from './request-fields.ts';
-import { isArgument, isWriting, routeOf, type Step } from './step.ts';
+import { identityOf, isArgument, isWriting, routeOf, type Step } from './step.ts';
 
 const NAME = /^[A-Za-z][\w.:/-]{0,59}$/;
 const SELECTORS_MAX = 2;
 
 export function nameOperations(steps: readonly Step[], detector: SecretDetector): Map<Step, string> {
   const names = new Map<Step, string>();
-  for (const [route, group] of groupBy(steps, ({ request }) => routeOf(request))) {
+  for (const [identity, group] of groupBy(steps, ({ request }) => identityOf(routeOf(request)))) {
+    const [recorded = identity, other] = new Set(group.map(({ request }) => routeOf(request)));
+    const route = other === undefined ? recorded : identity;
     const fields = new Map(group.map((step) => [step, controlFields(step, detector)]));
     const candidates = [...new Set([...fields.values()].flatMap((each) => [...each.keys()]))];
     const selectors: string[] = [];
     const partsOf = (step: Step, keys: readonly string[]): string[] =>
       keys.flatMap((key) => {
         const value = fields.get(step)?.get(key);
-        return value === undefined ? [] : `${key}=${isName(value) ? value : `#${fingerprint(value).slice(0, 4)}`}`;
+        return value === undefined
+          ? []
+          : `${key}=${isName(value) || isPath(value) ? value : `#${fingerprint(value).slice(0, 4)}`}`;
       });
     const countOf = (keyOf: (step: Step) => unknown): number => new Set(group.map((step) => String(keyOf(step)))).size;
     for (const key of candidates) {
@@ -61,6 +65,10 @@ function controlFields(step: Step, detector: SecretDetector): Map<string, string
   return new Map(
     fields.sort((a, b) => Number(isName(b.value)) - Number(isName(a.value))).map(({ name, value }) => [name, value]),
   );
+}
+
+function isPath(value: string): boolean {
+  return value.startsWith('/') && isName(value.slice(1));
 }
 
 function isName(value: string): boolean {

@@ -1,5 +1,6 @@
 /** A request of the recording after its replay, with the tables, keys and stubs that it accessed. */
 
+import { fingerprint } from '../../../kernel/canonical-json.ts';
 import type { FunctionRange } from '../../../kernel/code-change.ts';
 import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { isQuery } from '../model/conflicts.ts';
@@ -10,6 +11,8 @@ import type { ClientRequest } from '../model/service-plan.ts';
 import { graphqlField } from '../model/success.ts';
 import { fieldsOf } from './request-fields.ts';
 
+/** A version such as `2.0`, or a word with at most two digits, such as `oauth2` or `v1beta1`. */
+const NAME_WITH_DIGITS = /^(?:v?\d{1,2}\.\d{1,2}|(?=.*[a-z]{2})(?:[a-z_.-]*\d){1,2}[a-z_.-]*)$/;
 const CREDENTIAL = /sess|sid$|auth|token|jwt|user|api.?key/i;
 const NO_CREDENTIAL = /[cx]srf|agent|idempotency|^if-/i;
 
@@ -34,12 +37,29 @@ export interface Step {
   readonly work: readonly Exchange[];
 }
 
-/** The method and path without ids, for example `POST /orders/:id/pay`. */
+/** The method and path without ids, for example `POST /api/2.0/orders/:id/pay`. */
 export function routeOf(request: ClientRequest): string {
   if (!('method' in request)) return 'command' in request ? 'a command' : 'a message';
-  const path = maskValues(expandVariables(request.path.replace(/\?.*/s, ''), () => '?')).replaceAll('?', ':id');
+  const path = expandVariables(request.path.replace(/\?.*/s, ''), () => ':id')
+    .split('/')
+    .map((segment) => (NAME_WITH_DIGITS.test(segment) ? segment : withoutIds(segment)))
+    .join('/');
   const field = graphqlField(request);
   return `${request.method} ${request.service ?? ''}${path}${field === undefined ? '' : ` (${field})`}`;
+}
+
+/**
+ * Masks every number in the routes of an operation or a case, and hashes a selector that is a path. Ids and saved tests
+ * identify operations in this form, which does not depend on how a report shows them.
+ */
+export function identityOf(name: string): string {
+  return name
+    .replaceAll(/(?<==)\/[^,)\s]*/g, (value) => `#${fingerprint(value).slice(0, 4)}`)
+    .replaceAll(/(?<=\b[A-Z]+ [\w-]*)\/\S*/g, withoutIds);
+}
+
+function withoutIds(path: string): string {
+  return maskValues(path).replaceAll('?', ':id');
 }
 
 export function isWriting(step: Step): boolean {

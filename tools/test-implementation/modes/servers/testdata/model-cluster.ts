@@ -84,6 +84,7 @@ class ModelCluster extends SimulatedPrograms {
       readTemplate: () => '',
       isInstalled: (program) => program !== 'absent',
       writeFile: () => {},
+      removeFile: () => {},
       removeFolder: () => {},
       openNamespaces: async ({ names }) =>
         model.forbidden ?? {

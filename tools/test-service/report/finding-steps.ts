@@ -1,0 +1,38 @@
+/** Selects the few steps that a page draws for a finding, with their whole statements. */
+import { type Exchange, senderOf } from '../../../src/engines/services/model/schedule.ts';
+import { framesOf } from '../../../src/engines/services/model/source-lines.ts';
+import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
+import type { FindingStep } from '../../testing/finding-schema.ts';
+import { describeEvent, participantOf } from './describe-run.ts';
+import { type Explanation, sourcesOf } from './explain-run.ts';
+
+const LENGTH_MAX = { statement: 20_000, reply: 2_000 };
+const CALLERS_MAX = 6;
+
+export function findingSteps({ all, key, conflict, parts }: Explanation): FindingStep[] {
+  const sourceOf = sourcesOf(all);
+  const isContext = (event: Exchange): boolean =>
+    conflict === undefined || event.role !== 'round-trip' || Boolean(event.isError || event.isStubCall || event.fault);
+  return key.flatMap(({ number: step, event }): FindingStep | [] => {
+    const actor = participantOf(event) ?? '';
+    if (event.kind === 'unheld-error')
+      return { step, actor, target: event.target, text: event.text, reply: event.reply, part: parts.get(event) };
+    // The order of the arrows already shows a preemption.
+    if (event.kind === 'deviation' && event.deviation.kind === 'switch') return [];
+    if (event.kind !== 'exchange') return { step, actor, text: describeEvent(event) };
+    if (!parts.has(event) && !isContext(event)) return [];
+    const text = oneLine(event.text, LENGTH_MAX.statement);
+    if (event.role !== 'round-trip')
+      return { step, actor, text: event.role === 'response' ? `response ${text}` : text };
+    const stack = framesOf(event).slice(0, CALLERS_MAX);
+    return {
+      step,
+      actor: senderOf(event),
+      target: event.target,
+      text,
+      reply: event.reply === undefined ? 'blocks' : oneLine(event.reply, LENGTH_MAX.reply),
+      part: parts.get(event),
+      ...(event.source && { source: sourceOf(event), stack: stack.map(({ file, line }) => `${file}:${line}`) }),
+    };
+  });
+}
