@@ -48,6 +48,14 @@ test('a MySQL client reaches the schema through a name that it selects after the
   });
 });
 
+test('a pool may open its redirected connections at once', async () => {
+  const script = `${CLIENTS.postgres("host: 'db', port: 5432")} await Promise.all([1, 2, 3, 4].map(() => db.query('select 1')));
+    ${SQL_INCREMENT('.rows')}`;
+  const files = { 'counters.sql': 'create table counters as select 0 as n;' };
+  const document = { postgres: 'counters.sql', redirect: { postgres: 'db' }, timeout_seconds: 20 };
+  expect((await job(document, script, files)).verdict).toBe('violated');
+});
+
 test('a role of the migration keeps its password and its privileges', async () => {
   const schema = "create table counters (n int); create role shop login password 'secret';";
   const script = `${CLIENTS.postgres("host: 'db', port: 5432")}\n${SQL_INCREMENT('.rows')}`;

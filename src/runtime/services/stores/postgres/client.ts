@@ -23,6 +23,7 @@ interface Credentials {
 
 export class PostgresClient {
   private readonly socket: Socket;
+  private previous: Promise<unknown> = Promise.resolve();
   private values: string[] = [];
   private error: Error | undefined;
   private finish: (() => void) | undefined;
@@ -50,9 +51,11 @@ export class PostgresClient {
     return this.socket.writable;
   }
 
-  /** Returns the first column of all results. */
+  /** Returns the first column of all results. Queries wait for each other, as those of concurrent logins must. */
   query(sql: string): Promise<string[]> {
-    return this.send(serialize.query(sql));
+    const result = this.previous.then(() => this.send(serialize.query(sql)));
+    this.previous = result.catch(() => {});
+    return result;
   }
 
   close(): void {

@@ -189,6 +189,7 @@ class Postgres implements Database {
     cluster.server.save(image);
   }
 
+  /** Copying a template database would be faster than a restart, but would keep the roles and settings of the last run. */
   async recreate(image: string): Promise<void> {
     const { cluster } = this;
     await cluster.stop('immediate');
