@@ -161,8 +161,21 @@ test('the command writes the file once, and never overwrites it', async () => {
   expect(readFileSync(join(root, 'quorate.yaml'), 'utf8')).toContain('node app.js # guessed from package.json');
 });
 
+test('the words after -- are the command, and the one before it is the folder', async () => {
+  const root = projectWith({});
+  const printed: string[] = [];
+  const init = (...args: string[]) => {
+    const program = new Command();
+    addInitCommand(program, { terminal: { out: { write: (text: string) => printed.push(text) } } } as never);
+    return program.parseAsync(['init', ...args], { from: 'user' });
+  };
+  await init(root, '--print', '--', './server', '--try');
+  expect(printed).toEqual(['service: ./server --try\ndepth: quick\n']);
+  await expect(init('./server', 'web')).rejects.toThrow('init takes one folder');
+});
+
 test('the recipes in the manual are valid test files', () => {
   const page = readFileSync(new URL('../../../../docs/services/setup.md', import.meta.url), 'utf8');
   const recipes = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => parse(text));
-  expect(recipes.map((recipe) => serviceFileSchema.safeParse(recipe).error)).toEqual(new Array(8).fill(undefined));
+  expect(recipes.map((recipe) => serviceFileSchema.safeParse(recipe).error)).toEqual(new Array(9).fill(undefined));
 });
