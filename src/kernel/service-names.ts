@@ -2,6 +2,8 @@
 
 /** The actor that runs the migration of an upgrade. */
 export const MIGRATION = 'migration';
+/** The name of the command that creates the schema, in messages and refusals. */
+export const MIGRATION_OWNER = 'The migration';
 
 export function replicaName(actor: string, service: string | undefined): string {
   return service === undefined ? actor : `${actor}.${service}`;

@@ -6,27 +6,27 @@ import type { ScanFinding } from './schema.ts';
 
 const ROW_LENGTH_MAX = 160;
 const CONSEQUENCES: Readonly<Record<FindingKind, string>> = {
-  leak: 'A client can get the data of another',
-  race: 'A race leaves wrong data',
-  'both-succeed': 'Two requests succeed where only one should',
-  'wrong-effect': 'An outside call gets wrong arguments',
-  'duplicate-effect': 'An outside call takes effect twice',
-  'lost-effect': 'An outside call is lost',
-  hang: 'A request hangs',
-  deadlock: 'Two transactions deadlock',
-  error: 'A valid request fails',
-  'partial-write': 'A crash leaves a request half done',
-  'stale-cache': 'A cache keeps a stale value',
-  response: 'A client gets a wrong response',
+  leak: 'a client can get the data of another',
+  race: 'a race leaves wrong data',
+  'both-succeed': 'two requests succeed where only one should',
+  'wrong-effect': 'an outside call gets wrong arguments',
+  'duplicate-effect': 'an outside call takes effect twice',
+  'lost-effect': 'an outside call is lost',
+  hang: 'a request hangs',
+  deadlock: 'two transactions deadlock',
+  error: 'a valid request fails',
+  'partial-write': 'a crash leaves a request half done',
+  'stale-cache': 'a cache keeps a stale value',
+  response: 'a client gets a wrong response',
 };
 
 export function consequenceOf({ kind, requests }: Pick<ScanFinding, 'kind' | 'requests'>): string {
-  return `${CONSEQUENCES[kind]} (${requests[0]})`;
+  return `${requests[0]}: ${CONSEQUENCES[kind]}`;
 }
 
 /** `first` is the most severe. */
 export function summarizeFindings(first: ScanFinding, count: number): string {
   const [row] = first.rows;
-  const evidence = row === undefined ? '' : `: ${oneLine(row, ROW_LENGTH_MAX)}`;
+  const evidence = row === undefined ? '' : ` (${oneLine(row, ROW_LENGTH_MAX)})`;
   return `${consequenceOf(first)}${evidence}. This is ${count === 1 ? 'the only new finding' : `the most severe of ${plural(count, 'new finding')}`}.`;
 }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
@@ -44,6 +44,8 @@ test('the races of a command are grouped, ranked, saved without secrets, and can
   ]);
   expect([...undecided, ...notReplayed]).toEqual([]);
   const race = findings[0]!;
+  expect(readdirSync(join(directory, 'quorate-findings'))).toContain(`${race.id}.yaml`);
+  expect([race.test_file, race.steps]).toEqual([`quorate-findings/${race.id}.yaml`, undefined]);
   expect(race).toMatchObject({ rows: ['accounts: balance is "5" instead of "10"'], secrets: ['SECRET_X_API_KEY_1'] });
   const saved = readFileSync(join(directory, race.test_file!), 'utf8');
   expect(saved + JSON.stringify(findings)).not.toMatch(/recorded-password|key-of-the-teller/);

@@ -20,10 +20,11 @@ export function selectCases(
   const formsOf = (name: string): string[] => [name, identityOf(name)];
   const matching = cases.filter(
     (each) =>
-      formsOf(each.name).includes(only ?? '') ||
+      only === undefined ||
+      formsOf(each.name).includes(only) ||
       namesOf(each)
         .flatMap(formsOf)
-        .some((name) => name.includes(only ?? '')),
+        .some((name) => name.includes(only)),
   );
   const names = [...new Set(cases.flatMap(namesOf))];
   if (matching.length === 0 && cases.length > 0)

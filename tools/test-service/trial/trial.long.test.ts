@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { startStandIns } from '../../../src/runtime/services/host/isolation/testdata/isolated-project.ts';
-import { callerIn, projectWith } from '../testdata/project.ts';
+import { callerIn, projectWith, scanIn } from '../testdata/project.ts';
 import type { TrialReport } from './run-trials.ts';
 
 const listen = (port = 'process.env.PORT', status = 200): string =>
@@ -101,4 +101,44 @@ test('a confined call drafts nothing outside its folder, and copies nothing from
   const failure = await callerIn(directory, true, 'test_service').failureOf({ file: outside, try: true });
   expect([failure.code, existsSync(join(outside, 'quorate.yaml'))]).toEqual(['program/not_allowed', false]);
   expect((await tryIn(directory)).trial.file).not.toContain('private');
+});
+
+test('a migration may probe its own site and check for updates, and a service may miss its monitor', async () => {
+  const install = `for (const url of ['http://localhost:3000/', 'http://updates.example/']) await fetch(url).catch(() => {});
+    await new (await import('pg')).default.Pool().query('create table items (n int)'); process.exit();`;
+  const files = { 'service.cjs': `require('net').connect('/run/none/stat.sock').on('error', () => {}); ${listen('3000')}`, 'install.mjs': install };
+  const report = await tryIn(projectWith({ postgres: 'node install.mjs', port: 3000 }, files));
+  expect(report).toMatchObject({ trial: { ready: true }, file: { expected_refusals: ['updates.example', '/run/none/stat.sock'] } });
+});
+
+test.each([
+  ['a busy loop', "console.log('warming the cache'); for (;;);", 'warming the cache'],
+  [
+    'a hidden error of the store',
+    "new (require('pg').Pool)().query('insert into counters values (1, 0)').catch(() => process.exit(1));",
+    'duplicate key',
+  ],
+  [
+    'an error before a long shutdown',
+    "console.log('TypeError: no such plugin\\n' + '  closing\\n'.repeat(190)); process.exit(1);",
+    'TypeError: no such plugin',
+  ],
+])('a failed trial shows %s', async (_, script, expected) => {
+  const report = await tryIn(projectWith({ postgres: 'schema.sql', timeout_seconds: 8 }, { 'service.cjs': script }));
+  expect(report.trial).toMatchObject({ ready: false, output: expect.stringContaining(expected) });
+});
+
+test('a trial and a scan name the queue that no worker consumes', async () => {
+  const redis = "const redis = new (require('ioredis'))(process.env.REDIS_URL);";
+  const files = {
+    'service.cjs': `${redis} require('http').createServer(async (_, out) => {
+      for (const key of ['default', 'emails', 'recent']) await redis.lpush(key, 1);
+      out.end(String(await redis.lrange('recent', 0, 0)));
+    }).listen(process.env.PORT);`,
+    'worker.cjs': `${redis} (async () => { for (;;) await redis.brpop('default', 5); })();`,
+  };
+  const document = { redis: true, workers: { jobs: 'node worker.cjs' }, scan: { recording: [{ post: '/' }] } };
+  const directory = projectWith(document, files);
+  expect((await tryIn(directory)).summary).toContain('No process consumed emails, so');
+  expect((await scanIn(directory, { schedules: 1 })).scan.coverage?.unconsumed_queues).toEqual(['emails']);
 });

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -97,6 +97,25 @@ test('a finding is located at its write, relative to the repository', async () =
   });
   expect(read('annotations')).toMatch(/^::error file=api\/a b%2Cc.py,line=7,.*\n::notice file=lib\/db.py,line=3,/);
   expect(read('junit')).toContain('tests="1" failures="1" errors="0"');
+});
+
+test('the page draws a finding at two widths, and has its whole statement, its code and the damage', async () => {
+  writeFileSync(at('api/app.py'), 'import db\n  db.save(order) # <b>\n');
+  const text = `insert into orders values (${'1, '.repeat(80)}'<the middle>', ${'2, '.repeat(80)}3)`;
+  const write = { target: 'postgres', text, reply: 'INSERT 0 1', source: 'app.py:2' };
+  const steps = [
+    { step: 1, actor: 'A', text: 'POST /orders' },
+    { step: 4, actor: 'B', ...write, part: 'Other write' },
+  ];
+  await report('violated', {
+    findings: [{ ...finding('app.py:2'), rows: ['two orders'], steps }],
+    remarks: ['9 cases'],
+  });
+  const page = read('html');
+  const drawings = page.match(/<svg.*?<\/svg>/gs) ?? [];
+  expect(drawings.map((svg) => /width="(\d+)"/.exec(svg)?.[1])).toEqual(['960', '350']);
+  for (const svg of drawings) expect(svg).toMatch(/>A<.*>postgres<.*>B<.*Other write.*app\.py:2.*two orders/s);
+  expect(page).toMatch(/db\.save\(order\) # &#60;b&#62;.*<\/summary>.*&#60;the middle.*9 cases/s);
 });
 
 test('the location falls back to another statement, and then to the test file', async () => {

@@ -1,5 +1,5 @@
 /** Writes the command of `quorate init -- COMMAND` into a test file. */
-import { parseDocument } from 'yaml';
+import { isMap, parseDocument } from 'yaml';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { joinShellWords } from '../../../kernel/shell-words.ts';
 
@@ -10,9 +10,11 @@ export function withServiceCommand(text: string, words: readonly string[]): stri
   const all = words[0] === 'env' ? words.slice(1) : words;
   const start = all.length === 1 && /\s/.test(all[0] ?? '') ? 0 : all.findIndex((word) => !ASSIGNMENT.test(word));
   const document = parseDocument(text);
+  const isValid =
+    document.errors.length === 0 && [document.contents, document.get('env')].every((node) => !node || isMap(node));
   const problem =
     (start < 0 && 'the command has no program') ||
-    (document.errors.length > 0 && 'the file is not valid YAML') ||
+    (!isValid && 'the file is not valid YAML with the keys of a test') ||
     (document.has('services') && 'the file has several services');
   if (problem)
     fail('input/invalid', {

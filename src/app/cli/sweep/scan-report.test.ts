@@ -36,7 +36,7 @@ function outcome(cases: number, shard: object = {}): JobOutcome {
 }
 
 test.each([
-  ['holds', '2 of 2 shards ran 4 cases', [outcome(4), outcome(0)]],
+  ['holds', 'No new finding', [outcome(4), outcome(0)]],
   [
     'holds',
     'No request or job used mail',

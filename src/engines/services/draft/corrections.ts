@@ -1,6 +1,7 @@
 /** Derives changes of a test file from a trial: from what the processes did, and then from the draft's other guesses. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Guess, Project, StoreKind } from '../../../kernel/project.ts';
+import { MIGRATION_OWNER } from '../../../kernel/service-names.ts';
 import type { Escape } from '../../../kernel/testbed.ts';
 import { guessMigrationFolders, guessMigrations, guessServices } from './commands.ts';
 import { guessVariables, RESERVED_STUBS, settingNames } from './environment.ts';
@@ -53,7 +54,7 @@ export function correctionsOf(file: Fields, trial: Trial, project: Project): Cor
   ];
 }
 
-function forRefusal({ target, store }: Escape, file: Fields, trial: Trial, project: Project): Correction[] {
+function forRefusal({ target, store, process }: Escape, file: Fields, trial: Trial, project: Project): Correction[] {
   const reason = `it connected to ${target}`;
   const [, host = '', port] = /^(.*):(\d+)$/.exec(target) ?? [];
   const kind = project.storeKinds.find(({ name }) => name === store);
@@ -64,6 +65,13 @@ function forRefusal({ target, store }: Escape, file: Fields, trial: Trial, proje
     const added = file[kind.name] ? [] : storeEdits(kind, rival, file, project);
     return [{ reason, edits: [...added, [['redirect', kind.name], addresses]] }];
   }
+  // A process that works without a local socket was only reporting to a monitor. A migration may check for updates.
+  const isSocket = target.startsWith('/');
+  if (process.startsWith(MIGRATION_OWNER))
+    return trial.stage !== 'migration' && (isSocket || HTTP_PORTS.includes(Number(port)))
+      ? [expectRefusal(host || target, 'the migration succeeded', file)]
+      : [];
+  if (isSocket) return trial.stage === 'stores' ? [expectRefusal(target, 'it served the request', file)] : [];
   const isMail = SMTP_PORTS.includes(Number(port));
   if (!isMail && !HTTP_PORTS.includes(Number(port))) return [];
   const stubs = stubsOf(file);
@@ -79,6 +87,11 @@ function forRefusal({ target, store }: Escape, file: Fields, trial: Trial, proje
   const hasFailed = !isMail && trial.stage !== 'stores';
   const isConfirmedBy = (next: Trial): boolean => isFurther(next, trial) || next.refusals.length > 0;
   return [{ reason, edits, ...(hasFailed && { isConfirmedBy }) }];
+}
+
+function expectRefusal(target: string, success: string, file: Fields): Correction {
+  const refusals = [...[file.expected_refusals ?? []].flat(), target];
+  return { reason: `${success} without ${target}`, edits: [[['expected_refusals'], refusals]] };
 }
 
 function forDatabaseFile(file: Fields, trial: Trial, project: Project): Correction[] {

@@ -246,6 +246,13 @@ export function isMatch({ actor, at }: Pick<Deviation, 'actor' | 'at'>, message:
   if (actor !== message.actor) return false;
   if (isSentAt(message, at)) return true;
   const wanted = at.toLowerCase();
+  // A scenario may name a step of an embedded store by its lock, as reports do when the statement is unknown.
+  if (
+    message.isLocal &&
+    !message.isCommit &&
+    wanted.replace(`${message.target} `, '') === (message.isRead ? 'read' : 'write')
+  )
+    return true;
   const labels = [message.name, message.text].map((name) => labelOf({ ...message, name }).toLowerCase());
   // A client's message needs its prefix, because the service often calls a stub with the same path.
   const isAnchored = message.role !== 'round-trip';

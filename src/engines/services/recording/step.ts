@@ -40,7 +40,7 @@ export interface Step {
 /** The method and path without ids, for example `POST /api/2.0/orders/:id/pay`. */
 export function routeOf(request: ClientRequest): string {
   if (!('method' in request)) return 'command' in request ? 'a command' : 'a message';
-  const path = expandVariables(request.path.replace(/\?.*/s, ''), () => ':id')
+  const path = expandVariables(request.path.replace(/\?.*/s, ''), () => '?')
     .split('/')
     .map((segment) => (NAME_WITH_DIGITS.test(segment) ? segment : withoutIds(segment)))
     .join('/');
@@ -55,7 +55,7 @@ export function routeOf(request: ClientRequest): string {
 export function identityOf(name: string): string {
   return name
     .replaceAll(/(?<==)\/[^,)\s]*/g, (value) => `#${fingerprint(value).slice(0, 4)}`)
-    .replaceAll(/(?<=\b[A-Z]+ [\w-]*)\/\S*/g, withoutIds);
+    .replaceAll(/(?<=\b[A-Z]+ [\w-]*)\/\S*/g, (path) => path.split(':id').map(withoutIds).join(':id'));
 }
 
 function withoutIds(path: string): string {

@@ -5,6 +5,7 @@ import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import { MIGRATION_OWNER } from '../../../kernel/service-names.ts';
 import type { StoreSpec } from '../../../kernel/testbed.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
@@ -95,7 +96,7 @@ async function applySchema(
   const remedy = `It must set up the empty database at ${schema.urlVariable}, without TLS; env maps other variable names, and sets missing ones.`;
   const functions = isTraced ? new FunctionLog(launcher.host) : undefined;
   await launcher.prepare(
-    'The migration',
+    MIGRATION_OWNER,
     functions ? { ...functions.instrument(spec), onFile } : spec,
     remedy,
     database?.findUnsupported,
