@@ -54,6 +54,14 @@ describe.each(['delete', 'wal'])('in journal mode %s', (mode) => {
     expect(userFiles()).toEqual(original);
   });
 
+  test.runIf(process.arch === 'x64')('a stripped driver shows its statements', async () => {
+    const driver = JSON.stringify(createRequire(import.meta.url).resolve('libsql'));
+    const script = `new (require(${driver}))('data/app.db').prepare('select n from t where n < ?').all(7)`;
+    testbed.start('A', [process.execPath, '-e', script], () => {});
+    await testbed.settle();
+    expect(testbed.held()).toMatchObject([{ text: expect.stringMatching(/^select n from t where n < 7/), reads: ['t'] }]);
+  });
+
   test('a thread that waits for a shared connection runs after the held statement', async () => {
     await start('in_threads(lambda: [db.execute("insert into t values (?, 0)", [n]) for n in (1, 2)])');
     await step();

@@ -1,4 +1,4 @@
-/** A client for script-client.ts. libsql is linked statically and stripped, so the shim sees only its locks. */
+/** A client for script-client.ts. libsql is linked statically and stripped. */
 const { createInterface } = require('node:readline');
 const Database = require('libsql');
 
