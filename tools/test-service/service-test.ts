@@ -62,7 +62,9 @@ export async function runResolvedTest(
   const from = upgradeSource(source, request);
   if (from === undefined && request.since !== undefined) failOnSince(request.since);
   if (from === undefined) return withMailLogin(source, (each) => runTestFile(each, request, context));
-  rejectArguments(SERVICE_MODE, request, context.providedArguments ?? []);
+  // The history of an upgrade is the steps of its findings.
+  const include = request.include.filter((name) => name !== 'history');
+  rejectArguments(SERVICE_MODE, { ...request, include }, context.providedArguments ?? []);
   const { runUpgrade } = await import('./upgrade/run-upgrade.ts');
   return withMailLogin(source, (each) => runUpgrade(from, each, request, context));
 }

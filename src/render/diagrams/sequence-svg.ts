@@ -96,7 +96,8 @@ function draw({ participants, steps }: SequenceDiagram, layout: Layout, heading:
 }
 
 function noteRow(step: Extract<SequenceStep, { kind: 'note' }>, { width, xOf, linesMax }: Layout): Row {
-  const roomPx = width - GUTTER_PX - 24;
+  // A note of one lane must not reach the opposite one.
+  const roomPx = (width - GUTTER_PX - 24) * (step.over.length > 1 ? 1 : 0.6);
   const lines = linesMax === 1 ? [step.text] : wrap(step.text, roomPx, linesMax);
   const boxPx = Math.max(...lines.map((line) => textWidthPx(line, FONT_PX))) + 16;
   const [first = '', last = first] = step.over;

@@ -2,7 +2,7 @@
 
 import { type Document, parseDocument, stringify } from 'yaml';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
-import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
+import { fileIdOf, findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { Counter } from '../../../src/engines/services/model/counter.ts';
 import { subjectOf } from '../../../src/engines/services/model/outcome.ts';
 import {
@@ -37,8 +37,6 @@ import { toScenario } from '../scenario.ts';
 import type { ScanFinding } from './schema.ts';
 
 const ROW_LENGTH_MAX = 300;
-/** A file name has at most 255 bytes. */
-const FILE_ID_LENGTH_MAX = 200;
 const TWO_REPLICAS = ' This schedule needs two processes: if only one is deployed, set replicas: 1.';
 
 export interface Destination {
@@ -189,7 +187,7 @@ export async function completeTest(
   const move = async (file: string, suffix: string, edit: (document: Document) => void): Promise<string> => {
     const { directory, text } = await readTestFile({ file });
     const [document, old] = [parseDocument(text), file.replace(/.*\//s, '')];
-    const name = id.length > FILE_ID_LENGTH_MAX ? old : id + suffix;
+    const name = fileIdOf(id) + suffix;
     edit(document);
     writeFile(directory, name, document.toString({ lineWidth: 0 }));
     if (name !== old) removeFile(directory, old);

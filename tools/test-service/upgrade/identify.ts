@@ -1,6 +1,6 @@
 /** Gives each failure of an upgrade its id. A scan also saves the recorded requests as a test of that upgrade. */
 
-import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
+import { fileIdOf, findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { symptomOf, UNSAFE_UPGRADE } from '../../../src/engines/services/findings/upgrade-symptom.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { incompatibilitiesOf } from '../../../src/engines/services/model/violation.ts';
@@ -20,13 +20,14 @@ export function identify(
 ): Identity[] {
   return failuresOf(record.deployment, record).map(({ direction, trial }) => {
     const symptoms = incompatibilitiesOf(trial.run.violation).map((each) => symptomOf(each, trial.run, record.plan));
-    const test = { id: findingId(UNSAFE_UPGRADE, direction, symptoms.slice(0, 1)), plan, reduced: false };
+    const id = findingId(UNSAFE_UPGRADE, direction, symptoms);
+    const test = { id: fileIdOf(id), plan, reduced: false };
     const saved =
       destination &&
       saveTest(test, destination, (mask) => ({
         description: describeFailure(direction, maskDeep(trial, mask), maskDeep(record.plan, mask)),
         oracle: { upgrade, faults: undefined },
       }));
-    return { id: findingId(UNSAFE_UPGRADE, direction, symptoms), secrets: [], kept: [], reduced: false, ...saved };
+    return { id, secrets: [], kept: [], reduced: false, ...saved };
   });
 }

@@ -69,7 +69,12 @@ test('a cache in the process does not hide an incompatible format', async () => 
 
 test('the saved test of a finding has the same id in the reference mode, and the id can be accepted', async () => {
   const root = repositoryWith(RENAMED, { scan: { recording: REQUESTS } });
-  const { id, test_file: file } = (await upgrade(root, { scan: true })).upgrade!.findings[0]!;
+  const {
+    id,
+    test_file: file,
+    steps,
+  } = (await upgrade(root, { scan: true, include: ['history'] })).upgrade!.findings[0]!;
+  expect([file, steps?.at(-1)?.actor]).toEqual([`quorate-findings/${id}.yaml`, 'old']);
   const saved = await callerIn(root, true, 'test_service').resultOf({ file, reference: true });
   expect(saved.upgrade?.findings).toMatchObject([{ id }]);
   expect(saved.cost!.starts).toBeGreaterThan(saved.cost!.runs);

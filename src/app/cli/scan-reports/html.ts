@@ -76,14 +76,20 @@ function findingSection(finding: ReportedFinding, index: number, locator: Locato
     diagram && `<figure class="narrow">${renderFittedSequenceSvg(diagram, WIDTH_PX.narrow)}</figure>`,
     `<p>${escapeXml(text)}</p>`,
     list(rows.concat(exception ?? [])),
-    ...statements.map((statement) => statementDetails(statement, locator)),
+    ...statements.map((statement) =>
+      // The work tree does not have the lines of the old version.
+      statementDetails(
+        statement,
+        isUpgrade && 'actor' in statement && /^old\b/.test(String(statement.actor)) ? () => '' : locator.codeAt,
+      ),
+    ),
     `<pre>${escapeXml(footerOf(finding).join('\n'))}</pre>`,
   ];
   const title = finding.kind === UNSAFE_UPGRADE ? titleOf(finding) : consequenceOf(finding);
   return section(`${index + 1}. ${title}`, parts.filter(Boolean).join('\n'));
 }
 
-function statementDetails(statement: Omit<FindingStep, 'actor'>, { codeAt }: Locator): string {
+function statementDetails(statement: Omit<FindingStep, 'actor'>, codeAt: Locator['codeAt']): string {
   const { step, part, text, reply, source, stack = source === undefined ? [] : [source] } = statement;
   const frame = (line: string): string =>
     `<span class="source">${escapeXml(line)}</span>  ${escapeXml(oneLine(codeAt(line), LENGTH_MAX.code))}`;

@@ -15,6 +15,7 @@ import { checkedResources, staleWrites } from './conflict.ts';
 
 const SUBJECT_LENGTH_MAX = 40;
 const HASH_LENGTH = 7;
+const FILE_ID_LENGTH_MAX = 200;
 /** The kinds that version 0.3 reported. Its ids have one hash, of six digits. */
 const BROAD_KINDS: readonly FindingKind[] = [
   'race',
@@ -30,6 +31,11 @@ export function findingId(kind: string, subject: string, symptoms: readonly Symp
   return [slugify(`${kind} ${subject.slice(0, SUBJECT_LENGTH_MAX)}`), ...new Set(symptoms.map(hashOf).sort())].join(
     '-',
   );
+}
+
+/** The name of a finding's saved test: its id, without the hashes that a file name has no room for. */
+export function fileIdOf(id: string): string {
+  return id.length <= FILE_ID_LENGTH_MAX ? id : id.slice(0, id.lastIndexOf('-', FILE_ID_LENGTH_MAX));
 }
 
 export function hashesOf(id: string): string[] {
