@@ -93,6 +93,6 @@ async function checkIds(setup: ScanSetup, reference: Measurement): Promise<Check
   await freshScan('stopped', setup, `--schedules=${Math.ceil(Number(reference.report.exercised?.schedules) / 2)}`);
   const resumed = await measureScan('resumed', setup);
   const check = compare('a resumed scan', resumed);
-  const hasResumed = resumed.report.summary.includes('resumed after');
+  const hasResumed = String(resumed.report.scan.remarks).includes('resumed after');
   return [...checks, hasResumed ? check : { ...check, measured: 'the scan did not resume', holds: false }];
 }

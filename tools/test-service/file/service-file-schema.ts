@@ -35,6 +35,7 @@ const saveSource = z.strictObject({
   contains: text.optional().describe('Text that selects the call.'),
   field: text.optional().describe('A dotted path into the value.'),
   match: text.optional().describe('A regular expression, whose first group is saved.'),
+  base64: text.optional().describe('Saves this text in Base64, with the value in place of {}.'),
 });
 
 const request = z.strictObject({

@@ -55,7 +55,7 @@ export function titleOf(violation: Violation): string {
   if (violation.kind !== 'error') return TITLES[violation.kind];
   const code = violation.errors[0]?.code;
   return Number(code) < 500
-    ? `A race causes a store error, and the request fails with ${code}`
+    ? `A race causes a store error, and the request fails with ${describeStatus(code)}`
     : `A race causes a ${code}`;
 }
 
@@ -80,10 +80,15 @@ export function describeNote(reason: NoteReason, violation: Violation): string {
   return `${NOTES[reason]} (${oneLine(violation.check ?? rowsOf(violation)[0] ?? '', 3 * VALUE_LENGTH_MAX)})`;
 }
 
+/** GraphQL reports an error in a successful response. */
+function describeStatus(code: RaceError['code'] | undefined): string {
+  return Number(code) < 300 ? `an error in a ${code} response` : `${code}`;
+}
+
 function describeError(error: RaceError): string {
   return error.code === 'deadlock'
     ? `${error.store} aborted the transaction of ${error.actor} to end a deadlock`
-    : `${error.actor}'s ${error.request} got ${error.code}${error.isRepaired ? ', and a retry succeeded' : ''}`;
+    : `${error.actor}'s ${error.request} got ${describeStatus(error.code)}${error.isRepaired ? ', and a retry succeeded' : ''}`;
 }
 
 function describeDifference({ source, resource, got, serial, fields }: Difference, kind: Mismatch['kind']): string {

@@ -115,7 +115,7 @@ test.each([
   const scan = { scan: 'requests.yaml', threads: 1, schedules: 1 };
   await resultOf(scan);
   write('NOTES.md', 'second');
-  expect((await resultOf(scan)).summary).toContain(expected);
+  expect((await resultOf(scan)).scan.remarks.join()).toContain(expected);
 });
 
 describe('a scan since a revision', () => {
@@ -178,7 +178,7 @@ describe('a scan since a revision', () => {
     });
     edit('lock.cjs', LOCK, ' ');
     for (const reference of [false, true])
-      expect((await resultOf({ ...since, schedules: 1, reference })).summary).toContain(
+      expect((await resultOf({ ...since, schedules: 1, reference })).scan.remarks.join()).toContain(
         'may keep the result of a changed function of lock.cjs',
       );
   });
@@ -186,9 +186,9 @@ describe('a scan since a revision', () => {
   test('searches the cases of the changed files, or all if their effect is unknown', async () => {
     const { resultOf, edit, write, reset, root } = open();
     const planned = async () => {
-      const { scan, summary } = await resultOf({ ...since, schedules: 1, restart: true });
+      const { scan } = await resultOf({ ...since, schedules: 1, restart: true });
       reset();
-      return [scan.cases.planned, summary];
+      return [scan.cases.planned, scan.remarks.join()];
     };
     write('NOTES.md', 'text');
     expect(await planned()).toEqual([0, expect.stringContaining('No process read the changed NOTES.md')]);
@@ -233,7 +233,10 @@ http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler)
     reset();
     edit('app.py', "b'{}'", "b'[]'");
     const script = await resultOf({ ...since, file: 'python.yaml' });
-    expect([script.verdict, script.summary]).toEqual(['holds', expect.stringContaining('cases can run a changed')]);
+    expect([script.verdict, script.scan.remarks.join()]).toEqual([
+      'holds',
+      expect.stringContaining('cases can run a changed'),
+    ]);
   });
 
   test('counts every finding if the test file has changed', async () => {
@@ -241,7 +244,7 @@ http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler)
     edit('quorate.yaml', 'app.cjs', './app.cjs');
     expect(await resultOf(since)).toMatchObject({
       verdict: 'violated',
-      summary: expect.stringContaining('The test file has changed since HEAD'),
+      scan: { remarks: expect.arrayContaining([expect.stringContaining('The test file has changed since HEAD')]) },
     });
   });
 

@@ -46,8 +46,15 @@ export function describeSource({ cookie, header, form, stub, contains, field, ma
   return `${parts.filter(Boolean).join(' with ') || 'text'}${match ? ` that matches ${match}` : ''}`;
 }
 
+function refine(whole: Json | undefined, source: SaveSource): Json | undefined {
+  const value = select(whole, source);
+  if (value === undefined || source.base64 === undefined) return value;
+  const bytes = new TextEncoder().encode(source.base64.replace('{}', () => textOf(value)));
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+}
+
 /** Applies `field`, in which `.` is the whole value, and then `match`. */
-function refine(whole: Json | undefined, { field, match }: SaveSource): Json | undefined {
+function select(whole: Json | undefined, { field, match }: SaveSource): Json | undefined {
   const value =
     field === undefined
       ? whole

@@ -94,7 +94,9 @@ export type ClientRequest = (
 
 /** At most one of `cookie`, `header`, `form` and `stub` replaces the body as the source. */
 export type SaveSource = {
-  readonly [Key in 'cookie' | 'header' | 'form' | 'stub' | 'contains' | 'field' | 'match']?: string | undefined;
+  readonly [Key in 'cookie' | 'header' | 'form' | 'stub' | 'contains' | 'field' | 'match' | 'base64']?:
+    | string
+    | undefined;
 };
 
 export interface HttpAction {

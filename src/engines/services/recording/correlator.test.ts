@@ -21,6 +21,11 @@ const CONVERSATIONS: Record<string, Conversation> = {
     [{}, { body: json({ token }) }],
     [{ headers: { authorization: `Bearer ${token}` } }],
   ],
+  'a token in Base64 credentials': ({ slug }) => [
+    [{}, { body: json({ result: [1, slug] }) }],
+    [{ headers: { authorization: `Session ${btoa(`admin:1:${slug}`)}` } }],
+    [{ headers: { authorization: `Basic ${btoa(`${slug}:`)}` } }],
+  ],
   'a token in a query': ({ slug }) => [
     [{}, { body: json({ link: `/verify?t=${slug}` }) }],
     [{ path: `/verify?t=${slug}` }],

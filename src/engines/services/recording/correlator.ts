@@ -81,6 +81,7 @@ export class Correlator {
     const isUnknown = origins === undefined && isToken(text);
     const fallback =
       (isUnknown && isNew ? this.findInPages(field.name, text) : undefined) ??
+      (isUnknown && field.place === 'header' ? this.findEncoded(text) : undefined) ??
       (isUnknown ? latest : undefined) ??
       (origins === undefined && isNew ? this.findInCalls(field, text) : undefined);
     if (fallback !== undefined) this.byValue.set(text, [fallback]);
@@ -107,6 +108,14 @@ export class Correlator {
     return patternsFor(text, page.recorded.body)
       .map((match): Origin => ({ ...page, source: { match }, name: name || 'id', owner: '', text, isEcho: false }))
       .find((origin) => readFromResponse(origin.source, page.recorded) === text && liveValueOf(origin) !== undefined);
+  }
+
+  /** Finds a token in credentials such as `user:token` or `token:` in Base64. A password after it must not be saved. */
+  private findEncoded(text: string): Origin | undefined {
+    if (!/^(?:[A-Za-z\d+/]{4})*(?:[A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?$/.test(text)) return undefined;
+    const [, before, token = '', after] = /^([ -~]*:|)([!-9;-~]{6,})(:.?|)$/.exec(atob(text)) ?? [];
+    const origin = isToken(token) ? this.byValue.get(token)?.find(({ isEcho }) => !isEcho) : undefined;
+    return origin && { ...origin, text, source: { ...origin.source, base64: `${before}{}${after}` } };
   }
 
   /** Finds a token or code that reached the user through a stub, as in a confirmation mail. */
