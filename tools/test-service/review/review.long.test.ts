@@ -115,7 +115,8 @@ test.each([
   const scan = { scan: 'requests.yaml', threads: 1, schedules: 1 };
   await resultOf(scan);
   write('NOTES.md', 'second');
-  expect((await resultOf(scan)).scan.remarks.join()).toContain(expected);
+  const result = await resultOf(scan);
+  expect([result.summary, ...result.scan.remarks].join()).toContain(expected);
 });
 
 describe('a scan since a revision', () => {

@@ -16,6 +16,7 @@ import type { Reason } from '../../../src/kernel/reason-codes.ts';
 import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
 import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
+import { withNotes } from '../../../src/kernel/verdict.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
 import { describeTime, withCost } from '../report/cost.ts';
 import { onStop } from '../run-search.ts';
@@ -107,17 +108,14 @@ export class ScanSession {
     if (result.obstacle?.message === OUT_OF_BUDGET && isFinished(result.progress)) result.obstacle = undefined;
     if (result.obstacle === undefined) await saved?.discard();
     const digest = result.progress?.planDigest ?? '';
-    const start =
-      saved?.resume?.planDigest === digest
-        ? `It resumed after ${plural(earlier ?? 0, 'case')}.`
-        : saved?.describeStart(digest);
+    const hasResumed = saved?.resume?.planDigest === digest;
     const { obstacle } = result;
-    return withRemarks(this.report(obstacle), [
+    return withRemarks(withNotes(this.report(obstacle), [hasResumed ? '' : (saved?.describeStart(digest) ?? '')]), [
       // The summary of a violation would not say why a request failed.
       obstacle === undefined && result.progress?.findings.length
         ? this.mask(findEscapeObstacle(testbeds.escapes())?.message ?? '')
         : '',
-      start ?? '',
+      hasResumed ? `It resumed after ${plural(earlier ?? 0, 'case')}.` : '',
       obstacle === undefined ? '' : await this.save(),
     ]);
   }
