@@ -145,7 +145,11 @@ function withIsolation(report: ScanReport, testbeds: IsolatedTestbeds): ScanRepo
 }
 
 function withoutSteps({ scan, ...report }: ScanReport): ScanReport {
-  return { ...report, scan: { ...scan, findings: scan.findings.map(({ steps: _, ...finding }) => finding) } };
+  const findings = scan.findings.map((finding) => {
+    const { steps: _, ...rest } = finding;
+    return rest;
+  });
+  return { ...report, scan: { ...scan, findings } };
 }
 
 function describeUnused(

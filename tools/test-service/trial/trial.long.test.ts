@@ -106,9 +106,15 @@ test('a confined call drafts nothing outside its folder, and copies nothing from
 test('a migration may probe its own site and check for updates, and a service may miss its monitor', async () => {
   const install = `for (const url of ['http://localhost:3000/', 'http://updates.example/']) await fetch(url).catch(() => {});
     await new (await import('pg')).default.Pool().query('create table items (n int)'); process.exit();`;
-  const files = { 'service.cjs': `require('net').connect('/run/none/stat.sock').on('error', () => {}); ${listen('3000')}`, 'install.mjs': install };
+  const files = {
+    'service.cjs': `require('net').connect('/run/none/stat.sock').on('error', () => {}); ${listen('3000')}`,
+    'install.mjs': install,
+  };
   const report = await tryIn(projectWith({ postgres: 'node install.mjs', port: 3000 }, files));
-  expect(report).toMatchObject({ trial: { ready: true }, file: { expected_refusals: ['updates.example', '/run/none/stat.sock'] } });
+  expect(report).toMatchObject({
+    trial: { ready: true },
+    file: { expected_refusals: ['updates.example', '/run/none/stat.sock'] },
+  });
 });
 
 test.each([

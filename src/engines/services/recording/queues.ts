@@ -18,7 +18,7 @@ export async function unconsumedQueues(
     if (message === undefined && queueTypes === undefined) continue;
     const rows = (await testbed.views([name]))[name] ?? [];
     if (message === undefined) {
-      const keys = rows.flatMap((row) => (queueTypes?.includes(String(row.type)) ? (row[entry.key] as string) : []));
+      const keys = rows.flatMap((row) => (queueTypes?.includes(row.type as string) ? (row[entry.key] as string) : []));
       queues.push(...keys.filter((key) => written.has(key) && !used.has(key)));
       continue;
     }

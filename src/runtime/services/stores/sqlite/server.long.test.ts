@@ -59,7 +59,9 @@ describe.each(['delete', 'wal'])('in journal mode %s', (mode) => {
     const script = `new (require(${driver}))('data/app.db').prepare('select n from t where n < ?').all(7)`;
     testbed.start('A', [process.execPath, '-e', script], () => {});
     await testbed.settle();
-    expect(testbed.held()).toMatchObject([{ text: expect.stringMatching(/^select n from t where n < 7/), reads: ['t'] }]);
+    expect(testbed.held()).toMatchObject([
+      { text: expect.stringMatching(/^select n from t where n < 7/), reads: ['t'] },
+    ]);
   });
 
   test('a thread that waits for a shared connection runs after the held statement', async () => {
