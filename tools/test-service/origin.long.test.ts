@@ -64,14 +64,22 @@ test('a replica that calls the host of its request reaches itself', async () => 
 });
 
 test.each([
-  ['a session', `sess_\${headers.cookie.slice(4)}`, 'holds'],
+  ['a session', `sess_\${headers.cookie.slice(4, 21)}`, 'holds'],
   ['other data', 'sess_of_all_the_clients', 'unknown'],
+  ['the name that the service put into another cookie', 'my-long-workspace-name', 'unknown'],
+  ["the value of the client's own cookie", 'chosen-by-client-2024', 'unknown'],
 ])('a shared file with %s', async (_, name, verdict) => {
-  const files = server(`if (url === '/login') return out.setHeader('set-cookie', 'sid=k3J9sLq0Zx7Vb2Nm5').end();
+  const files =
+    server(`if (url === '/login') return out.setHeader('set-cookie', ['sid=k3J9sLq0Zx7Vb2Nm5', 'space=my-long-workspace-name']).end();
     await increment();
     fs.mkdirSync('sessions', { recursive: true });
     fs.writeFileSync(\`sessions/${name}\`, String(Math.random()));`);
-  const document = { ...TWICE, setup: [{ post: '/login' }], actions: [{ post: '/', times: 2 }], finally: COUNTED };
+  const document = {
+    ...TWICE,
+    setup: [{ post: '/login' }],
+    actions: [{ post: '/', cookies: { own: 'chosen-by-client-2024' }, times: 2 }],
+    finally: COUNTED,
+  };
   const result = await run(document, {}, files);
   expect([result.verdict, result.summary.includes('shared a session file')]).toEqual([verdict, verdict === 'holds']);
 });

@@ -267,7 +267,7 @@ export class ProcessTestbed implements Testbed {
       .send(request, port, async (presented) => {
         const { steps } = this;
         const response = await sendRequest({ host, port }, request, watch, presented);
-        store.onCookies([...(request.headers.cookie?.split(';') ?? []), ...(response?.cookies ?? [])]);
+        store.onCookies(request.headers.cookie?.split(';') ?? [], response?.cookies ?? []);
         return { response, hasWork: this.steps > steps };
       })
       .then(onResponse, (error: Error) => {

@@ -145,8 +145,8 @@ export class FileStore {
     this.served.set(process, [...(this.served.get(process) ?? []).filter((each) => each !== actor), actor]);
   }
 
-  onCookies(cookies: readonly string[]): void {
-    this.sharing.addCookies(cookies);
+  onCookies(sent: readonly string[], received: readonly string[]): void {
+    this.sharing.addCookies(sent, received);
   }
 
   onChange(entry: Entry, launch: Launch, isState: boolean): void {

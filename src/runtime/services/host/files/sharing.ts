@@ -18,16 +18,19 @@ interface SharedFile {
 export class Sharing {
   private readonly uses = new Map<string, Map<string, Set<Use>>>();
   private readonly sessionIds = new Set<string>();
+  /** These outlast a schedule, because the login is usually a part of the setup. */
+  private readonly issuedIds = new Set<string>();
 
   add(path: string, actor: string, use: Use): void {
     const users = this.uses.get(path) ?? new Map<string, Set<Use>>();
     this.uses.set(path, users.set(actor, (users.get(actor) ?? new Set<Use>()).add(use)));
   }
 
-  /** Each cookie is `name=value`, with any attributes. */
-  addCookies(cookies: readonly string[]): void {
-    for (const cookie of cookies)
-      for (const id of sessionIdsOf(cookie.replace(/^[^=]*=|;.*/gs, ''))) this.sessionIds.add(id);
+  /** Only a generated token that the service has issued is a session id. Another cookie may select shared data. */
+  addCookies(sent: readonly string[], received: readonly string[]): void {
+    const idsOf = (cookie: string): string[] => sessionIdsOf(cookie.replace(/^[^=]*=|;.*/gs, ''));
+    for (const id of received.flatMap(idsOf)) if (/\d/.test(id)) this.issuedIds.add(id);
+    for (const id of [...sent, ...received].flatMap(idsOf)) if (this.issuedIds.has(id)) this.sessionIds.add(id);
   }
 
   clear(): void {
