@@ -40,6 +40,8 @@
 #define SPIN_READINGS_MIN 500
 #define SPIN_READINGS_MAX 1500
 #define SPIN_READING_NS 20000
+/* A thread that reads the clock this often during one move may be waiting for another thread. */
+#define BUSY_READINGS 65536
 
 static volatile struct page *page;
 static int has_timers;
@@ -81,8 +83,27 @@ static int64_t read_clock(int64_t minimum) {
   return next;
 }
 
+/*
+ * Ends the waits of this process whose deadlines its own clock has passed, because quorate fires no timer while a thread
+ * spins. The event loop of Node.js 24 spins until a V8 worker is free, and Abseil makes those sleep to measure the CPU.
+ */
+static void wake_overdue_threads(int64_t ns) {
+  int saved_errno = errno;
+  for (int64_t index = 0; index < page->timers_used; index++) {
+    struct timer timer = page->timers[index];
+    int is_wait = timer.thread && (timer.kind == LONG_WAIT || timer.kind == BRIEF_WAIT);
+    /* tgkill rejects the threads of other processes. */
+    if (is_wait && timer.deadline && timer.deadline <= ns) system_call(SYS_tgkill, getpid(), timer.thread, SIGURG, 0, 0, 0);
+  }
+  errno = saved_errno;
+}
+
 static int64_t now(void) {
+  THREAD_LOCAL int64_t move, readings;
   int64_t ns = read_clock(page->monotonic);
+  readings = move == page->moves_used ? readings + 1 : 1;
+  move = page->moves_used;
+  if (readings % BUSY_READINGS == 0) wake_overdue_threads(ns);
   if (!woken_by_move || woken_by_move != page->moves_used) return ns;
   readings_since_sleep++;
   int is_spinning = readings_since_sleep > SPIN_READINGS_MIN && readings_since_sleep <= SPIN_READINGS_MAX;

@@ -27,6 +27,21 @@ print("done")`;
   expect(outputOf(testbed)).toEqual(['done']);
 });
 
+test.each(['time.sleep', 'threading.Event().wait'])(
+  '%s ends at its deadline while another thread spins on the clock',
+  async (wait) => {
+    const script = `import threading, time
+start = time.monotonic()
+sleeper = threading.Thread(target=${wait}, args=[0.05])
+sleeper.start()
+while sleeper.is_alive(): elapsed = time.monotonic() - start
+print(elapsed >= 0.05)`;
+    const testbed = await openTestbed({ 'a.py': script });
+    await runToExit(testbed, 'python3 a.py');
+    expect(outputOf(testbed)).toEqual(['True']);
+  },
+);
+
 test.each(['time.sleep(1)', 'select.select([], [], [], 1)'])(
   'a thread that spins after %s needs few readings, and a busy one gains at most 25 ms',
   async (sleep) => {
