@@ -63,6 +63,8 @@ export interface DataUsage {
   readonly unread: readonly string[];
   /** Sessions, and data that several page views write. */
   readonly incidental: readonly string[];
+  /** These hold the token of a cookie. */
+  readonly sessions?: readonly string[];
   /** A request deletes its own token from these. */
   readonly credentials?: readonly string[];
   /** A difference in these alone is a note. */

@@ -38,12 +38,12 @@ export function noteOf(
   if (kind === 'acknowledgement') return plan.usage && isIdempotent(plan, run, refusedWith) ? 'idempotent' : undefined;
   if (differences.every(isTimestamp)) return 'timestamp';
   if (kind === 'state' && interruptsJobHarmlessly(run, plan)) return 'job-in-progress';
-  const { unread = [], incidental = [], minor = [] } = plan.usage ?? {};
+  const { unread = [], sessions = [], minor = [] } = plan.usage ?? {};
   const major = differences.filter(
     (each) =>
       !isMinorDifference(each, plan) &&
       !(each.isOnlyOnRefusal && unread.includes(subjectOf(each))) &&
-      !(kind === 'expiring' && incidental.includes(subjectOf(each))),
+      !(kind === 'expiring' && sessions.includes(subjectOf(each))),
   );
   if (major.length > 0) return undefined;
   if (!differences.some(isUnsentCall)) return 'bookkeeping';

@@ -45,6 +45,7 @@ export function usageOf(steps: readonly Step[]): DataUsage {
   return {
     unread: changed.filter((subject) => !read.has(baseName(subject))),
     incidental: changed.filter((subject) => sessions.includes(subject) || belongsToViews(subject)),
+    sessions,
     minor: [],
     credentials: steps.flatMap(({ delta, headers = [] }) =>
       delta.added.length > 0 ? [] : holdersOf(headers, delta.removed),

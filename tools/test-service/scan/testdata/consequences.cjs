@@ -14,6 +14,10 @@ async function withdraw(between) {
   await between?.();
   await sql('update accounts set balance = $1', balance - 1);
 }
+async function countRequest() {
+  if (FIXED) await redis.multi().incr('used').expire('used', 3600).exec();
+  else await redis.set('used', Number(await redis.get('used')) + 1, 'EX', 3600);
+}
 
 const SERVICES = {
   label: {
@@ -65,6 +69,11 @@ const SERVICES = {
       await sql('update prices set cents = 2 where id = $1', id);
       await (FIXED ? redis.set(`price:${id}`, '{"cents":2}', 'EX', 3600) : redis.del(`price:${id}`));
     },
+  },
+  // Page views and writes use up one quota, in the same way.
+  quota: {
+    'GET /prices': () => countRequest(),
+    'POST /mails': () => countRequest().then(() => sql('insert into mails default values')),
   },
   inbox: {
     'POST /mails': () => sql('insert into mails default values'),
