@@ -133,7 +133,8 @@ function problemOf(finding: ReportedFinding, locator: Locator): Problem {
   ];
   return {
     id,
-    identity: `${id.replace(/(?:-[\da-f]{7})+$/, '')} ${finding.requests[0]}`,
+    // The first case is that of the evidence, which depends on the timing of the threads.
+    identity: `${id.replace(/(?:-[\da-f]{7})+$/, '')} ${finding.requests.toSorted()[0]}`,
     kind,
     level: 'error',
     title: titleOf(finding),

@@ -21,7 +21,7 @@ const CAUSES = (
   }),
 );
 
-test('the findings do not depend on the order in which the cases end', () => {
+test('the findings do not depend on the order in which the cases end, and lead with the case of their evidence', () => {
   const actions = CAUSES.map((_, index) => ({ actor: `${index}`, identity: `${index}`, requests: [] }));
   const results = serialOrders(actions, ({ identity }) => identity).map((order) => {
     const progress = emptyProgress<number>('', ['c0', 'c1', 'c2', 'c3']);
@@ -31,11 +31,16 @@ test('the findings do not depend on the order in which the cases end', () => {
         type: 'violation',
         index,
         cause,
-        ...(!isKnown(progress, cause) && { details: cause.rank }),
+        ...(!isKnown(progress, cause) && { details: index }),
       });
     }
+    for (const { cases, details } of progress.findings) expect(cases[0]).toBe(`c${details}`);
     return progress.findings
-      .map(({ kind, subject, symptoms, cases, details }) => [findingId(kind, subject, symptoms), cases.join(), details])
+      .map(({ kind, subject, symptoms, cases, details }) => [
+        findingId(kind, subject, symptoms),
+        cases.toSorted().join(),
+        CAUSES[details]!.rank,
+      ])
       .sort((a, b) => (a[0]! < b[0]! ? -1 : 1));
   });
   expect(results).toEqual(

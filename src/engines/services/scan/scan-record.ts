@@ -14,6 +14,7 @@ export interface Finding<Details> extends Pick<Cause, 'subject' | 'rank' | 'read
   readonly kind: FindingKind;
   keys: string[];
   symptoms: Symptom[];
+  /** The case of `details` is first. */
   cases: string[];
   details: Details;
 }
@@ -152,7 +153,10 @@ function addViolation<Details>(
     subject: all.flatMap((each) => (each.rank === worst.rank ? each.subject : [])).sort()[0] ?? subject,
     keys: union([...all.flatMap((each) => each.keys), ...related.flatMap((each) => each.read ?? [])]),
     symptoms: union(...all.map((each) => each.symptoms)),
-    cases: union(...all.map((each) => each.cases)).sort((a, b) => cases.indexOf(a) - cases.indexOf(b)),
+    cases: union(
+      worst.cases.slice(0, 1),
+      all.flatMap((each) => each.cases).sort((a, b) => cases.indexOf(a) - cases.indexOf(b)),
+    ),
   };
   findings.splice(0, findings.length, ...findings.filter((finding) => !related.includes(finding)), merged);
 }
