@@ -31,3 +31,23 @@ test.each<[string, Exchange[], Exchange[], string?]>([
 test('a write that was never repeated makes the processes unfit', () => {
   expect(new ProcessMemory(() => new Housekeeping()).obstacleOf([READ, INSERT], planWith())).toContain('"insert"');
 });
+
+/** `A(` is a request, `A)` its response, and `A` an insert into an embedded store. */
+function embeddedRun(steps: string) {
+  const exchanges = steps.split(' ').map(([actor = '', mark]) => {
+    if (mark === undefined) return { ...INSERT, actor, isLocal: true };
+    return mark === '(' ? statement(actor, `POST /${actor}`, '', { role: 'request' }) : { ...response(200), actor };
+  });
+  return { exchanges, end: '' };
+}
+
+test.each([
+  ['A( B( A A) B)', 'A( B( B A) B)', false],
+  ['A( B( A) B B)', 'A( B( A) A B)', false],
+  ['A( B( A B A) B)', 'A( B( B A) B)', true],
+  ['A( A A) B( B)', 'A( A) B( B B)', true],
+])('in an embedded store, %s and then %s show process memory: %s', (first, second, expected) => {
+  const [plan, memory] = [planWith(), new ProcessMemory(() => new Housekeeping())];
+  memory.compare(embeddedRun(first), embeddedRun(second), plan, true);
+  expect(memory.memoryOf(embeddedRun(first).exchanges, plan) !== undefined).toBe(expected);
+});

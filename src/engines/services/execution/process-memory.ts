@@ -89,7 +89,9 @@ export class ProcessMemory {
   }
 
   compare(first: Trace, second: Trace, plan: ServicePlan, isSerial: boolean): void {
-    const [before, after] = [this.stepsOf(first.exchanges, plan), this.stepsOf(second.exchanges, plan)];
+    const overlaps = [first, second].some(hasOverlappingRequests);
+    const before = this.stepsOf(first.exchanges, plan, overlaps);
+    const after = this.stepsOf(second.exchanges, plan, overlaps);
     const lacking = onlyIn(before, after);
     const skipped = lacking.find((step) => isEssential(step, before, plan));
     const added = onlyIn(after, before).find((step) => isEssential(step, after, plan));
@@ -102,7 +104,7 @@ export class ProcessMemory {
       if (!step.isWrite) this.cachedReads.set(step.id, { ...step, isSole });
     }
     // The branches leave out the first-use steps, which have just changed.
-    const steps = this.stepsOf(first.exchanges, plan);
+    const steps = this.stepsOf(first.exchanges, plan, overlaps);
     const reason = describeDifference(skipped, added, first.end === second.end);
     const doubtful = new Set(reason ? lacking.map(({ exchange }) => labelOf(exchange)) : []);
     // An interleaving may differ by chance, which must not condemn a step that most runs have.
@@ -151,7 +153,7 @@ export class ProcessMemory {
   }
 
   /** Any process may take a job, so all work outside the requests shares one scope. */
-  private stepsOf(work: readonly Exchange[], { testbed }: ServicePlan): Step[] {
+  private stepsOf(work: readonly Exchange[], { testbed }: ServicePlan, overlaps = false): Step[] {
     const [requests, counts] = [new Counter(), new Counter()];
     const open = new Map<string, { readonly route: string; readonly scope: string }>();
     const previous = new Map<string | number, string>();
@@ -171,9 +173,10 @@ export class ProcessMemory {
       const branch = `${previous.get(scope || task)} ${isWrite} ${id}`;
       if (!this.firstUse.has(id)) previous.set(scope || task, id);
       // The threads of one process wait for each other unseen in an embedded store, so either action may get a step.
-      const shared = `${route} ${isWrite} ${label}`;
+      // If their requests overlap, that action may have another route, or may have ended.
+      const shared = `${overlaps ? '*' : route} ${isWrite} ${label}`;
       const slot =
-        exchange.isLocal && scope
+        exchange.isLocal && (scope || overlaps)
           ? `${shared} ${Math.min(counts.add(shared), isWrite ? Infinity : 2 * READS_MAX)}`
           : `${scope} ${isWrite} ${id}`;
       return { exchange, isWrite, route, id, branch, slot };
@@ -187,6 +190,14 @@ export class ProcessMemory {
     if (!isSignificant || isRoutine || isCommit || housekeeping.isStartupWork(exchange)) return false;
     return !housekeeping.isPeriodic(exchange) || (hasEffect === true && !housekeeping.isRoutine(exchange, reply));
   }
+}
+
+function hasOverlappingRequests({ exchanges }: Trace): boolean {
+  const open = new Set<string>();
+  return exchanges.some(({ role, actor }) => {
+    if (role === 'response') open.delete(actor);
+    return role === 'request' && open.add(actor).size > 1;
+  });
 }
 
 function routeKeyOf({ name }: Exchange): string {
