@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { RaceError } from '../model/violation.ts';
 import { applyScanEvent, emptyProgress } from '../scan/scan-record.ts';
 import { deviation, planWith, runWith, statement } from '../testdata/runs.ts';
 import { causeOf } from './cause.ts';
@@ -25,4 +26,17 @@ test.each([
   for (const [index, cause] of [lostUpdate('/add', 1, 5, 'total'), lostUpdate('/pay', read, write, 'status')].entries())
     applyScanEvent(progress, { type: 'violation', index, cause, details: true });
   expect(progress.findings).toHaveLength(findings);
+});
+
+const failure = (code: number): RaceError => ({ code, actor: 'A', request: 'POST /pay', isRepaired: false });
+const DEADLOCK: RaceError = { code: 'deadlock', actor: 'A', store: 'db' };
+
+test.each([
+  { errors: [DEADLOCK, failure(200)], details: ['/pay deadlock'] },
+  { errors: [DEADLOCK, failure(500)], details: ['/pay 500', '/pay deadlock'] },
+  { errors: [failure(400), failure(500)], details: ['/pay 500'] },
+  { errors: [failure(400)], details: ['/pay 400'] },
+])('a status below 500 changes no released id: $details', ({ errors, details }) => {
+  const run = runWith([], { violation: { kind: 'error', when: 'serial', errors } });
+  expect(causeOf(run, planWith(), { A: ['/pay'] }).symptom.details).toEqual(details);
 });

@@ -5,7 +5,14 @@ import { maskValues } from '../model/masks.ts';
 import { CALLS, RESPONSES, subjectOf } from '../model/outcome.ts';
 import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
-import { type Anomaly, type Difference, differencesOf, errorsOf, type Violation } from '../model/violation.ts';
+import {
+  type Anomaly,
+  type Difference,
+  differencesOf,
+  errorsOf,
+  type RaceError,
+  type Violation,
+} from '../model/violation.ts';
 import { isMinorDifference, isTimestampField, noteOf } from '../oracles/notes.ts';
 import { findStoreError } from '../oracles/race-errors.ts';
 import { identityOf } from '../recording/step.ts';
@@ -83,7 +90,7 @@ export function causeOf(run: ServiceRun, plan: ServicePlan, shown: Readonly<Reco
   );
   const isImportant = (subject: string): boolean => !unread.includes(subject) && !incidental.includes(subject);
   const subjects = preferred([...new Set(differences.map(subjectOf))], isImportant);
-  const failures = errorsOf(violation).map(({ actor, code }) => `${operationOf(actor)} ${code}`);
+  const failures = identifyingErrorsOf(violation).map(({ actor, code }) => `${operationOf(actor)} ${code}`);
   const failed = failures.length > 0 ? failedStatementOf(run) : undefined;
   const details = [
     ...differences.flatMap(fieldNamesOf),
@@ -132,10 +139,15 @@ function maskIds(subject: string): string {
   return /^[a-z_.]+\d{0,2}[a-z_]*$/i.test(subject) ? subject : maskValues(subject);
 }
 
+/** A released id of a deadlock or a 5xx response omits the requests that failed with a lower status. */
+function identifyingErrorsOf(violation: Violation | undefined): readonly RaceError[] {
+  return preferred(errorsOf(violation), ({ code }) => code === 'deadlock' || code >= 500);
+}
+
 /** A released id of a 5xx response names only a statement whose error was visible. */
 function failedStatementOf({ events, violation }: ServiceRun): Exchange | undefined {
   const all = exchangesOf(events);
-  const refused = errorsOf(violation).flatMap(({ actor, code }) => (Number(code) < 500 ? actor : []));
+  const refused = identifyingErrorsOf(violation).flatMap(({ actor, code }) => (Number(code) < 500 ? actor : []));
   return all.find(({ isError }) => isError) ?? findStoreError(all.filter(({ actor }) => refused.includes(actor)));
 }
 
