@@ -28,7 +28,7 @@ export const SUBJECTS: readonly Subject[] = [
     isHeldOut: true,
     installCommand: pipInstall("'pretalx[redis]==2025.2.2' psycopg2-binary==2.9.13"),
   },
-  { name: 'mealie', isHeldOut: true, installCommand: installScriptOf('mealie') },
+  { name: 'mealie', installCommand: installScriptOf('mealie') },
 ];
 
 /** A small service that was written for the scaling benchmark. */

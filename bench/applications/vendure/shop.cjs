@@ -9,6 +9,7 @@ const config = {
   plugins: process.env.HAS_WORKER ? [v.DefaultJobQueuePlugin.init({}), v.DefaultSearchPlugin.init({})] : [],
   logger: new v.DefaultLogger({ level: v.LogLevel.Warn }),
 };
+if (process.env.NO_PROCESS_CACHE) config.authOptions.sessionCacheStrategy = new v.NoopSessionCacheStrategy();
 const named = (name) => [{ languageCode: 'en', name, slug: name, description: '' }];
 async function seed({ app }) {
   await app.get(v.Populator).populateInitialData({

@@ -34,7 +34,7 @@ test('a write that was never repeated makes the processes unfit', () => {
 
 /** `A(` is a request, `A)` its response, and `A` an insert into an embedded store. */
 function embeddedRun(steps: string) {
-  const exchanges = steps.split(' ').map(([actor = '', mark]) => {
+  const exchanges = steps.split(' ').map(([actor = '', mark]): Exchange => {
     if (mark === undefined) return { ...INSERT, actor, isLocal: true };
     return mark === '(' ? statement(actor, `POST /${actor}`, '', { role: 'request' }) : { ...response(200), actor };
   });
