@@ -8,8 +8,17 @@ const RECENT_THREADS = 3;
 const RECENT_SCANS = 50;
 /** Beyond this many new ids, listing /proc is faster than probing each. */
 const PROBES_MAX = 50;
+/** The position of `cminflt` in `stat`, counted from the state. */
+const CHILD_FAULTS_FIELD = 8;
 
 export type Owners = Pick<ReadonlySet<string>, 'has'>;
+
+interface Status {
+  /** Empty for a thread that has vanished. */
+  readonly state: string;
+  /** The page faults of all children that the process has reaped. */
+  readonly childFaults: string;
+}
 
 interface Thread {
   readonly id: number;
@@ -18,6 +27,8 @@ interface Thread {
   readonly stat: ProcFile;
   readonly schedstat: ProcFile;
   name: string;
+  /** The reading of the last scan. */
+  scanned: Status;
   /** The last reading of `schedstat`, and the number of the scan in which it last changed. */
   runTime: string;
   ranAt: number;
@@ -52,12 +63,13 @@ export class ThreadMonitor {
 
   /** The owner of a thread that keeps scans from succeeding. */
   get busyOwner(): string | undefined {
-    return this.recentlyBusy.find((thread) => isBusy(stateOf(thread)))?.owner;
+    return this.recentlyBusy.find((thread) => isBusy(statusOf(thread).state))?.owner;
   }
 
   /** Returns undefined if a thread of these owners is busy, and otherwise a test of whether none has run since. */
   scan(owners: Owners): (() => boolean) | undefined {
-    if (this.recentlyBusy.some((thread) => owners.has(thread.owner) && isBusy(stateOf(thread)))) return undefined;
+    if (this.recentlyBusy.some((thread) => owners.has(thread.owner) && isBusy(statusOf(thread).state)))
+      return undefined;
     this.discover();
     const { discoveries } = this;
     const threads = [...this.threads.values()].filter(({ owner }) => owners.has(owner));
@@ -65,18 +77,7 @@ export class ThreadMonitor {
     // The last reading of a thread that rarely runs is most likely still valid. If it is not, the scan is repeated.
     for (const thread of threads) if (this.scans - thread.ranAt < RECENT_SCANS) this.readRunTime(thread);
     const before = threads.map(({ runTime }) => runTime);
-    for (const thread of threads) {
-      const state = stateOf(thread);
-      if (state === '') this.forget(thread);
-      if (state === '' && thread.id === thread.pid) {
-        this.awaitReaper(thread.owner);
-        return undefined;
-      }
-      if (isBusy(state) || (state === 'Z' && this.roots.has(thread.id))) {
-        this.recentlyBusy = [...new Set([thread, ...this.recentlyBusy])].slice(0, RECENT_THREADS);
-        return undefined;
-      }
-    }
+    if (!this.areAsleep(threads)) return undefined;
     if (![...this.roots].every((pid) => this.threads.has(pid))) return undefined;
     return () => {
       // A fork assigns its id before the child appears, so only a listing of idle processes is complete.
@@ -100,6 +101,21 @@ export class ThreadMonitor {
     this.lastPid.close();
   }
 
+  private areAsleep(threads: readonly Thread[]): boolean {
+    const reapers = new Set<string>();
+    const busy = threads.find((thread) => {
+      const previous = thread.scanned;
+      thread.scanned = statusOf(thread);
+      const { state } = thread.scanned;
+      if (state === '') this.forget(thread);
+      if (thread.id === thread.pid && showsExit(previous, thread.scanned)) reapers.add(thread.owner);
+      return isBusy(state) || (state === 'Z' && this.roots.has(thread.id));
+    });
+    for (const owner of reapers) this.awaitReaper(owner);
+    if (busy) this.recentlyBusy = [...new Set([busy, ...this.recentlyBusy])].slice(0, RECENT_THREADS);
+    return busy === undefined && reapers.size === 0;
+  }
+
   /**
    * The kernel reports a parent as sleeping while it reaps a child in wait(2). A read of `syscall` returns only when such a
    * thread has left its CPU or is reported as running.
@@ -111,7 +127,7 @@ export class ThreadMonitor {
 
   private readRunTime(thread: Thread): void {
     // A kernel without scheduler statistics can only compare states.
-    const runTime = thread.schedstat.read() || stateOf(thread);
+    const runTime = thread.schedstat.read() || statusOf(thread).state;
     if (runTime !== thread.runTime) thread.ranAt = this.scans;
     thread.runTime = runTime;
   }
@@ -136,6 +152,7 @@ export class ThreadMonitor {
           pid,
           owner,
           name: '',
+          scanned: { state: 'R', childFaults: '0' },
           runTime: '',
           ranAt: this.scans,
           stat: open('stat'),
@@ -174,12 +191,18 @@ export class ThreadMonitor {
   }
 }
 
-/** Also updates the name, which precedes the state in parentheses. The state is empty for a thread that has exited. */
-function stateOf(thread: Thread): string {
+/** Also updates the name, which precedes the state in parentheses. */
+function statusOf(thread: Thread): Status {
   const text = thread.stat.read();
   const end = text.lastIndexOf(')');
   thread.name = text.slice(text.indexOf('(') + 1, end);
-  return text.charAt(end + 2);
+  const fields = text.slice(end + 2).split(' ', CHILD_FAULTS_FIELD + 1);
+  return { state: fields[0] ?? '', childFaults: fields[CHILD_FAULTS_FIELD] ?? '' };
+}
+
+/** Whether the process or one of its children has exited. A child may start and exit between two scans. */
+function showsExit(previous: Status, { state, childFaults }: Status): boolean {
+  return state === '' || (state === 'Z' && previous.state !== 'Z') || childFaults !== previous.childFaults;
 }
 
 function isBusy(state: string): boolean {
