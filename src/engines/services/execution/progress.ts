@@ -36,7 +36,7 @@ export class Progress {
   version = 0;
   /** The same without periodic statements, whose replies may change with the date. */
   workVersion = 0;
-  /** The longest quiet period after which an actor changed data. */
+  /** The longest quiet period after which an actor changed data. More than an hour counts as a day. */
   longestDelayMs = 0;
   private readonly housekeeping: Housekeeping;
   private readonly lastReplies = new Map<string, { readonly reply: string; readonly keys: string }>();
@@ -124,7 +124,8 @@ export class Progress {
   onJump(ms: number): void {
     this.quietMs += ms;
     this.sinceWorkMs += ms;
-    this.delayMs = Math.min(this.quietMs, QUIET_MS_MAX);
+    // A reset keeps the phase of a daily timer, so in another run the same job may be up to a day away.
+    this.delayMs = this.quietMs > HOUR_MS ? QUIET_MS_MAX : this.quietMs;
     this.repeats.clear();
     this.recent = [];
   }

@@ -178,7 +178,7 @@ export interface ServiceRun {
   readonly pendingCode?: ReasonCode | undefined;
   /** Present if these actions had no response after a day. */
   readonly unanswered?: readonly string[] | undefined;
-  /** The longest quiet period after which an actor changed data. */
+  /** The longest quiet period after which an actor changed data. More than an hour counts as a day. */
   readonly longestDelayMs: number;
   /** The deviations that did not happen. */
   readonly missed: readonly Deviation[];
