@@ -51,3 +51,17 @@ test.each([
   memory.compare(embeddedRun(first), embeddedRun(second), plan, true);
   expect(memory.memoryOf(embeddedRun(first).exchanges, plan) !== undefined).toBe(expected);
 });
+
+test.each([
+  { order: 'A( B( A A) B)', isLocal: true, hasRecurred: true, isCache: false },
+  { order: 'A( B( A A) B)', isLocal: true, hasRecurred: false, isCache: true },
+  { order: 'A( B( A A) B)', isLocal: false, hasRecurred: true, isCache: true },
+  { order: 'A( A A) B( B)', isLocal: true, hasRecurred: true, isCache: true },
+])('a read that a repetition lacks: %o', ({ order, isLocal, hasRecurred, isCache }) => {
+  const [plan, memory] = [planWith(), new ProcessMemory(() => new Housekeeping())];
+  const without = embeddedRun(order);
+  const withRead = { ...without, exchanges: without.exchanges.toSpliced(1, 0, { ...READ, isLocal }) };
+  if (hasRecurred) memory.compare(withRead, withRead, plan, true);
+  memory.compare(withRead, without, plan, false);
+  expect(memory.staleCache() !== undefined).toBe(isCache);
+});

@@ -45,6 +45,8 @@ export class ProcessMemory {
   private readonly firstUse = new Set<string>();
   /** `isSole` marks a read without which the run does not use its store or stub. */
   private readonly cachedReads = new Map<string, Step & { readonly isSole: boolean }>();
+  /** The statements that a repetition has sent to an embedded store. */
+  private readonly recurring = new Set<string>();
   private readonly writes = new Map<string, Exchange>();
   /** For a request and its replies so far: the status that first followed them, or undefined for a round trip. */
   private readonly continuations = new Map<string, Exchange['status']>();
@@ -92,7 +94,11 @@ export class ProcessMemory {
     const overlaps = [first, second].some(hasOverlappingRequests);
     const before = this.stepsOf(first.exchanges, plan, overlaps);
     const after = this.stepsOf(second.exchanges, plan, overlaps);
-    const lacking = onlyIn(before, after);
+    for (const { exchange } of after) if (exchange.isLocal) this.recurring.add(labelOf(exchange));
+    // Overlapping threads also race between their steps, so a familiar read or a denied lock may be missing by chance.
+    const lacking = onlyIn(before, after).filter(
+      ({ isWrite, exchange }) => isWrite || !overlaps || !this.recurring.has(labelOf(exchange)),
+    );
     const skipped = lacking.find((step) => isEssential(step, before, plan));
     const added = onlyIn(after, before).find((step) => isEssential(step, after, plan));
     for (const { isWrite, exchange } of before)
