@@ -60,7 +60,7 @@ test.each([
 ])('a read that a repetition lacks: %o', ({ order, isLocal, hasRecurred, isCache }) => {
   const [plan, memory] = [planWith(), new ProcessMemory(() => new Housekeeping())];
   const without = embeddedRun(order);
-  const withRead = { ...without, exchanges: without.exchanges.toSpliced(1, 0, { ...READ, isLocal }) };
+  const withRead = { ...without, exchanges: without.exchanges.toSpliced(1, 0, isLocal ? { ...READ, isLocal } : READ) };
   if (hasRecurred) memory.compare(withRead, withRead, plan, true);
   memory.compare(withRead, without, plan, false);
   expect(memory.staleCache() !== undefined).toBe(isCache);
