@@ -29,6 +29,8 @@ test.each<[string, string, object[], object?, object?]>([
   ['payout', 'partial-write', post('/payouts'), { ...BANK, ...WORKER }, { faults: ['kill'] }],
   ['cache', 'stale-cache', [view(1), view(2), view(3), ...post('/prices?id=1')], REDIS],
   ['quota', 'stale-cache', [view(1), view(2), view(3), ...post('/mails')], REDIS, { faults: [] }],
+  ['meter', 'partial-write', [view(1), view(2), view(3), ...post('/labels')]],
+  ['fee', 'partial-write', [view(1), view(2), view(3), ...post('/fees')]],
   ['inbox', 'race', post('/mails', '/fetch'), {}, { only: 'POST /mails and POST /fetch' }],
   ['lease', 'race', post('/withdrawals'), { ...BANK, ...REDIS }, { only: 'POST /withdrawals twice' }],
   ['unlock', 'race', post('/withdrawals'), REDIS, { only: 'POST /withdrawals twice' }],

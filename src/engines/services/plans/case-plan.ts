@@ -22,7 +22,7 @@ export function planOfCase(
   if (kind !== 'crash') return plan;
   const usage = base.usage && {
     ...base.usage,
-    minor: [...base.usage.unread, ...base.usage.incidental, ...(base.usage.credentials ?? [])],
+    minor: [...base.usage.unread, ...(base.usage.sessions ?? []), ...(base.usage.credentials ?? [])],
   };
   return { ...plan, actions: plan.actions.slice(0, 1), retry: base.retry, isAtomic: true, usage };
 }

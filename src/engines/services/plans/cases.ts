@@ -111,9 +111,10 @@ class CasePlanner {
   casesOf(first: Step): ScanCase[] {
     const { faultyStubs, hasWorkers, hasKills, usage } = this.options;
     const name = this.nameOf(first);
-    const isMain = hasMainEffect(first, usage);
+    // Data that page views write may be a metered balance, so it lowers the priority but removes no case.
+    const isMain = hasMainEffect(first, { ...usage, incidental: usage.sessions ?? [] });
     const isNew = this.planned.add(this.operationOf(first)) === 1;
-    const pass = isMain ? PASS[isNew ? 'likely' : 'other'] : PASS.last;
+    const pass = hasMainEffect(first, usage) ? PASS[isNew ? 'likely' : 'other'] : PASS.last;
     const single = { first, prelude: [], operations: { A: [name] } };
     const copies = { ...single, second: first, operations: { A: [name], B: [name] } };
     const operations = { ...copies.operations, C: [name] };

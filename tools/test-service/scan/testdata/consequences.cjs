@@ -14,6 +14,10 @@ async function withdraw(between) {
   await between?.();
   await sql('update accounts set balance = $1', balance - 1);
 }
+async function chargeFee() {
+  const writes = ['update accounts set balance = balance - 1', 'update prices set cents = cents + 1 where id = 1'];
+  for (const text of FIXED ? [`with debit as (${writes[0]}) ${writes[1]}`] : writes) await sql(text);
+}
 async function countRequest() {
   if (FIXED) await redis.multi().incr('used').expire('used', 3600).exec();
   else await redis.set('used', Number(await redis.get('used')) + 1, 'EX', 3600);
@@ -75,6 +79,15 @@ const SERVICES = {
     'GET /prices': () => countRequest(),
     'POST /mails': () => countRequest().then(() => sql('insert into mails default values')),
   },
+  meter: {
+    'GET /prices': () => sql('update accounts set balance = balance - 1'),
+    'POST /labels': async () => {
+      const insert = "insert into labels values (1, 'a') on conflict do nothing returning id";
+      if (FIXED) await sql(`with new as (${insert}) update accounts set balance = balance - 1 from new`);
+      else if ((await sql(insert)).length > 0) await sql('update accounts set balance = balance - 1');
+    },
+  },
+  fee: { 'GET /prices': () => chargeFee(), 'POST /fees': () => chargeFee() },
   inbox: {
     'POST /mails': () => sql('insert into mails default values'),
     'POST /fetch': async () => {
