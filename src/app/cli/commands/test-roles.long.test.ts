@@ -39,7 +39,7 @@ test('a search of two languages saves a scenario that names the test file, and f
 
 test('real nodes are upgraded on the same disk', () => {
   const { stdout } = project('./node.mjs --v2')('cluster/test.yaml', '--mode', 'real', '--seconds', '2', '--json');
-  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'holds', faults: [{ what: 'store0 upgraded' }] });
+  expect(JSON.parse(stdout), stdout).toMatchObject({ verdict: 'holds', faults: [{ what: 'store0 upgraded' }] });
 });
 
 test('a missing upgrade command is an error before any real node starts', () => {

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // A grow-only set. A node with the role `store` keeps it on disk; any other node forwards requests to store0.
 // Flags: --v2 writes a new file format, --forgetful cannot read the old one, --lazy saves only on SIGTERM.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 
@@ -13,7 +13,11 @@ let elements = [];
 let lastId = 0;
 const path = () => `${tmpdir()}/${id}.json`;
 const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }));
-const save = () => writeFileSync(path(), JSON.stringify(has('--v2') ? { elements } : elements));
+
+function save() {
+  writeFileSync(`${path()}.new`, JSON.stringify(has('--v2') ? { elements } : elements));
+  renameSync(`${path()}.new`, path());
+}
 
 function init({ node_id: nodeId, role, roles }) {
   id = nodeId;

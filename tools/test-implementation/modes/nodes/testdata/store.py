@@ -16,6 +16,8 @@ for line in sys.stdin:
         reply["value"] = elements
     else:
         elements.append(body["element"])
-        with open(path, "w") as file:
+        # A signal during a write in place would leave an empty file.
+        with open(path + ".new", "w") as file:
             json.dump(elements, file)
+        os.replace(path + ".new", path)
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
