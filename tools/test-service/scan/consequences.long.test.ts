@@ -31,6 +31,20 @@ test.each<[string, string, object[], object?, object?]>([
   ['quota', 'stale-cache', [view(1), view(2), view(3), ...post('/mails')], REDIS, { faults: [] }],
   ['meter', 'partial-write', [view(1), view(2), view(3), ...post('/labels')]],
   ['fee', 'partial-write', [view(1), view(2), view(3), ...post('/fees')]],
+  [
+    'counter',
+    'race',
+    [...post('/prices?id=1'), view(2), view(3), view(1)],
+    {},
+    { only: 'POST /prices and GET /prices' },
+  ],
+  [
+    'deposit',
+    'race',
+    [view(1), view(2), view(3), ...post('/tickets', '/fees')],
+    WORKER,
+    { only: 'POST /fees and a late job of POST /tickets' },
+  ],
   ['inbox', 'race', post('/mails', '/fetch'), {}, { only: 'POST /mails and POST /fetch' }],
   ['lease', 'race', post('/withdrawals'), { ...BANK, ...REDIS }, { only: 'POST /withdrawals twice' }],
   ['unlock', 'race', post('/withdrawals'), REDIS, { only: 'POST /withdrawals twice' }],
@@ -63,20 +77,25 @@ test('a job that is too late for a race withholds holds', async () => {
   expect([verdict, scan.undecided.length]).toEqual(['unknown', 1]);
 });
 
-test('neither more page views nor another error status removes a finding', async () => {
-  const base = [view(1), ...post('/labels', '/prices?id=1')];
-  const subjectsOf = async (recording: object[], STATUS: number) => {
-    const { scan } = await scanIn(projectOf('label', recording, REDIS, { STATUS: `${STATUS}` }), { faults: [] });
-    return scan.findings.map(({ id }) => id.replace(/-+[\da-f-]{7,}$/, ''));
-  };
-  const expected = await subjectsOf(base, 500);
-  expect(expected).toEqual(['error-labels', 'stale-cache-price']);
+test.each([
+  ['label', [...post('/labels', '/prices?id=1'), view(1)], ['error', 'stale-cache'], REDIS, { faults: [] }],
+  ['counter', [...post('/prices?id=1'), view(1)], ['race'], {}, { only: 'POST /prices and GET /prices' }],
+  ['meter', [view(1), ...post('/labels')], ['partial-write'], {}, { only: 'POST /labels with a kill' }],
+  ['fee', [view(1), ...post('/fees')], ['partial-write', 'partial-write'], {}, {}],
+])('neither page views nor an error status removes a finding of %s', async (service, base, kinds, keys, input) => {
+  const findingsOf = async (recording: object[], STATUS: number) =>
+    (await scanIn(projectOf(service, recording, keys, { STATUS: `${STATUS}` }), input)).scan.findings;
+  const findings = await findingsOf(base, 500);
+  expect(findings.map(({ kind }) => kind)).toEqual(kinds);
+  // Two findings may merge, and an earlier view reverses the name of a pair.
+  const failuresOf = (all: typeof findings) =>
+    all.flatMap(({ kind, requests }) => requests.map((name) => `${kind}: ${name.split(' and ').sort().join()}`));
   for (let seed = 1; seed <= (process.env.FULL_TESTS ? 20 : 3); seed++) {
     const prng = createPrng(seed);
     const recording: object[] = [...base];
     for (let count = 3 + prng.nextInt(4); count > 0; count--)
       recording.splice(prng.nextInt(recording.length + 1), 0, view(1 + prng.nextInt(9)));
-    const found = await subjectsOf(recording, [400, 403, 422][prng.nextInt(3)]!);
-    expect(found, JSON.stringify(recording)).toEqual(expect.arrayContaining(expected));
+    const found = await findingsOf(recording, [400, 403, 422][prng.nextInt(3)]!);
+    expect(failuresOf(found), JSON.stringify(recording)).toEqual(expect.arrayContaining(failuresOf(findings)));
   }
 });

@@ -19,6 +19,7 @@ import { type Field, fieldsOf, rewriteTexts } from '../recording/request-fields.
 import { credentialNames, isGet, isWriting, routeOf, type Step, variablesOf } from '../recording/step.ts';
 import { hasMainEffect } from '../recording/usage.ts';
 import { changedRows } from './changed-rows.ts';
+import { SharedData } from './shared-data.ts';
 
 /**
  * The plan puts the likely bugs first, and cases that need a restart or conflict only on bookkeeping `last`. A scan then
@@ -89,6 +90,8 @@ class CasePlanner {
   private readonly users: ReadonlyMap<Step, string>;
   private readonly credentials: ReadonlySet<string>;
   private readonly rows: ReadonlyMap<Step, ReadonlySet<string>>;
+  private readonly sessions: readonly string[];
+  private readonly shared: SharedData;
   private readonly statements: ReadonlyMap<Step, string>;
   private readonly planned = new Counter();
 
@@ -97,6 +100,8 @@ class CasePlanner {
     this.options = options;
     this.requests = steps.filter(({ request, hasFailed }) => 'method' in request && !hasFailed);
     this.rows = changedRows(steps, options.usage.incidental);
+    this.sessions = options.usage.sessions ?? [];
+    this.shared = new SharedData(steps, this.sessions);
     this.statements = conflictingStatements(steps);
     this.credentials = credentialNames(steps);
     const userOf = ({ request }: Step): string =>
@@ -112,7 +117,7 @@ class CasePlanner {
     const { faultyStubs, hasWorkers, hasKills, usage } = this.options;
     const name = this.nameOf(first);
     // Data that page views write may be a metered balance, so it lowers the priority but removes no case.
-    const isMain = hasMainEffect(first, { ...usage, incidental: usage.sessions ?? [] });
+    const isMain = hasMainEffect(first, { ...usage, incidental: this.sessions });
     const isNew = this.planned.add(this.operationOf(first)) === 1;
     const pass = hasMainEffect(first, usage) ? PASS[isNew ? 'likely' : 'other'] : PASS.last;
     const single = { first, prelude: [], operations: { A: [name] } };
@@ -134,9 +139,18 @@ class CasePlanner {
     return [...cases, ...this.pairsOf(first)];
   }
 
-  /** A request races with the next conflicting request of each operation, by the same user and by another. */
+  /**
+   * A request races with the next conflicting request of each operation, by the same user and by another. That one may
+   * concern another record, so a later one races too if it shares data with the request that no earlier one covers.
+   */
   private pairsOf(first: Step): ScanCase[] {
-    const seen = new Counter();
+    const rivals = new Map<string, Set<string>[]>();
+    const addRival = (kind: string, second: Step): boolean => {
+      const [earlier, shared] = [rivals.get(kind) ?? [], this.shared.of(first, second)];
+      if (earlier.some((covered) => shared.every((each) => covered.has(each)))) return false;
+      rivals.set(kind, [...earlier, new Set(shared)]);
+      return true;
+    };
     return this.requests
       .filter(({ number }) => number > first.number)
       .flatMap((second) => {
@@ -151,11 +165,11 @@ class CasePlanner {
         const { prelude, needsFirst } = this.preludeOf(first, second, second.request);
         const cases: ScanCase[] = [];
         const job = { kind: 'job', operations: { A: [a, b] }, first, second, prelude, pass: PASS.other } as const;
-        if (isJobRival && seen.add(`job ${kind}`) === 1) cases.push({ ...job, name: `${b} and the job of ${a}` });
+        if (isJobRival && addRival(`job ${kind}`, second)) cases.push({ ...job, name: `${b} and the job of ${a}` });
         if (isLateRival && this.planned.add(`late ${this.operationOf(first)} ${kind}`) === 1)
           cases.push({ ...job, name: `${b} and a late job of ${a}`, isLate: true, pass: PASS.last });
         // No client can race a request with the one whose response it needs.
-        if (!isRival || needsFirst || seen.add(kind) > 1) return cases;
+        if (!isRival || needsFirst || !addRival(kind, second)) return cases;
         const pass = this.passOfPair(first, second);
         if (pass === undefined) return cases;
         const operations = { A: [a], B: [b] };
@@ -169,8 +183,7 @@ class CasePlanner {
 
   /** Whether `second` updates or deletes a row in the version that `first` has left. */
   private changesRowOf(first: Step, second: Step): boolean {
-    const { incidental } = this.options.usage;
-    const written = first.delta.added.filter((item) => !incidental.includes(subjectOf(item)));
+    const written = first.delta.added.filter((item) => !this.sessions.includes(subjectOf(item)));
     return subtract(written, second.delta.removed, JSON.stringify).length < written.length;
   }
 
@@ -184,10 +197,10 @@ class CasePlanner {
     // The conflict on a session is the same in all pairs that send the same statements for it.
     if (!conflicts(first.work.filter(isMain), second.work.filter(isMain))) {
       const statements = [first, second].map(({ work }) => work.filter((each) => !isMain(each)).map(labelOf));
-      return isNew('statements', statements) ? PASS.last : undefined;
+      return isNew('statements', statements, this.shared.rowsOf(first, second).length > 0) ? PASS.last : undefined;
     }
     const changeSameData = subjectsOf(first.delta).some(
-      (each) => !usage.incidental.includes(each) && subjectsOf(second.delta).includes(each),
+      (each) => !this.sessions.includes(each) && subjectsOf(second.delta).includes(each),
     );
     // A second user who repeats the first one's requests repeats their pairs too, also with the roles exchanged.
     const isCopy = !isNew('requests', [first, second].map((step) => this.withoutUser(step)).sort());

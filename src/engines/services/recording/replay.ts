@@ -1,5 +1,6 @@
 /** Sends the requests of a recording in order, and records what each one reads and writes. */
 
+import { expandVariables, variableText } from '../../../kernel/expand-variables.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
 import { runBackgroundWork, runClient } from '../execution/boot.ts';
@@ -18,7 +19,7 @@ import { graphqlField, isSuccess } from '../model/success.ts';
 import { deltaOf, readStoredData } from '../oracles/read-outcome.ts';
 import { Correlator } from './correlator.ts';
 import { unconsumedQueues } from './queues.ts';
-import { toAction } from './request-fields.ts';
+import { type Field, fieldsOf, toAction } from './request-fields.ts';
 import { isWriting, routeOf, type Step } from './step.ts';
 import { hasMainEffect, usageOf } from './usage.ts';
 
@@ -123,6 +124,7 @@ export class Player {
     await supervisor.probe();
     this.data ??= await readStoredData(supervisor.testbed);
     const headers = 'method' in request ? Object.values(buildRequest(request, this.session).headers) : [];
+    const parameters = parametersOf(request, this.session);
     const earlierCalls = supervisor.testbed.calls().length;
     const fileWrites = supervisor.testbed.fileWrites();
     const scheduler = new Scheduler(supervisor, undefined, this.housekeeping);
@@ -158,6 +160,7 @@ export class Player {
       status: response?.status,
       cookies: response?.cookies ?? [],
       headers,
+      parameters,
       delta: delta ?? NO_CHANGE,
       writesFiles,
       calls: await supervisor.testbed.changeTracer?.takeCalls(),
@@ -191,6 +194,12 @@ export class Player {
     correlator.learn(request, recorded, live, { recorded: entry.calls, live: sent.calls });
     return { ...sent, problem: undefined };
   }
+}
+
+function parametersOf(request: ClientRequest, { variables }: Session): Field[] {
+  return fieldsOf(request)
+    .filter(({ place }) => place !== 'header' && place !== 'cookie')
+    .map((field) => ({ ...field, value: expandVariables(field.value, (name) => variableText(variables.get(name))) }));
 }
 
 /** A browser records the status 0 if it left the page before the response. A redirect may lead to the login instead. */

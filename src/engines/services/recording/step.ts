@@ -9,7 +9,7 @@ import type { Delta } from '../model/outcome.ts';
 import { type Exchange, effectsOf } from '../model/schedule.ts';
 import type { ClientRequest } from '../model/service-plan.ts';
 import { graphqlField } from '../model/success.ts';
-import { fieldsOf } from './request-fields.ts';
+import { type Field, fieldsOf } from './request-fields.ts';
 
 /** A version such as `2.0`, or a word with at most two digits, such as `oauth2` or `v1beta1`. */
 const NAME_WITH_DIGITS = /^(?:v?\d{1,2}\.\d{1,2}|(?=.*[a-z]{2})(?:[a-z_.-]*\d){1,2}[a-z_.-]*)$/;
@@ -25,6 +25,8 @@ export interface Step {
   readonly cookies: readonly string[];
   /** The values of the headers that it sent. */
   readonly headers?: readonly string[];
+  /** The fields of its path, query and body, with their variables expanded. */
+  readonly parameters?: readonly Field[];
   readonly delta: Delta;
   readonly writesFiles?: boolean;
   /** It did not behave as recorded, so it only prepares later requests. */

@@ -42,5 +42,5 @@ function isRollback({ template }: Exchange): boolean {
 }
 
 function isMain({ writes = [] }: Exchange, { usage }: ServicePlan): boolean {
-  return writes.map(maskValues).some((name) => !usage?.incidental.includes(name) && !usage?.unread.includes(name));
+  return writes.map(maskValues).some((name) => !usage?.sessions?.includes(name) && !usage?.unread.includes(name));
 }

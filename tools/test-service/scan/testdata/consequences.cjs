@@ -88,6 +88,26 @@ const SERVICES = {
     },
   },
   fee: { 'GET /prices': () => chargeFee(), 'POST /fees': () => chargeFee() },
+  counter: {
+    'GET /prices': ({ id }) => sql('update prices set cents = cents + 1 where id = $1', id),
+    'POST /prices': async ({ id }) => {
+      if (FIXED) return sql('update prices set cents = cents + 10 where id = $1', id);
+      const [{ cents }] = await sql('select cents from prices where id = $1', id);
+      return sql('update prices set cents = $2 where id = $1', id, cents + 10);
+    },
+  },
+  // A late job refunds a deposit to the balance that page views debit.
+  deposit: {
+    'GET /prices': () => sql('update accounts set balance = balance - 1'),
+    'POST /fees': () => sql('update accounts set balance = balance - 1'),
+    'POST /tickets': () => sql('with new as (insert into tickets default values) update accounts set balance = balance - 2'),
+    work: async () => {
+      for (const _ of await sql('delete from tickets where created < now() - $1::interval returning id', LIFETIME)) {
+        const [{ balance }] = await sql('select balance from accounts');
+        await sql(`update accounts set balance = ${FIXED ? 'balance' : balance} + 2`);
+      }
+    },
+  },
   inbox: {
     'POST /mails': () => sql('insert into mails default values'),
     'POST /fetch': async () => {
@@ -150,5 +170,5 @@ async function handle({ method, url }, response) {
   const result = await routes[`${method} ${pathname}`](Object.fromEntries(searchParams)).catch(() => 500);
   response.writeHead(typeof result === 'number' ? result : 200).end(JSON.stringify(typeof result === 'object' ? result : {}));
 }
-if (process.argv[2] === 'work') setInterval(() => void routes.work().catch(() => {}), SERVICE === 'expiry' ? 60_000 : 2_000);
+if (process.argv[2] === 'work') setInterval(() => void routes.work().catch(() => {}), ['expiry', 'deposit'].includes(SERVICE) ? 60_000 : 2_000);
 else require('node:http').createServer((request, response) => void handle(request, response)).listen(process.env.PORT);
