@@ -1,5 +1,7 @@
 /** Scans services whose bugs need more than two overlapping requests and a 5xx response, and their corrected forms. */
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createPrng } from '../../../src/kernel/prng.ts';
 import { callerIn, projectWith, scanIn } from '../testdata/project.ts';
@@ -68,6 +70,35 @@ test.each([
 ])('%s holds', async (_, service, env) => {
   const { verdict, scan } = await scanIn(projectOf(service, post('/labels'), {}, env), { faults: [] });
   expect([verdict, scan.findings]).toEqual(['holds', []]);
+});
+
+test('an accepted finding of two copies does not hide the race of three', async () => {
+  const recording = post('/withdrawals');
+  const idsOf = async (accepted: string[], env = {}) => {
+    const root = projectOf('toll', recording, { ...REDIS, scan: { recording, accepted } }, env);
+    return (await scanIn(root, { faults: [] })).scan.findings.map(({ id }) => id);
+  };
+  const accepted = await idsOf([]);
+  expect(accepted).toEqual([expect.stringMatching(/^race-prices/)]);
+  expect(await idsOf(accepted)).toEqual([expect.stringMatching(/^race-accounts/)]);
+  expect(await idsOf(accepted, { FIXED: '1' })).toEqual([]);
+});
+
+test.each([
+  ['new if the revision has only a note with its symptom', 'isHolder', 'violated', ['race-prices']],
+  ['existing if the revision has it behind another finding', 'true', 'holds', ['race-accounts', 'race-prices']],
+])('a race of three is %s', async (_, unlocks, verdict, existing) => {
+  const root = projectOf('toll', post('/withdrawals'), REDIS);
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], { cwd: root });
+  writeFileSync(join(root, 'service.cjs'), FILES['service.cjs'].replace('isHolder || !FIXED', unlocks));
+  git('init', '--quiet');
+  git('add', '.');
+  git('commit', '--quiet', '-m', 'Release');
+  writeFileSync(join(root, 'service.cjs'), FILES['service.cjs']);
+  const report = await scanIn(root, { since: 'HEAD', only: 'POST /withdrawals twice' });
+  const subjects = report.scan.since?.existing.map(({ id }) => id.replace(/(?:-[\da-f]{7})+$/, '')).sort();
+  expect([report.verdict, subjects], report.summary).toEqual([verdict, existing]);
 });
 
 test('a job that is too late for a race withholds holds', async () => {

@@ -19,6 +19,7 @@ export async function occursIn(
     ...options,
     cases: [itemAt(options.cases, index)],
     accepted: [findingId(symptom.kind, '', [symptom])],
+    isBaseline: true,
     resume: undefined,
     hasBudget: () => options.hasBudget() && scan.progress.accepted.length === 0,
     describe: () => true,

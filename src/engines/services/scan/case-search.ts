@@ -47,6 +47,8 @@ export interface CaseContext extends Pick<RaceOptions, 'faults' | 'footprint' | 
   readonly hasBudget: () => boolean;
   readonly isCovered: (schedule: ServiceSchedule) => boolean;
   readonly isKnown: (run: ServiceRun, plan: ServicePlan) => boolean;
+  /** False if the violation is accepted, or if the revision of `since` may have it too. */
+  readonly failsScan: (run: ServiceRun, plan: ServicePlan) => boolean;
   readonly onEvent: (event: SearchEvent, plan: ServicePlan) => void;
   /** Lists, as a clause, something that the case skipped. */
   readonly ignore: (reason: string) => void;
@@ -75,7 +77,8 @@ export class CaseSearch {
     await this.search.explore(executor);
     const { plan, record } = this.search;
     if (!record.level(1).isExhausted) return false;
-    if (!this.needsThirdCopy || plan.actions.length > 2 || record.failure || this.problems().length > 0) return true;
+    if (!this.needsThirdCopy || plan.actions.length > 2 || this.problems().length > 0) return true;
+    if (record.failure && this.context.failsScan(record.failure.run, plan)) return true;
     const actions = [...plan.actions, { ...itemAt(plan.actions, 0), actor: 'C' }];
     this.search = await this.runSerialOrders(
       executor,

@@ -34,6 +34,8 @@ export interface Evidence extends Pick<CaseContext, 'footprint'> {
 export interface ScanOptions<Details> extends Pick<CaseContext, 'plan' | 'steps' | 'faults' | 'hasBudget'> {
   readonly cases: readonly ScanCase[];
   readonly accepted: readonly string[];
+  /** The scan only searches a revision for the accepted violation. A note with its symptom does not count. */
+  readonly isBaseline?: boolean;
   readonly resume: ScanProgress<Details> | undefined;
   readonly describe: (cause: Cause, evidence: Evidence, caseName: string) => Details;
   readonly onEvent: (event: ScanEvent<Details>) => void;
@@ -161,6 +163,10 @@ export class Scan<Details> {
         const cause = causeOf(run, plan, subject.operations);
         return this.acceptanceOf(cause, run, plan) !== undefined || isKnown(progress, cause);
       },
+      failsScan: (run, plan) =>
+        !options.isBaseline &&
+        plan.testbed.change === undefined &&
+        this.acceptanceOf(causeOf(run, plan, subject.operations), run, plan) === undefined,
       onEvent: (event, plan) => this.onSearchEvent(index, event, { plan, footprint }, keyOf),
       ignore: (reason) => this.emit({ type: 'ignored', index, reason }),
     };
@@ -181,6 +187,7 @@ export class Scan<Details> {
       this.emit({ type: 'schedule', index, hasFault, covers: isDecided ? keyOf(candidate.schedule) : undefined });
     }
     if (event.type !== 'finding' && event.type !== 'recurrence' && event.type !== 'note') return;
+    if (event.type === 'note' && this.options.isBaseline) return;
     const { run } = event;
     const cause = causeOf(run, plan, operations);
     const id = this.acceptanceOf(cause, run, plan);

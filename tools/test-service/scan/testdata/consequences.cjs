@@ -134,6 +134,10 @@ const SERVICES = {
       return isHolder ? 200 : 429;
     },
   },
+  // A refused request is charged too.
+  toll: {
+    'POST /withdrawals': () => sql('update prices set cents = cents + 1 where id = 1').then(SERVICES.unlock['POST /withdrawals']),
+  },
   expiry: {
     'POST /tickets': async () => (await sql('insert into tickets default values returning id'))[0],
     'POST /pay': async ({ id }) => ((await sql("update tickets set state = 'paid' where id = $1 and state = 'new' returning 1", id)).length ? 200 : 410),
