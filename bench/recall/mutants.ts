@@ -25,6 +25,8 @@ const MORE = fileURLToPath(new URL('more', import.meta.url));
 const SEED = 'seed_more.py';
 /** The release gets more rounds, so that its own races are not blamed on a mutant. */
 const ROUNDS = { release: 14, mutant: 6 };
+/** A race of the release may have rare symptoms that its rounds missed, so a mutant must then repeat its harm. */
+const REPETITIONS = 2;
 
 interface Guard {
   readonly kind: string;
@@ -196,7 +198,10 @@ async function findHarm(
     const { references, known } = baselines.get(experiment)!;
     const own = await serialReferences(deployment, experiment);
     if (own.all.some((totals, index) => differingTotals(totals, references.all[index]!).length > 0)) continue;
-    const symptoms = await findSymptoms(deployment, experiment, own, { rounds: ROUNDS.mutant, known });
+    const stress = (): Promise<Set<string>> =>
+      findSymptoms(deployment, experiment, own, { rounds: ROUNDS.mutant, known });
+    let symptoms = await stress();
+    for (let count = 0; count < REPETITIONS && known.size > 0 && symptoms.size > 0; count++) symptoms = await stress();
     if (symptoms.size > 0)
       return {
         harm: {
