@@ -116,7 +116,7 @@ class CasePlanner {
   casesOf(first: Step): ScanCase[] {
     const { faultyStubs, hasWorkers, hasKills, usage } = this.options;
     const name = this.nameOf(first);
-    // Data that page views write may be a metered balance, so it lowers the priority but removes no case.
+    // Data that page views write may be a metered balance, so it only lowers the priority of these cases.
     const isMain = hasMainEffect(first, { ...usage, incidental: this.sessions });
     const isNew = this.planned.add(this.operationOf(first)) === 1;
     const pass = hasMainEffect(first, usage) ? PASS[isNew ? 'likely' : 'other'] : PASS.last;
