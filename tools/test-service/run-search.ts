@@ -1,6 +1,6 @@
 /** Runs a search or scenario until it ends, or until its budget, an interrupt or the deadline of the call stops it. */
 
-import type { ExecutorOptions } from '../../src/engines/services/execution/deployment.ts';
+import type { ExecutorOptions } from '../../src/engines/services/execution/deployment/deployment.ts';
 import { Ledger } from '../../src/engines/services/execution/ledger.ts';
 import type { ServicePlan } from '../../src/engines/services/model/service-plan.ts';
 import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';

@@ -2,8 +2,9 @@
  * Keeps the stores of a test between calls, and prepares two deployments for the next one. The first has run the setup of the
  * last call. The second has served nothing, so it suits any call. Neither has run a schedule, as in a cold call.
  */
+
+import { Prestart, type Traced, traceStart } from '../../src/engines/services/execution/deployment/prestart.ts';
 import { Executor } from '../../src/engines/services/execution/executor.ts';
-import { Prestart, type Traced, traceStart } from '../../src/engines/services/execution/prestart.ts';
 import { type ServicePlan, uploadsOf } from '../../src/engines/services/model/service-plan.ts';
 import { storeViews } from '../../src/engines/services/model/store-views.ts';
 import { invariant } from '../../src/kernel/invariant.ts';

@@ -1,6 +1,6 @@
 /** Shows a stub call to the person who records, so that they can follow a link or type a code. */
 
-import { textOf } from '../../../src/engines/services/execution/save.ts';
+import { textOf } from '../../../src/engines/services/execution/clients/save.ts';
 import { visibleText } from '../../../src/engines/services/model/html.ts';
 import { isObject } from '../../../src/engines/services/model/success.ts';
 import type { Row } from '../../../src/kernel/testbed.ts';

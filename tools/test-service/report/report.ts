@@ -1,6 +1,6 @@
 /** Builds the result of a service test. */
 
-import { QUIET_MS } from '../../../src/engines/services/execution/completion.ts';
+import { QUIET_MS } from '../../../src/engines/services/execution/time/completion.ts';
 import { exchangesOf, isTopologyFault, type ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import { type Check, TOPOLOGY_MS } from '../../../src/engines/services/model/service-plan.ts';
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';

@@ -1,6 +1,6 @@
 /** Replays a recording, after running the command that produces it. */
 
-import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment.ts';
+import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
 import { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ClientRequest, ServicePlan, Uploads } from '../../../src/engines/services/model/service-plan.ts';
 import type { Operation } from '../../../src/engines/services/recording/openapi.ts';

@@ -1,6 +1,6 @@
 /** Replays a recording, scans it and reduces its findings, until the budget, an interrupt or the call's deadline stops it. */
 
-import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment.ts';
+import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
 import { type Executor, openAdditional } from '../../../src/engines/services/execution/executor.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';

@@ -1,5 +1,5 @@
 /** Limits a scan to the cases that a change can affect, and tries its findings on the revision before the change. */
-import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment.ts';
+import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';

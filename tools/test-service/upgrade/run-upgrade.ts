@@ -1,6 +1,9 @@
 /** Runs an upgrade test, with the actions of the test file, with the requests of a recording, or with the migration alone. */
 
-import { ExecutorContext, type ExecutorOptions } from '../../../src/engines/services/execution/deployment.ts';
+import {
+  ExecutorContext,
+  type ExecutorOptions,
+} from '../../../src/engines/services/execution/deployment/deployment.ts';
 import { Executor, openAdditional } from '../../../src/engines/services/execution/executor.ts';
 import { UNSAFE_UPGRADE } from '../../../src/engines/services/findings/upgrade-symptom.ts';
 import { type ServicePlan, withRequests } from '../../../src/engines/services/model/service-plan.ts';

@@ -11,11 +11,11 @@ import {
   runIdlePeriod,
   runSetup,
   TLS_REMEDY,
-} from '../execution/boot.ts';
-import { IDLE_JUMPS_MS } from '../execution/housekeeping.ts';
+} from '../execution/deployment/boot.ts';
+import { Supervisor } from '../execution/deployment/supervisor.ts';
 import { Journal } from '../execution/ledger.ts';
-import { Scheduler } from '../execution/scheduler.ts';
-import { Supervisor } from '../execution/supervisor.ts';
+import { Scheduler } from '../execution/scheduling/scheduler.ts';
+import { IDLE_JUMPS_MS } from '../execution/time/housekeeping.ts';
 import { readableBody } from '../model/html.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';

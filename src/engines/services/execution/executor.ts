@@ -11,14 +11,14 @@ import type { ServicePlan } from '../model/service-plan.ts';
 import { storeViews } from '../model/store-views.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
-import { type Deployment, ExecutorContext, type ExecutorOptions, type RunRequest } from './deployment.ts';
-import type { RestBudget, RunOptions } from './execution.ts';
-import { type Footprint, FootprintExceeded, type IdleDay, IdleWork, idleDayOf } from './idle-work.ts';
+import { type Deployment, ExecutorContext, type ExecutorOptions, type RunRequest } from './deployment/deployment.ts';
+import { RolloutDeployment } from './deployment/rollout-deployment.ts';
+import { PreludeError, ServiceDeployment, type StartingPoint } from './deployment/service-deployment.ts';
 import { Journal, type LedgerEvent, type Purpose } from './ledger.ts';
-import type { Trace } from './process-memory.ts';
-import { QUIET_MS_MAX } from './progress.ts';
-import { RolloutDeployment } from './rollout-deployment.ts';
-import { PreludeError, ServiceDeployment, type StartingPoint } from './service-deployment.ts';
+import type { Trace } from './reuse/process-memory.ts';
+import type { RestBudget, RunOptions } from './scheduling/execution.ts';
+import { type Footprint, FootprintExceeded, type IdleDay, IdleWork, idleDayOf } from './time/idle-work.ts';
+import { QUIET_MS_MAX } from './time/progress.ts';
 
 /** A prefork server has several processes to warm up. */
 const RUNS_MAX = 5;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HttpRequest, HttpResponse } from '../../../kernel/testbed.ts';
-import { buildRequest } from '../execution/build-request.ts';
+import { buildRequest } from '../execution/clients/build-request.ts';
 import { Correlator } from './correlator.ts';
 import { toAction } from './request-fields.ts';
 

@@ -5,8 +5,8 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { variableText } from '../../../kernel/expand-variables.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
-import { decodeCookie, parseCookies } from '../execution/cookies.ts';
-import { readFromCalls, readFromResponse } from '../execution/save.ts';
+import { decodeCookie, parseCookies } from '../execution/clients/cookies.ts';
+import { readFromCalls, readFromResponse } from '../execution/clients/save.ts';
 import { Counter } from '../model/counter.ts';
 import { maskValues } from '../model/masks.ts';
 import type { HttpAction, SaveSource } from '../model/service-plan.ts';

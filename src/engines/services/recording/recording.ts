@@ -1,7 +1,7 @@
 /** Selects the recorded requests that a scan can replay, and accounts for the others. */
 
 import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
-import { cookieHeader, parseCookies } from '../execution/cookies.ts';
+import { cookieHeader, parseCookies } from '../execution/clients/cookies.ts';
 import { Counter } from '../model/counter.ts';
 import { METHODS, type Uploads } from '../model/service-plan.ts';
 import type { Entry } from './replay.ts';

@@ -2,8 +2,8 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpRequest } from '../../../kernel/testbed.ts';
-import { parseCookies } from '../execution/cookies.ts';
-import { mapPartTexts } from '../execution/multipart.ts';
+import { parseCookies } from '../execution/clients/cookies.ts';
+import { mapPartTexts } from '../execution/clients/multipart.ts';
 import type { ClientRequest, HttpAction, Uploads } from '../model/service-plan.ts';
 import { isObject } from '../model/success.ts';
 import { extractUploads } from './uploads.ts';

@@ -2,7 +2,7 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../kernel/json-or-text.ts';
 import type { HttpResponse } from '../../../kernel/testbed.ts';
-import { readFromResponse } from '../execution/save.ts';
+import { readFromResponse } from '../execution/clients/save.ts';
 import { maskValues } from '../model/masks.ts';
 import type { SaveSource } from '../model/service-plan.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildRequest } from '../execution/build-request.ts';
+import { buildRequest } from '../execution/clients/build-request.ts';
 import { rewriteFields, toAction } from './request-fields.ts';
 
 const BINARY = Uint8Array.from({ length: 512 }, (_, index) => index % 256);

@@ -2,8 +2,8 @@
 
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
+import type { AttemptOptions } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
-import type { AttemptOptions } from '../execution/runner.ts';
 import { maskValues } from '../model/masks.ts';
 import { subjectsOf } from '../model/outcome.ts';
 import { type Exchange, effectsOf, isFault, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';

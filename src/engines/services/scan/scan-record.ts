@@ -3,7 +3,7 @@
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
-import type { IdleDays } from '../execution/deployment.ts';
+import type { IdleDays } from '../execution/deployment/deployment.ts';
 import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
 import type { Violation } from '../model/violation.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';

@@ -1,6 +1,6 @@
 /** The events of a search. Its record, and with it the verdict, the checkpoint and every report, derive from them. */
 
-import type { RunnerEvent } from '../execution/runner.ts';
+import type { RunnerEvent } from '../execution/confirmation/runner.ts';
 import type { DeviationKind, ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import type { OracleEvent } from '../oracles/race-oracle.ts';

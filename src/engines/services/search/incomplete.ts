@@ -2,7 +2,7 @@
 
 import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
 import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
-import { TLS_REMEDY } from '../execution/boot.ts';
+import { TLS_REMEDY } from '../execution/deployment/boot.ts';
 import { exchangesOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { addressVariables } from '../model/store-views.ts';

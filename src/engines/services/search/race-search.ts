@@ -5,8 +5,8 @@
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import type { AttemptOptions, JudgedRun } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
-import type { AttemptOptions, JudgedRun } from '../execution/runner.ts';
 import type { DeviationKind, ServiceRun, ServiceSchedule } from '../model/schedule.ts';
 import { isFault, isPassed, topologyFaultOf } from '../model/schedule.ts';
 import { canShareReplica, type SerialResult, type ServicePlan, serialOrders } from '../model/service-plan.ts';

@@ -1,10 +1,10 @@
 /** Runs the search of a test on its testbeds, up to the first finding. */
 
 import { Inconclusive, type Testbeds } from '../../../kernel/testbed.ts';
-import type { ExecutorOptions } from '../execution/deployment.ts';
+import { Spare } from '../execution/confirmation/spare.ts';
+import type { ExecutorOptions } from '../execution/deployment/deployment.ts';
 import { Executor, openAdditional } from '../execution/executor.ts';
-import { identifyFileCaches } from '../execution/file-caches.ts';
-import { Spare } from '../execution/spare.ts';
+import { identifyFileCaches } from '../execution/reuse/file-caches.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
 import type { SerialResult, ServicePlan } from '../model/service-plan.ts';
 import { findObstacle } from './incomplete.ts';

@@ -5,9 +5,9 @@
  */
 
 import { itemAt } from '../../../kernel/invariant.ts';
+import { type JudgedRun, Runner, type RunnerOptions } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
-import { QUIET_MS_MAX } from '../execution/progress.ts';
-import { type JudgedRun, Runner, type RunnerOptions } from '../execution/runner.ts';
+import { QUIET_MS_MAX } from '../execution/time/progress.ts';
 import { subjectOf } from '../model/outcome.ts';
 import { isPassed, type ServiceRun, type ServiceSchedule, topologyFaultOf } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';

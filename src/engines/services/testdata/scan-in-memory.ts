@@ -1,5 +1,5 @@
 /** Prepares a scan on a `MemoryTestbed`. */
-import type { IdleDays } from '../execution/deployment.ts';
+import type { IdleDays } from '../execution/deployment/deployment.ts';
 import { Executor } from '../execution/executor.ts';
 import { planCases } from '../plans/cases.ts';
 import { Player } from '../recording/replay.ts';

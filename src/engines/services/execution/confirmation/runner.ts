@@ -1,0 +1,326 @@
+/**
+ * Runs the schedules of one plan, and returns results that can be trusted. Anything but a pass is repeated without the
+ * shortcuts that could have caused it. A shortcut that has falsified a result is withdrawn from the plan.
+ */
+
+import type { Reason } from '../../../../kernel/reason-codes.ts';
+import { Inconclusive, Obstructed } from '../../../../kernel/testbed.ts';
+import { affects } from '../../model/conflicts.ts';
+import { Counter } from '../../model/counter.ts';
+import { maskTimesAndTokens } from '../../model/masks.ts';
+import type { Deviation, Exchange, ServiceRun, ServiceSchedule } from '../../model/schedule.ts';
+import { effectsOf, exchangesOf, hasDiverged, hasJumped, isFault, isPassed, workOf } from '../../model/schedule.ts';
+import type { ServicePlan } from '../../model/service-plan.ts';
+import { differencesOf } from '../../model/violation.ts';
+import { findEscapeObstacle } from '../../oracles/escapes.ts';
+import type { Inquiry, Oracle } from '../../oracles/oracle.ts';
+import type { Executed, ExecuteOptions, Executor } from '../executor.ts';
+import { QUIET_MS_MAX } from '../time/progress.ts';
+import type { Spare } from './spare.ts';
+
+/** The first jumps of a quiet period are so short that they matter only to a request that fails. */
+const SHORT_SLEEP_MS = 100;
+
+export type RunnerEvent =
+  | { readonly type: 'suspected'; readonly run: ServiceRun }
+  /** `artifact` names the shortcut that caused the violation, if one did. */
+  | { readonly type: 'decided'; readonly run: ServiceRun; readonly artifact?: 'reuse' | 'clock' | undefined }
+  /** `reason` is a clause. */
+  | { readonly type: 'restart'; readonly reason: string }
+  /** The search cannot continue. The message is a sentence. */
+  | { readonly type: 'obstacle'; readonly reason: Reason; readonly run?: ServiceRun };
+
+export interface AttemptOptions extends Partial<ExecuteOptions>, Omit<Inquiry, 'run'> {
+  /** A run that the caller did not expect is no pass. */
+  readonly isExpected?: (run: ServiceRun) => boolean;
+}
+
+export interface RunnerOptions extends Pick<ExecuteOptions, 'footprint' | 'isFirstUse'> {
+  readonly plan: ServicePlan;
+  readonly oracle: Oracle;
+  readonly emit: (event: RunnerEvent) => void;
+  readonly horizonOf: (schedule: ServiceSchedule) => number;
+  readonly spare?: Spare | undefined;
+}
+
+export interface JudgedRun extends ServiceRun {
+  readonly isFresh: boolean;
+  /** The events on processes that had not handled these requests, if they may differ. */
+  readonly coldEvents?: ServiceRun['events'];
+  /** The schedule failed under jumps, and its points do not exist under the exact clock. This order must be searched instead. */
+  readonly replacement?: ServiceSchedule;
+}
+
+/** `chance` leaves the suspect unconfirmed. */
+interface Experiment {
+  readonly run: JudgedRun;
+  readonly cause?: 'reuse' | 'clock' | 'chance';
+}
+
+export class Runner {
+  private readonly options: RunnerOptions;
+  private readonly withdrawn = new Set<'reuse' | 'clock'>();
+  /** The serial orders whose requests behave alike under both clocks. */
+  private readonly timeless = new Set<string>();
+  /** The writes of the serial runs with jumps, with and without their actor. */
+  private readonly serialWrites = new Set<string>();
+  private hasClockArtifact = false;
+  private hasUndecidedRun = false;
+
+  constructor(options: RunnerOptions) {
+    this.options = options;
+    if (options.isFirstUse) this.withdrawn.add('reuse');
+  }
+
+  /** Returns a pass, a violation that is confirmed or known, or a run that has no result without the shortcuts either. */
+  async run(
+    executor: Executor,
+    schedule: ServiceSchedule,
+    options: AttemptOptions = {},
+    isKnown?: (run: ServiceRun) => boolean,
+  ): Promise<JudgedRun> {
+    const run = await this.decide(executor, schedule, options);
+    return run.violation && isKnown?.(run) ? run : this.confirm(executor, run);
+  }
+
+  /** Like `run`, but a violation remains a suspicion. */
+  async decide(executor: Executor, schedule: ServiceSchedule, options: AttemptOptions = {}): Promise<JudgedRun> {
+    const isUndecided = (each: ServiceRun): boolean => each.violation === undefined && !isPassed(each);
+    const again = { ...options, purpose: 'confirmation' } as const;
+    let run = await this.attempt(executor, schedule, options);
+    // Polls may have a random order.
+    if (isUndecided(run) && run.pending === undefined) run = await this.attempt(executor, schedule, again);
+    if (isUndecided(run) && !run.isFresh) run = await this.attempt(executor, schedule, { ...again, isFirstUse: true });
+    // After one run without a result, the plan cannot hold, and the exact clock is not worth its thousands of polls.
+    if (!isUndecided(run) || !hasJumped(run) || this.hasUndecidedRun) return run;
+    const exact = await this.attempt(executor, { ...schedule, isExact: true }, again);
+    this.hasUndecidedRun ||= isUndecided(exact);
+    return isUndecided(exact) ? run : this.preferExact(exact);
+  }
+
+  async attempt(executor: Executor, schedule: ServiceSchedule, options: AttemptOptions = {}): Promise<JudgedRun> {
+    const { oracle } = this.options;
+    const { result, all, isFresh } = await this.executeFaithfully(executor, schedule, options);
+    for (const serial of schedule.deviations.length === 0 ? all : []) {
+      oracle.learn?.(serial);
+      if (!serial.schedule.isExact)
+        for (const write of effectsOf(workOf(serial))) this.serialWrites.add(keyOf(write)).add(write.name);
+    }
+    const judged = await oracle.judge(result, { ...options, ...this.inquiry(executor, options, result) });
+    return { ...judged, isFresh, ...(all[0] && all[0] !== result && { coldEvents: all[0].events }) };
+  }
+
+  /** A confirming run is compared with one run of each order without the shortcuts that could explain a difference. */
+  inquiry(executor: Executor, { purpose, suspect }: AttemptOptions = {}, judged?: ServiceRun): Inquiry {
+    const seen = new Counter();
+    return {
+      run: (schedule) => {
+        const isFirst =
+          suspect !== undefined &&
+          judged !== undefined &&
+          !schedule.shiftMs &&
+          seen.add(JSON.stringify(schedule)) === 1;
+        return this.attempt(executor, isFirst && this.hasRareJob(judged) ? { ...schedule, isExact: true } : schedule, {
+          purpose: purpose === 'reduction' ? purpose : 'comparison',
+          isFirstUse: isFirst && executor.isProvisional(judged),
+        });
+      },
+    };
+  }
+
+  /** Runs a scenario as it is written, on fresh processes. */
+  async replay(
+    executor: Executor,
+    scenario: ServiceSchedule,
+    options: AttemptOptions,
+    needsConfirmation: boolean,
+  ): Promise<JudgedRun> {
+    const run = await this.attemptFresh(executor, scenario, options);
+    return needsConfirmation && hasJumped(run) ? this.confirm(executor, run) : run;
+  }
+
+  /** A scheduler may skip a job that a jump has made late, and that job may be the one with the bug. */
+  async findSkippedJobs(executor: Executor, { schedule }: ServiceRun): Promise<JudgedRun | undefined> {
+    return schedule.isExact
+      ? undefined
+      : this.run(executor, { ...schedule, isExact: true }, { horizonMs: QUIET_MS_MAX, isProbe: true });
+  }
+
+  /** A violation counts only if it happens again without shortcuts. */
+  async confirm(executor: Executor, suspect: JudgedRun): Promise<JudgedRun> {
+    if (suspect.violation === undefined) return suspect;
+    const { emit } = this.options;
+    emit({ type: 'suspected', run: suspect });
+    const { run, cause } = await this.removeShortcuts(executor, suspect);
+    if (cause !== 'chance') emit({ type: 'decided', run: suspect, artifact: cause });
+    if (cause === 'reuse') this.withdrawn.add(cause);
+    this.hasClockArtifact ||= cause === 'clock';
+    return cause === 'clock' ? this.preferExact(run) : run;
+  }
+
+  /** The spare testbed saves a restart, once. */
+  private async attemptFresh(
+    executor: Executor,
+    schedule: ServiceSchedule,
+    options: AttemptOptions,
+  ): Promise<JudgedRun> {
+    const attempt = (each: Executor): Promise<JudgedRun> =>
+      this.attempt(each, schedule, { ...options, isFirstUse: true });
+    return (await this.options.spare?.use(attempt)) ?? attempt(executor);
+  }
+
+  /** The oracle must not learn from a run that used processes or a jump have falsified. */
+  private async executeFaithfully(
+    executor: Executor,
+    schedule: ServiceSchedule,
+    options: AttemptOptions,
+  ): Promise<Executed> {
+    const { isExpected = () => true } = options;
+    const again = { ...options, purpose: 'confirmation' } as const;
+    let executed = await this.execute(executor, schedule, options);
+    if (!executed.isFresh && !isExpected(executed.result)) {
+      executed = await this.execute(executor, schedule, { ...again, isFirstUse: true });
+      if (isExpected(executed.result)) this.withdrawn.add('reuse');
+    }
+    const key = JSON.stringify({ ...schedule, shiftMs: 0 });
+    if (!mayHaveTimedOut(executed.result) || this.timeless.has(key)) return executed;
+    const exact = await this.execute(executor, { ...schedule, isExact: true }, { ...again, isProbe: true });
+    if (!hasDiverged(exact.result) && answersOf(exact.result) !== answersOf(executed.result))
+      return { ...exact, result: this.preferExact(exact.result) };
+    this.timeless.add(key);
+    return executed;
+  }
+
+  private async execute(executor: Executor, wanted: ServiceSchedule, options: AttemptOptions): Promise<Executed> {
+    const { plan, footprint, horizonOf, emit } = this.options;
+    const isSerial = wanted.deviations.length === 0;
+    // The points of an interleaving belong to the clock of its serial order.
+    const schedule: ServiceSchedule = isSerial && this.withdrawn.has('clock') ? { ...wanted, isExact: true } : wanted;
+    const executed = await executor.run(plan, schedule, {
+      purpose: isSerial ? 'serial' : 'schedule',
+      horizonMs: horizonOf(schedule),
+      footprint,
+      ...options,
+      ...(this.withdrawn.has('reuse') && { isFirstUse: true }),
+    });
+    const { result: run, restartReason = this.withdrawn.has('reuse') && 'a run failed only on used processes' } =
+      executed;
+    const obstacle = findEscapeObstacle(run.escapes);
+    if (obstacle !== undefined) {
+      emit({ type: 'obstacle', reason: obstacle, run });
+      throw new (executor.testbed.dismissObstacles?.() ? Obstructed : Inconclusive)(obstacle.code, obstacle.message);
+    }
+    if (restartReason) emit({ type: 'restart', reason: restartReason });
+    return executed;
+  }
+
+  /** Whether a job that no serial run with jumps has shown changes the data of the requests. */
+  private hasRareJob(run: ServiceRun): boolean {
+    const writes = effectsOf(workOf(run));
+    const usual = writes.filter((each) => this.serialWrites.has(keyOf(each)));
+    return writes.some(
+      (write) => write.atMs > 0 && !usual.includes(write) && usual.some((each) => affects(write, each)),
+    );
+  }
+
+  private preferExact<Run extends ServiceRun>(run: Run): Run {
+    if (run.schedule.deviations.length === 0) this.withdrawn.add('clock');
+    return run;
+  }
+
+  private async removeShortcuts(executor: Executor, suspect: JudgedRun): Promise<Experiment> {
+    const { schedule, missed } = suspect;
+    const deviations = schedule.deviations.filter((each) => !missed.includes(each) || isReached(suspect, each));
+    const exact = { ...schedule, deviations, isExact: true } as const;
+    const options: AttemptOptions = {
+      purpose: 'confirmation',
+      suspect,
+      ...(await this.waitForRepair(executor, suspect)),
+      ...(deviations.length === 0 && { horizonMs: QUIET_MS_MAX }),
+    };
+    const runExactly = async (): Promise<JudgedRun> => {
+      const run = await this.attemptFresh(executor, exact, { ...options, isConfirming: true });
+      return run.violation === undefined ? run : withPlainestClock(run, suspect);
+    };
+
+    if (this.hasClockArtifact && hasJumped(suspect)) {
+      const run = await this.attempt(executor, exact, options);
+      if (isPassed(run)) return { run, cause: 'clock' };
+    }
+    const run = await runExactly();
+    if ((run.violation ?? run.pending) !== undefined || (await this.isExplained(executor, suspect))) return { run };
+    const again = await this.attempt(executor, schedule, { ...options, isFirstUse: true });
+    if (again.violation === undefined) return { run: again, cause: suspect.isFresh ? 'chance' : 'reuse' };
+    // A bug that depends on chance can also pass once.
+    const last = hasJumped(again) ? await runExactly() : again;
+    if (last.violation !== undefined) return { run: last };
+    return hasDiverged(last)
+      ? { run: { ...last, replacement: { ...exact, deviations: [] } } }
+      : { run: last, cause: 'clock' };
+  }
+
+  /** Decides how many polls a confirmation follows, in search of a job that repairs the violation. */
+  private async waitForRepair(executor: Executor, { events, outcome, violation }: ServiceRun): Promise<AttemptOptions> {
+    const { options, housekeeping } = executor.context;
+    if (options.isReference) return { suspectUntilMs: Infinity };
+    const all = exchangesOf(events);
+    const isMaintenance = (each: Exchange): boolean =>
+      housekeeping.isPeriodic(each) && (!each.hasEffect || this.serialWrites.has(each.name));
+    const suspectUntilMs = all.findLast((each) => each.isSignificant && !isMaintenance(each))?.atMs ?? 0;
+    // A user's check gets the longest wait, because one violation ends its test.
+    if (violation?.kind === 'check')
+      return { suspectUntilMs, ...(options.acceptsProvisional && { restBudget: 'sparse' }) };
+    const end = all.findLastIndex(({ role }) => role === 'response');
+    const [work, afterwards] = [workOf({ events: all.slice(0, end) }), all.slice(end + 1)];
+    const isKill = violation?.kind === 'partial';
+    const isAccessed = effectsOf(work).some((write) => afterwards.some((each) => affects(write, each)));
+    if (isAccessed || (await executor.isPolled({ work, delta: outcome }, isKill)))
+      return { suspectUntilMs, ...(isKill && { restBudget: 'sparse', footprint: undefined }) };
+    return { suspectUntilMs, isProbe: effectsOf(workOf({ events: afterwards })).length === 0 };
+  }
+
+  /** Whether the serial runs since a mismatch have shown its values to be incidental. */
+  private async isExplained(executor: Executor, suspect: ServiceRun): Promise<boolean> {
+    if (differencesOf(suspect.violation).length === 0) return false;
+    return isPassed(await this.options.oracle.judge({ ...suspect, violation: undefined }, this.inquiry(executor)));
+  }
+}
+
+/** A jump makes a sleep longer, so a request may have missed its deadline. A fault explains a failure by itself. */
+function mayHaveTimedOut(run: ServiceRun): boolean {
+  const { schedule, attempts, sleptMs = 0 } = run;
+  const isSerial = schedule.deviations.length === 0;
+  if (schedule.isExact || schedule.deviations.some(isFault)) return false;
+  // A test ends before any confirmation if no request of its first order succeeds.
+  if (attempts.some(({ ok }) => !ok)) return sleptMs > 0 && (isPassed(run) || (isSerial && run.pending === undefined));
+  return sleptMs > SHORT_SLEEP_MS && isSerial && isPassed(run);
+}
+
+/** The responses, and the writes behind them. */
+function answersOf(run: ServiceRun): string {
+  const { attempts } = run;
+  const writes = effectsOf(workOf(run)).filter(
+    ({ actor, isPoll }) => !isPoll && attempts.some((each) => each.actor === actor),
+  );
+  const responses = attempts.map(({ actor, status, ok, body }) =>
+    maskTimesAndTokens(JSON.stringify([actor, status, ok, body])),
+  );
+  return [...responses, ...new Set(writes.map(({ text }) => maskTimesAndTokens(text)))].sort().join();
+}
+
+function keyOf({ actor, name }: Exchange): string {
+  return `${actor} ${name}`;
+}
+
+function isReached({ events }: ServiceRun, deviation: Deviation): boolean {
+  return events.some((event) => event.kind === 'deviation' && event.deviation === deviation);
+}
+
+/** A saved scenario names the exact clock only if it counts its statements differently under jumps. */
+function withPlainestClock(exact: JudgedRun, { schedule }: ServiceRun): JudgedRun {
+  const { isExact: _, ...plain } = exact.schedule;
+  const isSame = plain.deviations.every(
+    ({ occurrence }, index) => occurrence === schedule.deviations[index]?.occurrence,
+  );
+  return isSame && !schedule.isExact ? { ...exact, schedule: plain } : exact;
+}

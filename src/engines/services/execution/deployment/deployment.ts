@@ -1,0 +1,61 @@
+/** The processes and snapshots of one testbed, as the executor uses them, and the state that all executors of a call share. */
+
+import type { Testbed } from '../../../../kernel/testbed.ts';
+import type { ServiceRun, ServiceSchedule } from '../../model/schedule.ts';
+import type { ServicePlan } from '../../model/service-plan.ts';
+import { Turns } from '../confirmation/turns.ts';
+import type { Journal, Ledger } from '../ledger.ts';
+import { ProcessMemory } from '../reuse/process-memory.ts';
+import type { RestBudget, RunOptions } from '../scheduling/execution.ts';
+import { Housekeeping } from '../time/housekeeping.ts';
+import type { IdleDay, IdleWork } from '../time/idle-work.ts';
+import type { BootOptions } from './boot.ts';
+import { StartupStatements } from './crash-loop.ts';
+import type { Prestart } from './prestart.ts';
+
+export interface RunRequest extends RunOptions {
+  readonly plan: ServicePlan;
+  readonly schedule: ServiceSchedule;
+}
+
+export interface Deployment {
+  readonly testbed: Testbed;
+  readonly journal: Journal;
+  /** Reaches the start of the run on fresh processes. The suspended workers may keep running. */
+  deploy(request: RunRequest): Promise<void>;
+  /** Reaches it on the running processes, or returns a clause that says why that is impossible. */
+  restore(request: RunRequest): Promise<string | undefined>;
+  run(request: RunRequest): Promise<ServiceRun>;
+}
+
+export type IdleDays = Partial<Record<RestBudget, IdleDay>>;
+
+export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
+  readonly ledger: Ledger;
+  /** The reference mode takes no shortcut, and a search then prunes nothing. */
+  readonly isReference?: boolean | undefined;
+  /** Runs may use stale caches at first, because the caller repeats a search that `isProvisional`. */
+  readonly acceptsProvisional?: boolean;
+  /** The idle days of an earlier call with the same inputs. The executor adds those that it observes. */
+  readonly idleDays?: IdleDays;
+  /** Returns, at most once, the processes that have started on the testbed before this call. */
+  readonly prestarted?: (testbed: Testbed) => Prestart | undefined;
+}
+
+export class ExecutorContext {
+  options: ExecutorOptions;
+  readonly memory: ProcessMemory = new ProcessMemory(() => this.housekeeping);
+  /** Two testbeds that confirm similar violations at once would mostly repeat each other's work. */
+  readonly confirmations = new Turns();
+  housekeeping = new Housekeeping();
+  /** In an upgrade, the tables that the requests change on one version alone. */
+  writtenTables: readonly string[] = [];
+  /** In an upgrade, false once the locks of the migration have been observed, or it has failed under that observation. */
+  observesLocks = true;
+  readonly startupStatements = new StartupStatements();
+  readonly idleWork: Partial<Record<RestBudget, Promise<IdleWork | undefined>>> = {};
+
+  constructor(options: ExecutorOptions) {
+    this.options = options;
+  }
+}

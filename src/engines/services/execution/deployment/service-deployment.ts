@@ -1,0 +1,396 @@
+/** The processes of one version, with a snapshot after each part of the setup. */
+
+import { FailureError, fail } from '../../../../kernel/failure.ts';
+import type { Revert, Testbed } from '../../../../kernel/testbed.ts';
+import { isOutage } from '../../model/deviations.ts';
+import type { StoredData } from '../../model/outcome.ts';
+import { type Exchange, exchangesOf, type ServiceRun } from '../../model/schedule.ts';
+import type { ClientRequest, ServicePlan } from '../../model/service-plan.ts';
+import { sampleData } from '../../oracles/data-changes.ts';
+import { readStoredData } from '../../oracles/read-outcome.ts';
+import { findViolation } from '../../oracles/run-checks.ts';
+import { subtract } from '../../oracles/state-difference.ts';
+import type { Session } from '../clients/build-request.ts';
+import { Journal } from '../ledger.ts';
+import { Execution } from '../scheduling/execution.ts';
+import { Scheduler } from '../scheduling/scheduler.ts';
+import { HOURLY_JUMPS_MS, Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from '../time/housekeeping.ts';
+import {
+  awaitStartup,
+  type BootOptions,
+  continueSetup,
+  entriesOf,
+  runIdlePeriod,
+  runSetup,
+  type Started,
+  startFresh,
+} from './boot.ts';
+import type { Deployment, ExecutorContext, RunRequest } from './deployment.ts';
+import type { Supervisor } from './supervisor.ts';
+
+/** A request of the plan's prelude failed. */
+export class PreludeError extends Error {}
+
+export interface StartingPoint {
+  readonly supervisor: Supervisor;
+  readonly session: Session;
+  readonly housekeeping: Housekeeping;
+}
+
+interface Snapshot {
+  /** The requests of the setup and the prelude that it includes. */
+  readonly requests: readonly ClientRequest[];
+  readonly session: Session;
+  /** The exchanges since the snapshot before this one. */
+  readonly work?: readonly Exchange[];
+  /** Present if the testbed can return to the snapshot before this one. */
+  readonly previous?: { readonly snapshot: Snapshot; readonly revert: Revert } | undefined;
+  initialData?: StoredData;
+}
+
+interface State {
+  readonly supervisor: Supervisor;
+  snapshot: Snapshot;
+  /** Present if the prelude has run after the snapshot. */
+  prelude?: Pick<Snapshot, 'session' | 'work'> | undefined;
+  isUsed?: true;
+  last?: { readonly run: ServiceRun; readonly execution: Execution } | undefined;
+}
+
+interface RestoreOptions {
+  /** The processes whose connections a fault may have broken. */
+  readonly broken?: readonly string[];
+  /** A run with jumps restarts no producer, and no scheduler that was silent while idle, such as a timer for connections. */
+  readonly hasJumps?: boolean;
+  /** The workers that the next run does not wake. */
+  readonly suspended?: readonly string[];
+  /** All other processes restart, and a new snapshot keeps what their startup writes. */
+  readonly keepsOnlySuspended?: boolean;
+}
+
+export class ServiceDeployment implements Deployment {
+  readonly testbed: Testbed;
+  readonly journal = new Journal();
+  firstPlan: ServicePlan;
+  private readonly context: ExecutorContext;
+  private options: BootOptions;
+  /** `open` or `start` assigns it. */
+  private state!: State;
+  /** The combinations of a command, a store and a fault from which a process has recovered. */
+  private readonly recoveries = new Set<string>();
+
+  constructor(plan: ServicePlan, testbed: Testbed, context: ExecutorContext, isLazy = false) {
+    this.firstPlan = plan;
+    this.testbed = testbed;
+    this.context = context;
+    this.options = { isLazy, sleep: context.options.sleep };
+  }
+
+  /** The processes and the client's session, before the actions. */
+  get startingPoint(): StartingPoint {
+    const { supervisor, snapshot, prelude = snapshot } = this.state;
+    return { supervisor, session: prelude.session, housekeeping: this.context.housekeeping };
+  }
+
+  private get plan(): ServicePlan {
+    return this.state.supervisor.plan;
+  }
+
+  copyTo(testbed: Testbed): ServiceDeployment {
+    return new ServiceDeployment(this.firstPlan, testbed, this.context, this.options.isLazy);
+  }
+
+  /** The first start decides how the later ones treat the workers. */
+  async open(): Promise<void> {
+    const { firstPlan: plan, testbed } = this;
+    const { supervisor, seeds } = await this.boot(plan);
+    // Workers that consume seeded jobs at startup would leave nothing to test.
+    const isLazy =
+      Object.values(await testbed.changes()).some(({ removed }) => removed.length > 0) ||
+      subtract(seeds, await entriesOf(testbed)).length > 0 ||
+      testbed.calls().some(({ method }) => method !== 'GET');
+    this.options = { ...this.options, isLazy };
+    await (isLazy ? this.start(plan) : this.setUp(supervisor));
+    await validateChecks(plan, testbed);
+  }
+
+  /** Continues `open` with another plan, whose setup is equal. Returns false if a process has exited meanwhile. */
+  async adopt(plan: ServicePlan): Promise<boolean> {
+    const { state } = this;
+    if (state.supervisor.exits.size > 0) return false;
+    this.firstPlan = plan;
+    state.supervisor.plan = plan;
+    state.snapshot = { ...state.snapshot, requests: plan.setup };
+    await validateChecks(plan, this.testbed);
+    return true;
+  }
+
+  async start(plan = this.firstPlan): Promise<void> {
+    await this.setUp((await this.boot(plan)).supervisor);
+  }
+
+  async learnHousekeeping(): Promise<void> {
+    const { plan, context } = this;
+    const { supervisor } = this.state;
+    const exchanges = await runIdlePeriod(supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
+    context.housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
+    let obstacle = await this.rollBack({ hasJumps: exchanges.length > 0 });
+    for (let isKnown = exchanges.length === 0; !isKnown && obstacle === undefined; ) {
+      const jumpsMs = [...IDLE_JUMPS_MS, ...(context.housekeeping.producers.size > 0 ? HOURLY_JUMPS_MS : [])];
+      isKnown = context.housekeeping.compare(exchanges, await runIdlePeriod(supervisor, jumpsMs));
+      obstacle = await this.rollBack({ hasJumps: true });
+    }
+    // A worker that has processed the seeded jobs may remember them.
+    if (this.options.isLazy || plan.actions.length === 0 || obstacle !== undefined) await this.start();
+  }
+
+  /** Keeps a snapshot after the first plan's setup, so that a later plan can start there on the same processes. */
+  async deploy(request: RunRequest): Promise<void> {
+    if (!(await this.restartAwake(request))) await this.start({ ...request.plan, setup: this.firstPlan.setup });
+    if ((await this.restore(request)) === undefined) return;
+    await this.start(request.plan);
+    await this.restore(request);
+  }
+
+  async restore(request: RunRequest): Promise<string | undefined> {
+    const { state } = this;
+    const { plan } = request;
+    state.supervisor.plan = plan;
+    const obstacle = state.isUsed && (await this.reset(request));
+    if (obstacle !== undefined) return obstacle;
+    Object.assign(state, { isUsed: true, last: undefined, prelude: undefined });
+    if (!(await this.extend(plan.setup, false))) return 'the setup failed on used processes';
+    if (!(await this.extend(requestsBefore(plan), true))) throw new PreludeError();
+    return undefined;
+  }
+
+  async run(request: RunRequest): Promise<ServiceRun> {
+    const { state, startingPoint, testbed } = this;
+    const before = request.hasSamples ? await sampleData(testbed) : undefined;
+    const execution = new Execution(startingPoint, startingPoint.housekeeping, request.schedule, request);
+    const run = await execution.run(await this.readInitialData());
+    state.last = { run, execution };
+    return {
+      ...run,
+      snapshot: state.snapshot,
+      ...(request.hasSamples && { samples: [before, await sampleData(testbed)] }),
+    };
+  }
+
+  private async boot(plan: ServicePlan): Promise<Started> {
+    const { testbed, options, journal } = this;
+    const prestart = this.context.options.prestarted?.(testbed);
+    const started = options.isLazy ? undefined : await prestart?.take(plan, journal);
+    return started ?? startFresh(plan, testbed, options, journal);
+  }
+
+  /** Returns false if all processes must start, as when they have to serve the first plan's setup again. */
+  private async restartAwake(request: RunRequest): Promise<boolean> {
+    const { firstPlan: plan, state } = this;
+    const hasSetup = [plan, ...plan.actions].some(({ setup }) => setup?.length);
+    if (!request.suspended?.length || hasSetup || wakesWorkers(requestsBefore(request.plan)) || this.options.isLazy)
+      return false;
+    state.supervisor.plan = request.plan;
+    if ((await this.reset({ ...request, plan }, true)) !== undefined) return false;
+    const { requests, session } = state.snapshot;
+    this.state = { supervisor: state.supervisor, snapshot: await takeSnapshot(this.testbed, { requests, session }) };
+    return true;
+  }
+
+  private async setUp(supervisor: Supervisor): Promise<void> {
+    const session = await runSetup(supervisor);
+    this.state = {
+      supervisor,
+      snapshot: await takeSnapshot(this.testbed, { requests: supervisor.plan.setup, session }),
+    };
+  }
+
+  private async readInitialData(): Promise<StoredData | undefined> {
+    const { snapshot, prelude } = this.state;
+    if (this.plan.checks.length > 0) return undefined;
+    if (prelude !== undefined) return readStoredData(this.testbed);
+    snapshot.initialData ??= await readStoredData(this.testbed);
+    return snapshot.initialData;
+  }
+
+  /** Sends the requests that the snapshot lacks. A prelude gets a snapshot only if the next plan can undo it. */
+  private async extend(requests: readonly ClientRequest[], isPrelude: boolean): Promise<boolean> {
+    const { state, testbed, journal } = this;
+    const { supervisor, snapshot } = state;
+    if (snapshot.requests.length >= requests.length) return true;
+    const earlier = journal.exchanges.length;
+    const session = await continueSetup(supervisor, requests.slice(snapshot.requests.length), snapshot.session);
+    const work = journal.exchanges.slice(earlier);
+    const revert = session && (await testbed.keepSnapshot());
+    if (session === undefined || (isPrelude && revert === undefined))
+      state.prelude = { session: session ?? snapshot.session, work };
+    else
+      state.snapshot = await takeSnapshot(testbed, {
+        requests,
+        session,
+        work,
+        previous: revert && { snapshot, revert },
+      });
+    return session !== undefined;
+  }
+
+  /** Returns to the latest snapshot that the plan continues. */
+  private async reset(
+    { plan, schedule, suspended = [] }: RunRequest,
+    keepsOnlySuspended = false,
+  ): Promise<string | undefined> {
+    const { state } = this;
+    const path = requestsBefore(plan);
+    const undone = [...(state.prelude?.work ?? [])];
+    while (state.snapshot.requests.some((request, index) => request !== path[index])) {
+      const { previous, work = [] } = state.snapshot;
+      if (previous === undefined) return 'the setup has changed';
+      previous.revert();
+      undone.unshift(...work);
+      state.snapshot = previous.snapshot;
+    }
+    const remembered = undone.filter(({ actor }) => !keepsOnlySuspended || suspended.includes(actor));
+    const obstacle = this.context.memory.obstacleOf(remembered, plan);
+    if (obstacle !== undefined) return obstacle;
+    const asleep = wakesWorkers(path.slice(state.snapshot.requests.length)) ? [] : suspended;
+    const options = { hasJumps: !schedule.isExact, suspended: asleep, keepsOnlySuspended };
+    if (state.last === undefined) return this.rollBack(options);
+    const { run, execution } = state.last;
+    const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
+    if (isUnfinished) return 'a schedule left work unfinished';
+    const broken = this.unrecoveredActors(run, execution).map((actor) => execution.processOf(actor));
+    return this.rollBack({ ...options, broken });
+  }
+
+  /** Restarts the broken processes and the schedulers that the next run needs, including those that this attempt reveals. */
+  private async rollBack({
+    broken = [],
+    hasJumps = false,
+    suspended = [],
+    keepsOnlySuspended,
+  }: RestoreOptions = {}): Promise<string | undefined> {
+    const { schedulers, senders, producers } = this.context.housekeeping;
+    if (keepsOnlySuspended) {
+      const asleep = subtract(suspended, broken);
+      return this.restartWith(subtract([...this.plan.processes.keys()], asleep), asleep, [], asleep);
+    }
+    for (;;) {
+      const known = [...schedulers];
+      const kept = known.filter((actor) => (senders.has(actor) ? suspended.includes(actor) : hasJumps));
+      const ahead = subtract(known, kept).filter(
+        (actor) => hasJumps && producers.has(actor) && this.plan.workers.includes(actor),
+      );
+      const obstacle = await this.restoreWith([...subtract(known, [...kept, ...ahead]), ...broken], kept, ahead);
+      if (obstacle === undefined) return undefined;
+      const stale = this.testbed.staleSchedulers();
+      // A broker's client sends heartbeats that are no round trips, so it is not silent.
+      const hidden = kept.filter((actor) => stale.includes(actor) && !senders.has(actor));
+      for (const actor of stale) schedulers.add(actor);
+      for (const actor of hidden) senders.add(actor);
+      const behind = ahead.filter((actor) => stale.includes(actor) && producers.delete(actor));
+      if (schedulers.size === known.length && hidden.length + behind.length === 0) return obstacle;
+    }
+  }
+
+  /** Undoes what the `restarted` processes write at their startup. */
+  private async restoreWith(
+    restarted: readonly string[],
+    mayBeStale: readonly string[],
+    ahead: readonly string[],
+  ): Promise<string | undefined> {
+    const obstacle = await this.restartWith(restarted, mayBeStale, ahead);
+    return obstacle === undefined && restarted.length > 0 ? this.restartWith([], mayBeStale, ahead) : obstacle;
+  }
+
+  /** The `restarted` processes start with the data and time of the snapshot. */
+  private async restartWith(
+    restarted: readonly string[],
+    mayBeStale: readonly string[],
+    ahead: readonly string[],
+    suspended: readonly string[] = [],
+  ): Promise<string | undefined> {
+    const { testbed } = this;
+    const { supervisor } = this.state;
+    if ([...supervisor.exits.keys(), ...supervisor.starting].some((actor) => !restarted.includes(actor)))
+      return 'a process had exited';
+    for (const process of restarted) testbed.kill(process);
+    if (restarted.length > 0) await testbed.settle();
+    if (!(await testbed.restore(mayBeStale, ahead)))
+      return testbed.restoreObstacle() ?? 'the stores could not be reset';
+    if (restarted.length === 0) return undefined;
+    // A scheduler that ran its job during the startup would otherwise remember a time after the snapshot, and wait for it.
+    if (restarted.some((process) => this.plan.workers.includes(process))) testbed.shiftWallClock(-supervisor.startupMs);
+    for (const process of new Set(restarted)) await supervisor.restart(process);
+    try {
+      await awaitStartup(supervisor, this.options, new Scheduler(supervisor, undefined, undefined, suspended));
+    } catch (error) {
+      if (error instanceof FailureError) return 'a process did not start with the data of the setup';
+      throw error;
+    }
+    return undefined;
+  }
+
+  /** A process may have a broken connection after a fault, unless its program is known to use the store again. */
+  private unrecoveredActors({ events }: ServiceRun, execution: Execution): string[] {
+    const all = exchangesOf(events).map((each) =>
+      each.service === undefined ? each : { ...each, actor: execution.processOf(each.actor, each.service) },
+    );
+    const demoted = events.flatMap((each) =>
+      each.kind === 'deviation' && each.deviation.kind === 'failover' ? each.message.target : [],
+    );
+    return all.flatMap((exchange, index) => {
+      const { actor, target, role, fault, isStubCall } = exchange;
+      if (demoted.includes(target)) return this.plan.processes.has(execution.processOf(actor)) ? actor : [];
+      if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
+      const affected = isOutage(fault) ? all.flatMap((each) => (each.target === target ? each.actor : [])) : [actor];
+      return [...new Set(affected)].filter((each) => !this.hasRecovered(each, all, index, exchange));
+    });
+  }
+
+  private hasRecovered(actor: string, all: readonly Exchange[], index: number, { target, fault }: Exchange): boolean {
+    const key = JSON.stringify([this.plan.processes.get(actor), target, fault === 'error']);
+    const later = all.slice(index + 1).filter((each) => each.actor === actor);
+    const last = later.findLast((each) => each.target === target);
+    if (this.plan.workers.includes(actor)) {
+      // The maintenance of a worker may continue although the loop that fetches its jobs has died.
+      const own = all.filter((each) => each.actor === actor);
+      const poll = own.find(({ isSignificant }) => isSignificant) ?? own[0];
+      if (last === undefined || !later.some(({ name }) => name === poll?.name)) return false;
+    }
+    // An outage also closes idle connections, which a process may notice only at its next request.
+    if (last === undefined) return !isOutage(fault) && this.recoveries.has(key);
+    if (!last.isError) this.recoveries.add(key);
+    return !last.isError;
+  }
+}
+
+async function takeSnapshot(testbed: Testbed, snapshot: Snapshot): Promise<Snapshot> {
+  await testbed.snapshot();
+  const epochMs = testbed.wallMs();
+  await testbed.alignTimers();
+  return { ...snapshot, session: { ...snapshot.session, epochMs } };
+}
+
+function requestsBefore({ setup, prelude = [] }: ServicePlan): ClientRequest[] {
+  return [...setup, ...prelude];
+}
+
+function wakesWorkers(requests: readonly ClientRequest[]): boolean {
+  return requests.some(({ waitMs }) => waitMs);
+}
+
+/** A `finally` module or command may assume that the work is done, so only queries are tried early. */
+async function validateChecks({ checks }: ServicePlan, testbed: Testbed): Promise<void> {
+  for (const check of checks.filter((each) => each.when === 'never' || 'sql' in each)) {
+    const violation = await findViolation([check], testbed, { responses: [], attempts: [] });
+    if (violation?.when !== 'never') continue;
+    fail('input/invalid', {
+      message: `the check "${check.name}" fails before any action has run`,
+      path: `field never.${check.name}`,
+      received: violation.rows[0] ?? 'a row',
+      expected: 'no rows in the initial state',
+      nextStep:
+        'Select the rows that must not exist. If the condition is required only at the end, move it to finally.',
+    });
+  }
+}

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import type { Exchange } from '../../model/schedule.ts';
+import { planWith, sqlCheck, statement } from '../../testdata/runs.ts';
+import { Housekeeping } from '../time/housekeeping.ts';
+import { ProcessMemory } from './process-memory.ts';
+
+const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'declare', 'queues')];
+const INSERT = statement('A', 'insert', 'orders');
+const response = (status: number) => statement('A', 'to /', '', { role: 'response', hasEffect: false, status });
+
+test.each<[string, Exchange[], Exchange[], string?]>([
+  ['warm', [READ, WRITE], [WRITE, READ]],
+  ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
+  ['cold', [READ, WRITE], [READ]],
+  ['cold', [READ, WRITE], [WRITE]],
+  ['only a second run on the same processes sent "insert"', [INSERT], [INSERT, INSERT]],
+  ['did not send "declare"', [READ, WRITE], [READ], 'select from QUEUES'],
+  ['did not send "declare"', [{ ...READ, reads: ['queues'] }, WRITE], [READ]],
+  ['ended differently', [response(200)], [response(409)]],
+  ['keep the result of "select"', [{ ...READ, target: 'kv' }, WRITE], [WRITE]],
+  ['keep the result of "select"', [READ, INSERT], [INSERT]],
+])('a repetition shows: %s', (expected, first, second, sql = 'select from orders') => {
+  const plan = planWith({ checks: [sqlCheck(sql)] });
+  const memory = new ProcessMemory(() => new Housekeeping());
+  memory.compare({ exchanges: first, end: '' }, { exchanges: second, end: '' }, plan, true);
+  expect(
+    memory.obstacleOf(first, plan) ?? memory.staleCache() ?? (memory.isCold(first, plan) ? 'cold' : 'warm'),
+  ).toContain(expected);
+});
+
+test('a write that was never repeated makes the processes unfit', () => {
+  expect(new ProcessMemory(() => new Housekeeping()).obstacleOf([READ, INSERT], planWith())).toContain('"insert"');
+});
+
+/** `A(` is a request, `A)` its response, and `A` an insert into an embedded store. */
+function embeddedRun(steps: string) {
+  const exchanges = steps.split(' ').map(([actor = '', mark]): Exchange => {
+    if (mark === undefined) return { ...INSERT, actor, isLocal: true };
+    return mark === '(' ? statement(actor, `POST /${actor}`, '', { role: 'request' }) : { ...response(200), actor };
+  });
+  return { exchanges, end: '' };
+}
+
+test.each([
+  ['A( B( A A) B)', 'A( B( B A) B)', false],
+  ['A( B( A) B B)', 'A( B( A) A B)', false],
+  ['A( B( A B A) B)', 'A( B( B A) B)', true],
+  ['A( A A) B( B)', 'A( A) B( B B)', true],
+])('in an embedded store, %s and then %s show process memory: %s', (first, second, expected) => {
+  const [plan, memory] = [planWith(), new ProcessMemory(() => new Housekeeping())];
+  memory.compare(embeddedRun(first), embeddedRun(second), plan, true);
+  expect(memory.memoryOf(embeddedRun(first).exchanges, plan) !== undefined).toBe(expected);
+});
+
+test.each([
+  { order: 'A( B( A A) B)', isLocal: true, hasRecurred: true, isCache: false },
+  { order: 'A( B( A A) B)', isLocal: true, hasRecurred: false, isCache: true },
+  { order: 'A( B( A A) B)', isLocal: false, hasRecurred: true, isCache: true },
+  { order: 'A( A A) B( B)', isLocal: true, hasRecurred: true, isCache: true },
+])('a read that a repetition lacks: %o', ({ order, isLocal, hasRecurred, isCache }) => {
+  const [plan, memory] = [planWith(), new ProcessMemory(() => new Housekeeping())];
+  const without = embeddedRun(order);
+  const withRead = { ...without, exchanges: without.exchanges.toSpliced(1, 0, isLocal ? { ...READ, isLocal } : READ) };
+  if (hasRecurred) memory.compare(withRead, withRead, plan, true);
+  memory.compare(withRead, without, plan, false);
+  expect(memory.staleCache() !== undefined).toBe(isCache);
+});

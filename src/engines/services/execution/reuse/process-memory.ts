@@ -1,0 +1,248 @@
+/**
+ * Decides whether used processes can stand in for fresh ones. A reset restores the stores, but a process may remember
+ * that it has charged an order or read a price. One comparison detects that: a run with a step that no process has made
+ * before is repeated on the same processes, and whatever the repetition lacks is in their memory.
+ */
+
+import { fingerprint } from '../../../../kernel/canonical-json.ts';
+import { affects, isOpaque } from '../../model/conflicts.ts';
+import { Counter } from '../../model/counter.ts';
+import { maskValues } from '../../model/masks.ts';
+import { type Exchange, labelOf } from '../../model/schedule.ts';
+import type { ServicePlan } from '../../model/service-plan.ts';
+import type { Housekeeping } from '../time/housekeeping.ts';
+
+const LABEL_LENGTH_MAX = 80;
+/** The further iterations of a reading loop are not told apart, because their number may be random. */
+const READS_MAX = 3;
+
+/** A round trip or a response. */
+interface Step {
+  readonly exchange: Exchange;
+  readonly isWrite: boolean;
+  /** Empty outside a request. */
+  readonly route: string;
+  /** Identifies the step in a repetition of its run. */
+  readonly slot: string;
+  /** Identifies it in any run, by its route and statement. */
+  readonly id: string;
+  /** Adds the preceding step, which tells the branches of a handler apart. */
+  readonly branch: string;
+}
+
+export interface Trace {
+  readonly exchanges: readonly Exchange[];
+  /** Equal for two runs with the same result. */
+  readonly end: string;
+}
+
+export class ProcessMemory {
+  /** The ids and branches that a comparison has decided. */
+  private readonly examined = new Set<string>();
+  /** The ids and branches that make a process unfit for another run, each with the reason as a clause. */
+  private readonly remembered = new Map<string, { readonly reason: string; readonly exchange: Exchange }>();
+  /** The ids of the other steps that a process makes only once, such as a cached read. */
+  private readonly firstUse = new Set<string>();
+  /** `isSole` marks a read without which the run does not use its store or stub. */
+  private readonly cachedReads = new Map<string, Step & { readonly isSole: boolean }>();
+  /** The statements that a repetition has sent to an embedded store. */
+  private readonly recurring = new Set<string>();
+  private readonly writes = new Map<string, Exchange>();
+  /** For a request and its replies so far: the status that first followed them, or undefined for a round trip. */
+  private readonly continuations = new Map<string, Exchange['status']>();
+  private readonly housekeeping: () => Housekeeping;
+
+  constructor(housekeeping: () => Housekeeping) {
+    this.housekeeping = housekeeping;
+  }
+
+  hasNewStep(work: readonly Exchange[], plan: ServicePlan): boolean {
+    return this.stepsOf(work, plan).some(({ branch }) => !this.examined.has(branch));
+  }
+
+  /**
+   * A limit in memory, once reached, refuses a repetition too. Its sign is a new response at a point where the same request
+   * has continued otherwise after the same replies, or the status of RFC 6585.
+   */
+  contradictsEarlierRuns(work: readonly Exchange[], plan: ServicePlan): boolean {
+    const histories = new Map<string, string>();
+    const suspects = work.filter((exchange) => {
+      const { actor, role, text, status, reply = '', digest = reply } = exchange;
+      if (role === 'request') histories.set(actor, fingerprint([text, exchange.headers ?? '']));
+      const history = histories.get(actor);
+      if (role === 'request' || history === undefined || !this.isWork(exchange)) return false;
+      if (!this.continuations.has(history)) this.continuations.set(history, status);
+      if (role === 'response') histories.delete(actor);
+      else histories.set(actor, fingerprint([history, digest]));
+      return role === 'response' && (status === 429 || this.continuations.get(history) !== status);
+    });
+    return this.stepsOf(work, plan).some(
+      ({ exchange, branch }) => suspects.includes(exchange) && !this.examined.has(branch),
+    );
+  }
+
+  isCold(work: readonly Exchange[], plan: ServicePlan): boolean {
+    return this.stepsOf(work, plan).some(({ id }) => this.firstUse.has(id));
+  }
+
+  /** The steps kept recurring, so a repetition lacked them only by chance. */
+  acceptAsWarm(work: readonly Exchange[], plan: ServicePlan): void {
+    for (const { id } of this.stepsOf(work, plan)) this.firstUse.delete(id);
+  }
+
+  compare(first: Trace, second: Trace, plan: ServicePlan, isSerial: boolean): void {
+    const overlaps = [first, second].some(hasOverlappingRequests);
+    const before = this.stepsOf(first.exchanges, plan, overlaps);
+    const after = this.stepsOf(second.exchanges, plan, overlaps);
+    for (const { exchange } of after) if (exchange.isLocal) this.recurring.add(labelOf(exchange));
+    // Overlapping threads also race between their steps, so a familiar read or a denied lock may be missing by chance.
+    const lacking = onlyIn(before, after).filter(
+      ({ isWrite, exchange }) => isWrite || !overlaps || !this.recurring.has(labelOf(exchange)),
+    );
+    const skipped = lacking.find((step) => isEssential(step, before, plan));
+    const added = onlyIn(after, before).find((step) => isEssential(step, after, plan));
+    for (const { isWrite, exchange } of before)
+      if (isWrite && !isOpaque(exchange)) this.writes.set(labelOf(exchange), exchange);
+    // The steps after an essential one may be missing as its consequence.
+    for (const step of lacking.slice(0, skipped && lacking.indexOf(skipped))) {
+      const isSole = second.exchanges.every(({ target }) => target !== step.exchange.target);
+      this.firstUse.add(step.id);
+      if (!step.isWrite) this.cachedReads.set(step.id, { ...step, isSole });
+    }
+    // The branches leave out the first-use steps, which have just changed.
+    const steps = this.stepsOf(first.exchanges, plan, overlaps);
+    const reason = describeDifference(skipped, added, first.end === second.end);
+    const doubtful = new Set(reason ? lacking.map(({ exchange }) => labelOf(exchange)) : []);
+    // An interleaving may differ by chance, which must not condemn a step that most runs have.
+    const candidates = steps.filter(
+      ({ branch, slot }) => !this.examined.has(branch) || (isSerial && slot === skipped?.slot),
+    );
+    const blamed =
+      candidates.find(({ slot }) => slot === skipped?.slot) ??
+      candidates.findLast((step) => isEssential(step, steps, plan)) ??
+      candidates[0];
+    if (reason && blamed)
+      this.remembered.set(isSerial ? blamed.id : blamed.branch, { reason, exchange: blamed.exchange });
+    for (const { id, branch, exchange } of steps)
+      if (!doubtful.has(labelOf(exchange))) this.examined.add(id).add(branch);
+  }
+
+  /** A clause, if a comparison has shown that processes remember some of this work. */
+  memoryOf(work: readonly Exchange[], plan: ServicePlan): string | undefined {
+    const steps = this.remembered.size === 0 ? [] : this.stepsOf(work, plan);
+    return steps.flatMap((step) => {
+      const known = this.remembered.get(step.id) ?? this.remembered.get(step.branch);
+      return known && (!step.isWrite || isEssential(step, steps, plan)) ? known.reason : [];
+    })[0];
+  }
+
+  /** A clause, if the processes are unfit for another run once this work is undone. */
+  obstacleOf(work: readonly Exchange[], plan: ServicePlan): string | undefined {
+    const steps = this.stepsOf(work, plan);
+    const unknown = steps.find((step) => step.isWrite && !this.examined.has(step.id) && isEssential(step, steps, plan));
+    return this.memoryOf(work, plan) ?? (unknown && `they may remember ${quote(unknown.exchange)}`);
+  }
+
+  /** A clause, if a process keeps a result that another run would not get. `work` limits the answer to its routes. */
+  staleCache(work?: readonly Exchange[]): string | undefined {
+    const writes = [...this.writes.values()];
+    const routes = work?.flatMap((each) => (each.role === 'request' ? routeKeyOf(each) : []));
+    const stale = [...this.cachedReads.values()]
+      .filter(({ route }) => route === '' || (routes?.includes(route) ?? true))
+      .find(({ exchange, isSole }) => (isSole && !work) || writes.some((write) => affects(write, exchange)));
+    return stale && `they keep the result of ${quote(stale.exchange)} in memory`;
+  }
+
+  /** A guess from the statements alone, which may only order a search. */
+  resemblesMemory(work: readonly Exchange[]): boolean {
+    return [...this.remembered.values()].some(({ exchange }) => work.some(({ name }) => name === exchange.name));
+  }
+
+  /** Any process may take a job, so all work outside the requests shares one scope. */
+  private stepsOf(work: readonly Exchange[], { testbed }: ServicePlan, overlaps = false): Step[] {
+    const [requests, counts] = [new Counter(), new Counter()];
+    const open = new Map<string, { readonly route: string; readonly scope: string }>();
+    const previous = new Map<string | number, string>();
+    return work.flatMap((exchange) => {
+      const { actor, role, task, status, hasEffect, isRead } = exchange;
+      if (role === 'request')
+        open.set(actor, { route: routeKeyOf(exchange), scope: `${actor} ${requests.add(actor)}` });
+      if (role === 'request' || !this.isWork(exchange)) return [];
+      const { route = '', scope = '' } = open.get(actor) ?? {};
+      if (role === 'response') open.delete(actor);
+      // A queue may redeliver a periodic job that was unacknowledged in the snapshot.
+      if (scope === '' && this.housekeeping().isBookkeeping(exchange)) return [];
+      const isWrite = hasEffect === true && !isRead;
+      const label = role === 'response' ? status : labelOf(exchange);
+      const count = Math.min(counts.add(`${scope} ${isWrite} ${label}`), isWrite ? Infinity : scope ? READS_MAX : 1);
+      const id = `${testbed.upgrade?.oldActors.includes(actor)} ${route} ${label} ${count}`;
+      const branch = `${previous.get(scope || task)} ${isWrite} ${id}`;
+      if (!this.firstUse.has(id)) previous.set(scope || task, id);
+      // The threads of one process wait for each other unseen in an embedded store, so either action may get a step.
+      // If their requests overlap, that action may have another route, or may have ended.
+      const shared = `${overlaps ? '*' : route} ${isWrite} ${label}`;
+      const slot =
+        exchange.isLocal && (scope || overlaps)
+          ? `${shared} ${Math.min(counts.add(shared), isWrite ? Infinity : 2 * READS_MAX)}`
+          : `${scope} ${isWrite} ${id}`;
+      return { exchange, isWrite, route, id, branch, slot };
+    });
+  }
+
+  /** A commit only repeats the writes of its transaction. */
+  private isWork(exchange: Exchange): boolean {
+    const { isSignificant, isRoutine, isCommit, hasEffect, reply = '' } = exchange;
+    const housekeeping = this.housekeeping();
+    if (!isSignificant || isRoutine || isCommit || housekeeping.isStartupWork(exchange)) return false;
+    return !housekeeping.isPeriodic(exchange) || (hasEffect === true && !housekeeping.isRoutine(exchange, reply));
+  }
+}
+
+function hasOverlappingRequests({ exchanges }: Trace): boolean {
+  const open = new Set<string>();
+  return exchanges.some(({ role, actor }) => {
+    if (role === 'response') open.delete(actor);
+    return role === 'request' && open.add(actor).size > 1;
+  });
+}
+
+function routeKeyOf({ name }: Exchange): string {
+  return maskValues(name.replace(/\?.*/s, ''));
+}
+
+function onlyIn(steps: readonly Step[], others: readonly Step[]): Step[] {
+  const slots = new Set(others.map(({ slot }) => slot));
+  return steps.filter(({ slot }) => !slots.has(slot));
+}
+
+/** A process may declare a queue or renew a session at its first request. No oracle and no other step reads that. */
+function isEssential(
+  { exchange, isWrite }: Step,
+  steps: readonly Step[],
+  { checks, usage, testbed }: ServicePlan,
+): boolean {
+  const { role, isStubCall, writes = [] } = exchange;
+  if (!isWrite) return role === 'response';
+  if (usage !== undefined)
+    return writes.length === 0 || writes.some((name) => !usage.incidental.includes(maskValues(name)));
+  if (isStubCall || isOpaque(exchange) || checks.length === 0 || testbed.upgrade) return true;
+  return writes.some(
+    (name) =>
+      checks.some((check) => !('sql' in check) || check.sql.toLowerCase().includes(name.toLowerCase())) ||
+      steps.some((each) => each.exchange.name !== exchange.name && each.exchange.reads?.includes(name)),
+  );
+}
+
+function describeDifference(
+  skipped: Step | undefined,
+  added: Step | undefined,
+  hasSameEnd: boolean,
+): string | undefined {
+  if (skipped?.isWrite) return `a second run on the same processes did not send ${quote(skipped.exchange)}`;
+  if (added?.isWrite) return `only a second run on the same processes sent ${quote(added.exchange)}`;
+  return skipped || added || !hasSameEnd ? 'a second run on the same processes ended differently' : undefined;
+}
+
+function quote({ name }: Exchange): string {
+  return `"${name.slice(0, LABEL_LENGTH_MAX)}"`;
+}

@@ -1,0 +1,193 @@
+/** The heartbeats and empty polls of the actors, learned from a period in which no action runs. */
+import { groupBy } from '../../../../kernel/group-by.ts';
+import { affects, isOpaque, resourcesOf } from '../../model/conflicts.ts';
+import { maskTimesAndTokens, maskValues } from '../../model/masks.ts';
+import type { StoredData } from '../../model/outcome.ts';
+import { type Exchange, effectsOf, labelOf, type Message, senderOf } from '../../model/schedule.ts';
+import { timesIn } from '../../oracles/values.ts';
+
+/** A hold waits this long for the next poll of a worker. A longer stall is the fault `pause`. */
+export const POLL_WAIT_MS = 5_000;
+/** The jumps of the idle period. Each length repeats, so that a periodic statement does too. */
+export const IDLE_JUMPS_MS = [POLL_WAIT_MS, 60_000, 600_000].flatMap((ms) => [ms, ms, ms]);
+/** Further jumps for hourly maintenance, and for that at every tenth poll. */
+export const HOURLY_JUMPS_MS = Array.from({ length: 4 }, () => 7_200_000);
+export const LONG_IDLE_JUMPS_MS = [...HOURLY_JUMPS_MS, ...Array.from({ length: 23 }, () => 60_000)];
+const RECURRENCES_MIN = 3;
+const HOUR_MS = 3_600_000;
+const CLEANUP_DELAY_MS_MIN = HOUR_MS;
+
+interface Pattern {
+  readonly replies: ReadonlySet<string>;
+  /** The replies without their numbers, if the statement counts or measures something. */
+  readonly shapes: ReadonlySet<string>;
+  /** The late replies of a statement that always writes, as when it removes what the startup has left. */
+  readonly cleanups: ReadonlySet<string>;
+  /** The recurring arguments, which tell apart the loops that share one statement or script. */
+  readonly variants: ReadonlySet<string>;
+  readonly alwaysWrites: boolean;
+}
+
+export class Housekeeping {
+  readonly idle: readonly Exchange[];
+  /** The statements that each actor sends within `POLL_WAIT_MS` after a sleep. */
+  readonly polls: ReadonlyMap<string, readonly Message[]>;
+  /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
+  readonly schedulers = new Set<string>();
+  /** The actors that sent anything in the idle period. */
+  readonly senders: Set<string>;
+  /** The actors whose periodic statements only enqueue jobs for others. Their clock may stay ahead, which saves a restart. */
+  readonly producers = new Set<string>();
+  /** The keys of each store that a queue with periodic jobs writes by itself. */
+  private readonly queueKeys = new Map<string, ReadonlySet<string>>();
+  private readonly patterns = new Map<string, Pattern>();
+  private readonly startupWork = new Set<string>();
+
+  /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
+  constructor(idle: readonly Exchange[] = [], hasActions = true) {
+    this.idle = idle;
+    this.senders = new Set(idle.map(senderOf));
+    for (const [key, exchanges] of groupBy(idle, keyOf)) {
+      const replies = recurring(exchanges, ({ reply = '' }) => maskTimesAndTokens(reply));
+      const isMeasurement =
+        exchanges.every(({ isRead }) => isRead) &&
+        new Set(exchanges.map(({ reply = '' }) => maskTimesAndTokens(reply))).size >= RECURRENCES_MIN;
+      const isCounter = hasActions && (replies.size === 0 || isMeasurement);
+      // A blocking read rarely times out in the idle period if a periodic job arrives in most jumps.
+      for (const { wasBlocked, hasEffect, reply } of replies.size > 0 ? exchanges : [])
+        if (wasBlocked && !hasEffect && reply !== undefined) replies.add(maskTimesAndTokens(reply));
+      const shapes = recurring(isCounter ? exchanges : [], ({ reply = '' }) => maskValues(reply));
+      const isWaiting = exchanges.some(({ reply, wasBlocked }) => wasBlocked && reply === undefined);
+      const alwaysWrites = exchanges.every(({ hasEffect }) => hasEffect);
+      const late = alwaysWrites ? exchanges.filter(({ atMs }) => atMs >= CLEANUP_DELAY_MS_MIN) : [];
+      const cleanups = new Set(hasActions ? late.map(({ reply = '' }) => reply) : []);
+      if (isWaiting || replies.size + shapes.size > 0)
+        this.patterns.set(key, {
+          replies,
+          shapes,
+          cleanups,
+          alwaysWrites,
+          variants: recurring(exchanges, ({ text }) => maskValues(text)),
+        });
+    }
+    const consumers = this.learnQueues(idle.filter((each) => this.isPeriodic(each)));
+    const early = idle.filter(({ atMs, wasBlocked }) => atMs <= RECURRENCES_MIN * POLL_WAIT_MS && !wasBlocked);
+    const frequent = recurring(early, keyOf);
+    this.polls = groupBy(
+      // A tick cannot interrupt the only consumer of its queue.
+      early.filter((exchange) => frequent.delete(keyOf(exchange)) && consumers.get(senderOf(exchange)) !== 1),
+      ({ actor }) => actor,
+    );
+  }
+
+  /** Learns from a second idle period, after the data and the clock were set back. Returns false if it needs another. */
+  compare(first: readonly Exchange[], second: readonly Exchange[]): boolean {
+    const { producers, schedulers } = this;
+    const silenced = silencedActors(first, second);
+    const jobs = second.filter((each) => !producers.has(senderOf(each)) && !this.isBookkeeping(each));
+    // A job may take its delay or its arguments from the clock of its producer.
+    if ([...producers].some((actor) => schedulers.has(actor)) && (silenced.length > 0 || hasLaterTimes(jobs, first))) {
+      producers.clear();
+      return false;
+    }
+    for (const actor of silenced) schedulers.add(actor);
+    for (const exchange of first) if (!this.isPeriodic(exchange)) this.startupWork.add(keyOf(exchange));
+    for (const exchange of second) this.startupWork.delete(keyOf(exchange));
+    return !silenced.some((actor) => producers.has(actor));
+  }
+
+  /** Whether only a fresh process sends the message, some time after its start. */
+  isStartupWork(message: Message): boolean {
+    return this.startupWork.has(keyOf(message));
+  }
+
+  isPeriodic(message: Message): boolean {
+    return this.patterns.has(keyOf(message));
+  }
+
+  /** Whether the statement only maintains a queue that has periodic jobs. */
+  isBookkeeping(message: Message): boolean {
+    const [keys, own] = [resourcesOf(message), this.queueKeys.get(message.target)];
+    return keys.length > 0 && keys.every((key) => own?.has(key));
+  }
+
+  /** Removes the keys of such queues, whose content depends on the time, unless one of the statements wrote them. */
+  withoutQueues(data: StoredData, statements: readonly Exchange[]): StoredData {
+    const keys = new Set([...this.queueKeys.values()].flatMap((own) => [...own]));
+    for (const { writes = [] } of effectsOf(statements)) for (const key of writes) keys.delete(key);
+    return { ...data, entries: data.entries.filter(({ key, isDocument }) => isDocument || !keys.has(key)) };
+  }
+
+  /** Whether the idle period had this reply to this statement. */
+  isRoutine(message: Message & Pick<Exchange, 'hasEffect' | 'isError'>, reply: string, quietMs = 0): boolean {
+    const pattern = this.patterns.get(keyOf(message));
+    // A worker may acknowledge a periodic job that the reset has removed.
+    if (pattern?.alwaysWrites && message.hasEffect === false && !message.isError) return true;
+    if (quietMs >= CLEANUP_DELAY_MS_MIN && pattern?.cleanups.has(reply)) return true;
+    return (
+      pattern !== undefined && (pattern.replies.has(maskTimesAndTokens(reply)) || pattern.shapes.has(maskValues(reply)))
+    );
+  }
+
+  /** The arguments of a periodic statement, if several loops send it. */
+  variantOf(message: Message): string {
+    const variants = this.patterns.get(keyOf(message))?.variants;
+    const text = maskValues(message.text);
+    return variants !== undefined && variants.size > 1 && variants.has(text) ? text : '';
+  }
+
+  /** Returns the number of consumers of each producer. */
+  private learnQueues(periodic: readonly Exchange[]): Map<string, number> {
+    const consumers = new Map<string, number>();
+    const writes = effectsOf(periodic).filter((each) => !isOpaque(each));
+    const fetchesOf = (job: Exchange): Exchange[] =>
+      writes.includes(job) && !job.wasBlocked
+        ? writes.filter((each) => each.actor !== job.actor && affects(job, each))
+        : [];
+    for (const [actor, own] of groupBy(periodic, senderOf)) {
+      if (!own.every((each) => fetchesOf(each).length > 0)) continue;
+      this.producers.add(actor);
+      consumers.set(actor, new Set(own.flatMap(fetchesOf).map(senderOf)).size);
+      // A queue without a blocking read may share its store with the data of periodic jobs.
+      for (const { target } of own.flatMap(fetchesOf).filter(({ wasBlocked }) => wasBlocked)) {
+        const keys = writes.flatMap((each) => (each.target === target ? (each.writes ?? []) : []));
+        this.queueKeys.set(target, new Set(keys));
+      }
+    }
+    return consumers;
+  }
+}
+
+/** Whether a statement names a time that is well after all those that it names in `earlier`. */
+function hasLaterTimes(exchanges: readonly Exchange[], earlier: readonly Exchange[]): boolean {
+  const latestOf = (same: readonly Exchange[] = []): number => Math.max(...same.flatMap(({ text }) => timesIn(text)));
+  const known = groupBy(earlier, keyOf);
+  return [...groupBy(exchanges, keyOf)].some(([key, same]) => latestOf(same) > latestOf(known.get(key)) + HOUR_MS);
+}
+
+/** The actors with a statement that recurs in the first idle period, and is missing from the second. */
+function silencedActors(first: readonly Exchange[], second: readonly Exchange[]): string[] {
+  const endMs = IDLE_JUMPS_MS.reduce((sum, ms) => sum + ms);
+  const missing = recurring(
+    first.filter(({ atMs }) => atMs <= endMs),
+    keyOf,
+  );
+  for (const exchange of second) missing.delete(keyOf(exchange));
+  const actors = [...new Set(first.filter((each) => missing.has(keyOf(each))).map(senderOf))];
+  // The others may only lack the jobs that a silent actor would have sent them.
+  const silent = actors.filter((actor) => !second.some((each) => senderOf(each) === actor));
+  return silent.length > 0 ? silent : actors;
+}
+
+function keyOf(message: Message): string {
+  return `${message.actor} ${labelOf(message)}`;
+}
+
+/** The values that occur at several different times. */
+function recurring(exchanges: readonly Exchange[], valueOfExchange: (exchange: Exchange) => string): Set<string> {
+  return new Set(
+    [...groupBy(exchanges, valueOfExchange)]
+      .filter(([, group]) => new Set(group.map(({ atMs }) => atMs)).size >= RECURRENCES_MIN)
+      .map(([value]) => value),
+  );
+}
