@@ -1,7 +1,8 @@
 /** Replaces each action `{ recorded: N }` by that request of the recording. Its predecessors become the setup. */
+
+import { WAIT_MS } from '../../../src/engines/services/execution/time/state-merging.ts';
 import { type ClientRequest, uploadsOf } from '../../../src/engines/services/model/service-plan.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
-import { WAIT_MS } from '../../../src/engines/services/recording/replay.ts';
 import { OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { identityOf, routeOf, variablesOf } from '../../../src/engines/services/recording/step.ts';
 import { defined } from '../../../src/kernel/defined.ts';

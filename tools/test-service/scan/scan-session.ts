@@ -2,6 +2,7 @@
 
 import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
 import { type Executor, openAdditional } from '../../../src/engines/services/execution/executor.ts';
+import type { ProcessMemory } from '../../../src/engines/services/execution/reuse/process-memory.ts';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
@@ -38,6 +39,7 @@ import {
 import { type Selection, selectCases } from './select-cases.ts';
 import { Baseline, type Revision } from './since.ts';
 
+const RESTART_REASONS_MAX = 3;
 const SAVE_INTERVAL_MS = 20_000;
 /** After the budget, no schedule begins. A running one, or its confirmation, gets this much longer. */
 const GRACE_MS = 10_000;
@@ -75,6 +77,7 @@ export class ScanSession {
   private readonly baseline: Baseline | undefined;
   /** A clause that says what the scan is doing. */
   private status = 'starting the service and replaying the recording';
+  private memory: ProcessMemory | undefined;
   private cases: readonly ScanCase[] = [];
   private invented: ReadonlySet<string> = new Set();
   private mask = createSecretMask([]);
@@ -156,8 +159,11 @@ export class ScanSession {
     };
     const report = reportScan(masked, settings.accepted, testbeds.escapes());
     const { ledger } = settings.execution;
+    const restarts = (this.memory?.reasons() ?? [])
+      .slice(0, RESTART_REASONS_MAX)
+      .map((reason) => this.mask(`Some runs needed a restart, because ${reason}.`));
     return withCost(
-      withRemarks(report, obstacle?.code === 'search/stopped' ? describeTime(ledger) : []),
+      withRemarks(report, [...restarts, ...(obstacle?.code === 'search/stopped' ? describeTime(ledger) : [])]),
       ledger,
       false,
     );
@@ -205,6 +211,7 @@ export class ScanSession {
     const { settings, testbeds, context, result } = this;
     context.progress(0, 1_000, this.status);
     const executor = await openForReplay(settings.plan, testbeds, settings.execution);
+    this.memory = executor.context.memory;
     const executors: Promise<Executor | undefined>[] = [Promise.resolve(executor)];
     const openTestbedsFor = (cases: number): void => {
       while (executors.length < Math.min(settings.threads, testbeds.cores, cases / CASES_PER_TESTBED))

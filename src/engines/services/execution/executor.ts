@@ -1,56 +1,45 @@
 /**
- * Runs plans on one testbed, for tests, scans and upgrades. It decides which runs reuse processes, jump over timers or
- * suspend workers, and enters all work in the ledger. runner.ts repeats any result but a pass without these shortcuts.
+ * Runs plans on one testbed, for tests, scans and upgrades, and enters all work in the ledger. Its shortcuts are in `reuse`
+ * and `time`. `confirmation` repeats any result but a pass without them.
  */
 
 import { FailureError } from '../../../kernel/failure.ts';
 import { invariant, itemAt } from '../../../kernel/invariant.ts';
 import { Inconclusive, type Testbed, type Testbeds } from '../../../kernel/testbed.ts';
-import { type Exchange, exchangesOf, isFault, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import { affects } from '../model/conflicts.ts';
+import {
+  backgroundWorkOf,
+  type Exchange,
+  effectsOf,
+  exchangesOf,
+  type ServiceRun,
+  type ServiceSchedule,
+  workOf,
+} from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { storeViews } from '../model/store-views.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
 import { type Deployment, ExecutorContext, type ExecutorOptions, type RunRequest } from './deployment/deployment.ts';
 import { RolloutDeployment } from './deployment/rollout-deployment.ts';
-import { PreludeError, ServiceDeployment, type StartingPoint } from './deployment/service-deployment.ts';
+import { ServiceDeployment, type StartingPoint } from './deployment/service-deployment.ts';
 import { Journal, type LedgerEvent, type Purpose } from './ledger.ts';
-import type { Trace } from './reuse/process-memory.ts';
-import type { RestBudget, RunOptions } from './scheduling/execution.ts';
-import { type Footprint, FootprintExceeded, type IdleDay, IdleWork, idleDayOf } from './time/idle-work.ts';
+import { ProcessReuse, type Repeated, type ReuseOptions } from './reuse/process-reuse.ts';
+import type { RunOptions } from './scheduling/execution.ts';
+import { pathsOf } from './time/deferred-work.ts';
+import { type Footprint, IdleWork, idleDayOf } from './time/idle-work.ts';
 import { QUIET_MS_MAX } from './time/progress.ts';
 
-/** A prefork server has several processes to warm up. */
-const RUNS_MAX = 5;
 const NO_ACTIONS = { order: [], deviations: [] };
 
-export interface ExecuteOptions extends RunOptions {
-  readonly purpose: Purpose;
-  /** The caller asks how processes behave that have served nothing but the setup. */
-  readonly isFirstUse?: boolean;
-  /** A run that does more throws `FootprintExceeded`. */
-  readonly footprint?: Footprint | undefined;
-}
-
-export interface Executed<Result = ServiceRun> {
-  readonly result: Result;
-  /** The result and its valid repetitions, the coldest first. */
-  readonly all: readonly Result[];
-  readonly isFresh: boolean;
-  /** A clause, present if the previous run left the processes or the stores unfit for this one. */
-  readonly restartReason: string | undefined;
-}
-
-type Request = RunRequest & ExecuteOptions;
+export type ExecuteOptions = RunOptions & ReuseOptions;
+export type Executed = Repeated<ServiceRun>;
 
 export class Executor {
   readonly testbed: Testbed;
   readonly context: ExecutorContext;
   private readonly deployment: Deployment;
-  /** The processes have run nothing yet. If they are `traced`, they can confirm a violation. */
-  private unused: 'plain' | 'traced' | undefined;
-  private lastWork: readonly Exchange[] = [];
-  private discardReason: string | undefined;
+  private readonly reuse: ProcessReuse;
 
   static async open(plan: ServicePlan, testbeds: Pick<Testbeds, 'open'>, options: ExecutorOptions): Promise<Executor> {
     const context = new ExecutorContext(options);
@@ -69,11 +58,11 @@ export class Executor {
     return new Executor(new RolloutDeployment(plan, await openTestbed(testbeds, context), context), context);
   }
 
-  private constructor(deployment: Deployment, context: ExecutorContext, unused?: Executor['unused']) {
+  private constructor(deployment: Deployment, context: ExecutorContext, unused?: 'plain' | 'traced') {
     this.deployment = deployment;
     this.testbed = deployment.testbed;
     this.context = context;
-    this.unused = unused;
+    this.reuse = new ProcessReuse(deployment, context, unused);
   }
 
   /** Hands an unused executor to a later call, whose plan has the same setup. */
@@ -92,46 +81,42 @@ export class Executor {
     return executor;
   }
 
+  /** The result lacks the scope if the run needs the work that this omits. */
   async run(plan: ServicePlan, wanted: ServiceSchedule, options: ExecuteOptions): Promise<Executed> {
-    const { deployment, testbed, context } = this;
+    const { deployment, context, reuse } = this;
     const schedule: ServiceSchedule = context.options.isReference ? { ...wanted, isExact: true } : wanted;
-    const { idleWork, suspended } = await this.suspension(options.footprint);
-    const request = { ...options, plan, schedule, suspended };
-    const perform = async (): Promise<ServiceRun> => {
-      const run = await deployment.run(request);
-      if (suspended.length === 0 || findEscapeObstacle(run.escapes)) return run;
-      if (testbed.held().some((trip) => suspended.includes(trip.actor) && idleWork?.isMessage(trip)))
-        this.discardReason = 'a worker had a message of an earlier schedule';
-      if (this.discardReason || run.pending) throw new FootprintExceeded();
-      return run;
-    };
-    const executed = await this.execute(request, perform, ({ violation, pending, escapes }) =>
-      pending || findEscapeObstacle(escapes) ? undefined : `${violation?.check}`,
-    );
-    // This follows the repetitions, without which the processes would be unfit for another run.
-    for (const { events, outcome } of executed.all)
-      if (suspended.some((worker) => idleWork?.affects({ work: exchangesOf(events), delta: outcome }, worker)))
-        throw new FootprintExceeded();
-    if (!executed.isFresh && this.whyNoReuse()) return this.run(plan, wanted, options);
-    if (!(this.whyNoReuse() ?? context.memory.memoryOf(this.lastWork, plan))) return executed;
+    const { scope, isFirstUse = schedule.isCold ?? schedule.rollout?.isReference ?? false } = options;
+    // Waiting for the timers of a run costs round trips only if an awake process polls. Each path then waits once.
+    const learnsPaths =
+      scope?.restMs !== undefined && [...context.housekeeping.senders].some((each) => !scope.suspended.includes(each));
+    const waiting = learnsPaths && { horizonMs: QUIET_MS_MAX, timerlessPaths: new Set(context.timerlessPaths) };
+    const request = { ...options, plan, schedule, isFirstUse, ...waiting };
+    const executed = await reuse.run({
+      request,
+      perform: () => deployment.run(request),
+      endOf: ({ violation, pending, escapes }) =>
+        pending || findEscapeObstacle(escapes) ? undefined : `${violation?.check}`,
+    });
+    if (executed.result.scope !== scope && !findEscapeObstacle(executed.result.escapes))
+      return this.run(plan, wanted, { ...options, scope: undefined });
+    if (learnsPaths)
+      for (const path of pathsOf(exchangesOf(executed.result.events), plan.workers)) context.timerlessPaths.add(path);
+    if (!executed.isFresh && reuse.whyNoReuse()) return this.run(plan, wanted, options);
+    if (!reuse.needsRestart(request)) return { ...executed, all: executed.all.filter((each) => each.scope === scope) };
     const result = { ...executed.result, snapshot: undefined };
     return { ...executed, result, all: [result] };
   }
 
   /** Sends requests after the setup. `send` may be called more than once. */
   async play<Result>(send: (start: StartingPoint) => Promise<Result>): Promise<Result> {
-    const { all } = await this.execute(
-      this.playRequest(),
-      () => send(this.service().startingPoint),
-      () => '',
-    );
-    return itemAt(all, 0);
+    const perform = (): Promise<Result> => send(this.service().startingPoint);
+    return itemAt((await this.reuse.run({ request: this.playRequest(), perform, endOf: () => '' })).all, 0);
   }
 
   /** Like `play`, for traffic that cannot be repeated. */
   async playOnce<Result>(send: (start: StartingPoint) => Promise<Result>): Promise<Result> {
-    await this.prepare(this.playRequest());
-    this.discardReason = 'they had served the recorded command';
+    await this.reuse.prepare(this.playRequest());
+    this.reuse.discard('they had served the recorded command');
     return this.measure('run', 'replay', () => send(this.service().startingPoint));
   }
 
@@ -145,141 +130,80 @@ export class Executor {
     return this.context.memory.resemblesMemory(work);
   }
 
-  /** Whether a process that remembers the time of its next job may skip one that concerns the footprint's last request. */
-  async hasScheduler(footprint: Footprint | undefined): Promise<boolean> {
-    const { housekeeping } = this.context;
-    const { idleWork } = await this.suspension(footprint);
-    const { suspended } = await this.suspension(
-      idleWork?.hasSkippedJobs(housekeeping) ? footprint : footprint?.slice(-1),
-    );
-    return [...housekeeping.schedulers].some((actor) => !suspended.includes(actor));
-  }
-
-  /** Whether some poll may access the writes. Learning that pays off in a scan, and for the rare polls after a kill. */
-  async isPolled(trace: Footprint[number], isKill: boolean): Promise<boolean> {
-    const { housekeeping, options } = this.context;
-    if (!isKill && !options.acceptsProvisional) return true;
-    if (housekeeping.senders.size === 0) return false;
-    return (await this.idleWork(isKill ? 'sparse' : 'brief'))?.isPolled(trace) ?? true;
-  }
-
-  /** Repeats the work while it has new steps or the processes are cold. `endOf` is undefined for work without a result. */
-  private async execute<Result>(
-    request: Request,
-    perform: () => Promise<Result>,
-    endOf: (result: Result) => string | undefined,
-  ): Promise<Executed<Result>> {
-    const { plan, schedule, purpose, isFirstUse = schedule.isCold ?? schedule.rollout?.isReference } = request;
-    const { memory } = this.context;
-    const { journal } = this.deployment;
-    const observe = (why: Purpose): Promise<Trace & { readonly result: Result }> =>
-      this.measure('run', why, async () => {
-        this.lastWork = journal.exchanges;
-        const result = await perform();
-        return { result, exchanges: journal.exchanges, end: `${endOf(result)}` };
-      });
-    const isFaultless = !schedule.deviations.some(isFault);
-    let start = await this.prepare({ ...request, isFirstUse: isFirstUse === true });
-    let last = await observe(purpose);
-    if (isFaultless && memory.contradictsEarlierRuns(last.exchanges, plan) && !start.isFresh) {
-      const used = last;
-      start = await this.prepare({ ...request, purpose: 'repetition', isFirstUse: true });
-      last = await observe('repetition');
-      memory.compare(last, used, plan, true);
-    }
-    const traces = [last];
-    // The points of a schedule are counted on warm processes. A fault may restart a process, which is then cold.
-    const isCold = ({ exchanges }: Trace): boolean => isFaultless && memory.isCold(exchanges, plan);
-    const isReusable = (): boolean =>
-      !isFirstUse && endOf(last.result) !== undefined && !this.whyNoReuse() && !memory.memoryOf(last.exchanges, plan);
-    while (traces.length < RUNS_MAX && isReusable() && (isCold(last) || memory.hasNewStep(last.exchanges, plan))) {
-      this.discardReason = await this.measure('preparation', 'repetition', () => this.deployment.restore(request));
-      if (this.discardReason !== undefined) break;
-      const hasRestarted = journal.starts > 0;
-      const again = await observe('repetition');
-      memory.compare(last, again, plan, schedule.deviations.length === 0);
-      if (!isReusable()) {
-        this.lastWork = [...last.exchanges, ...again.exchanges];
-        break;
-      }
-      last = again;
-      traces.push(last);
-      if (isCold(last) && (hasRestarted || journal.starts > 0 || traces.length === RUNS_MAX))
-        memory.acceptAsWarm(last.exchanges, plan);
-    }
-    return {
-      ...start,
-      result: (traces.find((each) => !isCold(each)) ?? last).result,
-      all: traces.map(({ result }) => result),
-    };
-  }
-
-  private prepare(request: Request): Promise<Pick<Executed, 'isFresh' | 'restartReason'>> {
-    const { plan, purpose, isFirstUse, isConfirming = false, suspended = [] } = request;
-    const { deployment, unused, lastWork, context } = this;
-    const needsFresh = (isFirstUse || context.options.isReference === true) && unused !== 'traced';
-    const obstacle = this.whyNoReuse() ?? this.discardReason ?? context.memory.obstacleOf(lastWork, plan);
-    const ofSuspended = lastWork.filter(({ actor }) => suspended.includes(actor));
-    const areSuspendedFit = (this.discardReason ?? context.memory.obstacleOf(ofSuspended, plan)) === undefined;
-    [this.unused, this.lastWork, this.discardReason] = [undefined, [], undefined];
-    this.testbed.traceSources(isConfirming);
-    return this.measure('preparation', purpose, async () => {
-      try {
-        if (needsFresh || (obstacle !== undefined && !unused)) {
-          await deployment.deploy(areSuspendedFit ? request : { ...request, suspended: [] });
-          return { isFresh: true, restartReason: needsFresh ? undefined : obstacle };
-        }
-        const restartReason = await deployment.restore(request);
-        if (restartReason !== undefined) await deployment.deploy({ ...request, suspended: [] });
-        return { isFresh: restartReason !== undefined || unused !== undefined, restartReason };
-      } catch (error) {
-        if (!(error instanceof PreludeError)) this.discardReason = 'a deployment had failed';
-        throw error;
-      }
-    });
-  }
-
-  private whyNoReuse(): string | undefined {
-    const { options, memory } = this.context;
-    if (options.isReference) return 'this is the reference mode';
-    return options.acceptsProvisional ? undefined : memory.staleCache();
-  }
-
-  private async suspension(
-    footprint: Footprint | undefined,
-  ): Promise<{ readonly idleWork?: IdleWork | undefined; readonly suspended: readonly string[] }> {
-    // A broker evicts a suspended consumer.
+  /** Whether a run can omit background work. A broker would evict a suspended consumer. */
+  canMerge(): boolean {
     const hasBroker = storeViews(this.testbed.spec).some(([, { message }]) => message);
-    const isPossible = footprint && !hasBroker && !this.context.options.isReference;
-    const idleWork =
-      isPossible && this.service().firstPlan.workers.length > 0 ? await this.idleWork('brief') : undefined;
-    return { idleWork, suspended: idleWork?.unaffectedBy(footprint ?? []) ?? [] };
+    return this.hasBackgroundWork() && !hasBroker && !this.context.options.isReference;
   }
 
-  /** Observes a day without requests, once for all testbeds. Returns undefined if the timers cannot be followed. */
-  private idleWork(restBudget: RestBudget): Promise<IdleWork | undefined> {
+  /**
+   * Whether a scheduler may skip a job of this run after a jump. One that does not read the run's data has the same jobs
+   * in every run, so the first day with the exact clock answers for all.
+   */
+  maySkipJobs(run: ServiceRun): boolean {
+    const { housekeeping, skipsJobs = true, options } = this.context;
+    const { workers } = this.service().firstPlan;
+    const readsRun = (actor: string): boolean =>
+      !housekeeping.producers.has(actor) &&
+      effectsOf(workOf(run)).some((write) =>
+        housekeeping.idle.some((poll) => poll.actor === actor && affects(write, poll)),
+      );
+    return (
+      options.isReference === true ||
+      [...housekeeping.schedulers].some((actor) => skipsJobs || !workers.includes(actor) || readsRun(actor))
+    );
+  }
+
+  /** The workers that the footprint cannot affect. Returns undefined if no process at all accesses its data. */
+  async unaffectedBy(footprint: Footprint): Promise<string[] | undefined> {
+    if (!this.hasBackgroundWork()) return undefined;
+    const answerOf = (work: IdleWork): string[] | undefined => {
+      const unaffected = work.unaffectedBy(footprint);
+      const isRead = unaffected.length < plan.workers.length || footprint.some((each) => work.isPolled(each));
+      return isRead ? unaffected : undefined;
+    };
     const plan = this.service().firstPlan;
-    const { idleWork, options } = this.context;
-    const { idleDays = {} } = options;
-    const observe = async (): Promise<IdleDay | undefined> => {
+    // A day has all the statements of the idle period, so it is needed only to rule a process out.
+    if (answerOf(this.idlePeriodOf(footprint))?.length === 0) return [];
+    this.context.idleWork ??= this.observeIdleDay();
+    const day = await this.context.idleWork;
+    return day === undefined ? [] : answerOf(day);
+  }
+
+  /** Whether a job follows a run that lasted a day, or a poll could see its writes. */
+  mayHaveJobs(run: ServiceRun): boolean {
+    const trace = { work: workOf(run), delta: run.outcome };
+    const polls = exchangesOf(run.events).filter(({ isSignificant }) => !isSignificant);
+    return backgroundWorkOf(run).length > 0 || this.idlePeriodOf([trace], polls).isPolled(trace);
+  }
+
+  private idlePeriodOf(footprint: Footprint, polls: readonly Exchange[] = []): IdleWork {
+    const tables = Object.keys(footprint[0]?.delta?.serials ?? {});
+    return new IdleWork(this.service().firstPlan, idleDayOf([...this.context.housekeeping.idle, ...polls], tables));
+  }
+
+  private hasBackgroundWork(): boolean {
+    return this.context.housekeeping.senders.size > 0 || this.service().firstPlan.workers.length > 0;
+  }
+
+  /** Returns undefined if the timers cannot be followed. */
+  private async observeIdleDay(): Promise<IdleWork | undefined> {
+    const plan = this.service().firstPlan;
+    const { idleDays = {} } = this.context.options;
+    if (idleDays.brief === undefined) {
       const requestCounts = Object.fromEntries(plan.actions.map(({ actor }) => [actor, 0]));
       const schedule = { ...NO_ACTIONS, requestCounts, isExact: true } as const;
-      const request = { plan, schedule, restBudget, horizonMs: QUIET_MS_MAX, purpose: 'idle' } as const;
-      await this.prepare(request);
-      const { events, pending, realTimePrograms } = await this.measure('run', 'idle', () =>
-        this.deployment.run(request),
-      );
-      if (pending !== undefined || realTimePrograms.length > 0) return undefined;
-      idleDays[restBudget] = idleDayOf(exchangesOf(events), Object.keys(await this.testbed.changes()));
-      return idleDays[restBudget];
-    };
-    idleWork[restBudget] ??= Promise.resolve(idleDays[restBudget] ?? observe()).then(
-      (day) => day && new IdleWork(plan, day),
-    );
-    return idleWork[restBudget];
+      const request = { plan, schedule, isBrief: true, horizonMs: QUIET_MS_MAX, purpose: 'idle' } as const;
+      await this.reuse.prepare(request);
+      const day = await this.measure('run', 'idle', () => this.deployment.run(request));
+      if (day.pending !== undefined || day.realTimePrograms.length > 0) return undefined;
+      const exchanges = [...this.context.housekeeping.idle, ...exchangesOf(day.events)];
+      idleDays.brief = idleDayOf(exchanges, Object.keys(await this.testbed.changes()));
+    }
+    return new IdleWork(plan, idleDays.brief);
   }
 
-  private playRequest(): Request {
+  private playRequest(): RunRequest & ReuseOptions {
     return { plan: this.service().firstPlan, schedule: NO_ACTIONS, horizonMs: 0, purpose: 'replay' };
   }
 

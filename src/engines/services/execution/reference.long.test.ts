@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import type { DeviationKind } from '../model/schedule.ts';
-import { generateServices, type StatementKind, type WorkerKind } from '../testdata/generated-services.ts';
+import { generateServices, ownPoll, type StatementKind, type WorkerKind } from '../testdata/generated-services.ts';
 import type { State } from '../testdata/memory-testbed.ts';
 import { resultOf } from '../testdata/programs.ts';
 import { sqlCheck } from '../testdata/runs.ts';
@@ -23,9 +23,9 @@ const testWith =
   };
 
 const scanOf =
-  (only: string) =>
+  (only: string, options = {}) =>
   async ({ handlers, workers }: Service, isReference: boolean) => {
-    const scan = await prepareScan(handlers, { workers, isReference, only });
+    const scan = await prepareScan(handlers, { workers, isReference, only, ...options });
     // Both modes replay alike, so only this shows a deadline that the replay has missed.
     expect(scan.failures).toEqual([]);
     const { symptoms, undecided } = await scan();
@@ -38,6 +38,7 @@ const SEARCHES = {
   'a fault search': testWith(({ data }) => data.broken === 1, ['lose-response']),
   'a scan': scanOf(''),
   'a scan of single requests': scanOf('twice'),
+  'a scan with polls in the web process': scanOf('twice', { background: ownPoll }),
 };
 
 const ALL = ['a test', 'a check', 'a scan'] as const;
@@ -60,8 +61,9 @@ describe.each<[string, readonly (keyof typeof SEARCHES)[], StatementKind[], Work
   ['jobs with the date of their scheduler', ['a check'], ['enqueueOnConflict', 'add', 'guard'], 'datedProducer'],
   ['a chain of workers', ['a scan of single requests'], ['enqueue', 'leaveJobOnRepeat'], 'relay'],
   ['a fragile worker', ['a fault search'], ['enqueueOnError', 'add', 'guard'], 'fragile'],
-  // Other samples of this family can disagree, because a used worker has another count of polls than a fresh one.
-  ['a rare repair', ['a scan'], ['increment'], 'sweeper'],
+  ['a repair job', ['a scan'], ['increment'], 'sweeper'],
+  ['a debounce timer', ['a scan', 'a scan with polls in the web process'], ['debounce'], 'pair'],
+  ['polls at random intervals', ['a scan of single requests'], ['enqueue', 'enqueueOnConflict'], 'jittery'],
 ])('with %s', (_, searches, kinds, worker) => {
   test.for(searches)('%s has the result of the reference mode', async (name) => {
     const results = new Set<string>();

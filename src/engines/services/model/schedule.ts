@@ -119,6 +119,8 @@ export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
   /** The exchanges of a task follow from each other, without a sleep in between. */
   readonly task: number;
   readonly connection?: number;
+  /** The replica or worker that sent the round trip, or that handles the request. */
+  readonly process?: string;
   /** The statement is periodic, and its task had found no work before it. */
   readonly isPoll: boolean;
   readonly choice: Choice;
@@ -162,8 +164,17 @@ export interface RowChanges {
 /** The difference of each table and view from the migrated state. */
 export type DataSample = ReadonlyMap<string, { readonly rows: readonly Row[]; readonly removed: readonly Row[] }>;
 
+/** The background work that a run omits. Only runs with the same scope are comparable. */
+export interface Scope {
+  /** These workers get no reply and no timer. */
+  readonly suspended: readonly string[];
+  /** Present if the run omits its future. It then ends once all clients have responses, after a quiet period of this length. */
+  readonly restMs?: number;
+}
+
 export interface ServiceRun {
   readonly schedule: ServiceSchedule;
+  readonly scope?: Scope | undefined;
   readonly events: readonly ServiceEvent[];
   /** The last attempt of each request. */
   readonly responses: readonly ResponseRow[];
@@ -182,6 +193,8 @@ export interface ServiceRun {
   readonly unanswered?: readonly string[] | undefined;
   /** The longest quiet period after which an actor changed data. More than an hour counts as a day. */
   readonly longestDelayMs: number;
+  /** For a confirmed violation whose data some process polls: how long no job repaired it. */
+  readonly waitedMs?: number;
   /** The deviations that did not happen. */
   readonly missed: readonly Deviation[];
   /** Present if the test has no checks. */
@@ -214,6 +227,16 @@ export function backgroundWorkOf({ events }: Pick<ServiceRun, 'events'>): Exchan
     else if (role === 'response') open.delete(actor);
     return role === 'round-trip' && isSignificant && !open.has(actor);
   });
+}
+
+/** The time that passed after the last response. */
+export function waitedMsOf({ events }: Pick<ServiceRun, 'events'>): number {
+  const later = events.slice(1 + events.findLastIndex((each) => each.kind === 'exchange' && each.role === 'response'));
+  return later.reduce((sum, each) => sum + (each.kind === 'clock' ? each.ms : 0), 0);
+}
+
+export function omitsFuture(scope: Scope | undefined): boolean {
+  return scope?.restMs !== undefined;
 }
 
 export function effectsOf(work: readonly Exchange[]): Exchange[] {

@@ -1,9 +1,16 @@
 /** An oracle decides whether a run is a violation. A test, a scan and an upgrade differ only in their plans and oracles. */
-import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
+import type { Scope, ServiceRun, ServiceSchedule } from '../model/schedule.ts';
+import type { Difference } from '../model/violation.ts';
 
 export interface Inquiry {
   /** Runs a serial schedule, which reaches `learn`. */
   readonly run: (schedule: ServiceSchedule) => Promise<unknown>;
+  /** The scope of those runs. */
+  readonly scope?: Scope | undefined;
+  /** Jobs may still turn a minor difference into harm, so none becomes a note. */
+  readonly isPreliminary?: boolean | undefined;
+  /** The differences of an earlier run of this schedule, which no repetition of a serial order has explained. */
+  readonly established?: readonly Difference[] | undefined;
   /** The failing run that the judged one should reproduce. */
   readonly suspect?: ServiceRun | undefined;
   /** An earlier confirmation has ruled out that the suspect failed by chance. */

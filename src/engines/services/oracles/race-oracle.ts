@@ -35,13 +35,18 @@ export interface OracleContext {
   readonly sharedVariation?: SharedVariation | undefined;
 }
 
+/** The serial orders in one scope. */
+interface References {
+  readonly outcomes: SerialOutcomes;
+  /** The latest run of each order. */
+  readonly runs: Map<string, ServiceRun>;
+}
+
 export class RaceOracle implements Oracle {
   private readonly context: OracleContext;
   private readonly raceErrors: RaceErrors;
   private readonly topologyErrors: TopologyErrors;
-  private readonly serial: SerialOutcomes;
-  /** The latest run of each serial order. */
-  private readonly serialRuns = new Map<string, ServiceRun>();
+  private readonly references = new Map<string, References>();
   /** The first run without a fault, if the checks count outside calls. */
   private once: ServiceRun | undefined;
 
@@ -49,14 +54,13 @@ export class RaceOracle implements Oracle {
     this.context = context;
     this.raceErrors = new RaceErrors(context.plan);
     this.topologyErrors = new TopologyErrors(context.plan);
-    this.serial = new SerialOutcomes(context.plan, context.sharedVariation);
   }
 
   async judge(run: ServiceRun, inquiry: Inquiry): Promise<ServiceRun> {
     const { plan, emit } = this.context;
     const judged = run.schedule.deviations.length === 0 ? run : await this.compare(run, inquiry);
-    if (judged.violation === undefined) return judged;
-    markReads(judged, [...this.serialRuns.values()], plan);
+    if (judged.violation === undefined || inquiry.isPreliminary) return judged;
+    markReads(judged, [...this.referencesOf(run).runs.values()], plan);
     const reason = plan.isStrict ? undefined : (noteOf(judged, plan) ?? (this.once && noteOfEffect(judged, this.once)));
     if (reason === undefined) return judged;
     emit({ type: 'note', run: judged, reason });
@@ -64,20 +68,32 @@ export class RaceOracle implements Oracle {
   }
 
   /** Measures the fields of `template` in a serial order. */
-  async measure(order: ServiceSchedule, template: SerialResult, { run }: Inquiry): Promise<SerialResult> {
-    const outcome = await this.serial.normalized(order, { run });
+  async measure(order: ServiceSchedule, template: SerialResult, inquiry: Inquiry): Promise<SerialResult> {
+    const outcome = await this.referencesOf(inquiry).outcomes.normalized(order, { run: inquiry.run });
     return outcome === undefined ? {} : measureResult(outcome, template);
   }
 
   learn(run: ServiceRun): void {
     const { schedule, pending } = run;
     const sample = sampleOf(run);
-    if (sample !== undefined && pending === undefined) this.serial.add(sample, backgroundWorkOf(run).length > 0);
+    if (sample !== undefined && pending === undefined)
+      this.referencesOf(run).outcomes.add(sample, backgroundWorkOf(run).length > 0);
     if (schedule.requestCounts ?? schedule.hasLateWebhooks) return;
     if (this.context.plan.countsEffects && isPassed(run)) this.once ??= run;
     this.raceErrors.learn(run);
     this.topologyErrors.learn(run);
-    this.serialRuns.set(orderName(schedule), run);
+    this.referencesOf(run).runs.set(orderName(schedule), run);
+  }
+
+  private referencesOf({ scope }: Pick<ServiceRun, 'scope'>): References {
+    const { plan, sharedVariation } = this.context;
+    const key = JSON.stringify(scope ?? null);
+    const references = this.references.get(key) ?? {
+      outcomes: new SerialOutcomes(plan, sharedVariation),
+      runs: new Map(),
+    };
+    this.references.set(key, references);
+    return references;
   }
 
   private async compare(run: ServiceRun, inquiry: Inquiry): Promise<ServiceRun> {
@@ -96,9 +112,13 @@ export class RaceOracle implements Oracle {
 
     const jobRules = [
       findRetry(run, plan) ?? [],
-      findInterruption(run, plan, [...this.serialRuns.values()]) ?? [],
+      findInterruption(run, plan, [...this.referencesOf(run).runs.values()]) ?? [],
     ].flat();
-    const comparison = await this.serial.judge(sample, { ...inquiry, suspect: inquiry.suspect?.outcome }, jobRules);
+    const comparison = await this.referencesOf(run).outcomes.judge(
+      sample,
+      { ...inquiry, suspect: inquiry.suspect?.outcome },
+      jobRules,
+    );
     const { mismatch, isUnrepeatable } = comparison ?? {};
     // Only the author of a test knows whether a stale cache is a bug. A scan reports it, so that it can be accepted.
     const isDoubtful = mismatch?.kind === 'expiring' && plan.usage === undefined && !plan.isStrict;
@@ -136,7 +156,7 @@ export class RaceOracle implements Oracle {
     const isPreemption = run.schedule.deviations.every(({ kind }) => kind === 'switch' || kind.startsWith('split'));
     if (!isPreemption || requests.length > 3 || requests.filter(isWebhookRequest).length !== 1) return undefined;
     const { mismatch } =
-      (await this.serial.judge(
+      (await this.referencesOf(run).outcomes.judge(
         { ...sample, schedule: { ...sample.schedule, hasLateWebhooks: true } },
         { ...inquiry, suspect: inquiry.suspect?.outcome },
       )) ?? {};

@@ -13,6 +13,7 @@ import { closestState, compareOutcomes, successesOf } from './compare-outcomes.t
 import { explainsRun, type JobRule } from './jobs/job-rule.ts';
 import { type InexactFields, Normalizer } from './normalizer.ts';
 import { isMinorDifference } from './notes.ts';
+import type { Inquiry } from './oracle.ts';
 import { contentOf, eraseIds, subtract } from './state-difference.ts';
 import { type Repetition, Variation } from './variation.ts';
 
@@ -36,7 +37,7 @@ export interface Comparison {
   readonly isUnrepeatable?: boolean;
 }
 
-export interface Experiments {
+export interface Experiments extends Pick<Inquiry, 'established'> {
   /** Runs a serial schedule, and passes it to `add`. */
   readonly run: (schedule: ServiceSchedule) => Promise<unknown>;
   /** Present for a confirming run: the outcome that it should reproduce. */
@@ -177,7 +178,7 @@ export class SerialOutcomes {
   private async refine(
     sample: Sample,
     orders: readonly ServiceSchedule[],
-    { run, suspect, isSuspectConfirmed }: Experiments,
+    { run, suspect, isSuspectConfirmed, established = [] }: Experiments,
     compare: Compare,
     isComparable: (outcome: Outcome) => boolean = () => true,
   ): Promise<Comparison | undefined> {
@@ -196,7 +197,8 @@ export class SerialOutcomes {
       suspect !== undefined &&
       !isSuspectConfirmed &&
       differencesOf(comparison?.mismatch).every(({ fields }) => fields.length > 0);
-    for (const schedule of this.experimentsFor(sample, orders, mayBeChance)) {
+    const isEstablished = (): boolean => hasSameDamage(differencesOf(comparison?.mismatch), established);
+    for (const schedule of this.experimentsFor(sample, orders, mayBeChance, isEstablished)) {
       if (!isOpen()) break;
       await run(schedule);
       comparison = evaluate();
@@ -210,17 +212,28 @@ export class SerialOutcomes {
     { outcome, setup }: Sample,
     orders: readonly ServiceSchedule[],
     mayBeChance: () => boolean,
+    isEstablished: () => boolean,
   ): Generator<ServiceSchedule> {
     const lacks = (order: ServiceSchedule, isWanted: (sample: Sample) => boolean): boolean =>
       !this.samplesOf(order).some(isWanted);
-    for (const order of orders) if (lacks(order, (each) => each.setup === setup)) yield order;
+    const isShifted = ({ schedule }: Sample): boolean => schedule.shiftMs !== undefined;
+    const plain = orders.filter(({ isSpaced }) => !isSpaced);
+    for (const order of orders) {
+      // Until a run shows the times and random values, no further order can match.
+      if (order.isSpaced && !this.samples.some(isShifted))
+        yield { ...this.mirrored(itemAt(plain, 0)), shiftMs: SHIFT_MS };
+      if (lacks(order, (each) => each.setup === setup)) yield order;
+    }
     // A coarse time, such as a minute in a mail, shows only under a shift that is as long as the longest run.
     const longestMs = Math.max(...[outcome, ...this.outcomesOf(orders)].map(({ startMs, endMs }) => endMs - startMs));
     for (const spanMs of [0, longestMs])
       for (const order of orders)
-        if (lacks(order, ({ schedule }) => (schedule.shiftMs ?? 0) > spanMs))
+        if (
+          lacks(order, ({ schedule }) => (schedule.shiftMs ?? 0) > spanMs) &&
+          ((spanMs === 0 && !order.isSpaced) || !isEstablished())
+        )
           yield { ...this.mirrored(order), shiftMs: SHIFT_MS + 1_000 * Math.floor(spanMs / 1_000) };
-    for (const order of orders) if (this.samplesOf(order).length < REPETITIONS) yield order;
+    for (const order of orders) if (this.samplesOf(order).length < REPETITIONS && !isEstablished()) yield order;
     for (let runs = this.outcomesOf(orders).length; runs < CONFIRMING_RUNS && mayBeChance(); runs++)
       yield itemAt(orders, runs % orders.length);
   }
@@ -310,6 +323,14 @@ export class SerialOutcomes {
 }
 
 type Compare = (own: Outcome, references: readonly Outcome[], normalizer: Normalizer) => Mismatch | undefined;
+
+/** Whether an earlier difference remains, and no other field differs, which could be a random value of a job. */
+function hasSameDamage(differences: readonly Difference[], earlier: readonly Difference[]): boolean {
+  const keyOf = (each: Difference): string =>
+    [subjectOf(each), !each.got, !each.serial, ...each.fields.map(({ name }) => name)].join();
+  const isKnown = (each: Difference): boolean => earlier.map(keyOf).includes(keyOf(each));
+  return differences.some(isKnown) && differences.every((each) => isKnown(each) || each.fields.length === 0);
+}
 
 /** A restart may rightly change data, register itself or fetch a token, so only the calls of every serial run count. */
 function compareCalls(own: Outcome, references: readonly Outcome[]): Mismatch | undefined {

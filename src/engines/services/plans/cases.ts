@@ -19,6 +19,7 @@ import { type Field, fieldsOf, rewriteTexts } from '../recording/request-fields.
 import { credentialNames, isGet, isWriting, routeOf, type Step, variablesOf } from '../recording/step.ts';
 import { hasMainEffect } from '../recording/usage.ts';
 import { changedRows } from './changed-rows.ts';
+import { withoutLocks } from './locks.ts';
 import { SharedData } from './shared-data.ts';
 import type { Variant, Variants } from './variants.ts';
 
@@ -53,6 +54,8 @@ export interface ScanCase {
   readonly isSymmetric?: boolean;
   /** The case applies only if a worker changes the data of `first` later than the replay has waited. */
   readonly isLate?: boolean;
+  /** The race also interleaves the first request with the job of the second, which no case of the kind `job` does. */
+  readonly racesJobs?: boolean;
   readonly pass: number;
 }
 
@@ -68,10 +71,19 @@ export interface CaseOptions {
 
 /** Within a pass, the cases have the order of the recording. */
 export function planCases(steps: readonly Step[], options: CaseOptions): ScanCase[] {
-  const planner = new CasePlanner(steps, options);
+  const copies = new Map(steps.map((step) => [withoutLocks(step), step]));
+  const names = new Map([...copies].map(([copy, step]) => [copy, options.names.get(step) ?? routeOf(step.request)]));
+  const planner = new CasePlanner([...copies.keys()], { ...options, names });
+  const recorded = (copy: Step): Step => copies.get(copy) ?? copy;
   return planner.requests
     .filter(isWriting)
     .flatMap((first) => planner.casesOf(first))
+    .map(({ first, second, prelude, ...rest }) => ({
+      ...rest,
+      first: recorded(first),
+      ...(second && { second: recorded(second) }),
+      prelude: prelude.map(recorded),
+    }))
     .sort((a, b) => a.pass - b.pass);
 }
 
@@ -186,6 +198,7 @@ class CasePlanner {
         if (pass === undefined) return cases;
         const operations = { A: [a], B: [b] };
         const users = {
+          racesJobs: a !== b && conflicts(second.jobs, first.work) && this.planned.add(`job of ${b} and ${a}`) === 1,
           hasTwoUsers: isOtherUser && a === b,
           isSymmetric: this.withoutUser(first) === this.withoutUser(second),
         };

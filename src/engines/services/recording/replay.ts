@@ -10,10 +10,11 @@ import type { StartingPoint } from '../execution/deployment/service-deployment.t
 import type { Supervisor } from '../execution/deployment/supervisor.ts';
 import { Scheduler } from '../execution/scheduling/scheduler.ts';
 import type { Housekeeping } from '../execution/time/housekeeping.ts';
+import { WAIT_MS } from '../execution/time/state-merging.ts';
 import { readableBody, visibleText } from '../model/html.ts';
 import { maskValues } from '../model/masks.ts';
-import { type Delta, responseShape, type StoredData } from '../model/outcome.ts';
-import { effectsOf, workOf } from '../model/schedule.ts';
+import { type Delta, type Item, responseShape, type StoredData } from '../model/outcome.ts';
+import { type Exchange, effectsOf, workOf } from '../model/schedule.ts';
 import type { ClientRequest, HttpAction } from '../model/service-plan.ts';
 import { graphqlField, isSuccess } from '../model/success.ts';
 import { deltaOf, readStoredData } from '../oracles/read-outcome.ts';
@@ -23,8 +24,6 @@ import { type Field, fieldsOf, toAction } from './request-fields.ts';
 import { isWriting, routeOf, type Step } from './step.ts';
 import { hasMainEffect, usageOf } from './usage.ts';
 
-/** The virtual time in which workers can process the jobs of a request. */
-export const WAIT_MS = 10_000;
 const BODY_LENGTH_MAX = 160;
 const NO_CHANGE: Delta = { added: [], removed: [] };
 
@@ -143,15 +142,17 @@ export class Player {
       for (const exchange of own) if (!exchange.isStubCall) Object.assign(exchange, { hasEffect: false });
     const { writes } = scheduler;
     if (effectsOf(own).length > 0 || request.waitMs) await runBackgroundWork(scheduler, request.waitMs ?? WAIT_MS);
-    const background = workOf(scheduler).filter((each) => !own.includes(each));
-    // A scheduler's first tick declares its queue, which makes the routine writes of that tick look like work.
-    const hasJob = effectsOf(background).some(({ isRoutine }) => !isRoutine);
-    const jobs = background.filter(({ isRoutine }) => hasJob || !isRoutine);
+    const jobs = workOf(scheduler).filter((each) => !own.includes(each) && !this.isMaintenance(each));
     const waitMs = request.waitMs ?? (effectsOf(jobs).length > 0 ? WAIT_MS : undefined);
     // Heartbeats change data too, and must not count for the next request.
     const later = scheduler.writes > writes ? await this.readChanges() : undefined;
+    const isOfJob = ({ resource }: Item): boolean =>
+      !this.housekeeping.maintains(resource) || jobs.some(({ writes: names }) => names?.includes(resource));
     if (delta && later && waitMs)
-      delta = { added: [...delta.added, ...later.added], removed: [...delta.removed, ...later.removed] };
+      delta = {
+        added: [...delta.added, ...later.added.filter(isOfJob)],
+        removed: [...delta.removed, ...later.removed.filter(isOfJob)],
+      };
     const isOk = scheduler.responses.some(({ actor, ok }) => actor === 'A' && ok);
     const expectation = !isOk && response && { status: response.status, expect: '' };
     const step = {
@@ -169,6 +170,17 @@ export class Player {
     };
     const calls = supervisor.testbed.calls().slice(earlierCalls);
     return { step, response, calls, problem: isOk ? problem : `got ${describeResponse(response)}` };
+  }
+
+  /**
+   * The phase of a timer decides after which request such a statement arrives, so no plan may depend on it. That includes
+   * a blocking read, which may have begun before the request whose job it gets.
+   */
+  private isMaintenance(exchange: Exchange): boolean {
+    const { housekeeping } = this;
+    const { isRoutine, isCommit, isPoll, name } = exchange;
+    const isWait = housekeeping.idle.some((each) => each.wasBlocked && each.name === name);
+    return (isRoutine === true && (isPoll || !isCommit)) || isWait || housekeeping.isStartupWork(exchange);
   }
 
   /** The changes since the last call, or undefined while a table is locked. */

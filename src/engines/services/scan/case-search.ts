@@ -3,7 +3,9 @@
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
 import type { AttemptOptions } from '../execution/confirmation/runner.ts';
+import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
+import { involvesJob, type Merging } from '../execution/time/state-merging.ts';
 import { maskValues } from '../model/masks.ts';
 import { subjectsOf } from '../model/outcome.ts';
 import { type Exchange, effectsOf, isFault, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';
@@ -15,8 +17,7 @@ import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
 import { isGet, type Step } from '../recording/step.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { incompleteCode, interleavingRequirements } from '../search/incomplete.ts';
-import { type RaceOptions, RaceSearch } from '../search/race-search.ts';
-import { A_DAY } from '../search/search.ts';
+import { type RaceOptions, RaceSearch, type Repetition } from '../search/race-search.ts';
 import { delayOfJob, hasWritingRefusal, lateWritesOf, mayWriteBeforeJob } from './preconditions.ts';
 
 /** A request is repeated this often in search of a limit, which finds those of up to ten. */
@@ -38,8 +39,9 @@ export class Undecided extends Error {
 /** The requests of the case cannot race from its state. The message is a clause, or empty if that is to be expected. */
 export class Inapplicable extends Error {}
 
-export interface CaseContext
-  extends Pick<RaceOptions, 'faults' | 'footprint' | 'isFirstUse' | 'sharedVariation' | 'excuses'> {
+export interface CaseContext extends Pick<RaceOptions, 'faults' | 'sharedVariation' | 'excuses'> {
+  /** Present in the second search of a case. */
+  readonly repetition: Repetition | undefined;
   readonly steps: readonly Step[];
   /** The environment and the setup of the test file. */
   readonly plan: ServicePlan;
@@ -61,6 +63,7 @@ export class CaseSearch {
   private readonly plan: ServicePlan;
   private readonly context: CaseContext;
   private quota = 0;
+  private mayHaveJobs = true;
   private isLastVisit = false;
   private needsThirdCopy = false;
 
@@ -83,7 +86,7 @@ export class CaseSearch {
     const actions = [...plan.actions, { ...itemAt(plan.actions, 0), actor: 'C' }];
     this.search = await this.runSerialOrders(
       executor,
-      await this.open(executor, { ...plan, actions, pausesUnderLock: false }),
+      this.open(executor, { ...plan, actions, pausesUnderLock: false }),
     );
     return this.visit(executor, this.quota, isLastVisit);
   }
@@ -125,6 +128,7 @@ export class CaseSearch {
     if (!isAsRecorded(first))
       throw new Undecided('search/diverged', 'the request did not behave as it did in the recording');
     if (isRaceWithItself(subject)) this.context.lateWrites.set(subject.first, lateWritesOf(first, search.plan));
+    if (isRaceWithItself(subject)) this.mayHaveJobs = executor.mayHaveJobs(first) || executor.maySkipJobs(first);
     const isReader = subject.kind === 'job' && subject.second !== undefined && isGet(subject.second);
     if (isReader && !mayWriteBeforeJob(first, search.plan)) throw new Inapplicable();
     const runs = await search.runSerialOrders(executor, first);
@@ -156,7 +160,7 @@ export class CaseSearch {
     if (subject.kind === 'crash') return this.open(executor, plan, { faults: ['kill'] });
     if (isRaceWithItself(subject) && context.faults.includes('pause'))
       return this.open(executor, { ...plan, pausesUnderLock: true }, { faults: ['pause'] });
-    const search = await this.open(executor, plan);
+    const search = this.open(executor, plan);
     const alone = (count: number, options?: AttemptOptions): Promise<ServiceRun> =>
       search.runner.attempt(executor, { ...ALONE, requestCounts: { A: count, B: 0 } }, { ...options, ...A_DAY });
     if (subject.variant === 'value' || subject.variant === 'fields') await this.requireValidVariant(executor, search);
@@ -209,29 +213,25 @@ export class CaseSearch {
     }
   }
 
-  private async open(
-    executor: Executor,
-    plan: ServicePlan,
-    { faults = [] }: Partial<RaceOptions> = {},
-  ): Promise<RaceSearch> {
+  private open(executor: Executor, plan: ServicePlan, { faults = [] }: Partial<RaceOptions> = {}): RaceSearch {
     const { subject, context } = this;
-    const { footprint, isFirstUse = false } = context;
-    const hasScheduler = await executor.hasScheduler(footprint);
+    const merging = mergingOf(subject);
     return new RaceSearch(plan, {
       faults,
       sharedVariation: executor.context.options.isReference ? undefined : context.sharedVariation,
-      footprint,
-      isFirstUse,
+      ...context.repetition,
+      merging,
       skipsEquivalent: [subject.first, subject.second ?? subject.first].every(namesItsChanges),
       isSymmetric: subject.isSymmetric,
       depth: 'quick',
       skips: [
         ...(subject.hasTwoUsers ? [] : (['shared-replica'] as const)),
-        ...(isRaceWithItself(subject) && hasScheduler ? [] : (['scheduled-jobs'] as const)),
+        isRaceWithItself(subject) ? 'known-jobs' : 'scheduled-jobs',
       ],
       hasBudget: () => this.search?.plan !== plan || (this.quota > 0 && context.hasBudget()),
       isWanted: (schedule) =>
         (plan.pausesUnderLock === true || schedule.deviations.some(isFault) === faults.length > 0) &&
+        ((merging !== 'requests' && this.mayHaveJobs) || !involvesJob(schedule, plan)) &&
         !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
       excuses: context.excuses,
@@ -253,6 +253,13 @@ export class CaseSearch {
       },
     });
   }
+}
+
+/** A fault and a late job need the future of every run. */
+function mergingOf(subject: ScanCase): Merging | undefined {
+  if (subject.kind === 'effects' || subject.isLate) return undefined;
+  if (isRaceWithItself(subject)) return 'day';
+  return subject.kind === 'job' || subject.racesJobs ? 'jobs' : 'requests';
 }
 
 /** False if a trigger, a cascade or a file may connect the request with another. */

@@ -55,18 +55,6 @@ test('the periodic writes of a worker are no job of a request', async () => {
   expect(cases).toContain('POST /p1 twice');
 });
 
-test('a worker that no request affects gets no reply during the cases', async () => {
-  let polls = 0;
-  function* poll(): Routine {
-    yield ['get', 'other'];
-    polls += 1;
-  }
-  const finish = await scan(steps(['push', 'n']), every(2_000, poll), true);
-  const before = polls;
-  expect(await finish()).toEqual({ symptoms: [], undecided: [] });
-  expect(polls).toBe(before);
-});
-
 const counting = (key: string, polls: Record<string, number>): Program =>
   every(2_000, function* ({ name }) {
     yield ['get', key];
@@ -76,7 +64,9 @@ const counting = (key: string, polls: Record<string, number>): Program =>
 test('a race is searched and confirmed with only the workers that read its data', async () => {
   const polls: Record<string, number> = {};
   const workers = { reader: counting('n', polls), other: counting('other', polls) };
-  const finish = await prepareScan([increment], { workers });
+  const idleDays = {};
+  await (await prepareScan([increment], { workers, idleDays }))();
+  const finish = await prepareScan([increment, () => increment()], { workers, idleDays, only: 'p0 and POST /p1' });
   const [before, starts] = [{ ...polls }, finish.testbed.starts.length];
   expect((await finish()).symptoms).toHaveLength(1);
   expect(polls.reader! - before.reader!).toBeGreaterThan(30);
@@ -104,8 +94,9 @@ test('a resumed scan takes the idle day from its checkpoint', async () => {
   const idleDays = {};
   const workers = { reader: every(HOUR, JOBS['resets the counter']!), other: counting('other', {}) };
   const first = await prepareScan([increment], { workers, idleDays });
+  const result = await first();
   const second = await prepareScan([increment], { workers, idleDays: JSON.parse(JSON.stringify(idleDays)) });
-  expect(await second()).toEqual(await first());
+  expect(await second()).toEqual(result);
   const runsOf = ({ ledger }: typeof first) =>
     ledger.events.flatMap(({ type, purpose, roundTrips }) => (type === 'run' ? `${purpose} ${roundTrips}` : []));
   const isIdle = (run: string): boolean => run.startsWith('idle');
@@ -150,8 +141,8 @@ test.each([true, false])(
       starts += 1;
       return every(2_000, steps(['get', 'other']))(...args);
     };
-    const push = steps(['push', 'n']);
-    const finish = await prepareScan([push, push, push], { workers: { worker }, suspends });
+    const pushes = [1, 2, 3].map(() => steps(['push', 'n']));
+    const finish = await prepareScan(pushes, { workers: { worker }, suspends, only: ' and POST' });
     finish.housekeeping.schedulers.add('worker');
     const before = starts;
     expect(await finish()).toEqual({ symptoms: [], undecided: [] });

@@ -1,10 +1,10 @@
 /** The observations for which a scan searches more than the usual cases. Most requests have none, and cost no search. */
 
+import { WAIT_MS } from '../execution/time/state-merging.ts';
 import { affects, isDurable } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
 import { type Exchange, effectsOf, exchangesOf, type ServiceRun, workOf } from '../model/schedule.ts';
 import { isWebhook, type ServicePlan } from '../model/service-plan.ts';
-import { WAIT_MS } from '../recording/replay.ts';
 import type { Step } from '../recording/step.ts';
 
 /** The writes of workers that the replay did not wait for. */

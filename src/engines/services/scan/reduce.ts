@@ -11,7 +11,6 @@ import { Obstructed } from '../../../kernel/testbed.ts';
 import { cookieHeader, parseCookies } from '../execution/clients/cookies.ts';
 import { PreludeError } from '../execution/deployment/service-deployment.ts';
 import type { Executor } from '../execution/executor.ts';
-import { FootprintExceeded } from '../execution/time/idle-work.ts';
 import { maskValues } from '../model/masks.ts';
 import { responseShape, subjectOf } from '../model/outcome.ts';
 import { exchangesOf, hasDiverged, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
@@ -106,15 +105,15 @@ export class Reducer {
   private async openTrials(
     executor: Executor,
     whole: ServicePlan,
-    { run: failing, footprint }: Evidence,
+    { run: failing }: Evidence,
   ): Promise<(plan: ServicePlan) => Promise<boolean>> {
-    const { schedule, violation, longestDelayMs: horizonMs } = failing;
+    const { schedule, scope, violation, longestDelayMs: horizonMs } = failing;
     const serial = { order: schedule.order, deviations: [] };
     // A kill costs a restart, and an equal serial run has the same points for it.
     const schedules = whole.isAtomic ? [serial] : [schedule, serial];
     const observe = async (plan: ServicePlan, each: ServiceSchedule): Promise<Behavior | undefined> => {
       const executed = await executor
-        .run(plan, each, { purpose: 'reduction', horizonMs, footprint })
+        .run(plan, each, { purpose: 'reduction', horizonMs, scope })
         .catch(ignoreFailedSetup);
       return executed && behaviorOf(executed.result, plan, violation);
     };
@@ -137,18 +136,22 @@ export class Reducer {
   private async confirm(
     executor: Executor,
     plan: ServicePlan,
-    { run: failing, footprint }: Evidence,
+    { run: failing }: Evidence,
   ): Promise<Omit<Evidence, 'needsTwoReplicas'> | undefined> {
     const search = new RaceSearch(plan, {
-      footprint,
       faults: [],
       depth: 'quick',
       hasBudget: () => true,
       onEvent: () => {},
     });
     const attempt = async (): Promise<Omit<Evidence, 'needsTwoReplicas'> | undefined> => {
-      await search.runFirst(executor, { purpose: 'reduction' });
-      const options = { purpose: 'reduction', suspect: failing, isSuspectConfirmed: true } as const;
+      await search.runFirst(executor, { purpose: 'reduction', scope: failing.scope });
+      const options = {
+        purpose: 'reduction',
+        scope: failing.scope,
+        suspect: failing,
+        isSuspectConfirmed: true,
+      } as const;
       const run = await search.runner.replay(executor, failing.schedule, options, false);
       if (run.violation?.kind !== failing.violation?.kind || run.violation?.check !== failing.violation?.check)
         return undefined;
@@ -267,7 +270,6 @@ function behaviorOf(run: ServiceRun, { usage }: ServicePlan, violation: Violatio
 }
 
 function ignoreFailedSetup(error: unknown): undefined {
-  if ([PreludeError, FailureError, Obstructed, FootprintExceeded].some((type) => error instanceof type))
-    return undefined;
+  if ([PreludeError, FailureError, Obstructed].some((type) => error instanceof type)) return undefined;
   throw error;
 }

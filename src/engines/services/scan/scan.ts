@@ -9,7 +9,6 @@ import type { Reason } from '../../../kernel/reason-codes.ts';
 import { Obstructed } from '../../../kernel/testbed.ts';
 import { PreludeError } from '../execution/deployment/service-deployment.ts';
 import type { Executor } from '../execution/executor.ts';
-import { type Footprint, FootprintExceeded } from '../execution/time/idle-work.ts';
 import { type Cause, causeOf } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';
 import type { OtherFindings } from '../findings/other-findings.ts';
@@ -25,7 +24,7 @@ import { applyScanEvent, emptyProgress, isKnown, type ScanEvent, type ScanProgre
 /** The schedules of a visit. Most races show in the first two, and no case gets its tenth before `rest`. */
 const QUOTA = { best: 2, further: 7 };
 
-export interface Evidence extends Pick<CaseContext, 'footprint'> {
+export interface Evidence {
   readonly plan: ServicePlan;
   readonly run: ServiceRun;
   readonly needsTwoReplicas: boolean;
@@ -47,7 +46,6 @@ export interface ScanOptions<Details> extends Pick<CaseContext, 'plan' | 'steps'
 interface Task {
   readonly index: number;
   readonly pass: number;
-  readonly isFirstUse: boolean;
   readonly search: CaseSearch;
 }
 
@@ -71,7 +69,7 @@ export class Scan<Details> {
             cases.map(({ name }) => name),
           );
     const open = [...cases.keys()].filter((index) => !this.progress.finished.includes(index));
-    this.tasks = open.map((index) => this.taskOf(index, this.footprintOf(index)));
+    this.tasks = open.map((index) => this.taskOf(index));
   }
 
   /** Several testbeds may work at once. Each returns when it finds no task or the budget ends. */
@@ -91,7 +89,7 @@ export class Scan<Details> {
   private readonly hasBudget = (): boolean => !this.hasFailed && this.options.hasBudget();
 
   private async visit(executor: Executor, task: Task): Promise<void> {
-    const { index, pass, isFirstUse, search } = task;
+    const { index, pass, search } = task;
     const subject = itemAt(this.options.cases, index);
     const isCostly = (): boolean => executor.isCostly([...subject.first.work, ...(subject.second?.work ?? [])]);
     // A race with itself has a single serial order, which makes it the cheapest of the costly cases.
@@ -108,8 +106,6 @@ export class Scan<Details> {
       }
       problems = search.problems();
     } catch (error) {
-      if (error instanceof FootprintExceeded)
-        return this.visit(executor, { ...this.taskOf(index, undefined, isFirstUse), pass });
       if (error instanceof PreludeError || error instanceof Inapplicable) {
         const reason =
           error instanceof PreludeError
@@ -122,8 +118,8 @@ export class Scan<Details> {
       else throw error;
     }
     const record = search.search?.record;
-    if (!isFirstUse && record?.shown && executor.isProvisional(record.shown))
-      return void this.tasks.push({ ...this.taskOf(index, this.footprintOf(index), true), pass: PASS.costlyRest });
+    const repetition = search.search?.successor(executor);
+    if (repetition) return void this.tasks.push({ ...this.taskOf(index, repetition), pass: PASS.costlyRest });
     for (const reason of problems) this.emit({ type: 'undecided', index, reason });
     if (record?.comparisons.skipped)
       this.emit({
@@ -136,28 +132,14 @@ export class Scan<Details> {
     return this.emit({ type: 'finished', index, record, isApplicable });
   }
 
-  /** The data of an earlier request may lead a late job to tables that the idle workers never read. */
-  private footprintOf(index: number): Footprint | undefined {
-    const { cases, steps } = this.options;
-    const subject = itemAt(cases, index);
-    const { kind, first, second = first, prelude } = subject;
-    if (subject.isLate) return [...steps.filter(({ number }) => number <= first.number), ...prelude, second];
-    if (kind === 'job' || kind === 'effects') return undefined;
-    return isRaceWithItself(subject) || kind === 'crash'
-      ? steps.filter(({ number }) => number <= first.number)
-      : [first, ...prelude, second];
-  }
-
-  private taskOf(index: number, footprint: Footprint | undefined, isFirstUse = false): Task {
+  private taskOf(index: number, repetition?: CaseContext['repetition']): Task {
     const { options, progress } = this;
     const subject = itemAt(options.cases, index);
     // A schedule that passed in one search of the case does not count for another.
-    const keyOf = (schedule: ServiceSchedule): string =>
-      `${scheduleKey(schedule)} ${footprint !== undefined} ${isFirstUse}`;
+    const keyOf = (schedule: ServiceSchedule): string => `${scheduleKey(schedule)} ${repetition !== undefined}`;
     const context: CaseContext = {
       ...options,
-      footprint,
-      isFirstUse,
+      repetition,
       sharedVariation: this.sharedVariation,
       lateWrites: this.lateWrites,
       hasBudget: this.hasBudget,
@@ -171,18 +153,13 @@ export class Scan<Details> {
         !options.isBaseline &&
         plan.testbed.change === undefined &&
         this.acceptanceOf(causeOf(run, plan, subject.operations), run, plan) === undefined,
-      onEvent: (event, plan) => this.onSearchEvent(index, event, { plan, footprint }, keyOf),
+      onEvent: (event, plan) => this.onSearchEvent(index, event, plan, keyOf),
       ignore: (reason) => this.emit({ type: 'ignored', index, reason }),
     };
-    return { index, pass: subject.pass, isFirstUse, search: new CaseSearch(subject, context) };
+    return { index, pass: subject.pass, search: new CaseSearch(subject, context) };
   }
 
-  private onSearchEvent(
-    index: number,
-    event: SearchEvent,
-    { plan, footprint }: Pick<Evidence, 'plan' | 'footprint'>,
-    keyOf: typeof scheduleKey,
-  ): void {
+  private onSearchEvent(index: number, event: SearchEvent, plan: ServicePlan, keyOf: typeof scheduleKey): void {
     const { name, operations } = itemAt(this.options.cases, index);
     if (event.type === 'schedule' && event.candidate !== undefined) {
       const { run, candidate, isLeaf } = event;
@@ -203,7 +180,7 @@ export class Scan<Details> {
         type: 'violation',
         index,
         cause,
-        details: this.options.describe(cause, { ...event, plan, footprint }, name),
+        details: this.options.describe(cause, { ...event, plan }, name),
       });
     else this.emit({ type: 'violation', index, cause });
   }

@@ -44,7 +44,7 @@ test.each([
 });
 
 /** The worker completes a transfer at its poll number `period`. */
-async function scanTransfers(period: number, pollMs: number) {
+async function scanTransfers(period: number, pollMs: number, isReference = false) {
   let polls = 0;
   function* transfer(): Routine {
     if (yield ['get', 'debit']) return;
@@ -59,19 +59,23 @@ async function scanTransfers(period: number, pollMs: number) {
       yield ['sleep', pollMs];
     }
   }
-  const scan = await prepareScan([transfer], { workers: { worker }, hasKills: true });
+  const scan = await prepareScan([transfer], { workers: { worker }, hasKills: true, isReference });
   const { symptoms } = await scan();
   return { kinds: symptoms.map(({ kind }) => kind), polls };
 }
 
-test.each([100, 1_000, 60_000])('a recovery at every 1,000th poll of %i ms completes a killed request', async (ms) => {
-  expect((await scanTransfers(1_000, ms)).kinds).toEqual([]);
+test.each([100, 1_000, 60_000])('the reference mode sees a recovery at every 1,000th poll of %i ms', async (ms) => {
+  expect((await scanTransfers(1_000, ms, true)).kinds).toEqual([]);
 });
 
-test('without a recovery, an idle worker polls fewer than 2,500 times', async () => {
+test('a recovery at every tenth poll completes a killed request', async () => {
+  expect((await scanTransfers(10, 1_000)).kinds).toEqual([]);
+});
+
+test('without a recovery, an idle worker polls fewer than 300 times', async () => {
   const { kinds, polls } = await scanTransfers(Infinity, 1_000);
   expect(kinds).toEqual(['partial-write']);
-  expect(polls).toBeLessThan(2_500);
+  expect(polls).toBeLessThan(300);
 });
 
 test('the search for a rare recovery is bounded in round trips', async () => {
@@ -86,37 +90,6 @@ test('the search for a rare recovery is bounded in round trips', async () => {
   const before = roundTrips;
   expect((await scan()).symptoms).toMatchObject([{ kind: 'partial-write' }]);
   expect(roundTrips - before).toBeLessThan(5_000);
-});
-
-/** Two routes lose an update. The worker corrects the count of the second at its poll number `period`. */
-async function scanCounters(period: number) {
-  const pollsByProcess: number[] = [];
-  function* vote(): Routine {
-    yield ['push', 'ballots'];
-    yield ['set', 'votes', 1 + (yield ['get', 'votes'])];
-  }
-  function* worker(): Routine {
-    const process = pollsByProcess.length;
-    for (let count = 1; ; count++) {
-      pollsByProcess[process] = count;
-      yield ['get', 'other'];
-      const ballots = count % period === 0 && (yield ['get', 'ballots']);
-      if (ballots && ballots !== (yield ['get', 'votes'])) yield ['set', 'votes', ballots];
-      yield ['sleep', 100];
-    }
-  }
-  const { symptoms } = await (await prepareScan([increment, vote], { workers: { worker } }))();
-  return { routes: symptoms.flatMap(({ operations }) => operations), pollsByProcess };
-}
-
-test('only the idle day follows the polls of a whole minute', async () => {
-  const { routes, pollsByProcess } = await scanCounters(Infinity);
-  expect(routes).toEqual(['POST /p0', 'POST /p1']);
-  expect(pollsByProcess.filter((polls) => polls >= 500)).toHaveLength(1);
-});
-
-test('a confirmation still waits for a rare poll that reads its writes', async () => {
-  expect((await scanCounters(500)).routes).toEqual(['POST /p0']);
 });
 
 test('two testbeds search for a rare recovery once', async () => {
@@ -134,5 +107,5 @@ test('two testbeds search for a rare recovery once', async () => {
     expect((await scan(threads)).symptoms).toMatchObject([{ kind: 'partial-write' }]);
     return polls;
   };
-  expect(await pollsWith(2)).toBeLessThan(500 + (await pollsWith(1)));
+  expect(await pollsWith(2)).toBeLessThan(50 + (await pollsWith(1)));
 });

@@ -37,6 +37,8 @@ export interface Space {
   readonly plan: ServicePlan;
   readonly faults: readonly DeviationKind[];
   readonly polls: Housekeeping['polls'];
+  /** A preemption at such a statement of a job equals one at its next or previous access to the application's data. */
+  readonly isBookkeeping?: (exchange: Exchange) => boolean;
 }
 
 type Variant = Pick<Deviation, 'kind' | 'first' | 'pauseMs' | 'outcome' | 'splitAfter' | 'isOptional'>;
@@ -65,7 +67,8 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
     const { isSignificant, fault, choice } = exchange;
     const variants: Variant[] = [];
     if (index >= first && fault === undefined) {
-      if (isSignificant && (costMax > 0 || choice.isFree)) variants.push(...walk.interleavings(exchange));
+      if (isSignificant && (costMax > 0 || choice.isFree) && !space.isBookkeeping?.(exchange))
+        variants.push(...walk.interleavings(exchange));
       if (space.plan.checks.length > 0 && !schedule.isShared && (isSignificant || walk.isFirstOfItsKind(exchange)))
         variants.push(...(exchange.outcomes ?? []).map((outcome): Variant => ({ kind: 'outcome', outcome })));
       // Each kind of heartbeat and empty poll gets its faults once, in the serial orders.
@@ -181,6 +184,7 @@ class Walk {
     const later = exchanges.slice(index + 1).filter(isOwn);
     return (
       isOwn(exchange) &&
+      !this.space.isBookkeeping?.(exchange) &&
       exchanges
         .slice(0, index)
         .some((lock) => isLock(lock) && !affects(exchange, lock) && later.some((each) => affects(each, lock)))
@@ -227,8 +231,24 @@ class Walk {
     return exchange.choice.rivals.filter((rival) => {
       if (unstarted.includes(rival)) return rival === unstarted[0];
       const size = classes.size;
-      return !this.isUnaffectedPoll(rival) && classes.add(this.classOf(rival)).size > size;
+      return !this.isUnaffectedPoll(rival) && !this.hasNoJob(rival) && classes.add(this.classOf(rival)).size > size;
     });
+  }
+
+  /** The setup of a scan waits for its jobs, so a worker can find one only after a change of this run, or after a jump. */
+  private hasNoJob(actor: string): boolean {
+    const { exchanges, index } = this;
+    const { usage, workers } = this.space.plan;
+    if (usage === undefined || !workers.includes(actor) || this.hasWorked.has(actor) || exchanges[index]?.atMs)
+      return false;
+    return !exchanges
+      .slice(0, index)
+      .some(
+        (each) =>
+          each.isSignificant &&
+          isDurable(each) &&
+          (!each.isStubCall || exchanges.some((poll) => poll.isPoll && poll.target === each.target)),
+      );
   }
 
   /** Copies of a worker are interchangeable while they have done no work and are about to send the same statement. */

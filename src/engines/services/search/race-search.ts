@@ -6,8 +6,9 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { AttemptOptions, JudgedRun } from '../execution/confirmation/runner.ts';
+import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
-import type { DeviationKind, ServiceRun, ServiceSchedule } from '../model/schedule.ts';
+import type { DeviationKind, Exchange, ServiceRun, ServiceSchedule } from '../model/schedule.ts';
 import { isFault, isPassed, topologyFaultOf } from '../model/schedule.ts';
 import { canShareReplica, type SerialResult, type ServicePlan, serialOrders } from '../model/service-plan.ts';
 import { type OracleContext, RaceOracle } from '../oracles/race-oracle.ts';
@@ -15,7 +16,7 @@ import { fieldsToRemember, findRegression, orderName } from '../oracles/remember
 import { Equivalence } from './equivalence.ts';
 import { type Candidate, scheduleKey } from './frontier.ts';
 import { Planner } from './planner.ts';
-import { A_DAY, Search, type SearchOptions } from './search.ts';
+import { Search, type SearchOptions } from './search.ts';
 import type { SearchCheckpoint } from './search-record.ts';
 
 export interface RaceOptions extends SearchOptions, Pick<OracleContext, 'sharedVariation'> {
@@ -25,11 +26,13 @@ export interface RaceOptions extends SearchOptions, Pick<OracleContext, 'sharedV
   readonly resume?: SearchCheckpoint | undefined;
   /** The actions differ only in their user. */
   readonly isSymmetric?: boolean | undefined;
-  /** The variants of the serial orders that are left out. */
-  readonly skips?: readonly ('shared-replica' | 'scheduled-jobs')[];
+  /** The variants of the serial orders that are left out. `known-jobs` runs the exact clock only if a scheduler needs it. */
+  readonly skips?: readonly ('shared-replica' | 'scheduled-jobs' | 'known-jobs')[];
   /** Skips the schedules that are equivalent to another. The statements must name everything that the requests change. */
   readonly skipsEquivalent?: boolean;
 }
+
+export type Repetition = Pick<RaceOptions, 'isFirstUse'>;
 
 export class RaceSearch extends Search<RaceOracle, RaceOptions> {
   readonly orders: readonly ServiceSchedule[];
@@ -45,6 +48,12 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
     if (canShareReplica(plan) && !options.skips?.includes('shared-replica')) variants.push({ isShared: true });
     if (racesJobs) variants.push({ isSpaced: true });
     this.orders = variants.flatMap((variant) => orders.map((order) => ({ ...order, ...variant })));
+  }
+
+  /** The options with which the search must be repeated, because its processes had cached data that some run writes. */
+  successor(executor: Executor): Repetition | undefined {
+    const { shown } = this.record;
+    return !this.options.isFirstUse && shown && executor.isProvisional(shown) ? { isFirstUse: true } : undefined;
   }
 
   async runFirst(executor: Executor, options: AttemptOptions = {}): Promise<JudgedRun> {
@@ -69,9 +78,11 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
       if (record.failure !== undefined) return undefined;
       if (isPassed(run)) runs.push(run);
     }
-    const timed = options.skips?.includes('scheduled-jobs')
-      ? undefined
-      : await runner.findSkippedJobs(executor, runs[0] ?? first);
+    const timed =
+      options.skips?.includes('scheduled-jobs') ||
+      (options.skips?.includes('known-jobs') && !executor.maySkipJobs(first))
+        ? undefined
+        : await runner.findSkippedJobs(executor, runs[0] ?? first);
     if (timed !== undefined) {
       if (!isPassed(timed)) emit({ type: 'schedule', run: timed, cost: 0, index: this.started++ });
       if (record.failure !== undefined) return undefined;
@@ -81,8 +92,11 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
     if (first.coldEvents)
       variants.push({ ...first, events: first.coldEvents, schedule: { ...first.schedule, isCold: true } });
     emit({ type: 'exhausted', cost: 0 });
+    // A test may be about the queue itself, whereas a scan is about its jobs.
+    const isBookkeeping = (each: Exchange): boolean =>
+      plan.usage !== undefined && plan.workers.includes(each.actor) && housekeeping.isBookkeeping(each);
     const planner = new Planner(
-      { plan, faults: options.faults, polls: housekeeping.polls },
+      { plan, faults: options.faults, polls: housekeeping.polls, isBookkeeping },
       runs,
       options.isSymmetric && !mode.isReference,
     );
@@ -127,19 +141,26 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
   }
 
   async resultsToRemember(executor: Executor, failing: ServiceRun): Promise<ServicePlan['serialResults']> {
-    return this.plan.checks.length > 0 ? undefined : this.measure(executor, () => fieldsToRemember(failing, this.plan));
+    return this.plan.checks.length > 0
+      ? undefined
+      : this.measure(executor, () => fieldsToRemember(failing, this.plan), failing);
   }
 
   /** Measures the fields of each order's template, for a saved test to remember. */
   async measure(
     executor: Executor,
     templateOf: (order: string) => SerialResult | undefined,
+    failing?: ServiceRun,
   ): Promise<Record<string, SerialResult>> {
     const results: Record<string, SerialResult> = {};
     for (const order of this.orders.filter(({ isShared }) => !isShared)) {
       const template = templateOf(orderName(order));
       if (template !== undefined)
-        results[orderName(order)] = await this.oracle.measure(order, template, this.runner.inquiry(executor));
+        results[orderName(order)] = await this.oracle.measure(
+          order,
+          template,
+          this.runner.inquiry(executor, {}, failing),
+        );
     }
     return results;
   }

@@ -253,7 +253,7 @@ describe('processes', () => {
       { actions: [once(steps(['call', '/charge']))], never: calledTwice },
       { depth: 'quick', faults: FAULTS },
     );
-    expect([...record.restarts.keys()]).toContain('a second run on the same processes did not send "call /charge"');
+    expect([...record.restarts.keys()]).toContain('process A did not send "call /charge" in a second run');
     expect(resultOf(record)).toBe('lose-response A api call /charge');
   });
 

@@ -5,7 +5,7 @@
  */
 
 import { itemAt } from '../../../kernel/invariant.ts';
-import { type JudgedRun, Runner, type RunnerOptions } from '../execution/confirmation/runner.ts';
+import { A_DAY, type JudgedRun, Runner, type RunnerOptions } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
 import { QUIET_MS_MAX } from '../execution/time/progress.ts';
 import { subjectOf } from '../model/outcome.ts';
@@ -22,9 +22,8 @@ import { SearchRecord } from './search-record.ts';
 const COST_MAX = 2;
 /** The key of the confirmations in a search that ends at its first finding. No schedule begins during one. */
 const ENDS_SEARCH = '';
-export const A_DAY = { horizonMs: QUIET_MS_MAX };
 
-export interface SearchOptions extends Pick<RunnerOptions, 'footprint' | 'isFirstUse' | 'spare'> {
+export interface SearchOptions extends Pick<RunnerOptions, 'merging' | 'isFirstUse' | 'spare'> {
   /** `quick` stops after the likely schedules. */
   readonly depth: 'quick' | 'full';
   /** Whether another schedule with this many deviations may start. */

@@ -8,6 +8,7 @@ type Process = Parameters<Program>[0];
 type Statement = (process: Process, from: string, to: string, slot: string) => Routine;
 
 const USES_MAX = 3;
+let jitter = 0;
 
 const countUse = ({ memory }: Process, slot: string): number => {
   memory[slot] = (memory[slot] ?? 0) + 1;
@@ -70,6 +71,12 @@ const STATEMENTS = {
   },
   *lease(process) {
     yield ['set', 'broken', Number(yield* missesDeadline(process))];
+  },
+  /** The stores are equal at the responses, and the value that was read arrives minutes later. */
+  *debounce(process, from, _, slot) {
+    const value = yield ['get', from];
+    yield ['push', from];
+    yield ['spawn', steps(['sleep', 5 * MINUTE], ['push', `${slot}x${value}`])(process)];
   },
   *enqueue() {
     yield ['set', 'jobs', 1];
@@ -142,11 +149,17 @@ const WORKERS = {
   relay: every(5_000, function* () {
     if (yield ['take', 'jobs']) yield ['set', 'mails', 1];
   }),
-  /** It repairs every race on `a`, but only at a rare poll. */
-  sweeper: every(1_000, function* (process) {
-    if (countUse(process, 'polls') % 50 > 0) yield ['get', 'other'];
-    else if (yield ['get', 'a']) yield ['set', 'a', 0];
+  /** It repairs every race on `a`, but only after an hour. */
+  sweeper: every(60 * MINUTE, function* ({ date }) {
+    if ((yield ['get', 'a']) && date() >= 59 * MINUTE) yield ['set', 'a', 0];
   }),
+  /** The intervals continue from one process to the next, so no two runs have the same. */
+  *jittery() {
+    for (;;) {
+      yield* job();
+      yield ['sleep', 500 + (++jitter ** 2 * 7_919) % 4_000];
+    }
+  },
 } satisfies Record<string, Program>;
 
 const mailer = every(5_000, function* () {
@@ -169,6 +182,9 @@ const COMPANIONS: Partial<Record<WorkerKind, Record<string, Program>>> = {
   },
   relay: { mailer, other: mailer, unrelated: every(5_000, steps(['get', 'other'])) },
 };
+
+/** The poll of a web process. */
+export const ownPoll = every(5_000, steps(['get', 'other']));
 
 export type StatementKind = keyof typeof STATEMENTS;
 export type WorkerKind = keyof typeof WORKERS;

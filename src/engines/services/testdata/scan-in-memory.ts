@@ -36,9 +36,7 @@ export async function prepareScan(handlers: Program[], { suspends = true, isRefe
   ));
   const usage = { ...usageOf(steps), unread: [] };
   const plan = { ...deployed.plan, usage };
-  if (!suspends) executor.context.idleWork.brief = Promise.resolve(undefined);
-  // The idle day precedes the cases, whose polls some tests count.
-  await executor.hasScheduler([]);
+  if (!suspends) executor.canMerge = () => false;
   const events: ScanEvent<boolean>[] = [];
   const scan = new Scan({
     plan,

@@ -3,6 +3,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
+import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
 import { covers } from '../findings/finding-id.ts';
 import { symptomOf } from '../findings/upgrade-symptom.ts';
@@ -20,7 +21,7 @@ import {
   scheduleOf,
 } from '../plans/rollouts.ts';
 import { type Candidate, childPath, STAGE, scheduleKey } from '../search/frontier.ts';
-import { A_DAY, Search } from '../search/search.ts';
+import { Search } from '../search/search.ts';
 import { preemptionsOf, racingRequests, usesDataOf, writesOf } from './races.ts';
 import { boundariesOf, onlyVersionsOf, writeAlike } from './references.ts';
 import { type Assessment, addResult, type DirectionResult, statusOf, type UpgradeRecord } from './upgrade-record.ts';

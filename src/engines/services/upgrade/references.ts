@@ -3,6 +3,7 @@
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Catalog } from '../../../kernel/migration.ts';
 import { Inconclusive } from '../../../kernel/testbed.ts';
+import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
 import { asRollout, type RolloutRun } from '../model/rollout-run.ts';
 import { effectsOf, workOf } from '../model/schedule.ts';
@@ -10,7 +11,6 @@ import { type UpgradePlan, VERSIONS, type Version } from '../model/upgrade-plan.
 import { findEscapeObstacle } from '../oracles/escapes.ts';
 import { factsOf } from '../oracles/facts.ts';
 import { type Boundary, referenceSchedules } from '../plans/rollouts.ts';
-import { A_DAY } from '../search/search.ts';
 
 export interface Reference {
   readonly first: RolloutRun;

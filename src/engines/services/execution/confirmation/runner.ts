@@ -9,17 +9,31 @@ import { affects } from '../../model/conflicts.ts';
 import { Counter } from '../../model/counter.ts';
 import { maskTimesAndTokens } from '../../model/masks.ts';
 import type { Deviation, Exchange, ServiceRun, ServiceSchedule } from '../../model/schedule.ts';
-import { effectsOf, exchangesOf, hasDiverged, hasJumped, isFault, isPassed, workOf } from '../../model/schedule.ts';
+import {
+  effectsOf,
+  exchangesOf,
+  hasDiverged,
+  hasJumped,
+  isFault,
+  isPassed,
+  omitsFuture,
+  type Scope,
+  waitedMsOf,
+  workOf,
+} from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { differencesOf } from '../../model/violation.ts';
 import { findEscapeObstacle } from '../../oracles/escapes.ts';
 import type { Inquiry, Oracle } from '../../oracles/oracle.ts';
 import type { Executed, ExecuteOptions, Executor } from '../executor.ts';
+import { deferredWorkOf } from '../time/deferred-work.ts';
 import { QUIET_MS_MAX } from '../time/progress.ts';
+import { type Merging, StateMerging } from '../time/state-merging.ts';
 import type { Spare } from './spare.ts';
 
 /** The first jumps of a quiet period are so short that they matter only to a request that fails. */
 const SHORT_SLEEP_MS = 100;
+export const A_DAY = { horizonMs: QUIET_MS_MAX };
 
 export type RunnerEvent =
   | { readonly type: 'suspected'; readonly run: ServiceRun }
@@ -35,7 +49,8 @@ export interface AttemptOptions extends Partial<ExecuteOptions>, Omit<Inquiry, '
   readonly isExpected?: (run: ServiceRun) => boolean;
 }
 
-export interface RunnerOptions extends Pick<ExecuteOptions, 'footprint' | 'isFirstUse'> {
+export interface RunnerOptions extends Pick<ExecuteOptions, 'isFirstUse'> {
+  readonly merging?: Merging | undefined;
   readonly plan: ServicePlan;
   readonly oracle: Oracle;
   readonly emit: (event: RunnerEvent) => void;
@@ -60,15 +75,25 @@ interface Experiment {
 export class Runner {
   private readonly options: RunnerOptions;
   private readonly withdrawn = new Set<'reuse' | 'clock'>();
+  /** The scopes that a run has exceeded, as JSON. */
+  private readonly exceeded = new Set<string>();
+  private readonly states: StateMerging<JudgedRun>;
+  /** The serial orders that have run, each with its scope. */
+  private readonly serialOrders = new Set<string>();
+  /** The longest quiet period after which one of them changed data. */
+  private delayMs = 0;
   /** The serial orders whose requests behave alike under both clocks. */
   private readonly timeless = new Set<string>();
   /** The writes of the serial runs with jumps, with and without their actor. */
   private readonly serialWrites = new Set<string>();
+  /** The serial orders from which the schedules descend. */
+  private readonly roots: ServiceSchedule[] = [];
   private hasClockArtifact = false;
   private hasUndecidedRun = false;
 
   constructor(options: RunnerOptions) {
     this.options = options;
+    this.states = new StateMerging(options.plan, options.merging);
     if (options.isFirstUse) this.withdrawn.add('reuse');
   }
 
@@ -87,10 +112,12 @@ export class Runner {
   async decide(executor: Executor, schedule: ServiceSchedule, options: AttemptOptions = {}): Promise<JudgedRun> {
     const isUndecided = (each: ServiceRun): boolean => each.violation === undefined && !isPassed(each);
     const again = { ...options, purpose: 'confirmation' } as const;
+    if (schedule.deviations.length === 0 && !schedule.isExact) this.roots.push(schedule);
     let run = await this.attempt(executor, schedule, options);
     // Polls may have a random order.
     if (isUndecided(run) && run.pending === undefined) run = await this.attempt(executor, schedule, again);
-    if (isUndecided(run) && !run.isFresh) run = await this.attempt(executor, schedule, { ...again, isFirstUse: true });
+    if (isUndecided(run) && !run.isFresh && !(this.hasUndecidedRun && run.pending))
+      run = await this.attempt(executor, schedule, { ...again, isFirstUse: true });
     // After one run without a result, the plan cannot hold, and the exact clock is not worth its thousands of polls.
     if (!isUndecided(run) || !hasJumped(run) || this.hasUndecidedRun) return run;
     const exact = await this.attempt(executor, { ...schedule, isExact: true }, again);
@@ -98,22 +125,36 @@ export class Runner {
     return isUndecided(exact) ? run : this.preferExact(exact);
   }
 
+  /** Runs a schedule as far as its result needs. An explicit `scope`, also an undefined one, is final. */
   async attempt(executor: Executor, schedule: ServiceSchedule, options: AttemptOptions = {}): Promise<JudgedRun> {
-    const { oracle } = this.options;
-    const { result, all, isFresh } = await this.executeFaithfully(executor, schedule, options);
-    for (const serial of schedule.deviations.length === 0 ? all : []) {
-      oracle.learn?.(serial);
-      if (!serial.schedule.isExact)
-        for (const write of effectsOf(workOf(serial))) this.serialWrites.add(keyOf(write)).add(write.name);
-    }
-    const judged = await oracle.judge(result, { ...options, ...this.inquiry(executor, options, result) });
-    return { ...judged, isFresh, ...(all[0] && all[0] !== result && { coldEvents: all[0].events }) };
+    const { states } = this;
+    if ('scope' in options || this.options.plan.checks.length > 0 || schedule.rollout)
+      return this.runAndJudge(executor, schedule, options);
+    const scope = states.scopeOf(executor, schedule, options.horizonMs === QUIET_MS_MAX);
+    const run = await this.runAndJudge(executor, schedule, { ...options, scope, isPreliminary: true });
+    if (schedule.deviations.length === 0 || run.scope === undefined) return run;
+    if (isPassed(run) && !states.hasReorderedJobs(executor, run)) return run;
+    const suspended = run.scope.restMs ? [] : await executor.unaffectedBy(states.footprintOf(run));
+    // No process reads the data, so this state is the final one.
+    if (suspended === undefined)
+      return { ...run, ...(await this.options.oracle.judge(run, this.inquiry(executor, options, run))) };
+    const wider = suspended.length === 0 ? undefined : { suspended };
+    const future = await states.futureOf(executor, run, () =>
+      this.runAndJudge(executor, schedule, {
+        ...options,
+        ...A_DAY,
+        scope: wider,
+        established: differencesOf(run.violation),
+      }),
+    );
+    return isPassed(future) ? { ...run, violation: undefined, pending: undefined } : future;
   }
 
   /** A confirming run is compared with one run of each order without the shortcuts that could explain a difference. */
   inquiry(executor: Executor, { purpose, suspect }: AttemptOptions = {}, judged?: ServiceRun): Inquiry {
     const seen = new Counter();
     return {
+      scope: judged?.scope,
       run: (schedule) => {
         const isFirst =
           suspect !== undefined &&
@@ -122,6 +163,7 @@ export class Runner {
           seen.add(JSON.stringify(schedule)) === 1;
         return this.attempt(executor, isFirst && this.hasRareJob(judged) ? { ...schedule, isExact: true } : schedule, {
           purpose: purpose === 'reduction' ? purpose : 'comparison',
+          scope: judged?.scope,
           isFirstUse: isFirst && executor.isProvisional(judged),
         });
       },
@@ -140,10 +182,12 @@ export class Runner {
   }
 
   /** A scheduler may skip a job that a jump has made late, and that job may be the one with the bug. */
-  async findSkippedJobs(executor: Executor, { schedule }: ServiceRun): Promise<JudgedRun | undefined> {
-    return schedule.isExact
-      ? undefined
-      : this.run(executor, { ...schedule, isExact: true }, { horizonMs: QUIET_MS_MAX, isProbe: true });
+  async findSkippedJobs(executor: Executor, { schedule, events }: ServiceRun): Promise<JudgedRun | undefined> {
+    if (schedule.isExact) return undefined;
+    const run = await this.run(executor, { ...schedule, isExact: true }, { ...A_DAY, isProbe: true });
+    const { context } = executor;
+    context.skipsJobs ||= context.housekeeping.hasOtherJobs(exchangesOf(run.events), exchangesOf(events));
+    return run;
   }
 
   /** A violation counts only if it happens again without shortcuts. */
@@ -152,10 +196,53 @@ export class Runner {
     const { emit } = this.options;
     emit({ type: 'suspected', run: suspect });
     const { run, cause } = await this.removeShortcuts(executor, suspect);
+    if (run.violation === undefined) this.states.forget();
     if (cause !== 'chance') emit({ type: 'decided', run: suspect, artifact: cause });
     if (cause === 'reuse') this.withdrawn.add(cause);
     this.hasClockArtifact ||= cause === 'clock';
     return cause === 'clock' ? this.preferExact(run) : run;
+  }
+
+  private async runAndJudge(
+    executor: Executor,
+    schedule: ServiceSchedule,
+    options: AttemptOptions,
+  ): Promise<JudgedRun> {
+    const { oracle } = this.options;
+    const { result, all, isFresh } = await this.executeFaithfully(executor, schedule, options);
+    if (schedule.deviations.length === 0) for (const serial of all) this.learn(serial);
+    else if (this.options.merging) await this.runSerialOrdersOf(executor, result);
+    const isPreliminary = options.isPreliminary && result.scope !== undefined;
+    const judged = await oracle.judge(result, {
+      ...options,
+      ...this.inquiry(executor, options, result),
+      isPreliminary,
+    });
+    // A serial order has exceeded the scope, so the oracle had nothing to compare with.
+    if (this.exceeded.has(JSON.stringify(result.scope))) return this.runAndJudge(executor, schedule, options);
+    return { ...judged, isFresh, ...(all[0] && all[0] !== result && { coldEvents: all[0].events }) };
+  }
+
+  private learn(serial: ServiceRun): void {
+    const { schedule, scope, longestDelayMs } = serial;
+    this.options.oracle.learn?.(serial);
+    this.states.learn(serial);
+    if (!schedule.requestCounts) this.serialOrders.add(this.orderKeyOf(schedule, scope));
+
+    if (this.options.merging) this.delayMs = Math.max(this.delayMs, longestDelayMs);
+    if (!schedule.isExact)
+      for (const write of effectsOf(workOf(serial))) this.serialWrites.add(keyOf(write)).add(write.name);
+  }
+
+  /** The first run in a scope needs the serial orders in that scope. */
+  private async runSerialOrdersOf(executor: Executor, { schedule, scope }: ServiceRun): Promise<void> {
+    for (const order of this.roots.filter(({ isShared }) => !isShared || schedule.isShared))
+      if (!this.serialOrders.has(this.orderKeyOf(order, scope)))
+        await this.runAndJudge(executor, order, { ...A_DAY, scope });
+  }
+
+  private orderKeyOf(schedule: ServiceSchedule, scope: Scope | undefined): string {
+    return JSON.stringify([this.states.orderOf(schedule), schedule.isShared, schedule.isSpaced, scope]);
   }
 
   /** The spare testbed saves a restart, once. */
@@ -192,15 +279,16 @@ export class Runner {
   }
 
   private async execute(executor: Executor, wanted: ServiceSchedule, options: AttemptOptions): Promise<Executed> {
-    const { plan, footprint, horizonOf, emit } = this.options;
+    const { plan, horizonOf, emit } = this.options;
+    const scope = this.exceeded.has(JSON.stringify(options.scope)) ? undefined : options.scope;
     const isSerial = wanted.deviations.length === 0;
     // The points of an interleaving belong to the clock of its serial order.
     const schedule: ServiceSchedule = isSerial && this.withdrawn.has('clock') ? { ...wanted, isExact: true } : wanted;
     const executed = await executor.run(plan, schedule, {
       purpose: isSerial ? 'serial' : 'schedule',
-      horizonMs: horizonOf(schedule),
-      footprint,
+      horizonMs: omitsFuture(scope) ? 0 : Math.max(horizonOf(schedule), this.delayMs),
       ...options,
+      scope,
       ...(this.withdrawn.has('reuse') && { isFirstUse: true }),
     });
     const { result: run, restartReason = this.withdrawn.has('reuse') && 'a run failed only on used processes' } =
@@ -210,6 +298,7 @@ export class Runner {
       emit({ type: 'obstacle', reason: obstacle, run });
       throw new (executor.testbed.dismissObstacles?.() ? Obstructed : Inconclusive)(obstacle.code, obstacle.message);
     }
+    if (run.scope !== scope) this.exceeded.add(JSON.stringify(scope));
     if (restartReason) emit({ type: 'restart', reason: restartReason });
     return executed;
   }
@@ -232,15 +321,29 @@ export class Runner {
     const { schedule, missed } = suspect;
     const deviations = schedule.deviations.filter((each) => !missed.includes(each) || isReached(suspect, each));
     const exact = { ...schedule, deviations, isExact: true } as const;
+    const mayBeRepaired = await this.mayBeRepaired(executor, suspect);
+    let waitedMs = waitedMsOf(suspect);
+    // Jumps on used processes find most repairs, without a restart.
+    if (mayBeRepaired && waitedMs < QUIET_MS_MAX) {
+      const run = await this.attempt(executor, schedule, { purpose: 'confirmation', scope: suspect.scope, ...A_DAY });
+      if (isPassed(run) && run.longestDelayMs > suspect.longestDelayMs) return { run };
+      waitedMs = waitedMsOf(run);
+    }
     const options: AttemptOptions = {
       purpose: 'confirmation',
       suspect,
-      ...(await this.waitForRepair(executor, suspect)),
-      ...(deviations.length === 0 && { horizonMs: QUIET_MS_MAX }),
+      scope: suspect.scope,
+      ...(mayBeRepaired && { established: differencesOf(suspect.violation) }),
+      ...this.pacingOf(executor, suspect),
+      ...(((mayBeRepaired && executor.maySkipJobs(suspect)) || deviations.length === 0) && A_DAY),
     };
     const runExactly = async (): Promise<JudgedRun> => {
       const run = await this.attemptFresh(executor, exact, { ...options, isConfirming: true });
-      return run.violation === undefined ? run : withPlainestClock(run, suspect);
+      if (run.violation === undefined) return run;
+      return {
+        ...withPlainestClock(run, suspect),
+        ...(mayBeRepaired && { waitedMs: Math.max(waitedMs, waitedMsOf(run)) }),
+      };
     };
 
     if (this.hasClockArtifact && hasJumped(suspect)) {
@@ -259,30 +362,40 @@ export class Runner {
       : { run: last, cause: 'clock' };
   }
 
-  /** Decides how many polls a confirmation follows, in search of a job that repairs the violation. */
-  private async waitForRepair(executor: Executor, { events, outcome, violation }: ServiceRun): Promise<AttemptOptions> {
+  /** Whether a job could still repair the data of a run without checks. */
+  private async mayBeRepaired(executor: Executor, run: ServiceRun): Promise<boolean> {
+    if (differencesOf(run.violation).length === 0 || omitsFuture(run.scope)) return false;
+    // A single test waits for a day, which costs no more than to observe an idle one.
     const { options, housekeeping } = executor.context;
+    if (options.isReference || !options.acceptsProvisional) return housekeeping.senders.size > 0;
+    return (await executor.unaffectedBy(this.states.footprintOf(run))) !== undefined;
+  }
+
+  /**
+   * The exact clock must fire every timer while work waits inside a process, because a skipped heartbeat could end its
+   * lease. Work that waits in a store is found by any later poll, so a few polls per period suffice for that.
+   */
+  private pacingOf({ context }: Executor, { events, violation, sleptMs }: ServiceRun): AttemptOptions {
+    const { options, housekeeping } = context;
     if (options.isReference) return { suspectUntilMs: Infinity };
     const all = exchangesOf(events);
     const isMaintenance = (each: Exchange): boolean =>
       housekeeping.isPeriodic(each) && (!each.hasEffect || this.serialWrites.has(each.name));
-    const suspectUntilMs = all.findLast((each) => each.isSignificant && !isMaintenance(each))?.atMs ?? 0;
+    const lastWorkMs = all.findLast((each) => each.isSignificant && !isMaintenance(each))?.atMs ?? 0;
     // A user's check gets the longest wait, because one violation ends its test.
-    if (violation?.kind === 'check')
-      return { suspectUntilMs, ...(options.acceptsProvisional && { restBudget: 'sparse' }) };
-    const end = all.findLastIndex(({ role }) => role === 'response');
-    const [work, afterwards] = [workOf({ events: all.slice(0, end) }), all.slice(end + 1)];
-    const isKill = violation?.kind === 'partial';
-    const isAccessed = effectsOf(work).some((write) => afterwards.some((each) => affects(write, each)));
-    if (isAccessed || (await executor.isPolled({ work, delta: outcome }, isKill)))
-      return { suspectUntilMs, ...(isKill && { restBudget: 'sparse', footprint: undefined }) };
-    return { suspectUntilMs, isProbe: effectsOf(workOf({ events: afterwards })).length === 0 };
+    if (violation?.kind === 'check' && !this.options.plan.countsEffects) return { suspectUntilMs: lastWorkMs };
+    return {
+      isBrief: true,
+      suspectUntilMs: sleptMs || deferredWorkOf(all, this.options.plan.workers).length > 0 ? lastWorkMs : 0,
+    };
   }
 
   /** Whether the serial runs since a mismatch have shown its values to be incidental. */
   private async isExplained(executor: Executor, suspect: ServiceRun): Promise<boolean> {
     if (differencesOf(suspect.violation).length === 0) return false;
-    return isPassed(await this.options.oracle.judge({ ...suspect, violation: undefined }, this.inquiry(executor)));
+    return isPassed(
+      await this.options.oracle.judge({ ...suspect, violation: undefined }, this.inquiry(executor, {}, suspect)),
+    );
   }
 }
 

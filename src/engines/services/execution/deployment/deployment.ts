@@ -6,7 +6,7 @@ import type { ServicePlan } from '../../model/service-plan.ts';
 import { Turns } from '../confirmation/turns.ts';
 import type { Journal, Ledger } from '../ledger.ts';
 import { ProcessMemory } from '../reuse/process-memory.ts';
-import type { RestBudget, RunOptions } from '../scheduling/execution.ts';
+import type { RunOptions } from '../scheduling/execution.ts';
 import { Housekeeping } from '../time/housekeeping.ts';
 import type { IdleDay, IdleWork } from '../time/idle-work.ts';
 import type { BootOptions } from './boot.ts';
@@ -21,20 +21,23 @@ export interface RunRequest extends RunOptions {
 export interface Deployment {
   readonly testbed: Testbed;
   readonly journal: Journal;
-  /** Reaches the start of the run on fresh processes. The suspended workers may keep running. */
-  deploy(request: RunRequest): Promise<void>;
+  /** Reaches the start of the run on fresh processes. The `kept` ones may keep running, and it returns those that do. */
+  deploy(request: RunRequest, kept: readonly string[]): Promise<readonly string[]>;
   /** Reaches it on the running processes, or returns a clause that says why that is impossible. */
   restore(request: RunRequest): Promise<string | undefined>;
   run(request: RunRequest): Promise<ServiceRun>;
 }
 
-export type IdleDays = Partial<Record<RestBudget, IdleDay>>;
+/** By the budget of the clock, as checkpoints store them. */
+export interface IdleDays {
+  brief?: IdleDay;
+}
 
 export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
   readonly ledger: Ledger;
   /** The reference mode takes no shortcut, and a search then prunes nothing. */
   readonly isReference?: boolean | undefined;
-  /** Runs may use stale caches at first, because the caller repeats a search that `isProvisional`. */
+  /** Runs may use stale caches at first, because the caller repeats a search that has a `successor`. */
   readonly acceptsProvisional?: boolean;
   /** The idle days of an earlier call with the same inputs. The executor adds those that it observes. */
   readonly idleDays?: IdleDays;
@@ -53,7 +56,11 @@ export class ExecutorContext {
   /** In an upgrade, false once the locks of the migration have been observed, or it has failed under that observation. */
   observesLocks = true;
   readonly startupStatements = new StartupStatements();
-  readonly idleWork: Partial<Record<RestBudget, Promise<IdleWork | undefined>>> = {};
+  idleWork: Promise<IdleWork | undefined> | undefined;
+  /** The paths of the requests after which a day has passed without deferred work. */
+  readonly timerlessPaths = new Set<string>();
+  /** Whether the exact clock has shown statements that jumps skip. Undefined until it has run for a day. */
+  skipsJobs: boolean | undefined;
 
   constructor(options: ExecutorOptions) {
     this.options = options;

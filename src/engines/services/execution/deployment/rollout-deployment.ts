@@ -40,7 +40,7 @@ export class RolloutDeployment implements Deployment {
     this.context = context;
   }
 
-  async deploy({ schedule }: RunRequest): Promise<void> {
+  async deploy({ schedule }: RunRequest): Promise<readonly string[]> {
     const { testbed } = this;
     const { prefix = [], isShifted } = schedule.rollout ?? {};
     await testbed.recreate();
@@ -56,6 +56,7 @@ export class RolloutDeployment implements Deployment {
         history: structuredClone(execution.history),
       };
     });
+    return [];
   }
 
   async restore({ schedule }: RunRequest): Promise<string | undefined> {

@@ -12,6 +12,7 @@ import { findViolation } from '../../oracles/run-checks.ts';
 import { subtract } from '../../oracles/state-difference.ts';
 import type { Session } from '../clients/build-request.ts';
 import { Journal } from '../ledger.ts';
+import { isRateLimited } from '../reuse/process-memory.ts';
 import { Execution } from '../scheduling/execution.ts';
 import { Scheduler } from '../scheduling/scheduler.ts';
 import { HOURLY_JUMPS_MS, Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from '../time/housekeeping.ts';
@@ -65,7 +66,7 @@ interface RestoreOptions {
   /** The workers that the next run does not wake. */
   readonly suspended?: readonly string[];
   /** All other processes restart, and a new snapshot keeps what their startup writes. */
-  readonly keepsOnlySuspended?: boolean;
+  readonly survivors?: readonly string[] | undefined;
 }
 
 export class ServiceDeployment implements Deployment {
@@ -145,23 +146,27 @@ export class ServiceDeployment implements Deployment {
   }
 
   /** Keeps a snapshot after the first plan's setup, so that a later plan can start there on the same processes. */
-  async deploy(request: RunRequest): Promise<void> {
-    if (!(await this.restartAwake(request))) await this.start({ ...request.plan, setup: this.firstPlan.setup });
-    if ((await this.restore(request)) === undefined) return;
+  async deploy(request: RunRequest, kept: readonly string[]): Promise<readonly string[]> {
+    const used = await this.restartAllBut(kept, request);
+    if (used.length === 0) await this.start({ ...request.plan, setup: this.firstPlan.setup });
+    if ((await this.restore(request)) === undefined) return used;
     await this.start(request.plan);
     await this.restore(request);
+    return [];
   }
 
   async restore(request: RunRequest): Promise<string | undefined> {
     const { state } = this;
     const { plan } = request;
     state.supervisor.plan = plan;
-    const obstacle = state.isUsed && (await this.reset(request));
+    const { isUsed } = state;
+    const obstacle = isUsed && (await this.reset(request));
     if (obstacle !== undefined) return obstacle;
     Object.assign(state, { isUsed: true, last: undefined, prelude: undefined });
     if (!(await this.extend(plan.setup, false))) return 'the setup failed on used processes';
-    if (!(await this.extend(requestsBefore(plan), true))) throw new PreludeError();
-    return undefined;
+    if (await this.extend(requestsBefore(plan), true)) return undefined;
+    if (isUsed && state.prelude?.work?.some(isRateLimited)) return 'they had reached a rate limit';
+    throw new PreludeError();
   }
 
   async run(request: RunRequest): Promise<ServiceRun> {
@@ -184,17 +189,21 @@ export class ServiceDeployment implements Deployment {
     return started ?? startFresh(plan, testbed, options, journal);
   }
 
-  /** Returns false if all processes must start, as when they have to serve the first plan's setup again. */
-  private async restartAwake(request: RunRequest): Promise<boolean> {
+  /** Returns the processes that keep running. If there are none, all must start on new data. */
+  private async restartAllBut(candidates: readonly string[], request: RunRequest): Promise<readonly string[]> {
     const { firstPlan: plan, state } = this;
-    const hasSetup = [plan, ...plan.actions].some(({ setup }) => setup?.length);
-    if (!request.suspended?.length || hasSetup || wakesWorkers(requestsBefore(request.plan)) || this.options.isLazy)
-      return false;
+    const asleep = wakesWorkers(requestsBefore(request.plan)) ? [] : (request.scope?.suspended ?? []);
+    const kept = candidates.filter((each) => asleep.includes(each) || !this.context.housekeeping.schedulers.has(each));
+    // A replica may need its memory of the first plan's setup, which no snapshot precedes.
+    const losesSetup =
+      [plan, ...plan.actions].some(({ setup }) => setup?.length) &&
+      subtract([...plan.processes.keys()], [...kept, ...plan.workers]).length > 0;
+    if (kept.length === 0 || losesSetup || this.options.isLazy) return [];
     state.supervisor.plan = request.plan;
-    if ((await this.reset({ ...request, plan }, true)) !== undefined) return false;
+    if ((await this.reset({ ...request, plan }, kept)) !== undefined) return [];
     const { requests, session } = state.snapshot;
     this.state = { supervisor: state.supervisor, snapshot: await takeSnapshot(this.testbed, { requests, session }) };
-    return true;
+    return kept;
   }
 
   private async setUp(supervisor: Supervisor): Promise<void> {
@@ -236,8 +245,8 @@ export class ServiceDeployment implements Deployment {
 
   /** Returns to the latest snapshot that the plan continues. */
   private async reset(
-    { plan, schedule, suspended = [] }: RunRequest,
-    keepsOnlySuspended = false,
+    { plan, schedule, scope }: RunRequest,
+    survivors?: readonly string[],
   ): Promise<string | undefined> {
     const { state } = this;
     const path = requestsBefore(plan);
@@ -249,11 +258,11 @@ export class ServiceDeployment implements Deployment {
       undone.unshift(...work);
       state.snapshot = previous.snapshot;
     }
-    const remembered = undone.filter(({ actor }) => !keepsOnlySuspended || suspended.includes(actor));
+    const remembered = undone.filter(({ actor, process = actor }) => survivors?.includes(process) ?? true);
     const obstacle = this.context.memory.obstacleOf(remembered, plan);
     if (obstacle !== undefined) return obstacle;
-    const asleep = wakesWorkers(path.slice(state.snapshot.requests.length)) ? [] : suspended;
-    const options = { hasJumps: !schedule.isExact, suspended: asleep, keepsOnlySuspended };
+    const asleep = wakesWorkers(path.slice(state.snapshot.requests.length)) ? [] : (scope?.suspended ?? []);
+    const options = { hasJumps: !schedule.isExact, suspended: asleep, survivors };
     if (state.last === undefined) return this.rollBack(options);
     const { run, execution } = state.last;
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
@@ -267,12 +276,13 @@ export class ServiceDeployment implements Deployment {
     broken = [],
     hasJumps = false,
     suspended = [],
-    keepsOnlySuspended,
+    survivors,
   }: RestoreOptions = {}): Promise<string | undefined> {
     const { schedulers, senders, producers } = this.context.housekeeping;
-    if (keepsOnlySuspended) {
-      const asleep = subtract(suspended, broken);
-      return this.restartWith(subtract([...this.plan.processes.keys()], asleep), asleep, [], asleep);
+    if (survivors !== undefined) {
+      const kept = subtract(survivors, broken);
+      const asleep = kept.filter((each) => suspended.includes(each));
+      return this.restartWith(subtract([...this.plan.processes.keys()], kept), asleep, [], asleep);
     }
     for (;;) {
       const known = [...schedulers];

@@ -13,7 +13,7 @@ test.each<[string, Exchange[], Exchange[], string?]>([
   ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
   ['cold', [READ, WRITE], [READ]],
   ['cold', [READ, WRITE], [WRITE]],
-  ['only a second run on the same processes sent "insert"', [INSERT], [INSERT, INSERT]],
+  ['process A sent "insert" only in a second run', [INSERT], [INSERT, INSERT]],
   ['did not send "declare"', [READ, WRITE], [READ], 'select from QUEUES'],
   ['did not send "declare"', [{ ...READ, reads: ['queues'] }, WRITE], [READ]],
   ['ended differently', [response(200)], [response(409)]],

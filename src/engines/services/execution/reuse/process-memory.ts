@@ -1,7 +1,7 @@
 /**
  * Decides whether used processes can stand in for fresh ones. A reset restores the stores, but a process may remember
  * that it has charged an order or read a price. One comparison detects that: a run with a step that no process has made
- * before is repeated on the same processes, and whatever the repetition lacks is in their memory.
+ * before is repeated on the same processes, and whatever the repetition lacks is in their memory, if a control confirms it.
  */
 
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
@@ -36,11 +36,37 @@ export interface Trace {
   readonly end: string;
 }
 
+export interface Discrepancy {
+  /** The senders of the step. */
+  readonly processes: readonly string[];
+  /** Whether another run differs from the first in the same way. */
+  readonly isIn: (run: Trace) => boolean;
+}
+
+/** A restart of the `sender` or of `all` processes removes the discrepancy, or it is no result of their memory. */
+export type Blame = 'sender' | 'all' | 'chance';
+
+interface Memory {
+  /** A clause. */
+  readonly reason: string;
+  readonly exchange: Exchange;
+  readonly isInSender: boolean;
+}
+
+interface Difference {
+  readonly overlaps: boolean;
+  readonly before: readonly Step[];
+  readonly lacking: readonly Step[];
+  /** The first essential step that only the first run has, and that only the second has. */
+  readonly skipped: Step | undefined;
+  readonly added: Step | undefined;
+}
+
 export class ProcessMemory {
   /** The ids and branches that a comparison has decided. */
   private readonly examined = new Set<string>();
-  /** The ids and branches that make a process unfit for another run, each with the reason as a clause. */
-  private readonly remembered = new Map<string, { readonly reason: string; readonly exchange: Exchange }>();
+  /** The ids and branches that make a process unfit for another run. */
+  private readonly remembered = new Map<string, Memory>();
   /** The ids of the other steps that a process makes only once, such as a cached read. */
   private readonly firstUse = new Set<string>();
   /** `isSole` marks a read without which the run does not use its store or stub. */
@@ -62,7 +88,7 @@ export class ProcessMemory {
 
   /**
    * A limit in memory, once reached, refuses a repetition too. Its sign is a new response at a point where the same request
-   * has continued otherwise after the same replies, or the status of RFC 6585.
+   * has continued otherwise after the same replies.
    */
   contradictsEarlierRuns(work: readonly Exchange[], plan: ServicePlan): boolean {
     const histories = new Map<string, string>();
@@ -74,10 +100,18 @@ export class ProcessMemory {
       if (!this.continuations.has(history)) this.continuations.set(history, status);
       if (role === 'response') histories.delete(actor);
       else histories.set(actor, fingerprint([history, digest]));
-      return role === 'response' && (status === 429 || this.continuations.get(history) !== status);
+      return role === 'response' && this.continuations.get(history) !== status;
     });
     return this.stepsOf(work, plan).some(
       ({ exchange, branch }) => suspects.includes(exchange) && !this.examined.has(branch),
+    );
+  }
+
+  /** A rate limit announces itself (RFC 6585), so the processes can serve until they reach it. */
+  hasReachedLimit(work: readonly Exchange[], plan: ServicePlan): boolean {
+    return (
+      work.some(isRateLimited) &&
+      this.stepsOf(work, plan).some(({ exchange, branch }) => isRateLimited(exchange) && !this.examined.has(branch))
     );
   }
 
@@ -90,28 +124,37 @@ export class ProcessMemory {
     for (const { id } of this.stepsOf(work, plan)) this.firstUse.delete(id);
   }
 
-  compare(first: Trace, second: Trace, plan: ServicePlan, isSerial: boolean): void {
-    const overlaps = [first, second].some(hasOverlappingRequests);
-    const before = this.stepsOf(first.exchanges, plan, overlaps);
-    const after = this.stepsOf(second.exchanges, plan, overlaps);
-    for (const { exchange } of after) if (exchange.isLocal) this.recurring.add(labelOf(exchange));
-    // Overlapping threads also race between their steps, so a familiar read or a denied lock may be missing by chance.
-    const lacking = onlyIn(before, after).filter(
-      ({ isWrite, exchange }) => isWrite || !overlaps || !this.recurring.has(labelOf(exchange)),
-    );
-    const skipped = lacking.find((step) => isEssential(step, before, plan));
-    const added = onlyIn(after, before).find((step) => isEssential(step, after, plan));
+  /** The first difference of a repetition that timing could explain too, and that would cost restarts. */
+  discrepancyOf(first: Trace, second: Trace, plan: ServicePlan): Discrepancy | undefined {
+    const { overlaps, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
+    const step = skipped ?? added ?? lacking.find(({ route }) => route === '');
+    if (step === undefined)
+      return first.end === second.end
+        ? undefined
+        : { processes: [...plan.processes.keys()], isIn: ({ end }) => end !== first.end };
+    const same = [step, ...before].filter(({ exchange }) => labelOf(exchange) === labelOf(step.exchange));
+    return {
+      processes: same.map(processOf),
+      isIn: ({ exchanges }) =>
+        this.stepsOf(exchanges, plan, overlaps).some(({ slot }) => slot === step.slot) === (step === added),
+    };
+  }
+
+  /** `blame` is the result of the control, if the runs have a discrepancy. */
+  compare(first: Trace, second: Trace, plan: ServicePlan, isSerial: boolean, blame: Blame = 'all'): void {
+    const { overlaps, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
     for (const { isWrite, exchange } of before)
       if (isWrite && !isOpaque(exchange)) this.writes.set(labelOf(exchange), exchange);
     // The steps after an essential one may be missing as its consequence.
     for (const step of lacking.slice(0, skipped && lacking.indexOf(skipped))) {
+      if (blame === 'chance' && step.route === '') continue;
       const isSole = second.exchanges.every(({ target }) => target !== step.exchange.target);
       this.firstUse.add(step.id);
       if (!step.isWrite) this.cachedReads.set(step.id, { ...step, isSole });
     }
     // The branches leave out the first-use steps, which have just changed.
     const steps = this.stepsOf(first.exchanges, plan, overlaps);
-    const reason = describeDifference(skipped, added, first.end === second.end);
+    const reason = blame !== 'chance' && describeDifference(skipped, added, first.end === second.end);
     const doubtful = new Set(reason ? lacking.map(({ exchange }) => labelOf(exchange)) : []);
     // An interleaving may differ by chance, which must not condemn a step that most runs have.
     const candidates = steps.filter(
@@ -122,25 +165,40 @@ export class ProcessMemory {
       candidates.findLast((step) => isEssential(step, steps, plan)) ??
       candidates[0];
     if (reason && blamed)
-      this.remembered.set(isSerial ? blamed.id : blamed.branch, { reason, exchange: blamed.exchange });
+      this.remembered.set(isSerial ? blamed.id : blamed.branch, {
+        reason,
+        exchange: blamed.exchange,
+        isInSender: blame === 'sender' && blamed.slot === skipped?.slot,
+      });
     for (const { id, branch, exchange } of steps)
       if (!doubtful.has(labelOf(exchange))) this.examined.add(id).add(branch);
   }
 
-  /** A clause, if a comparison has shown that processes remember some of this work. */
-  memoryOf(work: readonly Exchange[], plan: ServicePlan): string | undefined {
-    const steps = this.remembered.size === 0 ? [] : this.stepsOf(work, plan);
-    return steps.flatMap((step) => {
-      const known = this.remembered.get(step.id) ?? this.remembered.get(step.branch);
-      return known && (!step.isWrite || isEssential(step, steps, plan)) ? known.reason : [];
-    })[0];
+  /** The clauses that say what the processes remember. */
+  reasons(): string[] {
+    return [...new Set([...this.remembered.values()].map(({ reason }) => reason))];
   }
 
-  /** A clause, if the processes are unfit for another run once this work is undone. */
+  /** A clause, if a comparison has shown that processes remember some of this work. */
+  memoryOf(work: readonly Exchange[], plan: ServicePlan): string | undefined {
+    return this.memoriesOf(work, plan)[0]?.reason;
+  }
+
+  /** A clause, if a process is unfit for another run once this work is undone. */
   obstacleOf(work: readonly Exchange[], plan: ServicePlan): string | undefined {
-    const steps = this.stepsOf(work, plan);
-    const unknown = steps.find((step) => step.isWrite && !this.examined.has(step.id) && isEssential(step, steps, plan));
-    return this.memoryOf(work, plan) ?? (unknown && `they may remember ${quote(unknown.exchange)}`);
+    const [unknown] = this.unexaminedWritesOf(work, plan);
+    return (
+      this.memoryOf(work, plan) ?? (unknown && `process ${processOf(unknown)} may remember ${quote(unknown.exchange)}`)
+    );
+  }
+
+  /** The processes that this concerns. */
+  unfitAfter(work: readonly Exchange[], plan: ServicePlan): string[] {
+    const memories = this.memoriesOf(work, plan);
+    if (memories.some(({ isInSender }) => !isInSender)) return [...plan.processes.keys()];
+    // Two copies of a worker share the numbers of their steps.
+    const copies = work.filter((each) => memories.some(({ exchange }) => labelOf(exchange) === labelOf(each)));
+    return [...copies.map((exchange) => ({ exchange })), ...this.unexaminedWritesOf(work, plan)].map(processOf);
   }
 
   /** A clause, if a process keeps a result that another run would not get. `work` limits the answer to its routes. */
@@ -156,6 +214,33 @@ export class ProcessMemory {
   /** A guess from the statements alone, which may only order a search. */
   resemblesMemory(work: readonly Exchange[]): boolean {
     return [...this.remembered.values()].some(({ exchange }) => work.some(({ name }) => name === exchange.name));
+  }
+
+  private memoriesOf(work: readonly Exchange[], plan: ServicePlan): Memory[] {
+    const steps = this.remembered.size === 0 ? [] : this.stepsOf(work, plan);
+    return steps.flatMap((step) => {
+      const known = this.remembered.get(step.id) ?? this.remembered.get(step.branch);
+      return known && (!step.isWrite || isEssential(step, steps, plan)) ? known : [];
+    });
+  }
+
+  private unexaminedWritesOf(work: readonly Exchange[], plan: ServicePlan): Step[] {
+    const steps = this.stepsOf(work, plan);
+    return steps.filter((step) => step.isWrite && !this.examined.has(step.id) && isEssential(step, steps, plan));
+  }
+
+  private differenceOf(first: Trace, second: Trace, plan: ServicePlan): Difference {
+    const overlaps = [first, second].some(hasOverlappingRequests);
+    const before = this.stepsOf(first.exchanges, plan, overlaps);
+    const after = this.stepsOf(second.exchanges, plan, overlaps);
+    for (const { exchange } of after) if (exchange.isLocal) this.recurring.add(labelOf(exchange));
+    // Overlapping threads also race between their steps, so a familiar read or a denied lock may be missing by chance.
+    const lacking = onlyIn(before, after).filter(
+      ({ isWrite, exchange }) => isWrite || !overlaps || !this.recurring.has(labelOf(exchange)),
+    );
+    const skipped = lacking.find((step) => isEssential(step, before, plan));
+    const added = onlyIn(after, before).find((step) => isEssential(step, after, plan));
+    return { overlaps, before, lacking, skipped, added };
   }
 
   /** Any process may take a job, so all work outside the requests shares one scope. */
@@ -198,6 +283,10 @@ export class ProcessMemory {
   }
 }
 
+export function isRateLimited({ status }: Exchange): boolean {
+  return status === 429;
+}
+
 function hasOverlappingRequests({ exchanges }: Trace): boolean {
   const open = new Set<string>();
   return exchanges.some(({ role, actor }) => {
@@ -238,9 +327,13 @@ function describeDifference(
   added: Step | undefined,
   hasSameEnd: boolean,
 ): string | undefined {
-  if (skipped?.isWrite) return `a second run on the same processes did not send ${quote(skipped.exchange)}`;
-  if (added?.isWrite) return `only a second run on the same processes sent ${quote(added.exchange)}`;
+  if (skipped?.isWrite) return `process ${processOf(skipped)} did not send ${quote(skipped.exchange)} in a second run`;
+  if (added?.isWrite) return `process ${processOf(added)} sent ${quote(added.exchange)} only in a second run`;
   return skipped || added || !hasSameEnd ? 'a second run on the same processes ended differently' : undefined;
+}
+
+function processOf({ exchange }: Pick<Step, 'exchange'>): string {
+  return exchange.process ?? exchange.actor;
 }
 
 function quote({ name }: Exchange): string {

@@ -12,6 +12,7 @@ import {
   isFault,
   isMatch,
   isTopologyFault,
+  type Scope,
   type ServiceRun,
   type ServiceSchedule,
   senderOf,
@@ -26,11 +27,13 @@ import { Client } from '../clients/client.ts';
 import { Restarts } from '../deployment/restarts.ts';
 import type { Supervisor } from '../deployment/supervisor.ts';
 import { Completion, type End, QUIET_MS } from '../time/completion.ts';
+import { pathsOf } from '../time/deferred-work.ts';
 import type { Housekeeping } from '../time/housekeeping.ts';
 import { BUDGETS, type Budget, Pacing } from '../time/pacing.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from '../time/progress.ts';
 import { Injector } from './injector.ts';
 import { type Arrival, Scheduler } from './scheduler.ts';
+import { ScopeGuard } from './scope-guard.ts';
 import { choose, type Decision, type Offer } from './strategy.ts';
 
 const STEPS_MAX = { work: 10_000, all: 200_000 };
@@ -38,15 +41,11 @@ const STEPS_MAX = { work: 10_000, all: 200_000 };
 const SLEEP_MS_MAX = 2_000;
 /** If a held network round trip belongs to the same process, a longer sleep could make it time out. */
 const SHARED_SLEEP_MS_MAX = 100;
-/** The search for a rare poll ends after a thousand polls of three statements. */
-const SPARSE_ROUND_TRIPS_MAX = 3_200;
 const STARTUP = { stepMs: 20, stepsMax: 100 };
 /** The events in which to look for the renewal of a lease. */
 const RECENT_EVENTS = 200;
 
 const fingerprintOf = memoizeByText(fingerprint);
-
-export type RestBudget = 'brief' | 'sparse';
 
 export interface RunOptions {
   /** A passing run ends after a quiet period of at least this length. */
@@ -55,16 +54,19 @@ export interface RunOptions {
   readonly isConfirming?: boolean;
   /** Until this time, the exact clock follows all timers even while the checks pass. */
   readonly suspectUntilMs?: number;
-  /** The budget of the exact clock after that time, while the actors are idle. The default depends on the checks. */
-  readonly restBudget?: RestBudget;
+  /** After that time, the exact clock follows few periods of each timer, even if a check fails. */
+  readonly isBrief?: boolean;
   /** The run only looks for jobs that jumps skip, so the exact clock follows few periods while the checks pass. */
   readonly isProbe?: boolean;
   /** The caller continues after the run, so `horizonMs` has no minimum. */
   readonly isPartial?: boolean;
   readonly hasSamples?: boolean;
-  /** These workers get no reply and no timer. */
-  readonly suspended?: readonly string[];
+  readonly scope?: Scope | undefined;
+  /** The paths through the code that are known to leave no timer. After others, the run waits for one. */
+  readonly timerlessPaths?: ReadonlySet<string>;
 }
+
+type Result = Omit<ServiceRun, 'outcome' | 'escapes'>;
 
 export class Execution {
   private readonly supervisor: Supervisor;
@@ -75,6 +77,8 @@ export class Execution {
   private readonly restarts: Restarts;
   private readonly injector: Injector;
   private readonly completion: Completion;
+  private readonly guard: ScopeGuard;
+  private atRest: { readonly run: Result; readonly data: StoredData } | undefined;
   private unreached: readonly Deviation[];
   /** The deviations that have reached their point, each with that point's position and number. */
   private readonly reached: Deviation[] = [];
@@ -83,7 +87,7 @@ export class Execution {
   private sleptMs = 0;
   private hasOverdueTimers = false;
   private hasDividedJumps = false;
-  private pacing = { version: 0, roundTrips: 0, clock: new Pacing() };
+  private pacing = { version: 0, clock: new Pacing() };
   /** The first jump of the exact clock that could have let a lease expire. */
   private skip: { readonly actors: readonly string[]; readonly failingCheck: string | undefined } | undefined;
 
@@ -97,7 +101,8 @@ export class Execution {
     this.housekeeping = housekeeping;
     this.schedule = schedule;
     this.options = options;
-    this.scheduler = new Scheduler(supervisor, schedule, housekeeping, options.suspended);
+    this.scheduler = new Scheduler(supervisor, schedule, housekeeping, options.scope?.suspended);
+    this.guard = new ScopeGuard(this.scheduler, options.scope);
     this.restarts = new Restarts(supervisor, this.scheduler);
     this.injector = new Injector(this.scheduler, this.restarts);
     this.completion = new Completion(this.scheduler, this.restarts, schedule.deviations.some(isFault), options);
@@ -109,33 +114,23 @@ export class Execution {
     }
   }
 
-  /** The run has an outcome only if it gets the `initialData`. */
+  /** The run has an outcome only if it gets the `initialData`. It lacks its scope if it has exceeded that. */
   async run(initialData?: StoredData): Promise<ServiceRun> {
     const { plan, testbed } = this.scheduler;
     if (this.schedule.shiftMs) testbed.shiftWallClock(this.schedule.shiftMs);
     const startMs = testbed.wallMs();
-    let end: End | undefined;
-    const changes =
-      this.options.isConfirming || needsWrites(plan, this.schedule) ? new ChangeRecorder(testbed) : undefined;
-    await changes?.record(this.scheduler.events);
-    while (end === undefined) {
-      if (!(await this.step())) end = await this.onIdle();
-      await changes?.record(this.scheduler.events);
-      if (end === undefined) await this.restarts.restartDue();
-      // In a search, the parent of a schedule has passed the steps before its last deviation.
-      if (this.unreached[0]?.position === undefined) end = (await this.completion.checkSafety()) ?? end;
-      if (this.isOverLimit())
-        end ??= { pending: `the actors were still working after ${this.scheduler.events.length} steps` };
-      end = (await this.injector.topology.afterStep(end !== undefined)) ?? end;
-    }
+    const end = await this.runToEnd();
     this.injector.isClosed = true;
-    const run = this.resultOf(this.unlessSkipped(end));
-    const { finalData } = this.completion;
+    const scope = this.guard.scopeAtEnd(end);
+    const run = (scope && this.atRest?.run) ?? this.resultOf(this.unlessSkipped(end));
+    const finalData = (scope && this.atRest?.data) ?? this.completion.finalData;
     const requests = exchangesOf(run.events).filter(({ actor }) => !plan.workers.includes(actor));
-    const compared = (data: StoredData): StoredData => this.housekeeping.withoutQueues(data, requests);
+    // Until the workers have run, their queues are the pending work.
+    const internal = scope?.restMs === 0 ? [] : this.housekeeping.consumerKeys(exchangesOf(run.events));
+    const compared = (data: StoredData): StoredData => this.housekeeping.withoutQueues(data, requests, internal);
     const outcome =
       initialData && finalData && outcomeOf(plan, run, [compared(initialData), compared(finalData)], startMs);
-    return { ...run, outcome, consumed: await readConsumed(testbed) };
+    return { ...run, scope, outcome, escapes: testbed.escapes(), consumed: await readConsumed(testbed) };
   }
 
   /** The clients of the actions, in the order of the plan. */
@@ -163,6 +158,35 @@ export class Execution {
     return false;
   }
 
+  private async runToEnd(): Promise<End> {
+    const { plan, testbed, events } = this.scheduler;
+    const changes =
+      this.options.isConfirming || needsWrites(plan, this.schedule) ? new ChangeRecorder(testbed) : undefined;
+    await changes?.record(events);
+    for (;;) {
+      this.guard.afterStep(this.sleptMs);
+      let end = (await this.step()) ? undefined : await this.onIdle();
+      await changes?.record(events);
+      if (end === undefined) await this.restarts.restartDue();
+      // In a search, the parent of a schedule has passed the steps before its last deviation.
+      if (this.unreached[0]?.position === undefined) end = (await this.completion.checkSafety()) ?? end;
+      if (this.isOverLimit()) end ??= { pending: `the actors were still working after ${events.length} steps` };
+      end = (await this.injector.topology.afterStep(end !== undefined)) ?? end;
+      if (end !== undefined) return end;
+    }
+  }
+
+  /** Keeps the state after the rest of the scope, and returns whether the run can end there. */
+  private endsAtRest(): boolean {
+    const data = this.completion.finalData;
+    if (!this.guard.isAtRest() || data === undefined || this.unreached.length > 0) return false;
+    this.atRest = { run: this.resultOf({}), data };
+    this.guard.onRest();
+    return pathsOf(exchangesOf(this.scheduler.events), this.scheduler.plan.workers).every((path) =>
+      this.options.timerlessPaths?.has(path),
+    );
+  }
+
   /** Returns false if nothing can happen until time passes. */
   private async step(): Promise<boolean> {
     const { scheduler, injector } = this;
@@ -187,8 +211,6 @@ export class Execution {
     // A response is not a scheduling decision, so it leaves the next choice as free as its own was.
     if (point.role !== 'response') this.running = point.actor;
     this.pacing.clock.onRoundTrip(scheduler.processAt(point));
-    // A confirmation must reach the thousandth periodic job, whatever its queue costs.
-    if (!this.options.isConfirming || !this.housekeeping.isBookkeeping(point)) this.pacing.roundTrips += 1;
     if (deviation === undefined) return injector.deliver(point, choice);
     const position = this.positionOf(point);
     const located = { ...deviation, position, occurrence: 1 + this.matchesOf(deviation) };
@@ -236,7 +258,9 @@ export class Execution {
   private awaitsPredecessor({ actor, role }: Arrival): boolean {
     const { clients, progress, plan, responses } = this.scheduler;
     if (role !== 'request' || this.reached.some(({ kind }) => !isTopologyFault(kind))) return false;
-    const isEarly = progress.quietMs < Math.max(MINUTE_MS, plan.jobDelayMs ?? 0);
+    const isEarly =
+      progress.quietMs <
+      Math.max((this.schedule.isSpaced && this.options.scope?.restMs) || MINUTE_MS, plan.jobDelayMs ?? 0);
     if (this.schedule.hasLateWebhooks && isWebhook(actor))
       return isEarly && this.clients.some(({ state }) => state !== 'done');
     if (clients.get(actor)?.state !== 'new')
@@ -266,6 +290,7 @@ export class Execution {
         ? undefined
         : await this.completion.checkEnd(this.unreached[0]?.position !== undefined);
     if (end !== undefined) return end;
+    if (!injector.isActive && this.endsAtRest()) return this.completion.whyUnfinished(undefined) ?? {};
     const isWorking = injector.remainingMs < Infinity || this.isAnyoneWorking();
     this.running = undefined;
     await this.advance(Math.min(this.scheduler.jumpMs(isWorking ? 'working' : 'idle'), injector.remainingMs));
@@ -288,7 +313,7 @@ export class Execution {
     this.hasOverdueTimers ||= held.length > 0;
     if (!this.schedule.isExact) return this.jump(ms, suspended);
     if (this.pacing.version !== progress.workVersion)
-      this.pacing = { version: progress.workVersion, roundTrips: 0, clock: new Pacing() };
+      this.pacing = { version: progress.workVersion, clock: new Pacing() };
     const { clock } = this.pacing;
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const stepMs = clock.limit(ms, deadlines, { wallMs: testbed.wallMs(), quietMs: progress.quietMs }, this.budget());
@@ -302,17 +327,14 @@ export class Execution {
   private budget(): Budget {
     const { scheduler, completion } = this;
     const { progress, testbed, nowMs } = scheduler;
-    const { isProbe, restBudget, suspectUntilMs = 0 } = this.options;
+    const { isProbe, isBrief, suspectUntilMs = 0 } = this.options;
     // A long job makes no progress, but renews its lease.
-    const isAtRest = isProbe || Math.min(progress.quietMs, nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
+    const isAtRest = isProbe || isBrief || Math.min(progress.quietMs, nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
     const isPastSuspect = isAtRest && nowMs >= suspectUntilMs;
-    const isUnreported = restBudget || completion.failingCheck !== undefined || (isProbe && completion.isPassing);
-    if (isPastSuspect && isUnreported) testbed.traceSources(false);
+    // A brief run is cheap, and may still reach the job that its report shows.
+    if (isPastSuspect && !isBrief && completion.failingCheck !== undefined) testbed.traceSources(false);
     if (progress.quietMs >= (scheduler.waitMs < Infinity ? QUIET_MS.withFault.end : QUIET_MS_MAX)) return BUDGETS.brief;
-    // The polls before the rest count like those after it.
-    if (!isPastSuspect || !(restBudget || completion.isPassing))
-      return { ...BUDGETS.full, pollsPerWakeup: BUDGETS[restBudget ?? 'full'].pollsPerWakeup };
-    return BUDGETS[(this.pacing.roundTrips < SPARSE_ROUND_TRIPS_MAX && restBudget) || 'brief'];
+    return BUDGETS[isPastSuspect && (isBrief || completion.isPassing) ? 'brief' : 'full'];
   }
 
   private jump(ms: number, suspended: string[]): Promise<void> {
@@ -368,7 +390,7 @@ export class Execution {
     );
   }
 
-  private resultOf({ violation, pending, pendingCode, unanswered }: End): Omit<ServiceRun, 'outcome'> {
+  private resultOf({ violation, pending, pendingCode, unanswered }: End): Result {
     const { events, responses, attempts, testbed, progress } = this.scheduler;
     const deviations = [...this.reached, ...this.unreached];
     return {
@@ -376,7 +398,7 @@ export class Execution {
       events: events.map((event) => (event.kind === 'exchange' ? compactCopy(event) : event)),
       responses: [...responses],
       attempts: [...attempts],
-      calls: testbed.calls(),
+      calls: [...testbed.calls()],
       violation,
       pending,
       pendingCode,
@@ -384,7 +406,6 @@ export class Execution {
       missed: deviations.filter((deviation) => !this.injector.done.has(deviation)),
       sleptMs: this.sleptMs,
       longestDelayMs: progress.longestDelayMs,
-      escapes: testbed.escapes(),
       realTimePrograms: testbed.realTimePrograms(),
       log: testbed.log(),
     };

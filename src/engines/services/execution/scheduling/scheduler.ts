@@ -50,7 +50,7 @@ export class Scheduler implements ClientContext {
   readonly lastExchanges = new Map<string, Exchange>();
   readonly hasFault: boolean;
   /** These processes get no reply and no timer. */
-  readonly suspended: readonly string[];
+  suspended: readonly string[];
   nowMs = 0;
   steadyRetry: ClientContext['steadyRetry'];
   /** The number of released points that may have changed data. */
@@ -138,6 +138,7 @@ export class Scheduler implements ClientContext {
     const exchange: Exchange = {
       kind: 'exchange',
       atMs: this.nowMs,
+      process,
       position: progress.positionOf(point, point.task),
       isPoll: progress.isPoll(point, point.task),
       choice,
@@ -203,6 +204,11 @@ export class Scheduler implements ClientContext {
 
   heldProcesses(): string[] {
     return this.testbed.held().flatMap(({ actor }) => (this.suspended.includes(actor) ? [] : actor));
+  }
+
+  wakeSuspended(): void {
+    this.order = [...this.order, ...this.suspended];
+    this.suspended = [];
   }
 
   prefer(actors: readonly string[]): void {

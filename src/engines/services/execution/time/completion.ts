@@ -142,7 +142,7 @@ export class Completion {
   }
 
   /** A failed `finally` check is a violation only if no more work can follow. */
-  private whyUnfinished(violation: Violation | undefined): End | undefined {
+  whyUnfinished(violation: Violation | undefined): End | undefined {
     const { clients, testbed, events, webhooks } = this.scheduler;
     const programs = testbed.realTimePrograms();
     const because = (pendingCode: End['pendingCode'], pending: string | undefined): End | undefined =>

@@ -198,3 +198,34 @@ test.each([
     expect(new Housekeeping(idle).isRoutine(sent('trim'), reply, quietMs)).toBe(isRoutine);
   },
 );
+
+test('periodic commands are routine in any pipeline', () => {
+  const learned = new Housekeeping([...every(1, 'a; b', { reply: '0; []' }), ...every(1, 'c', { reply: 'nil' })]);
+  const isRoutine = (text: string, reply: string) =>
+    learned.isPeriodic(sent(text)) && learned.isRoutine(sent(text), reply);
+  expect({
+    reversed: isRoutine('b; a', '[]; 0'),
+    alone: isRoutine('b', '[]'),
+    merged: isRoutine('c; a', 'nil; 0'),
+    withJob: isRoutine('b; a', '[]; job'),
+  }).toEqual({ reversed: true, alone: true, merged: true, withJob: false });
+});
+
+test('the keys that a consumer writes with its queue are its own, unlike those of a request or a periodic job', () => {
+  const learned = new Housekeeping([
+    ...every(1, 'wait', { writes: ['marker'], wasBlocked: true, hasEffect: false }),
+    ...every(1, 'fetch', { writes: ['marker', 'events'] }),
+    ...every(1, 'refill', { writes: ['quota'] }),
+  ]);
+  expect([...learned.consumerKeys([sent('order', { writes: ['stock', 'marker'] })])]).toEqual(['marker', 'events']);
+});
+
+test('two simultaneous jobs that differ only in their ids are both work', () => {
+  const progress = new Progress(new Housekeeping());
+  const jobs = [1, 2].map((task) => sent(`finish 0123456789abcdef${task}`, { task }));
+  for (const job of jobs) {
+    progress.onRelease(job, false);
+    progress.onReply(job, 'UPDATE 1');
+  }
+  expect(jobs).toMatchObject([{ isSignificant: true }, { isSignificant: true }]);
+});

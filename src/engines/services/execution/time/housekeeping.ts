@@ -14,6 +14,8 @@ export const IDLE_JUMPS_MS = [POLL_WAIT_MS, 60_000, 600_000].flatMap((ms) => [ms
 export const HOURLY_JUMPS_MS = Array.from({ length: 4 }, () => 7_200_000);
 export const LONG_IDLE_JUMPS_MS = [...HOURLY_JUMPS_MS, ...Array.from({ length: 23 }, () => 60_000)];
 const RECURRENCES_MIN = 3;
+const SEPARATOR = '; ';
+const STARTUP_MS = 60_000;
 const HOUR_MS = 3_600_000;
 const CLEANUP_DELAY_MS_MIN = HOUR_MS;
 
@@ -40,14 +42,20 @@ export class Housekeeping {
   readonly producers = new Set<string>();
   /** The keys of each store that a queue with periodic jobs writes by itself. */
   private readonly queueKeys = new Map<string, ReadonlySet<string>>();
+  /** The keys on which an idle consumer waits for a job. */
+  private readonly awaited: ReadonlySet<string>;
   private readonly patterns = new Map<string, Pattern>();
   private readonly startupWork = new Set<string>();
 
   /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
   constructor(idle: readonly Exchange[] = [], hasActions = true) {
     this.idle = idle;
+    this.awaited = new Set(idle.flatMap((each) => (each.wasBlocked && !each.hasEffect ? (each.writes ?? []) : [])));
     this.senders = new Set(idle.map(senderOf));
-    for (const [key, exchanges] of groupBy(idle, keyOf)) {
+    for (const [key, exchanges] of groupBy(
+      [...idle, ...idle.flatMap((each) => commandsOf(each, each.reply))],
+      statementKeyOf,
+    )) {
       const replies = recurring(exchanges, ({ reply = '' }) => maskTimesAndTokens(reply));
       const isMeasurement =
         exchanges.every(({ isRead }) => isRead) &&
@@ -72,10 +80,10 @@ export class Housekeeping {
     }
     const consumers = this.learnQueues(idle.filter((each) => this.isPeriodic(each)));
     const early = idle.filter(({ atMs, wasBlocked }) => atMs <= RECURRENCES_MIN * POLL_WAIT_MS && !wasBlocked);
-    const frequent = recurring(early, keyOf);
+    const frequent = recurring(early, statementKeyOf);
     this.polls = groupBy(
       // A tick cannot interrupt the only consumer of its queue.
-      early.filter((exchange) => frequent.delete(keyOf(exchange)) && consumers.get(senderOf(exchange)) !== 1),
+      early.filter((exchange) => frequent.delete(statementKeyOf(exchange)) && consumers.get(senderOf(exchange)) !== 1),
       ({ actor }) => actor,
     );
   }
@@ -91,36 +99,59 @@ export class Housekeeping {
       return false;
     }
     for (const actor of silenced) schedulers.add(actor);
-    for (const exchange of first) if (!this.isPeriodic(exchange)) this.startupWork.add(keyOf(exchange));
-    for (const exchange of second) this.startupWork.delete(keyOf(exchange));
+    for (const exchange of first) if (!this.isPeriodic(exchange)) this.startupWork.add(statementKeyOf(exchange));
+    for (const exchange of second) this.startupWork.delete(statementKeyOf(exchange));
     return !silenced.some((actor) => producers.has(actor));
+  }
+
+  /** Whether a run has a statement, after the startup, that neither the idle period nor `known` has. */
+  hasOtherJobs(exchanges: readonly Exchange[], known: readonly Exchange[]): boolean {
+    const names = new Set([...this.idle, ...known].map(({ name }) => name));
+    return exchanges.some((each) => each.atMs > STARTUP_MS && !names.has(each.name) && !this.isBookkeeping(each));
   }
 
   /** Whether only a fresh process sends the message, some time after its start. */
   isStartupWork(message: Message): boolean {
-    return this.startupWork.has(keyOf(message));
+    return this.startupWork.has(statementKeyOf(message));
   }
 
   isPeriodic(message: Message): boolean {
-    return this.patterns.has(keyOf(message));
+    const isKnown = (each: Message): boolean => this.patterns.has(statementKeyOf(each));
+    return isKnown(message) || message.name.split(SEPARATOR).every((name) => isKnown({ ...message, name }));
   }
 
-  /** Whether the statement only maintains a queue that has periodic jobs. */
+  /** Whether the idle processes write this key or table by themselves. */
+  maintains(resource: string): boolean {
+    return this.idle.some((each) => each.hasEffect && each.writes?.includes(resource) && this.isPeriodic(each));
+  }
+
+  /** Whether the statement only maintains a queue. */
   isBookkeeping(message: Message): boolean {
     const [keys, own] = [resourcesOf(message), this.queueKeys.get(message.target)];
-    return keys.length > 0 && keys.every((key) => own?.has(key));
+    return this.isQueueOperation(message) || (keys.length > 0 && keys.every((key) => own?.has(key)));
   }
 
-  /** Removes the keys of such queues, whose content depends on the time, unless one of the statements wrote them. */
-  withoutQueues(data: StoredData, statements: readonly Exchange[]): StoredData {
+  /** The keys that a consumer writes with its queue, such as a log of events. Their content depends on when it polled. */
+  consumerKeys(exchanges: readonly Exchange[]): Set<string> {
+    const operations = [...this.idle, ...exchanges].filter((each) => this.isQueueOperation(each));
+    return new Set(
+      operations.flatMap(({ writes = [] }) => (writes.every((key) => this.awaited.has(key)) ? [] : writes)),
+    );
+  }
+
+  /** Removes the keys of queues with periodic jobs, whose content depends on the time, unless one of the statements wrote them. */
+  withoutQueues(data: StoredData, statements: readonly Exchange[], others: Iterable<string> = []): StoredData {
     const keys = new Set([...this.queueKeys.values()].flatMap((own) => [...own]));
     for (const { writes = [] } of effectsOf(statements)) for (const key of writes) keys.delete(key);
+    for (const key of others) keys.add(key);
     return { ...data, entries: data.entries.filter(({ key, isDocument }) => isDocument || !keys.has(key)) };
   }
 
   /** Whether the idle period had this reply to this statement. */
   isRoutine(message: Message & Pick<Exchange, 'hasEffect' | 'isError'>, reply: string, quietMs = 0): boolean {
-    const pattern = this.patterns.get(keyOf(message));
+    const commands = commandsOf(message, reply);
+    if (commands.length > 0 && commands.every((each) => this.isRoutine(each, each.reply, quietMs))) return true;
+    const pattern = this.patterns.get(statementKeyOf(message));
     // A worker may acknowledge a periodic job that the reset has removed.
     if (pattern?.alwaysWrites && message.hasEffect === false && !message.isError) return true;
     if (quietMs >= CLEANUP_DELAY_MS_MIN && pattern?.cleanups.has(reply)) return true;
@@ -131,9 +162,13 @@ export class Housekeeping {
 
   /** The arguments of a periodic statement, if several loops send it. */
   variantOf(message: Message): string {
-    const variants = this.patterns.get(keyOf(message))?.variants;
+    const variants = this.patterns.get(statementKeyOf(message))?.variants;
     const text = maskValues(message.text);
     return variants !== undefined && variants.size > 1 && variants.has(text) ? text : '';
+  }
+
+  private isQueueOperation(message: Message): boolean {
+    return message.writes?.some((key) => this.awaited.has(key)) === true && this.isPeriodic(message);
   }
 
   /** Returns the number of consumers of each producer. */
@@ -161,8 +196,10 @@ export class Housekeeping {
 /** Whether a statement names a time that is well after all those that it names in `earlier`. */
 function hasLaterTimes(exchanges: readonly Exchange[], earlier: readonly Exchange[]): boolean {
   const latestOf = (same: readonly Exchange[] = []): number => Math.max(...same.flatMap(({ text }) => timesIn(text)));
-  const known = groupBy(earlier, keyOf);
-  return [...groupBy(exchanges, keyOf)].some(([key, same]) => latestOf(same) > latestOf(known.get(key)) + HOUR_MS);
+  const known = groupBy(earlier, statementKeyOf);
+  return [...groupBy(exchanges, statementKeyOf)].some(
+    ([key, same]) => latestOf(same) > latestOf(known.get(key)) + HOUR_MS,
+  );
 }
 
 /** The actors with a statement that recurs in the first idle period, and is missing from the second. */
@@ -170,17 +207,26 @@ function silencedActors(first: readonly Exchange[], second: readonly Exchange[])
   const endMs = IDLE_JUMPS_MS.reduce((sum, ms) => sum + ms);
   const missing = recurring(
     first.filter(({ atMs }) => atMs <= endMs),
-    keyOf,
+    statementKeyOf,
   );
-  for (const exchange of second) missing.delete(keyOf(exchange));
-  const actors = [...new Set(first.filter((each) => missing.has(keyOf(each))).map(senderOf))];
+  for (const exchange of second) missing.delete(statementKeyOf(exchange));
+  const actors = [...new Set(first.filter((each) => missing.has(statementKeyOf(each))).map(senderOf))];
   // The others may only lack the jobs that a silent actor would have sent them.
   const silent = actors.filter((actor) => !second.some((each) => senderOf(each) === actor));
   return silent.length > 0 ? silent : actors;
 }
 
-function keyOf(message: Message): string {
-  return `${message.actor} ${labelOf(message)}`;
+/** The commands of a pipeline. Those of two timers share one only if both are due, and in either order. */
+function commandsOf<Each extends Message>(message: Each, reply = ''): (Each & { readonly reply: string })[] {
+  const [names, replies] = [message.name.split(SEPARATOR), reply.split(SEPARATOR)];
+  if (names.length === 1 || names.length !== replies.length) return [];
+  return names.map((name, index) => ({ ...message, name, text: name, reply: replies[index] ?? '' }));
+}
+
+/** Identifies a statement of an actor, whatever the order of its commands. */
+export function statementKeyOf(message: Message): string {
+  const { actor, name } = message;
+  return `${actor} ${labelOf(name.includes(SEPARATOR) ? { ...message, name: name.split(SEPARATOR).sort().join(SEPARATOR) } : message)}`;
 }
 
 /** The values that occur at several different times. */

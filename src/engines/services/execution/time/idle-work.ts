@@ -4,28 +4,21 @@
  */
 
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { RoundTrip } from '../../../../kernel/testbed.ts';
 import { isOpaque, resourcesOf } from '../../model/conflicts.ts';
-import { maskValues, statementName } from '../../model/masks.ts';
-import { type Delta, subjectsOf } from '../../model/outcome.ts';
+import { maskValues } from '../../model/masks.ts';
+import { type Delta, type Outcome, subjectsOf } from '../../model/outcome.ts';
 import { type Exchange, effectsOf, labelOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { baseName } from '../../oracles/check-inputs.ts';
-import type { Housekeeping } from './housekeeping.ts';
-import { MINUTE_MS } from './progress.ts';
 
-/** The work of a run or a recorded request. Its `delta` reveals the writes of triggers and cascades. */
+/** The work of a run. Its `delta` reveals the writes of triggers and cascades. */
 interface Trace {
   readonly work: readonly Exchange[];
-  readonly delta: Delta | undefined;
-  readonly writesFiles?: boolean;
+  readonly delta: Outcome | undefined;
 }
 
-/** The work that a recording showed for the requests of a plan. */
+/** The work of a run, and of the serial orders from which it differs. */
 export type Footprint = readonly Trace[];
-
-/** A run did more than its footprint. The earlier runs with that footprint are void too. */
-export class FootprintExceeded extends Error {}
 
 /** The distinct statements of a day without their arguments and replies, as JSON for a checkpoint. */
 export interface IdleDay {
@@ -69,29 +62,14 @@ export class IdleWork {
   }
 
   /** Whether the actor did more than it does while idle, or the trace changes what it reads. */
-  affects({ work, delta, writesFiles }: Trace, actor: string): boolean {
+  private affects({ work, delta }: Trace, actor: string): boolean {
     const [own, others] = [work.filter((each) => each.actor === actor), work.filter((each) => each.actor !== actor)];
-    return (
-      writesFiles || own.some(({ name }) => !this.sends(actor, name)) || this.reads(this.workOf(actor), others, delta)
-    );
+    return own.some(({ name }) => !this.sends(actor, name)) || this.reads(this.workOf(actor), others, delta);
   }
 
   /** Whether any process accesses what the work changed, also one that handles requests. */
   isPolled({ work, delta }: Trace): boolean {
     return this.reads([...this.byActor.values()].flat(), work, delta);
-  }
-
-  /** Whether the day had a statement, after the startup, that the jumps of the idle period did not cause. */
-  hasSkippedJobs(housekeeping: Housekeeping): boolean {
-    const names = new Set(housekeeping.idle.map(({ name }) => name));
-    return [...this.byActor.values()]
-      .flat()
-      .some((each) => each.atMs > MINUTE_MS && !names.has(each.name) && !housekeeping.isBookkeeping(each));
-  }
-
-  /** Whether the round trip is no poll, but the result of a notification, for example. */
-  isMessage(trip: RoundTrip): boolean {
-    return !this.sends(trip.actor, statementName(trip));
   }
 
   private workOf(actor: string): readonly Exchange[] {

@@ -34,11 +34,6 @@ test('a brief budget, and a new thread for each period, end too', () => {
   expect(follow(0, BUDGETS.full, true).periods).toBe(12_000);
 });
 
-test('a sparse budget stops once for all deadlines of a second', () => {
-  const deadlines = [7, 400, 1_300].map((remainingMs, id) => ({ id, owner: `w${id}`, remainingMs }));
-  expect(new Pacing().limit(HOUR, deadlines, { wallMs: 5_100, quietMs: 0 }, BUDGETS.sparse)).toBe(900);
-});
-
 test('a fast poller does not hide the other timers of its actor', () => {
   const deadlines = [0, 99].map((id) => ({ id, owner: 'w', remainingMs: 7 + id }));
   expect(follow(1).pacing.limit(HOUR, deadlines, { wallMs: 0, quietMs: 0 }, BUDGETS.full)).toBe(106);

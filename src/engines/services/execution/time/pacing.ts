@@ -11,21 +11,17 @@ export interface Budget {
   readonly periods: number;
   /** The consecutive wakeups of a thread that lead to no round trip. */
   readonly silentPeriods: number;
-  /** A wakeup counts as one poll per round trip, up to this many, which bounds the cost of a job queue's maintenance. */
-  readonly pollsPerWakeup: number;
-  /** Deadlines are rounded up to a multiple of this, so that the timers of all processes share their stops. */
-  readonly resolutionMs: number;
 }
 
 export const BUDGETS = {
   /** While work is in progress or a check fails. */
-  full: { periods: 3_000, silentPeriods: 300, pollsPerWakeup: 3, resolutionMs: 1 },
-  /** While all actors are idle, and only a rare poll could still find work. */
-  sparse: { periods: 1_050, silentPeriods: 300, pollsPerWakeup: 1, resolutionMs: 1_000 },
+  full: { periods: 3_000, silentPeriods: 300 },
   /** While all actors are idle and all checks pass. */
-  brief: { periods: 20, silentPeriods: 20, pollsPerWakeup: 3, resolutionMs: 1 },
+  brief: { periods: 20, silentPeriods: 20 },
 } as const satisfies Record<string, Budget>;
 
+/** A wakeup counts as one poll per round trip, up to this many, which bounds the cost of a job queue's maintenance. */
+const POLLS_PER_WAKEUP = 3;
 /** A thread with a long period keeps its deadlines when another thread of its actor has used up the polls. */
 const OWN_PERIODS_SHARE = 1 / 20;
 /** A runtime may start a new thread for each period, so the wakeups of all threads have a limit too. */
@@ -47,7 +43,6 @@ export class Pacing {
   /** The threads that took the place of skipped ones, and get no budget of their own. */
   private readonly replacements = new Set<number>();
   private lastSkip: { readonly all: readonly Deadline[]; readonly skipped: readonly Deadline[] } | undefined;
-  private budget: Budget = BUDGETS.full;
   private respawns = 0;
   private total = 0;
   private due: readonly Deadline[] = [];
@@ -59,16 +54,11 @@ export class Pacing {
     { wallMs, quietMs }: { readonly wallMs: number; readonly quietMs: number },
     budget: Budget,
   ): number {
-    this.budget = budget;
     this.noticeRespawn(deadlines);
     const passed = deadlines.filter(({ remainingMs }) => remainingMs < ms);
     this.skipped.clear();
     const followed = passed.filter((deadline) => this.isFollowed(deadline, budget));
-    const phaseMs = Math.floor(wallMs) % budget.resolutionMs;
-    const stops = followed.map(
-      ({ remainingMs }) =>
-        budget.resolutionMs * Math.ceil((phaseMs + Math.max(1, remainingMs)) / budget.resolutionMs) - phaseMs,
-    );
+    const stops = followed.map(({ remainingMs }) => Math.ceil(Math.max(1, remainingMs)));
     if (followed.length < passed.length) {
       for (const { id, owner } of passed) {
         const polls = this.polls.of(owner);
@@ -98,7 +88,7 @@ export class Pacing {
   }
 
   onRoundTrip(process: string): void {
-    if (this.pollsOfWakeup.add(process) <= this.budget.pollsPerWakeup) this.polls.add(process);
+    if (this.pollsOfWakeup.add(process) <= POLLS_PER_WAKEUP) this.polls.add(process);
   }
 
   private noticeRespawn(deadlines: readonly Deadline[]): void {

@@ -6,7 +6,7 @@
 import { Counter } from '../../model/counter.ts';
 import { maskTimes, maskTimesAndTokens, maskValues } from '../../model/masks.ts';
 import { type Exchange, labelOf, type Message } from '../../model/schedule.ts';
-import type { Housekeeping } from './housekeeping.ts';
+import { type Housekeeping, statementKeyOf } from './housekeeping.ts';
 
 export const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -39,7 +39,10 @@ export class Progress {
   /** The longest quiet period after which an actor changed data. More than an hour counts as a day. */
   longestDelayMs = 0;
   private readonly housekeeping: Housekeeping;
-  private readonly lastReplies = new Map<string, { readonly reply: string; readonly keys: string }>();
+  private readonly lastReplies = new Map<
+    string,
+    { readonly reply: string; readonly keys: string; readonly exchange: Exchange }
+  >();
   private readonly recurrences = new Counter();
   private readonly restarts = new Counter();
   private readonly lateRestarts = new Counter();
@@ -72,7 +75,7 @@ export class Progress {
    * numbered without polls, and a poll is numbered from the last progress.
    */
   positionOf(message: Message, task: number): string {
-    const key = keyOf(message);
+    const key = statementKeyOf(message);
     if (!this.isPoll(message, task)) return `${key} #${this.statements.of(key)}`;
     const poll = key + this.housekeeping.variantOf(message);
     return `${poll} #${this.polls.of(poll)} after ${this.lastProgress}`;
@@ -80,8 +83,8 @@ export class Progress {
 
   onRelease(exchange: Exchange, isDeviation: boolean): void {
     this.recent.push(exchange);
-    if (exchange.isPoll) this.polls.add(keyOf(exchange) + this.housekeeping.variantOf(exchange));
-    else this.statements.add(keyOf(exchange));
+    if (exchange.isPoll) this.polls.add(statementKeyOf(exchange) + this.housekeeping.variantOf(exchange));
+    else this.statements.add(statementKeyOf(exchange));
     exchange.isSignificant = this.workingTasks.has(exchange.task);
     if (exchange.role !== 'round-trip' || isDeviation) this.onProgress(exchange);
   }
@@ -96,10 +99,14 @@ export class Progress {
     const isRollover =
       exchange.isPoll && last !== undefined && last.keys !== keys && maskValues(last.reply) === maskValues(reply);
     const hasChanged = last?.reply !== reply && !isRollover;
-    this.lastReplies.set(statement, { reply, keys });
+    this.lastReplies.set(statement, { reply, keys, exchange });
     exchange.isRoutine = this.housekeeping.isRoutine(exchange, rawReply, this.quietMs);
     // The task was waiting for its next job, so it has finished the previous one.
     if (exchange.isRoutine && exchange.wasBlocked) this.workingTasks.delete(task);
+    // Two jobs that run at once may differ only in their ids, and a shared connection hides the task of a statement.
+    const isOtherJob =
+      last?.exchange.isSignificant && last.exchange.atMs === exchange.atMs && last.exchange.text !== text;
+    if (isOtherJob && !exchange.isRoutine) this.markAsWork(exchange);
     const isNew = !exchange.isRoutine && hasChanged && this.recurrences.add(`${statement} ${reply}`) <= RECURRENCES_MAX;
     if (isNew && this.mayEndQuiet(exchange)) {
       this.onProgress(exchange);
@@ -122,10 +129,12 @@ export class Progress {
   }
 
   onJump(ms: number): void {
+    // A poll that finds a job ends the quiet period, and the job may start only after the next jump.
+    const earlierMs = this.sinceWorkMs > 0 ? this.delayMs : 0;
     this.quietMs += ms;
     this.sinceWorkMs += ms;
     // A reset keeps the phase of a daily timer, so in another run the same job may be up to a day away.
-    this.delayMs = this.quietMs > HOUR_MS ? QUIET_MS_MAX : this.quietMs;
+    this.delayMs = this.quietMs > HOUR_MS ? QUIET_MS_MAX : Math.max(earlierMs, this.quietMs);
     this.repeats.clear();
     this.recent = [];
   }
@@ -142,11 +151,11 @@ export class Progress {
       if (this.housekeeping.isBookkeeping(exchange)) return false;
       if (exchange.isPoll) return this.lateRestarts.add(labelOf(exchange)) === 1;
     }
-    return this.quietMs === 0 || this.restarts.add(keyOf(exchange)) <= RESTARTS_MAX;
+    return this.quietMs === 0 || this.restarts.add(statementKeyOf(exchange)) <= RESTARTS_MAX;
   }
 
   private onProgress(exchange: Exchange): void {
-    const { task, isPoll, position } = exchange;
+    const { isPoll, position } = exchange;
     this.version += 1;
     if (!this.housekeeping.isPeriodic(exchange)) {
       this.workVersion += 1;
@@ -158,15 +167,18 @@ export class Progress {
     // Only a change can give a poll something new to find, and a process with a cold cache makes more reads.
     if (exchange.hasEffect !== false && !this.housekeeping.isStartupWork(exchange)) {
       this.polls.clear();
-      this.lastProgress = isPoll ? `${keyOf(exchange)} poll ${this.successfulPolls.add(keyOf(exchange))}` : position;
+      this.lastProgress = isPoll
+        ? `${statementKeyOf(exchange)} poll ${this.successfulPolls.add(statementKeyOf(exchange))}`
+        : position;
     }
+    this.markAsWork(exchange);
+  }
+
+  private markAsWork(exchange: Exchange): void {
+    const { task } = exchange;
     exchange.isSignificant = true;
     if (this.workingTasks.has(task)) return;
     this.workingTasks.add(task);
     for (const each of this.recent) each.isSignificant ||= each.task === task;
   }
-}
-
-function keyOf(message: Message): string {
-  return `${message.actor} ${labelOf(message)}`;
 }
