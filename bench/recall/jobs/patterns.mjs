@@ -140,6 +140,28 @@ export const PATTERNS = {
       ),
     ),
   },
+  // A failed attempt waits in a status of its own. The poll of the bug omits that status.
+  backoff: {
+    work: consumer('orders', `status = 'active', ${LEASE}`, isFixed ? "status <> 'done'" : ACTIVE, async ({ id }) => {
+      const error = await send('/prints', id);
+      await (error ? update(id, "status = 'retry', due_at = now() + interval '30 seconds'") : finish(id));
+    }),
+  },
+  // The stages are 0 (open), 1 (active), 2 (done) and 3 (failed). The bug completes an order after an error.
+  'numeric-status': {
+    work: consumer('orders', `stage = 1, ${LEASE}`, 'stage < 2', async ({ id }) => {
+      const error = await send('/prints', id);
+      await update(id, 'stage = $2, finished_at = now()', error && isFixed ? 3 : 2);
+    }),
+  },
+  // The job stamps its end, also on a cancelled order. The bug overwrites the cancellation too.
+  'end-time': {
+    work: onOrder(async ({ id }) => {
+      if (await send('/prints', id)) return;
+      const status = isFixed ? "case status when 'active' then 'done' else status end" : "'done'";
+      await update(id, `finished_at = now(), due_at = null, status = ${status}`);
+    }),
+  },
   // The job voids the label of an order that was cancelled meanwhile. The bug also refunds it a second time.
   compensation: {
     work: onOrder(async ({ id }) => {

@@ -12,6 +12,8 @@ create table orders (
   tries int not null default 0,
   due_at timestamptz default now(),
   failed_at timestamptz,
+  finished_at timestamptz,
+  stage int not null default 0,
   error text
 );
 

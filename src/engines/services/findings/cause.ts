@@ -5,7 +5,14 @@ import { maskValues } from '../model/masks.ts';
 import { CALLS, RESPONSES, subjectOf } from '../model/outcome.ts';
 import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
-import { type Anomaly, type Difference, errorsOf, type RaceError, type Violation } from '../model/violation.ts';
+import {
+  type Anomaly,
+  type Difference,
+  differencesOf,
+  errorsOf,
+  type RaceError,
+  type Violation,
+} from '../model/violation.ts';
 import { isMinorDifference, isTimestampField, noteOf } from '../oracles/notes.ts';
 import { findStoreError } from '../oracles/race-errors.ts';
 import { identityOf } from '../recording/step.ts';
@@ -81,7 +88,7 @@ export function causeOf(run: ServiceRun, plan: ServicePlan, shown: Cause['operat
   const names = [...new Set(Object.values(shown).flat().map(identityOf))].sort();
   const operationOf = (actor = ''): string => shown[actor]?.map(identityOf).join() ?? 'a worker';
   const conflict = findConflict(run, checkedResources(run, plan.checks));
-  const all = damageOf(run, conflict).filter(({ source }) => source !== RESPONSES);
+  const all = damageOf(run, conflict, differencesOf(violation)).filter(({ source }) => source !== RESPONSES);
   const { unread = [], incidental = [] } = plan.usage ?? {};
   const differences = preferred(
     preferred(all, (each) => !isMinorDifference(each, plan)),

@@ -20,19 +20,27 @@ export interface ExtraSuccess {
  * writes, and the rest. An extra or missing row precedes the changed rows of its table, which may only be paired with the
  * wrong partner. Past times come last, also within a row.
  */
-export function damageOf(run: ServiceRun, conflict: Conflict | undefined): Difference[] {
+export function damageOf(
+  run: ServiceRun,
+  conflict: Conflict | undefined,
+  differences = shownDifferences(run),
+): Difference[] {
   const names = dataOfConflict(run, conflict);
   const distanceOf = (difference: Difference): number => {
     if (difference.fields.length > 0 && difference.fields.every(isTimestampField)) return names.length + 1;
     const index = names.indexOf(dataName(subjectOf(difference)));
     return index < 0 ? names.length : index + Number(difference.fields.length > 0) / 2;
   };
-  return differencesOf(run.violation)
+  return differences
     .toSorted((a, b) => distanceOf(a) - distanceOf(b))
     .map((each) => ({
       ...each,
       fields: each.fields.toSorted((a, b) => Number(isTimestampField(a)) - Number(isTimestampField(b))),
     }));
+}
+
+function shownDifferences({ violation }: ServiceRun): readonly Difference[] {
+  return violation !== undefined && 'damage' in violation ? violation.damage : differencesOf(violation);
 }
 
 export function findExtraSuccess({ responses, serialResponses = [] }: ServiceRun): ExtraSuccess | undefined {
@@ -65,14 +73,18 @@ export function dataName(name: string): string {
 function resourcesAfter(run: ServiceRun, conflict: Conflict | undefined): readonly string[] {
   if (conflict === undefined) return [];
   const {
-    statements: [first],
+    statements: [first, missed],
     staleRead,
   } = conflict;
   if (staleRead === undefined) return conflict.anomaly === 'duplicate effect' ? (first.writes ?? []) : [];
   if (first.inSerial === 'same') return [];
   const work = workOf(run);
-  const later = effectsOf(work.slice(work.indexOf(first))).filter(
-    ({ actor, target, isStubCall }) => actor === first.actor && (target === first.target || isStubCall),
+  const [own = [], other = []] = [first, missed].map((start) =>
+    effectsOf(work.slice(work.indexOf(start)))
+      .filter(({ actor, target, isStubCall }) => actor === start.actor && (target === first.target || isStubCall))
+      .flatMap(({ writes = [] }) => writes),
   );
-  return [staleRead.resource, ...[staleRead.next, ...later].flatMap(({ writes = [] }) => writes)];
+  // The other actor has missed the reader's uncommitted write too, and has built its own writes on that.
+  const later = staleRead.heldCommit?.actor === first.actor ? [...other, ...own] : own;
+  return [staleRead.resource, ...(staleRead.next.writes ?? []), ...later];
 }

@@ -203,6 +203,8 @@ export interface ServiceRun {
   readonly snapshot?: object | undefined;
   /** The data before and after the run, if the caller asked for it. */
   readonly samples?: readonly (DataSample | undefined)[];
+  /** The time of day at which `atMs` is zero. */
+  readonly startMs?: number;
   /** The time that passed while a request was being handled. */
   readonly sleptMs?: number;
   readonly escapes: ReturnType<Testbed['escapes']>;

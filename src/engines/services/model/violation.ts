@@ -51,6 +51,8 @@ export interface Mismatch {
   readonly refusedWith?: number | undefined;
   /** For `state`: the normal behavior of a job that explains the whole run. */
   readonly explainedBy?: JobBehavior;
+  /** The differences that a report shows, if they are clearer than those from which the id is derived. */
+  readonly damage?: readonly Difference[];
 }
 
 export type JobBehavior = 'job-in-progress' | 'job-retried';

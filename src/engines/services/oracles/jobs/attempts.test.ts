@@ -9,7 +9,7 @@ import { findRetry } from './retry.ts';
 type Step = string | Record<string, Row | null>;
 
 function runOf(...steps: Step[]): ServiceRun {
-  const tables: Record<string, Row | null> = { job: { status: 'open', tries: 0 }, wallet: { credit: 40 } };
+  const tables: Record<string, Row | null> = { job: { status: 'open', tries: 0, code: 0 }, wallet: { credit: 40 } };
   const events = steps.map((step) => {
     if (typeof step === 'string')
       return statement('worker', step.replace('!', ''), 'api', {
@@ -23,7 +23,7 @@ function runOf(...steps: Step[]): ServiceRun {
     });
     return statement('worker', 'commit', 'job', { changes });
   });
-  return runWith([deviation('outage'), ...events]);
+  return runWith([deviation('outage'), ...events], { startMs: Date.parse(`${time(0)}Z`) });
 }
 
 const time = (minute: number): string => `2030-05-01T10:0${minute}:00`;
@@ -31,6 +31,9 @@ const claim = (tries: number): Step => ({ job: { status: 'active', tries, due: t
 const DONE = { job: { status: 'done', due: null, receipt: 'r' } };
 const SUCCESS = [claim(1), 'print', DONE];
 const DELETING = [claim(1), 'print', { job: null }];
+const code = (value: number, values: Row = {}): Step => ({ job: { code: value, ...values } });
+const CODED = [code(1), 'print', code(3, { ended: time(0) })];
+const ONCE = [claim(1), 'print!'];
 const TWICE = [claim(1), 'print!', claim(2), 'print!'];
 
 test.each<[string, boolean, Step[], Step[]?]>([
@@ -40,6 +43,19 @@ test.each<[string, boolean, Step[], Step[]?]>([
   ['stores the time of its failure', true, [...TWICE, { job: { status: 'open', failed: time(3) } }]],
   ['refunds', true, [...TWICE, { job: null, wallet: { credit: 50 } }]],
   ['moves to the dead letters', true, [...TWICE, { job: null, dead: { id: 1 } }], DELETING],
+  ['stamps its failure and ends its lease', true, [...ONCE, { job: { due: null, failed: time(0) } }]],
+  ['sets another numeric status', true, [code(1), 'print!', code(2, { ended: time(0) })], CODED],
+  ['sets a numeric status without a claim', true, ['print!', code(-1)], ['print', code(1)]],
+  ['fails at once', true, [...ONCE, { job: { status: 'failed', ended: time(0) } }]],
+  ['sets a backoff in its last attempt too', true, [...TWICE, { job: { status: 'failed', due: time(5) } }]],
+  ['waits in a new status for a retry', false, [...ONCE, { job: { status: 'retry', error: 'down', due: time(5) } }]],
+  ['keeps its status when it schedules a retry', false, [...ONCE, { job: { due: null, next: time(5) } }]],
+  ['keeps its status when it stores an error', false, [...ONCE, { job: { due: null, error: 'down' } }]],
+  ['stamps its failure but keeps its lease', false, [...ONCE, { job: { failed: time(0) } }]],
+  ['is stuck in a numeric status', false, [code(1), 'print!', { job: { error: 'down' } }], CODED],
+  ['completes with a numeric status', false, [code(1), 'print!', code(3, { error: 'down' })], CODED],
+  ['only counts its attempts', false, ['print!', code(1), 'print!', code(2)], ['print', code(1)]],
+  ['completes with another duration', false, [...ONCE, DONE, code(9)], [...SUCCESS, code(4)]],
   ['is deleted with its error', false, [...TWICE, { job: { error: 'down' } }, { job: null }], DELETING],
   ['is stuck', false, TWICE],
   ['is stuck with an error', false, [...TWICE, { job: { error: 'down' } }]],

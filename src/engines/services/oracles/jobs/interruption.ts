@@ -8,6 +8,7 @@ import { CALLS, type Item, type Outcome } from '../../model/outcome.ts';
 import { effectsOf, type ServiceRun, workOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { baseName } from '../check-inputs.ts';
+import { isPastTime } from '../normalizer.ts';
 import { contentOf, eraseIds, stateDifference, subtract } from '../state-difference.ts';
 import type { JobRule } from './job-rule.ts';
 import { affectsAny, type Phases, phasesOf, writesByPhase } from './phases.ts';
@@ -31,7 +32,7 @@ export function findInterruption(
   const phases = workers.length > 0 ? phasesOf(run.events, workers) : undefined;
   if (phases === undefined) return undefined;
   const jobs = serialRuns.map((each) => workOf(each).filter(({ actor }) => workers.includes(actor)));
-  return new Interruption(phases, jobs.map(writesOf).flatMap(stepsOf), Object.keys(testbed.stubs));
+  return new Interruption(phases, jobs.map(writesOf), Object.keys(testbed.stubs));
 }
 
 /** The rows and counts that an undisturbed job adds in several commits. A count that its claim changes may be a status. */
@@ -57,17 +58,26 @@ class Interruption implements JobRule {
   private readonly hasStopped: boolean;
   /** The job's earlier changes to the tables that the request wrote too, such as the table of the jobs. */
   private readonly claim: readonly Write[];
+  /** The job kept a value of the request that it otherwise replaces, so that column decides the state of the row. */
+  private readonly hasYielded: boolean;
 
-  constructor(phases: Phases, steps: readonly Write[], stubs: readonly string[]) {
+  /** `jobs` has the writes of the workers in each serial run. */
+  constructor(phases: Phases, jobs: readonly (readonly Write[])[], stubs: readonly string[]) {
     const { request, after } = phases;
     this.writes = writesByPhase(phases);
-    this.steps = steps;
+    this.steps = jobs.flatMap(stepsOf);
     this.stubs = stubs;
     this.hasStopped = !after.some((commit) => affectsAny(commit, request));
     // The changes of a statement that waited are recorded with the commit that released it.
     const waited = effectsOf(request).flatMap(({ wasBlocked, writes = [] }) => (wasBlocked ? writes : []));
     const written = [...waited, ...this.writes.request.map(({ subject }) => subject)].map(tableOf);
     this.claim = this.writes.before.filter(({ subject }) => written.includes(tableOf(subject)));
+    this.hasYielded = this.writes.request.some(
+      (write) =>
+        write.column !== undefined &&
+        !this.writes.after.some((each) => overlaps(each, write)) &&
+        jobs.flat().some((each) => isSameColumn(each, write) && each.from === write.from && each.to !== write.to),
+    );
   }
 
   explains(change: Change, own: Outcome, references: readonly Outcome[]): boolean {
@@ -96,7 +106,8 @@ class Interruption implements JobRule {
       return isClaimed && isFlag && before.length + after.length === 0;
     }
     const isRelease = isClaimed && before.length > 0 && [change, ...request, ...after].every(clearsColumn);
-    const isBegun = after.length === 0 || this.steps.some((each) => isSameColumn(each, change));
+    const isEndTime = isClaimed && this.hasYielded && isEmpty(change.from) && isPastTime(textOf(change.to));
+    const isBegun = after.length === 0 || isEndTime || this.steps.some((each) => isSameColumn(each, change));
     return (
       this.hasStopped || isRelease || (request.length === 0 && isBegun && isAddition(change, before[0] ?? after[0]))
     );

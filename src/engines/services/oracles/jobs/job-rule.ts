@@ -2,9 +2,10 @@
 
 import type { Outcome } from '../../model/outcome.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
-import type { Difference, JobBehavior } from '../../model/violation.ts';
+import type { Difference, JobBehavior, Mismatch } from '../../model/violation.ts';
 import { compareOutcomes, successesOf } from '../compare-outcomes.ts';
 import { isMinorDifference, isTimestampField } from '../notes.ts';
+import { stateDifference } from '../state-difference.ts';
 import { type Change, changesOf } from './writes.ts';
 
 export interface JobRule {
@@ -13,16 +14,55 @@ export interface JobRule {
   explains(change: Change, own: Outcome, references: readonly Outcome[]): boolean;
 }
 
+interface Outcomes {
+  readonly own: Outcome;
+  readonly references: readonly Outcome[];
+}
+
+/** Adds the behavior that explains a mismatch of the state, or else the differences that the rules leave. */
+export function applyJobRules(
+  mismatch: Mismatch,
+  rules: readonly JobRule[],
+  { own, references }: Outcomes,
+  plan: ServicePlan,
+): Mismatch {
+  const rule = rules.find((each) => explainsRun(each, own, references, plan));
+  if (rule !== undefined) return { ...mismatch, explainedBy: rule.behavior };
+  if (rules.length === 0) return mismatch;
+  const isOpen = (difference: Difference): boolean =>
+    !rules.some((each) => explainsDifference(each, difference, { own, references }, plan));
+  const openPartOf = (difference: Difference): Difference => ({
+    ...difference,
+    fields: difference.fields.filter((field) => isOpen({ ...difference, fields: [field] })),
+  });
+  // The clients rely on their responses, so the damage is measured from an order with the same ones.
+  const [damage] = references
+    .filter((each) => successesOf(each).sort().join() === successesOf(own).sort().join())
+    .map((each) => stateDifference(own, each).filter(isOpen).map(openPartOf))
+    .sort((a, b) => a.flatMap(changesOf).length - b.flatMap(changesOf).length);
+  return damage?.length ? { ...mismatch, damage } : mismatch;
+}
+
 /** The rule must explain every difference from one serial order, whose responses and expiring keys are still compared. */
 export function explainsRun(rule: JobRule, own: Outcome, references: readonly Outcome[], plan: ServicePlan): boolean {
   const isExplained = (difference: Difference): boolean =>
-    isMinorDifference(difference, plan) ||
-    changesOf({ ...difference, fields: difference.fields.filter((each) => !isTimestampField(each)) }).every((change) =>
-      rule.explains(change, own, references),
-    );
+    explainsDifference(rule, difference, { own, references }, plan);
   const mismatch = compareOutcomes(own, references, isExplained);
   // Some requests succeed only while a job runs.
   if (mismatch?.kind === 'acknowledgement')
     return mismatch.differences.every(({ resource }) => !references.flatMap(successesOf).includes(resource));
   return mismatch?.kind === 'state' && mismatch.differences.every(isExplained);
+}
+
+function explainsDifference(
+  rule: JobRule,
+  difference: Difference,
+  { own, references }: Outcomes,
+  plan: ServicePlan,
+): boolean {
+  const fields = difference.fields.filter((each) => !isTimestampField(each));
+  return (
+    isMinorDifference(difference, plan) ||
+    changesOf({ ...difference, fields }).every((change) => rule.explains(change, own, references))
+  );
 }
