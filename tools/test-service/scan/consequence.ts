@@ -6,7 +6,7 @@ import { maskTimesAndTokens } from '../../../src/engines/services/model/masks.ts
 import { CALLS, RESPONSES, subjectOf } from '../../../src/engines/services/model/outcome.ts';
 import type { ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
-import type { Difference } from '../../../src/engines/services/model/violation.ts';
+import type { Difference, Violation } from '../../../src/engines/services/model/violation.ts';
 import { isRelativeTime, MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
 import { variableText } from '../../../src/kernel/expand-variables.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
@@ -42,6 +42,7 @@ export function describeHarm(run: ServiceRun, { checks }: ServicePlan, subject: 
   const damage = all.find((each) => subjectOf(each) === subject) ?? all[0];
   const evidence = oneLine(damage ? describeDamage(damage) : (rowsOf(violation)[0] ?? ''), ROW_LENGTH_MAX);
   const [kind, clients, read] = [kindOf(violation), describeClients(run), describeRead(conflict)];
+  if (kind === 'deadlock') return describeDeadlock(violation, conflict);
   if (clients !== undefined && damage?.source === RESPONSES)
     return `${clients}. Only one took effect${read && `, after ${read}`}`;
   if (clients !== undefined) return `${clients}. The cause is ${read || 'a race'} (${evidence})`;
@@ -63,6 +64,13 @@ export function consequenceOf(finding: ScanFinding): string {
 /** `first` is the most severe. */
 export function summarizeFindings(first: ScanFinding, count: number): string {
   return `${consequenceOf(first)}. This is ${count === 1 ? 'the only new finding' : `the most severe of ${plural(count, 'new finding')}`}.`;
+}
+
+/** The last row is the failed request, if there is one. */
+function describeDeadlock(violation: Violation, conflict: Conflict | undefined): string {
+  const tables = [...new Set(conflict?.statements.flatMap(({ writes = [] }) => writes))];
+  const place = tables.length === 0 ? '' : ` on ${formatList(tables)}`;
+  return `${CONSEQUENCES.deadlock}${place} (${oneLine(rowsOf(violation).at(-1) ?? '', ROW_LENGTH_MAX)})`;
 }
 
 function describeDamage(difference: Difference): string {

@@ -38,6 +38,8 @@ import { describeHarm } from './consequence.ts';
 import type { ScanFinding } from './schema.ts';
 
 const ROW_LENGTH_MAX = 300;
+/** The start of an ISO time looks like a token. `OpaqueValues` must still find it for the tests that refer to it. */
+const DATE_AND_HOUR = /^\d{4}-\d\d-\d\dT\d\d$/;
 const TWO_REPLICAS = ' This schedule needs two processes: if only one is deployed, set replicas: 1.';
 
 export interface Destination {
@@ -56,10 +58,13 @@ export interface Destination {
 export type SavedTest = Pick<ScanFinding, 'secrets' | 'kept' | 'reduced' | 'test_file' | 'scenario_file'>;
 export type SavedFinding = Omit<ScanFinding, 'id' | 'kind' | 'requests'>;
 
-/** A value that the test file has in plain text is not opaque. */
+/** A time is not opaque, nor is a value that the test file has in plain text. */
 export function opaqueValuesOf({ document }: ResolvedFile, detector: SecretDetector): OpaqueValues {
   const testFile = JSON.stringify(document);
-  return new OpaqueValues(detector, (text) => testFile.includes(`:${JSON.stringify(text)}`));
+  return new OpaqueValues(
+    detector,
+    (text) => DATE_AND_HOUR.test(text) || testFile.includes(`:${JSON.stringify(text)}`),
+  );
 }
 
 export function describeFinding(
