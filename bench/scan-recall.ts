@@ -4,9 +4,9 @@ import { JOB_PATTERNS, jobPair } from './recall/job-pairs.ts';
 import { CHECKOUTS, mutantPairs } from './recall/mutant-pairs.ts';
 import { type Pair, type PairBench, type Score, scorePair } from './recall/pair.ts';
 import { publishedPair, RACES } from './recall/published-pairs.ts';
+import { scannerOf } from './recall/run-scan.ts';
 import { withTestCommand } from './run-test-command.ts';
 import type { Check, Topic } from './topic.ts';
-import { scanWith } from './upgrades/scan-upgrade.ts';
 
 interface PairSet {
   readonly cases: readonly string[];
@@ -33,7 +33,7 @@ export const scanRecall: Topic = {
         context[label] = text;
         note(`${label}: ${text}`);
       };
-      const bench = { scan: scanWith(scratch), scratch, options, note, record };
+      const bench = { ...scannerOf(scratch, note), scratch, options, note, record };
       for (const set of sets) {
         const { cases, pairsOf } = SETS[set]!;
         const [selected, scores]: [string[], Score[]] = [cases.filter((name) => names.includes(name)), []];

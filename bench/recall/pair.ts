@@ -1,9 +1,10 @@
 /** Scores a bug together with its fix. Recall alone would reward a scan that also fails correct code. */
 import { summarizeFindings } from '../../tools/test-service/scan/consequence.ts';
 import type { ScanFinding } from '../../tools/test-service/scan/schema.ts';
-import type { Answer, UpgradeBench } from '../upgrades/scan-upgrade.ts';
+import type { UpgradeBench } from '../upgrades/scan-upgrade.ts';
+import type { Answer, Scanner } from './run-scan.ts';
 
-export type PairBench = UpgradeBench;
+export type PairBench = Omit<UpgradeBench, 'scan'> & Scanner;
 
 export interface Pair {
   readonly name: string;
@@ -44,5 +45,5 @@ export async function scorePair(pair: Pair, { record }: Pick<PairBench, 'record'
 }
 
 export function findingsOf(answer: Answer): readonly ScanFinding[] {
-  return Object(answer).scan?.findings ?? [];
+  return answer.scan?.findings ?? [];
 }

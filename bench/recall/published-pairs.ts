@@ -9,30 +9,48 @@ import { ROOT } from '../run-test-command.ts';
 import type { Pair, PairBench } from './pair.ts';
 
 interface Race extends Required<Pick<Pair, 'finding' | 'damage'>> {
-  /** A part of the route that has the bug. */
+  /** The case that has the bug. */
   readonly only: string;
 }
 
+const pairOf = (route: string): string => `${route} and ${route}`;
+
 /** The other cases of the applications benchmark need a fault, or race between workers. */
 export const RACES: Readonly<Record<string, Race>> = {
-  wagtail: { finding: /error-\S+ in POST \/admin\/pages\/add/, only: 'POST /admin/pages/add', damage: ['500'] },
-  oscar: { finding: /deadlock-partner-stockrecord/, only: 'POST /checkout/preview', damage: ['deadlock'] },
+  wagtail: {
+    finding: /error-\S+ in POST \/admin\/pages\/add/,
+    only: pairOf('POST /admin/pages/add/wagtailcore/page/:id/'),
+    damage: ['500'],
+  },
+  oscar: {
+    finding: /deadlock-partner-stockrecord/,
+    only: pairOf('POST /checkout/preview/'),
+    damage: ['partner_stockrecord'],
+  },
   vendure: {
     finding: /race-.*addPaymentToOrder\) and .*addPaymentToOrder/,
-    only: 'addPaymentToOrder',
+    only: pairOf('POST /shop-api (addPaymentToOrder)'),
     damage: ['promotion', 'coupon', 'payment'],
   },
   'better-auth': {
     finding: /race-.*magic-link\/verify twice/,
-    only: 'magic-link/verify',
+    only: 'GET /api/auth/magic-link/verify twice',
     damage: ['session', 'verification'],
   },
-  'spring-session': { finding: /error-spring-session-attributes/, only: 'POST /session', damage: ['500'] },
-  kinto: { finding: /error-.* in DELETE \S+\/records\/:id twice/, only: 'DELETE', damage: ['500', '503'] },
-  axes: { finding: /race-axes-accessattempt/, only: 'POST /login', damage: ['axes_accessattempt'] },
+  'spring-session': {
+    finding: /error-spring-session-attributes/,
+    only: 'POST /session/cart/mug twice',
+    damage: ['500'],
+  },
+  kinto: {
+    finding: /error-.* in DELETE \S+\/records\/:id twice/,
+    only: 'DELETE /v1/buckets/blog/collections/posts/records/:id twice',
+    damage: ['500', '503'],
+  },
+  axes: { finding: /race-axes-accessattempt/, only: 'POST /login twice', damage: ['axes_accessattempt'] },
   'oidc-provider': {
     finding: /race-oidc-provider-.* in POST \/token twice/,
-    only: 'POST /token',
+    only: 'POST /token twice',
     damage: ['oidc_provider_token', 'oidc_provider_code'],
   },
 };
@@ -41,7 +59,7 @@ export const RACE_FILES = { test: 'races.yaml', recording: 'requests.yaml' };
 export async function publishedPair(name: string, { scan, note }: PairBench): Promise<Pair> {
   const { only, ...expected } = RACES[name]!;
   const buggy = await installRace(name, 'buggy', note);
-  const flags = [`--file=${RACE_FILES.test}`, '--seconds=300', '--threads=1'];
+  const flags = [`--file=${RACE_FILES.test}`, '--seconds=600', '--threads=1'];
   return {
     name: `the published bug of ${name}`,
     ...expected,
