@@ -49,8 +49,8 @@ export const RACES: Readonly<Record<string, Race>> = {
   },
   axes: { finding: /race-axes-accessattempt/, only: 'POST /login twice', damage: ['axes_accessattempt'] },
   'oidc-provider': {
-    finding: /race-oidc-provider-.* in POST \/token twice/,
-    only: 'POST /token twice',
+    finding: /race-oidc-provider-.* in POST \/token .*twice/,
+    only: 'POST /token (grant_type=authorization_code) twice',
     damage: ['oidc_provider_token', 'oidc_provider_code'],
   },
 };

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { causeOf } from '../../../src/engines/services/findings/cause.ts';
+import type { Outcome } from '../../../src/engines/services/model/outcome.ts';
 import type { ServiceEvent, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import type { Difference } from '../../../src/engines/services/model/violation.ts';
 import { attempt, deviation, planWith, runWith, statement } from '../../../src/engines/services/testdata/runs.ts';
@@ -59,6 +60,51 @@ test('the extra row of the reader leads, even if no recorded request reads its t
   const run = race([changed('queue', 2, 1), changed('stays', 1, 3), { ...extra('stays'), got }], [409]);
   const plan = planWith({ usage: { unread: ['stays'], incidental: [], minor: [] } });
   expect(describeHarm(run, plan, causeOf(run, plan, {}).subject)).toContain('an extra row in stays: {"room":"12"}');
+});
+
+test('an extra success is shown by the row that it inserted, and not by an earlier counter', () => {
+  const run = race([changed('stays', 2, 1), extra('jobs')], [409]);
+  expect(cause(run).subject).toBe('jobs');
+});
+
+test('the second use of a link is an extra success, although a redirect refuses it', () => {
+  const item = (source: string) => ({ source, resource: source, row: {} });
+  const outcome = { added: [item('rooms'), item('stays')], removed: [item('rooms')] } as unknown as Outcome;
+  const stay = { ...extra('stays'), got: { id: '?', agent: '', until: '2030-05-01T10:00:00.02+00:00' } };
+  expect(describeHarm({ ...race([extra('rooms'), stay], [302]), outcome }, PLAN, 'rooms')).toBe(
+    'both requests got 201; in any serial order one gets 302. The cause is a stale read of rooms (an extra row in stays)',
+  );
+});
+
+test('what the other request builds during a held commit precedes the statistics of the reader', () => {
+  const sent = (actor: string, ...tables: string[]) =>
+    tables.map((table) => statement(actor, 'update', table, { isInTransaction: actor === 'A' }));
+  const commit = statement('A', 'commit', 'lines', { isCommit: true });
+  const events = [statement('A', 'select', 'carts'), ...sent('A', 'lines', 'totals'), HOLD];
+  const rest = [...sent('B', 'carts', 'orders', 'totals'), commit];
+  const run = race([changed('totals', 2, 5), changed('orders', 2, 5)], [201], [...events, ...rest]);
+  expect(cause(run).subject).toBe('orders');
+});
+
+test('the stale read is that of the request whose write waited for a job', () => {
+  const job = ['select count(*)', 'update'].map((text) => statement('w', text, 'jobs', { isInTransaction: true }));
+  const cancel = [statement('A', 'select', 'jobs'), statement('A', 'update', 'jobs', { wasBlocked: true })];
+  const events = [...job, HOLD, ...cancel, statement('w', 'commit', 'jobs', { isCommit: true })];
+  expect(explainRun(race([changed('jobs', 1, 0)], [201], events), []).conflict?.text).toContain('A read jobs');
+});
+
+test('a deadlock names its tables and the request that failed', () => {
+  const events = [
+    statement('B', 'update', 'rooms', { wasBlocked: true }),
+    statement('A', 'update', 'stays', { isDeadlock: true }),
+  ];
+  const errors = [
+    { actor: 'A', code: 'deadlock', store: 'db' },
+    { actor: 'A', code: 500, request: 'POST /stays', isRepaired: false },
+  ] as const;
+  expect(describeHarm(runWith(events, { violation: { kind: 'error', when: 'serial', errors } }), PLAN, '')).toBe(
+    "two transactions deadlock on rooms and stays (A's POST /stays got 500)",
+  );
 });
 
 test('the ranks are an extra success, damage to the data that was read, other damage, and a lost count', () => {

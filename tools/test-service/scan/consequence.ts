@@ -1,17 +1,18 @@
 /** The first sentences of a failed scan: what can go wrong, and how many findings there are. */
 import { type FindingKind, kindOf } from '../../../src/engines/services/findings/cause.ts';
 import { type Conflict, checkedResources, findConflict } from '../../../src/engines/services/findings/conflict.ts';
-import { damageOf, findExtraSuccess } from '../../../src/engines/services/findings/damage.ts';
+import { damageOf, findExtraSuccess, isUndeleted } from '../../../src/engines/services/findings/damage.ts';
 import { maskTimesAndTokens } from '../../../src/engines/services/model/masks.ts';
 import { CALLS, RESPONSES, subjectOf } from '../../../src/engines/services/model/outcome.ts';
 import type { ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import type { Difference, Violation } from '../../../src/engines/services/model/violation.ts';
 import { isRelativeTime, MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
+import { asTimeMs } from '../../../src/engines/services/oracles/values.ts';
+import type { Json } from '../../../src/kernel/canonical-json.ts';
 import { variableText } from '../../../src/kernel/expand-variables.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import type { Row } from '../../../src/kernel/testbed.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeDifference, rowsOf } from '../report/describe-violation.ts';
 import type { ScanFinding } from './schema.ts';
@@ -38,8 +39,7 @@ export function describeHarm(run: ServiceRun, { checks }: ServicePlan, subject: 
   invariant(violation !== undefined, 'only a violation does harm');
   if (violation.kind === 'check') return `the outside call ${violation.check}`;
   const conflict = findConflict(run, checkedResources(run, checks));
-  const all = damageOf(run, conflict);
-  const damage = all.find((each) => subjectOf(each) === subject) ?? all[0];
+  const damage = mainDamage(run, damageOf(run, conflict), subject);
   const evidence = oneLine(damage ? describeDamage(damage) : (rowsOf(violation)[0] ?? ''), ROW_LENGTH_MAX);
   const [kind, clients, read] = [kindOf(violation), describeClients(run), describeRead(conflict)];
   if (kind === 'deadlock') return describeDeadlock(violation, conflict);
@@ -66,6 +66,13 @@ export function summarizeFindings(first: ScanFinding, count: number): string {
   return `${consequenceOf(first)}. This is ${count === 1 ? 'the only new finding' : `the most severe of ${plural(count, 'new finding')}`}.`;
 }
 
+/** If a token survives its second use, the harm is the row that this use has inserted. */
+function mainDamage(run: ServiceRun, all: readonly Difference[], subject: string): Difference | undefined {
+  const own = all.find((each) => subjectOf(each) === subject) ?? all[0];
+  if (own === undefined || !isUndeleted(own, run) || findExtraSuccess(run) === undefined) return own;
+  return all.find((each) => each.serial === undefined && !isUndeleted(each, run)) ?? own;
+}
+
 /** The last row is the failed request, if there is one. */
 function describeDeadlock(violation: Violation, conflict: Conflict | undefined): string {
   const tables = [...new Set(conflict?.statements.flatMap(({ writes = [] }) => writes))];
@@ -79,15 +86,15 @@ function describeDamage(difference: Difference): string {
   if (row === undefined || (got && serial) || source === RESPONSES) return describeDifference(difference, 'state');
   const article = got ? 'an extra' : 'a missing';
   if (source === CALLS) return `${article} call: ${variableText(row.call)}`;
-  return `${article} ${source === resource ? 'row' : 'entry'} in ${resource}: ${JSON.stringify(readable(row))}`;
+  const values = Object.entries(row).filter(([, value]) => isReadable(value));
+  const content = values.length === 0 ? '' : `: ${JSON.stringify(Object.fromEntries(values))}`;
+  return `${article} ${source === resource ? 'row' : 'entry'} in ${resource}${content}`;
 }
 
-/** Omits the ids, times and nulls of a row, unless it has nothing else. */
-function readable(row: Row): Row {
-  const entries = Object.entries(row).filter(([, value]) =>
-    typeof value === 'string' ? maskTimesAndTokens(value) !== MASKED && !isRelativeTime(value) : value !== null,
-  );
-  return entries.length === 0 ? row : Object.fromEntries(entries);
+/** Ids, times and empty values do not help to recognize a row. */
+function isReadable(value: Json): boolean {
+  if (typeof value !== 'string') return value !== null;
+  return !['', MASKED].includes(maskTimesAndTokens(value)) && !isRelativeTime(value) && asTimeMs(value) === undefined;
 }
 
 function describeClients(run: ServiceRun): string | undefined {
@@ -97,7 +104,9 @@ function describeClients(run: ServiceRun): string | undefined {
   const [status, other] = new Set(successes);
   const isPair = run.responses.length === 2;
   // A form or GraphQL reports its refusal with a successful status.
-  const refusal = refusals.some((each) => each < 400) ? 'is refused' : `gets ${formatList(refusals.map(String), 'or')}`;
+  const refusal = run.serialResponses?.flat().some(({ ok, status: code }) => !ok && Number(code) < 400)
+    ? 'is refused'
+    : `gets ${formatList(refusals.map(String), 'or')}`;
   return `${isPair ? 'both' : successes.length} requests ${other ? 'succeeded' : `got ${status}`}; in any serial order one${isPair ? '' : ' of them'} ${refusal}`;
 }
 

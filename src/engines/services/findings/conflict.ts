@@ -223,6 +223,8 @@ function scoreOf(race: StaleRead, checked: ReadonlySet<string>): number {
     inSerial !== 'same',
     checked.has(resource),
     next.exchange.isError,
+    // A write that waited for the other's lock has replaced the row that its read missed.
+    inSerial === undefined && next.exchange.wasBlocked && next.exchange.writes?.includes(resource),
     inSerial === undefined && PREDICATE_READ.test(template),
     // A commit has no line of its own.
     !missed.exchange.isCommit,

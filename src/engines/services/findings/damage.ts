@@ -1,6 +1,7 @@
 /** Tells the harm of a race from its side effects, such as a history row or the counter of a queue. */
+import type { ResponseRow } from '../../../kernel/testbed.ts';
 import { maskValues } from '../model/masks.ts';
-import { subjectOf } from '../model/outcome.ts';
+import { type Item, subjectOf } from '../model/outcome.ts';
 import { effectsOf, type ServiceRun, workOf } from '../model/schedule.ts';
 import { type Difference, differencesOf } from '../model/violation.ts';
 import { baseName } from '../oracles/check-inputs.ts';
@@ -26,9 +27,13 @@ export function damageOf(
   differences = shownDifferences(run),
 ): Difference[] {
   const names = dataOfConflict(run, conflict);
+  const hasExtraSuccess = findExtraSuccess(run) !== undefined;
   const distanceOf = (difference: Difference): number => {
     if (difference.fields.length > 0 && difference.fields.every(isTimestampField)) return names.length + 1;
     const index = names.indexOf(dataName(subjectOf(difference)));
+    const isInserted = difference.serial === undefined && !isUndeleted(difference, run);
+    // The row that an extra success has created directly follows the data of the stale read.
+    if (hasExtraSuccess && isInserted && index > 0) return 0.5 + index / (2 * names.length);
     return index < 0 ? names.length : index + Number(difference.fields.length > 0) / 2;
   };
   return differences
@@ -44,12 +49,23 @@ function shownDifferences({ violation }: ServiceRun): readonly Difference[] {
 }
 
 export function findExtraSuccess({ responses, serialResponses = [] }: ServiceRun): ExtraSuccess | undefined {
-  const statusesOf = (all: ServiceRun['responses'], isOk: boolean): number[] =>
-    all.flatMap(({ ok, status }) => (ok === isOk && typeof status === 'number' ? status : []));
-  const successes = statusesOf(responses, true);
-  const refusals = [...new Set(statusesOf(serialResponses.flat(), false))];
-  const isExtra = serialResponses.every((serial) => statusesOf(serial, true).length < successes.length);
-  return isExtra && refusals.length > 0 && successes.length > 1 ? { successes, refusals } : undefined;
+  const successes = responses.flatMap(({ ok, status }) => (ok && typeof status === 'number' ? status : []));
+  // A link refuses with a redirect, and an upsert with 200 instead of 201.
+  const hasOneStatus = new Set(successes).size === 1;
+  const isSuccess = ({ ok, status }: ResponseRow): boolean => ok && (!hasOneStatus || status === successes[0]);
+  const refusals = serialResponses
+    .flat()
+    .flatMap((each) => (!isSuccess(each) && typeof each.status === 'number' ? each.status : []));
+  const isExtra = serialResponses.every((serial) => serial.filter(isSuccess).length < successes.length);
+  return isExtra && refusals.length > 0 && successes.length > 1
+    ? { successes, refusals: [...new Set(refusals)] }
+    : undefined;
+}
+
+/** Whether the run kept a row that the serial order deletes, as opposed to inserting one. */
+export function isUndeleted({ source, serial }: Difference, { outcome }: ServiceRun): boolean {
+  const countIn = (items: readonly Item[]): number => items.filter((item) => item.source === source).length;
+  return serial === undefined && outcome !== undefined && countIn(outcome.added) <= countIn(outcome.removed);
 }
 
 /** Whether the row has only lost one increment, as a statistic does. */
