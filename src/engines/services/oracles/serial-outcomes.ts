@@ -10,7 +10,7 @@ import { isFault, type ServiceSchedule, topologyFaultOf } from '../model/schedul
 import { type ServicePlan, serialOrders } from '../model/service-plan.ts';
 import { type Difference, differencesOf, type Mismatch } from '../model/violation.ts';
 import { closestState, compareOutcomes, successesOf } from './compare-outcomes.ts';
-import { explainsRun, type JobRule } from './jobs/job-rule.ts';
+import { applyJobRules, type JobRule } from './jobs/job-rule.ts';
 import { type InexactFields, Normalizer } from './normalizer.ts';
 import { isMinorDifference } from './notes.ts';
 import type { Inquiry } from './oracle.ts';
@@ -100,8 +100,7 @@ export class SerialOutcomes {
     const comparison = await this.refine(sample, complete, experiments, (normal, references) => {
       const mismatch = compareOutcomes(normal, references, this.isMinor);
       if (mismatch?.kind !== 'state') return mismatch;
-      const rule = jobRules.find((each) => explainsRun(each, normal, references, this.plan));
-      return { ...mismatch, ...(rule && { explainedBy: rule.behavior }) };
+      return applyJobRules(mismatch, jobRules, { own: normal, references }, this.plan);
     });
     // A response of a shape that no serial order has may be a refusal with the status of a success.
     const shapeOf = ({ resource, row }: Answer): string => resource + responseShape(row.status, row.body);

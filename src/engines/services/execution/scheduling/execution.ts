@@ -130,7 +130,7 @@ export class Execution {
     const compared = (data: StoredData): StoredData => this.housekeeping.withoutQueues(data, requests, internal);
     const outcome =
       initialData && finalData && outcomeOf(plan, run, [compared(initialData), compared(finalData)], startMs);
-    return { ...run, scope, outcome, escapes: testbed.escapes(), consumed: await readConsumed(testbed) };
+    return { ...run, scope, startMs, outcome, escapes: testbed.escapes(), consumed: await readConsumed(testbed) };
   }
 
   /** The clients of the actions, in the order of the plan. */

@@ -44,7 +44,7 @@ export function applyJobRules(
 }
 
 /** The rule must explain every difference from one serial order, whose responses and expiring keys are still compared. */
-export function explainsRun(rule: JobRule, own: Outcome, references: readonly Outcome[], plan: ServicePlan): boolean {
+function explainsRun(rule: JobRule, own: Outcome, references: readonly Outcome[], plan: ServicePlan): boolean {
   const isExplained = (difference: Difference): boolean =>
     explainsDifference(rule, difference, { own, references }, plan);
   const mismatch = compareOutcomes(own, references, isExplained);
