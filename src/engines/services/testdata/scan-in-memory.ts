@@ -1,5 +1,5 @@
 /** Prepares a scan on a `MemoryTestbed`. */
-import type { IdleDays } from '../execution/deployment.ts';
+import type { IdleDays } from '../execution/deployment/deployment.ts';
 import { Executor } from '../execution/executor.ts';
 import { planCases } from '../plans/cases.ts';
 import { Player } from '../recording/replay.ts';
@@ -36,9 +36,7 @@ export async function prepareScan(handlers: Program[], { suspends = true, isRefe
   ));
   const usage = { ...usageOf(steps), unread: [] };
   const plan = { ...deployed.plan, usage };
-  if (!suspends) executor.context.idleWork.brief = Promise.resolve(undefined);
-  // The idle day precedes the cases, whose polls some tests count.
-  await executor.hasScheduler([]);
+  if (!suspends) executor.canMerge = () => false;
   const events: ScanEvent<boolean>[] = [];
   const scan = new Scan({
     plan,
