@@ -97,7 +97,8 @@ export function causeOf(run: ServiceRun, plan: ServicePlan, shown: Cause['operat
   const isImportant = (subject: string): boolean => !unread.includes(subject) && !incidental.includes(subject);
   const subjects = preferred([...new Set(differences.map(subjectOf))], isImportant);
   const related = dataOfConflict(run, conflict);
-  const nearest = preferred(differences.map(subjectOf), (each) => related.includes(dataName(each)));
+  const reported = 'damage' in violation ? damageOf(run, conflict) : differences;
+  const nearest = preferred(reported.map(subjectOf), (each) => related.includes(dataName(each)));
   const [damaged] = preferred(nearest, isImportant);
   const failures = identifyingErrorsOf(violation).map(({ actor, code }) => `${operationOf(actor)} ${code}`);
   const failed = failures.length > 0 ? failedStatementOf(run) : undefined;
