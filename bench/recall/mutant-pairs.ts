@@ -9,7 +9,7 @@ import { type Checkout, checkOut, SCAN } from '../review/project.ts';
 import { SUBJECTS } from '../scan/catalog.ts';
 import { extendRecording, findMutants, type Mutant, type Mutants, withoutGuard } from './mutants.ts';
 import { findingsOf, type Pair, type PairBench } from './pair.ts';
-import type { Answer, Scanner } from './run-scan.ts';
+import type { Answer } from './run-scan.ts';
 
 const subjectOf = (name: string): Checkout => SUBJECTS.find((each) => each.name === name)!;
 function fixedReleaseOf(name: string): Checkout {
@@ -32,7 +32,7 @@ export async function mutantPairs(name: string, bench: PairBench): Promise<Pair[
   if (options.get('stress') !== 'reuse' || !existsSync(saved))
     writeFileSync(saved, JSON.stringify(await findMutants(module, cwd, note)));
   const { dump, mutants } = JSON.parse(readFileSync(saved, 'utf8')) as Mutants;
-  const scanner = new MutantScanner(cwd, dump, bench);
+  const scanner = new MutantScanner(cwd, dump, bench.scanUnreduced);
   record(name, `${mutants.length} guards run`);
   return mutants
     .filter(({ harm }) => harm)
@@ -49,14 +49,14 @@ export async function mutantPairs(name: string, bench: PairBench): Promise<Pair[
 class MutantScanner {
   private readonly cwd: string;
   private readonly dump: string;
-  private readonly scanner: Scanner;
+  private readonly scanIn: PairBench['scan'];
   /** The findings of the release, by the selection of cases. */
   private readonly existing = new Map<string, readonly string[]>();
 
-  constructor(cwd: string, dump: string, scanner: Scanner) {
+  constructor(cwd: string, dump: string, scan: PairBench['scan']) {
     this.cwd = cwd;
     this.dump = dump;
-    this.scanner = scanner;
+    this.scanIn = scan;
   }
 
   /** A complete scan includes these cases. The one that resembles the experiment goes first, and then all of its route. */
@@ -64,29 +64,28 @@ class MutantScanner {
     const [a = '', b] = harm!.requests.map((request) => routeOf({ ...request, headers: {}, save: {} }));
     const closest = harm!.kind === 'kill' ? `${a} with a kill` : b === undefined ? `${a} twice` : `${a} and ${b}`;
     const attempt = async (only: string): Promise<Answer> => {
-      const accepted =
-        this.existing.get(only) ?? findingsOf(await this.search('scanForIds', only, '', [])).map(({ id }) => id);
+      const accepted = this.existing.get(only) ?? findingsOf(await this.search(only, '', [])).map(({ id }) => id);
       this.existing.set(only, accepted);
-      return withoutGuard(this.cwd, guard, () => this.search('scan', only, sql, accepted));
+      return withoutGuard(this.cwd, guard, () => this.search(only, sql, accepted));
     };
     const answer = await attempt(closest);
     return answer.verdict === 'violated' ? answer : attempt(a);
   }
 
   verify(id: string): Promise<Answer> {
-    return this.run('scan', '', `--verify=${id}`);
+    return this.run('', `--verify=${id}`);
   }
 
-  private search(mode: keyof Scanner, only: string, sql: string, accepted: readonly string[]): Promise<Answer> {
+  private search(only: string, sql: string, accepted: readonly string[]): Promise<Answer> {
     const { cwd } = this;
     const file = parse(readFileSync(join(cwd, SCAN.file), 'utf8')) as object;
     rmSync(join(cwd, FINDINGS_FOLDER), { recursive: true, force: true });
     writeFileSync(join(cwd, 'recall.yaml'), stringify({ ...file, postgres: 'recall.sql', scan: { accepted } }));
-    return this.run(mode, sql, SCAN.scan, `--only=${only}`, '--restart');
+    return this.run(sql, SCAN.scan, `--only=${only}`, '--restart');
   }
 
-  private run(mode: keyof Scanner, sql: string, ...flags: readonly string[]): Promise<Answer> {
+  private run(sql: string, ...flags: readonly string[]): Promise<Answer> {
     writeFileSync(join(this.cwd, 'recall.sql'), `${this.dump}\nset search_path = public; ${sql};\n`);
-    return this.scanner[mode](this.cwd, ...flags, '--file=recall.yaml', `--seconds=${SECONDS}`, '--threads=1');
+    return this.scanIn(this.cwd, ...flags, '--file=recall.yaml', `--seconds=${SECONDS}`, '--threads=1');
   }
 }

@@ -18,8 +18,8 @@ type Scan = (folder: string, ...flags: readonly string[]) => Promise<Answer>;
 
 export interface Scanner {
   readonly scan: Scan;
-  /** Interrupts a scan on one thread after its last case, since the ids do not depend on the reduction of the tests. */
-  readonly scanForIds: Scan;
+  /** Interrupts a scan on one thread after its last case, before it reduces the saved tests. */
+  readonly scanUnreduced: Scan;
 }
 
 export function scannerOf(bundle: string, note: (line: string) => void): Scanner {
@@ -45,5 +45,5 @@ export function scannerOf(bundle: string, note: (line: string) => void): Scanner
     writeFileSync(`${path}.json`, JSON.stringify({ cwd, flags, log, ...answer }));
     return answer;
   };
-  return { scan: (cwd, ...flags) => run(cwd, flags, true), scanForIds: (cwd, ...flags) => run(cwd, flags, false) };
+  return { scan: (cwd, ...flags) => run(cwd, flags, true), scanUnreduced: (cwd, ...flags) => run(cwd, flags, false) };
 }
