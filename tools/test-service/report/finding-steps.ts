@@ -31,13 +31,14 @@ export function findingSteps({ all, key, conflict, parts }: Explanation): Findin
     const text = oneLine(event.text, LENGTH_MAX.statement);
     if (event.role !== 'round-trip')
       return { step, actor, text: event.role === 'response' ? `response ${text}` : text };
+    const delay = event.wasBlocked ? 'blocks, later ' : '';
     const stack = framesOf(event).slice(0, CALLERS_MAX);
     return {
       step,
       actor: senderOf(event),
       target: event.target,
       text,
-      reply: event.reply === undefined ? 'blocks' : oneLine(event.reply, LENGTH_MAX.reply),
+      reply: event.reply === undefined ? 'blocks' : delay + oneLine(event.reply, LENGTH_MAX.reply),
       part: parts.get(event),
       ...(event.source && { source: sourceOf(event), stack: stack.map(({ file, line }) => `${file}:${line}`) }),
     };

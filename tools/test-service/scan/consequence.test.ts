@@ -3,6 +3,7 @@ import { causeOf } from '../../../src/engines/services/findings/cause.ts';
 import type { Outcome } from '../../../src/engines/services/model/outcome.ts';
 import type { ServiceEvent, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import type { Difference } from '../../../src/engines/services/model/violation.ts';
+import { markReads } from '../../../src/engines/services/oracles/serial-reads.ts';
 import { attempt, deviation, planWith, runWith, statement } from '../../../src/engines/services/testdata/runs.ts';
 import { explainRows, explainRun } from '../report/explain-run.ts';
 import { findingSteps } from '../report/finding-steps.ts';
@@ -28,6 +29,9 @@ const changed = (source: string, got: number, serial: number): Difference => ({
   serial: {},
   fields: [{ name: 'n', got, serial }],
 });
+const item = (source: string) => ({ source, resource: source, row: {} });
+const outcomeOf = (added: string[], removed: string[] = []) =>
+  ({ added: added.map(item), removed: removed.map(item) }) as unknown as Outcome;
 const cause = (run: ServiceRun, route = 'POST /stays') => causeOf(run, PLAN, { A: [route], B: [route] });
 
 /** `statuses` has that of the second request in each serial order. */
@@ -68,8 +72,7 @@ test('an extra success is shown by the row that it inserted, and not by an earli
 });
 
 test('the second use of a link is an extra success, although a redirect refuses it', () => {
-  const item = (source: string) => ({ source, resource: source, row: {} });
-  const outcome = { added: [item('rooms'), item('stays')], removed: [item('rooms')] } as unknown as Outcome;
+  const outcome = outcomeOf(['rooms', 'stays'], ['rooms']);
   const stay = { ...extra('stays'), got: { id: '?', agent: '', until: '2030-05-01T10:00:00.02+00:00' } };
   expect(describeHarm({ ...race([extra('rooms'), stay], [302]), outcome }, PLAN, 'rooms')).toBe(
     'both requests got 201; in any serial order one gets 302. The cause is a stale read of rooms (an extra row in stays)',
@@ -90,7 +93,18 @@ test('the stale read is that of the request whose write waited for a job', () =>
   const job = ['select count(*)', 'update'].map((text) => statement('w', text, 'jobs', { isInTransaction: true }));
   const cancel = [statement('A', 'select', 'jobs'), statement('A', 'update', 'jobs', { wasBlocked: true })];
   const events = [...job, HOLD, ...cancel, statement('w', 'commit', 'jobs', { isCommit: true })];
-  expect(explainRun(race([changed('jobs', 1, 0)], [201], events), []).conflict?.text).toContain('A read jobs');
+  const explanation = explainRun(race([changed('jobs', 1, 0)], [201], events), []);
+  expect(explanation.conflict?.text).toContain('A read jobs');
+  expect(findingSteps(explanation).map(({ reply }) => reply)).toContain('blocks, later OK');
+});
+
+test('a partial write names what a whole request would have added', () => {
+  const violation = { kind: 'partial', when: 'serial', differences: [extra('stays')] } as const;
+  const run = runWith([], { violation, outcome: outcomeOf(['stays']) });
+  markReads(run, [runWith([], { outcome: outcomeOf(['stays', 'bills'], ['holds']) })], PLAN);
+  expect(describeHarm(run, PLAN, 'stays')).toBe(
+    'a crash leaves a request half done (an extra row in stays: {"id":2}), without its writes to bills and holds',
+  );
 });
 
 test('a deadlock names its tables and the request that failed', () => {

@@ -43,6 +43,8 @@ export function describeHarm(run: ServiceRun, { checks }: ServicePlan, subject: 
   const evidence = oneLine(damage ? describeDamage(damage) : (rowsOf(violation)[0] ?? ''), ROW_LENGTH_MAX);
   const [kind, clients, read] = [kindOf(violation), describeClients(run), describeRead(conflict)];
   if (kind === 'deadlock') return describeDeadlock(violation, conflict);
+  if (run.unwritten?.length)
+    return `${CONSEQUENCES[kind]} (${evidence}), without its writes to ${oneLine(formatList(run.unwritten), ROW_LENGTH_MAX)}`;
   if (clients !== undefined && damage?.source === RESPONSES)
     return `${clients}. Only one took effect${read && `, after ${read}`}`;
   if (clients !== undefined) return `${clients}. The cause is ${read || 'a race'} (${evidence})`;

@@ -180,6 +180,8 @@ export interface ServiceRun {
   readonly responses: readonly ResponseRow[];
   /** For a failing run, the `responses` of each serial order. */
   serialResponses?: readonly (readonly ResponseRow[])[];
+  /** For a partial write, the tables, keys and stubs to which a whole request writes more. */
+  unwritten?: readonly string[];
   readonly attempts: readonly AttemptRow[];
   readonly calls: readonly CallRow[];
   /** The destinations of the messages that a consumer received. */

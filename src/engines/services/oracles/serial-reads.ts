@@ -7,15 +7,17 @@ import { subjectOf } from '../model/outcome.ts';
 import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { differencesOf } from '../model/violation.ts';
+import { subtract } from './state-difference.ts';
 
 const CUT_LENGTH_MIN = 300;
 
 /**
- * Sets `serialResponses` and `inSerial`. A read that missed another actor's write sees it in the order in which its own
- * actor is last.
+ * Sets `serialResponses`, `unwritten` and `inSerial`. A read that missed another actor's write sees it in the order in
+ * which its own actor is last.
  */
 export function markReads(run: ServiceRun, serialRuns: readonly ServiceRun[], plan: ServicePlan): void {
   run.serialResponses = serialRuns.map(({ responses }) => responses);
+  if (run.violation?.kind === 'partial') run.unwritten = unwrittenBy(run, serialRuns.at(-1) ?? run);
   const subjects = differencesOf(run.violation).map(subjectOf);
   const { incidental = [] } = plan.usage ?? {};
   // Every request reads a stale session, which explains only a difference in that session.
@@ -35,6 +37,12 @@ export function markReads(run: ServiceRun, serialRuns: readonly ServiceRun[], pl
       else read.inSerial = read.isLocal || (read.reply?.length ?? 0) >= CUT_LENGTH_MIN ? 'present' : 'same';
     }
   }
+}
+
+function unwrittenBy(run: ServiceRun, whole: ServiceRun): string[] {
+  const writesOf = ({ outcome }: ServiceRun): string[] =>
+    outcome ? [...outcome.added, ...outcome.removed].map(subjectOf) : [];
+  return [...new Set(subtract(writesOf(whole), writesOf(run)))];
 }
 
 function readsOf({ events }: ServiceRun, actor: string | undefined): Exchange[] {
