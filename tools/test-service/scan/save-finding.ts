@@ -21,6 +21,7 @@ import { variablesOf } from '../../../src/engines/services/recording/step.ts';
 import { portable, type Reduction } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence } from '../../../src/engines/services/scan/scan.ts';
 import type { Finding } from '../../../src/engines/services/scan/scan-record.ts';
+import { plural } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
@@ -76,12 +77,18 @@ export function describeFinding(
   const explanation = explainRun(run, plan.checks);
   return {
     harm: describeHarm(run, plan, subject),
-    text: describeViolation(run, plan.checks) + (needsTwoReplicas ? TWO_REPLICAS : ''),
+    text: describeViolation(run, plan.checks) + describeWait(run.waitedMs) + (needsTwoReplicas ? TWO_REPLICAS : ''),
     conflict: explanation.conflict,
     steps: findingSteps(explanation),
     rows: explainRows(run).map((row) => oneLine(row, ROW_LENGTH_MAX)),
     exception: loggedException(run),
   };
+}
+
+function describeWait(waitedMs: number | undefined): string {
+  return waitedMs === undefined
+    ? ''
+    : ` No job repaired it within ${plural(Math.floor(waitedMs / 3_600_000), 'hour')}.`;
 }
 
 export function saveFinding(

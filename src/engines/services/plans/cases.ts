@@ -198,7 +198,11 @@ class CasePlanner {
         if (pass === undefined) return cases;
         const operations = { A: [a], B: [b] };
         const users = {
-          racesJobs: a !== b && conflicts(second.jobs, first.work) && this.planned.add(`job of ${b} and ${a}`) === 1,
+          racesJobs:
+            a !== b &&
+            effectsOf(second.jobs).length > 0 &&
+            conflicts(second.jobs, first.work) &&
+            this.planned.add(`job of ${b} and ${a}`) === 1,
           hasTwoUsers: isOtherUser && a === b,
           isSymmetric: this.withoutUser(first) === this.withoutUser(second),
         };

@@ -63,7 +63,7 @@ export class CaseSearch {
   private readonly plan: ServicePlan;
   private readonly context: CaseContext;
   private quota = 0;
-  private mayHaveJobs = true;
+  private racesJobs = true;
   private isLastVisit = false;
   private needsThirdCopy = false;
 
@@ -128,7 +128,10 @@ export class CaseSearch {
     if (!isAsRecorded(first))
       throw new Undecided('search/diverged', 'the request did not behave as it did in the recording');
     if (isRaceWithItself(subject)) this.context.lateWrites.set(subject.first, lateWritesOf(first, search.plan));
-    if (isRaceWithItself(subject)) this.mayHaveJobs = executor.mayHaveJobs(first) || executor.maySkipJobs(first);
+    // A request that sleeps may be waiting for its job.
+    this.racesJobs = isRaceWithItself(subject)
+      ? executor.mayHaveJobs(first) || executor.maySkipJobs(first)
+      : mergingOf(subject) !== 'requests' || Boolean(first.sleptMs);
     const isReader = subject.kind === 'job' && subject.second !== undefined && isGet(subject.second);
     if (isReader && !mayWriteBeforeJob(first, search.plan)) throw new Inapplicable();
     const runs = await search.runSerialOrders(executor, first);
@@ -215,12 +218,12 @@ export class CaseSearch {
 
   private open(executor: Executor, plan: ServicePlan, { faults = [] }: Partial<RaceOptions> = {}): RaceSearch {
     const { subject, context } = this;
-    const merging = mergingOf(subject);
+
     return new RaceSearch(plan, {
       faults,
       sharedVariation: executor.context.options.isReference ? undefined : context.sharedVariation,
       ...context.repetition,
-      merging,
+      merging: mergingOf(subject),
       skipsEquivalent: [subject.first, subject.second ?? subject.first].every(namesItsChanges),
       isSymmetric: subject.isSymmetric,
       depth: 'quick',
@@ -231,7 +234,7 @@ export class CaseSearch {
       hasBudget: () => this.search?.plan !== plan || (this.quota > 0 && context.hasBudget()),
       isWanted: (schedule) =>
         (plan.pausesUnderLock === true || schedule.deviations.some(isFault) === faults.length > 0) &&
-        ((merging !== 'requests' && this.mayHaveJobs) || !involvesJob(schedule, plan)) &&
+        (this.racesJobs || !involvesJob(schedule, plan)) &&
         !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
       excuses: context.excuses,

@@ -107,7 +107,9 @@ export class MemoryTestbed implements Partial<Testbed> {
       if (thread.blocked) this.hold(thread, thread.blocked.operation);
       thread.blocked = undefined;
     }
-    await this.advance(7_200_000 - (this.nowMs % 3_600_000), []);
+    const jumpMs = 7_200_000 - (this.nowMs % 3_600_000);
+    this.resetMs += jumpMs;
+    await this.advance(jumpMs, []);
   }
 
   start: Testbed['start'] = (actor, command, onExit) => {

@@ -45,9 +45,9 @@ test.each([
 
 test('a request that waits for its job gets the worker', async () => {
   const handler: Program = function* () {
+    yield* increment();
     yield ['push', 'jobs'];
     yield ['pop', 'results'];
-    yield* increment();
   };
   const worker = every(1_000, function* () {
     if (yield ['take', 'jobs']) yield ['push', 'results'];
