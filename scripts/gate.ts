@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util';
 import { BaseSequencer, createVitest, type TestModule, type TestSpecification } from 'vitest/node';
 import { readChanges, testsOfChanges } from './gate/changed-folders.ts';
 import { FEATURES, RELEASED, type Selection } from './gate/fixed-tests.ts';
+import { readHistory } from './gate/history.ts';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
@@ -66,7 +67,7 @@ async function runFixed(): Promise<void> {
 
 async function runChanged(): Promise<void> {
   const remaining = files.filter((file) => !fixed.some((each) => each.file === file && each.names === undefined));
-  const selected = testsOfChanges(readChanges('.'), remaining);
+  const selected = testsOfChanges(readChanges('.'), remaining, readHistory('.'));
   const modules = await run(selected.map((file) => ({ file })));
   for (const file of selected) {
     const tests = [...(modules.get(file)?.children.allTests() ?? [])];

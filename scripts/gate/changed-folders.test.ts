@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { createProject, writeFiles } from '../../src/runtime/sweeps/testdata/project.ts';
 import { readChanges, testsOfChanges } from './changed-folders.ts';
+import { readHistory } from './history.ts';
 
 const long = (...stems: string[]) => stems.map((stem) => `${stem}.long.test.ts`);
 const TESTS = long(
@@ -28,7 +29,7 @@ test.each([
   expect(testsOfChanges(changes, TESTS)).toEqual(long(...expected));
 });
 
-test('a branch is one change, and so is each commit of a clean main', () => {
+test('a branch is one change, and so is each commit of a clean main; the history follows renames', () => {
   const root = createProject();
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], { cwd: root });
@@ -46,4 +47,15 @@ test('a branch is one change, and so is each commit of a clean main', () => {
   commit('d');
   writeFiles(root, { a: 'new', e: '' });
   expect(readChanges(root)).toEqual([['a', 'e', 'd', 'c']]);
+  commit('f');
+  git('mv', 'f', 'g');
+  git('commit', '-qm', 'rename');
+  expect(readHistory(root).slice(0, 2)).toEqual([['g'], ['a', 'e', 'g']]);
+});
+
+test('a test that changed with a file follows its own test, in whatever folder', () => {
+  const history = [['tools/a/y.ts', ...long('tools/b/x')], long('tools/all')];
+  expect(testsOfChanges([['tools/a/y.ts']], TESTS, history)).toEqual(
+    long('tools/a/y', 'tools/b/x', 'tools/a/x', 'tools/a/far/z'),
+  );
 });

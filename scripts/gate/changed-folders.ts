@@ -2,6 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { posix } from 'node:path';
 
+type Changes = readonly (readonly string[])[];
+
 const MAIN = 'origin/main';
 const COMMITS_MAX = 30;
 /** A tool, an engine or another module with its own tests. */
@@ -29,9 +31,16 @@ export function readChanges(root: string): string[][] {
 }
 
 /** The files of a change take turns, so that a folder with many tests does not use up the budget. */
-export function testsOfChanges(changes: readonly (readonly string[])[], tests: readonly string[]): string[] {
+export function testsOfChanges(changes: Changes, tests: readonly string[], history: Changes = []): string[] {
+  const testsOf = (path: string): string[] => {
+    const related = history.flatMap((files) =>
+      files.includes(path) ? files.filter((file) => tests.includes(file)) : [],
+    );
+    const near = testsNear(path, tests);
+    return [...new Set([...near.filter((test) => stemOf(test) === stemOf(path)), ...related, ...near])];
+  };
   const ordered = changes.flatMap((paths) =>
-    paths.flatMap((path) => [...testsNear(path, tests).entries()]).sort(([a], [b]) => a - b),
+    paths.flatMap((path) => [...testsOf(path).entries()]).sort(([a], [b]) => a - b),
   );
   return [...new Set(ordered.map(([, test]) => test))];
 }
@@ -40,9 +49,13 @@ export function testsOfChanges(changes: readonly (readonly string[])[], tests: r
 function testsNear(path: string, tests: readonly string[]): string[] {
   const area = AREA.exec(path)?.[0];
   const folder = posix.dirname(path);
-  const stemOf = (file: string): string => file.replace(/\.[^/]*$/, '');
+
   const distanceOf = (test: string): number => posix.relative(stemOf(path), stemOf(test)).split('/').length;
   return tests
     .filter((test) => (area === undefined ? posix.dirname(test) === folder : test.startsWith(area)))
     .sort((a, b) => distanceOf(a) - distanceOf(b));
+}
+
+function stemOf(file: string): string {
+  return file.replace(/\.[^/]*$/, '');
 }
