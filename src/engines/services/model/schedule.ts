@@ -121,6 +121,8 @@ export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
   readonly connection?: number;
   /** The replica or worker that sent the round trip, or that handles the request. */
   readonly process?: string;
+  /** It was sent before the last jump of the clock, and held. */
+  readonly isOverdue?: boolean;
   /** The statement is periodic, and its task had found no work before it. */
   readonly isPoll: boolean;
   readonly choice: Choice;

@@ -180,11 +180,13 @@ class Walk {
     const { exchanges, index } = this;
     const isOwn = (each: Exchange): boolean => each.actor === exchange.actor && each.hasEffect === true && !each.isRead;
     const isLock = (each: Exchange): boolean =>
-      isOwn(each) && this.space.plan.testbed.stores[each.target]?.canEvict === true && ACQUISITION.test(each.text);
+      isOwn(each) &&
+      !this.space.isBookkeeping?.(each) &&
+      this.space.plan.testbed.stores[each.target]?.canEvict === true &&
+      ACQUISITION.test(each.text);
     const later = exchanges.slice(index + 1).filter(isOwn);
     return (
       isOwn(exchange) &&
-      !this.space.isBookkeeping?.(exchange) &&
       exchanges
         .slice(0, index)
         .some((lock) => isLock(lock) && !affects(exchange, lock) && later.some((each) => affects(each, lock)))

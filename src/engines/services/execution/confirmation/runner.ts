@@ -88,6 +88,7 @@ export class Runner {
   private readonly serialWrites = new Set<string>();
   /** The serial orders from which the schedules descend. */
   private readonly roots: ServiceSchedule[] = [];
+  private hasReuseArtifact = false;
   private hasClockArtifact = false;
   private hasUndecidedRun = false;
 
@@ -161,11 +162,15 @@ export class Runner {
           judged !== undefined &&
           !schedule.shiftMs &&
           seen.add(JSON.stringify(schedule)) === 1;
-        return this.attempt(executor, isFirst && this.hasRareJob(judged) ? { ...schedule, isExact: true } : schedule, {
-          purpose: purpose === 'reduction' ? purpose : 'comparison',
-          scope: judged?.scope,
-          isFirstUse: isFirst && executor.isProvisional(judged),
-        });
+        return this.attempt(
+          executor,
+          isFirst && this.hasRareJob(executor, judged) ? { ...schedule, isExact: true } : schedule,
+          {
+            purpose: purpose === 'reduction' ? purpose : 'comparison',
+            scope: judged?.scope,
+            isFirstUse: isFirst && executor.isProvisional(judged),
+          },
+        );
       },
     };
   }
@@ -198,7 +203,9 @@ export class Runner {
     const { run, cause } = await this.removeShortcuts(executor, suspect);
     if (run.violation === undefined) this.states.forget();
     if (cause !== 'chance') emit({ type: 'decided', run: suspect, artifact: cause });
-    if (cause === 'reuse') this.withdrawn.add(cause);
+    // Earlier faults may have broken a connection, which the restart of this confirmation has repaired.
+    if (cause === 'reuse' && (this.hasReuseArtifact || !this.options.plan.countsEffects)) this.withdrawn.add(cause);
+    this.hasReuseArtifact ||= cause === 'reuse';
     this.hasClockArtifact ||= cause === 'clock';
     return cause === 'clock' ? this.preferExact(run) : run;
   }
@@ -304,8 +311,8 @@ export class Runner {
   }
 
   /** Whether a job that no serial run with jumps has shown changes the data of the requests. */
-  private hasRareJob(run: ServiceRun): boolean {
-    const writes = effectsOf(workOf(run));
+  private hasRareJob({ context }: Executor, run: ServiceRun): boolean {
+    const writes = effectsOf(workOf(run)).filter((each) => !context.housekeeping.isBookkeeping(each));
     const usual = writes.filter((each) => this.serialWrites.has(keyOf(each)));
     return writes.some(
       (write) => write.atMs > 0 && !usual.includes(write) && usual.some((each) => affects(write, each)),

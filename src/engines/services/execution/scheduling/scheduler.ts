@@ -65,6 +65,7 @@ export class Scheduler implements ClientContext {
   private readonly attribution = new Attribution();
   /** The held points in order of arrival. */
   private readonly arrivals = new Map<RoundTrip | Point, Arrival>();
+  private overdue: ReadonlySet<Arrival> = new Set();
   private readonly recordedErrors = new Set<string>();
 
   constructor(
@@ -113,9 +114,9 @@ export class Scheduler implements ClientContext {
       const phase = this.clients.get(actor)?.state === 'waiting' ? 'request' : 'background';
       const limit = REPETITIONS_MAX[this.supervisor.starting.has(actor) ? 'startup' : phase];
       const isSpinning = this.progress.repetitions(actor) >= limit;
-      return points.filter(
-        (point) => point.actor === actor && !(isSpinning && point.role === 'round-trip') && !this.awaitsListener(point),
-      );
+      // A point that has waited through a jump is no part of the loop, which would starve it.
+      const yields = (point: Arrival): boolean => isSpinning && point.role === 'round-trip' && !this.overdue.has(point);
+      return points.filter((point) => point.actor === actor && !yields(point) && !this.awaitsListener(point));
     });
   }
 
@@ -139,6 +140,7 @@ export class Scheduler implements ClientContext {
       kind: 'exchange',
       atMs: this.nowMs,
       process,
+      isOverdue: this.overdue.has(point),
       position: progress.positionOf(point, point.task),
       isPoll: progress.isPoll(point, point.task),
       choice,
@@ -184,6 +186,7 @@ export class Scheduler implements ClientContext {
     if (last?.kind === 'clock') this.events[this.events.length - 1] = { ...last, ms: last.ms + ms };
     else this.events.push({ kind: 'clock', atMs: this.nowMs, ms });
     this.progress.onJump(ms);
+    this.overdue = new Set(this.arrivals.values());
     if (ms >= this.waitMs) this.progress.onWaitEnd();
     this.nowMs += ms;
     await this.testbed.advance(ms, [...suspended, ...this.suspended]);

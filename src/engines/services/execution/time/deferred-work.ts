@@ -7,10 +7,10 @@ import { type Exchange, labelOf } from '../../model/schedule.ts';
 /** The work that follows a jump of the clock, although no request began it and no poll found it. */
 export function deferredWorkOf(exchanges: readonly Exchange[], workers: readonly string[]): Exchange[] {
   const causes = new Set<string>();
-  return exchanges.filter(({ role, actor, task, atMs, isSignificant, isPoll, isRoutine }) => {
+  return exchanges.filter(({ role, actor, task, atMs, isSignificant, isPoll, isRoutine, isOverdue }) => {
     // A worker runs each job as a task of its own. In a replica, another task may be the timer of a request.
     const key = `${workers.includes(actor) ? actor : task} ${atMs}`;
-    if (role === 'request' || (isPoll && isRoutine === false)) causes.add(key);
+    if (role === 'request' || (isOverdue && isSignificant) || (isPoll && isRoutine === false)) causes.add(key);
     return role === 'round-trip' && atMs > 0 && isSignificant && !isPoll && !isRoutine && !causes.has(key);
   });
 }

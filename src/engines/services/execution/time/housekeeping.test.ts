@@ -229,3 +229,8 @@ test('two simultaneous jobs that differ only in their ids are both work', () => 
   }
   expect(jobs).toMatchObject([{ isSignificant: true }, { isSignificant: true }]);
 });
+
+test("the growing queue of a producer is no progress, unlike a consumer's new job", () => {
+  const learned = new Housekeeping([...ticks, ...pops]);
+  expect([learned.isRoutine(ticks[0]!, '7'), learned.isRoutine(pops[0]!, 'job')]).toEqual([true, false]);
+});

@@ -152,6 +152,9 @@ export class Housekeeping {
     const commands = commandsOf(message, reply);
     if (commands.length > 0 && commands.every((each) => this.isRoutine(each, each.reply, quietMs))) return true;
     const pattern = this.patterns.get(statementKeyOf(message));
+    // The reply to a producer is the length of its queue, which grows while the consumer is busy.
+    if (pattern && !message.isError && this.producers.has(senderOf(message)) && this.isBookkeeping(message))
+      return true;
     // A worker may acknowledge a periodic job that the reset has removed.
     if (pattern?.alwaysWrites && message.hasEffect === false && !message.isError) return true;
     if (quietMs >= CLEANUP_DELAY_MS_MIN && pattern?.cleanups.has(reply)) return true;
