@@ -315,8 +315,13 @@ export class Execution {
     if (this.pacing.version !== progress.workVersion)
       this.pacing = { version: progress.workVersion, clock: new Pacing() };
     const { clock } = this.pacing;
-    const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
-    const stepMs = clock.limit(ms, deadlines, { wallMs: testbed.wallMs(), quietMs: progress.quietMs }, this.budget());
+    const budget = this.budget();
+    // The timeout of an idle consumer's blocking read only repeats that read.
+    const skipsStores = options.isBrief && budget === BUDGETS.brief;
+    const deadlines = testbed
+      .timers()
+      .filter(({ owner }) => !suspended.includes(owner) && (!skipsStores || scheduler.plan.processes.has(owner)));
+    const stepMs = clock.limit(ms, deadlines, { wallMs: testbed.wallMs(), quietMs: progress.quietMs }, budget);
     const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
     if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
     await this.jump(stepMs, suspended);
