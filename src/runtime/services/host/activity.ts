@@ -29,6 +29,7 @@ export class Activity {
   private readonly woken = new Map<string, Socket | undefined>();
   /** The writes since the last one that left its receiver idle and silent. */
   private answeredWrites = 0;
+  private readonly deferred: (() => void)[] = [];
   private events = 0;
   private wake: (() => void) | undefined;
   private isClosed = false;
@@ -72,6 +73,14 @@ export class Activity {
       .then(() => this.incomplete.delete(work));
   }
 
+  /** Runs `action` once all processes wait. `idle` then also waits for the reaction of the owner. */
+  whenIdle(owner: string, action: () => void): void {
+    this.deferred.push(() => {
+      action();
+      this.notify(owner);
+    });
+  }
+
   /** A process or thread of the testbed must be signaled through this method, so that `idle` waits for it. */
   signal(id: number, name: NodeJS.Signals): void {
     const owner = this.monitor.threads.get(id)?.owner;
@@ -109,7 +118,8 @@ export class Activity {
         if (events === this.events && !this.noticeWrites() && isStillIdle()) {
           if (events === eventsAtWrite) this.answeredWrites = 0;
           this.stallHandler?.onIdle();
-          return this.woken.clear();
+          if (this.deferred.length === 0) return this.woken.clear();
+          for (const action of this.deferred.splice(0)) action();
         }
       }
       if (waitedMs > this.timeoutMs && this.failure === undefined) {

@@ -1,5 +1,6 @@
 /** Resets new connections to the stores that are unavailable. */
 import type { Socket } from 'node:net';
+import type { Activity } from '../host/activity.ts';
 
 /** A client that reconnects without sleeping is never idle, so further attempts wait for the next clock advance. */
 const ATTEMPTS_MAX = 40;
@@ -12,6 +13,11 @@ interface Outage {
 
 export class Outages {
   private readonly byTarget = new Map<string, Outage>();
+  private readonly activity: Activity;
+
+  constructor(activity: Activity) {
+    this.activity = activity;
+  }
 
   begin(target: string): void {
     if (!this.byTarget.has(target)) this.byTarget.set(target, { attempts: new Map(), waiting: [] });
@@ -42,7 +48,16 @@ export class Outages {
     outage?.attempts.set(actor, attempts);
     if (outage === undefined) accept(client);
     else if (attempts > ATTEMPTS_MAX) outage.waiting.push(client);
-    else reset(client);
+    else this.resetOnceConnected(actor, client);
+  }
+
+  /**
+   * An immediate reset fails the client's `connect` only on a busy machine. After some such failures, go-redis returns
+   * errors without connecting, so a loop around it would spin until the clock advances.
+   */
+  private resetOnceConnected(actor: string, client: Socket): void {
+    client.once('data', () => reset(client));
+    this.activity.whenIdle(actor, () => reset(client));
   }
 }
 

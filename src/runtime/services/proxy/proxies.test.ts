@@ -1,7 +1,7 @@
 /** Tests the fates of round trips, with stubs and with a server that echoes lines. */
 import { once } from 'node:events';
 import { request } from 'node:http';
-import { type AddressInfo, connect, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import type { Fate, Reply } from '../../../kernel/testbed.ts';
@@ -142,6 +142,19 @@ describe('a store', () => {
     await release('deliver');
     expect(seen.server).toBe('write\n');
   });
+});
+
+test('an outage resets a silent connection only when its client waits', async () => {
+  let accepted: Socket | undefined;
+  proxies.outages.begin('store');
+  const server = createServer((client) => {
+    accepted = client;
+    proxies.outages.admit('A', 'store', activity.watch(client, 'A'), () => {});
+  });
+  const failure = once(connect(await proxies.listen(server), LOOPBACK), 'error');
+  await poll(() => accepted?.destroyed).toBe(false);
+  await activity.idle();
+  expect(await failure).toMatchObject([{ code: 'ECONNRESET' }]);
 });
 
 describe('a stub', () => {

@@ -17,7 +17,7 @@ export class Proxies {
   readonly stubLog: StubLog;
   readonly errors: UnheldError[] = [];
   readonly ports = new Set<number>();
-  readonly outages = new Outages();
+  readonly outages: Outages;
   demandsTls = false;
   private connections = 0;
   private readonly connectionIds = new WeakMap<object, number>();
@@ -28,6 +28,7 @@ export class Proxies {
   constructor(activity: Activity, wallMs: () => number) {
     this.stubLog = new StubLog(wallMs);
     this.activity = activity;
+    this.outages = new Outages(activity);
   }
 
   /** Returns the port. */
