@@ -293,7 +293,7 @@ export class Runner {
     const schedule: ServiceSchedule = isSerial && this.withdrawn.has('clock') ? { ...wanted, isExact: true } : wanted;
     const executed = await executor.run(plan, schedule, {
       purpose: isSerial ? 'serial' : 'schedule',
-      horizonMs: omitsFuture(scope) ? 0 : Math.max(horizonOf(schedule), this.delayMs),
+      horizonMs: omitsFuture(scope) && !plan.isAtomic ? 0 : Math.max(horizonOf(schedule), this.delayMs),
       ...options,
       scope,
       ...(this.withdrawn.has('reuse') && { isFirstUse: true }),
