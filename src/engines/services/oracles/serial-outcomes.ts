@@ -86,16 +86,18 @@ export class SerialOutcomes {
           outcome.responses.filter((each) => each.actor === actor && isAccepted(each)).length,
         ]),
       );
-    const own = successesOf(outcome);
-    const covering = this.outcomesOf(complete)
-      .map(successesOf)
-      .filter((each) => subtract(own, each).length === 0);
-    if (covering.length > 0 && covering.every(({ length }) => length > own.length))
-      return this.judgeRefusal(
+    if (this.hasNewRefusal(outcome, complete)) {
+      const refusal = await this.judgeRefusal(
         sample,
         countsOf(({ isOk }) => isOk),
         experiments,
       );
+      if (refusal?.mismatch === undefined) return refusal;
+      // The job of one request may rightly refuse the other.
+      for (const order of complete)
+        if (order.isSpaced && this.samplesOf(order).length === 0) await experiments.run(order);
+      if (this.hasNewRefusal(outcome, complete)) return refusal;
+    }
 
     const comparison = await this.refine(sample, complete, experiments, (normal, references) => {
       const mismatch = compareOutcomes(normal, references, this.isMinor);
@@ -129,6 +131,14 @@ export class SerialOutcomes {
   /** Such a difference must not hide another. */
   private readonly isMinor = (difference: Difference): boolean =>
     isMinorDifference(difference, this.plan) || this.plan.usage?.incidental.includes(subjectOf(difference)) === true;
+
+  private hasNewRefusal(outcome: Outcome, orders: readonly ServiceSchedule[]): boolean {
+    const own = successesOf(outcome);
+    const covering = this.outcomesOf(orders)
+      .map(successesOf)
+      .filter((each) => subtract(own, each).length === 0);
+    return covering.length > 0 && covering.every(({ length }) => length > own.length);
+  }
 
   /** A refused request must leave no effect. */
   private async judgeRefusal(

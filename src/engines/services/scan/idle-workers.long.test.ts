@@ -172,3 +172,17 @@ test.each([
   );
   expect(days! < 3).toBe(isShort);
 });
+
+test('a request may be refused after the job of another, as in a serial order that waits for it', async () => {
+  function* pay(): Routine {
+    yield ['call', '/attempt'];
+    return (yield ['get', 'closed']) ? 409 : 200;
+  }
+  const worker = every(1_000, function* () {
+    if (yield ['take', 'jobs']) yield ['set', 'closed', 1];
+  });
+  const cancel = steps(['push', 'jobs'], ['set', 'cache', 1]);
+  const scan = await prepareScan([pay, cancel], { workers: { worker }, only: 'p0 and POST /p1' });
+  expect(await scan()).toEqual({ symptoms: [], undecided: [] });
+  expect(scan.events.filter(({ type }) => type === 'schedule').length).toBeGreaterThan(0);
+});
