@@ -1,6 +1,6 @@
 /** The catalog of the SQL databases, and the locks of each statement of a migration. */
 
-/** The command `[APPLY_FILES, ...files]` applies SQL files to the database with the store's own client. */
+/** The command `[APPLY_FILES, schema, ...files]` applies files of a schema with the store's own client, as their tool would. */
 export const APPLY_FILES = 'apply-sql';
 
 /** The tables and views, by the name that checks and reports use. A function or a sequence is a view without columns. */

@@ -8,13 +8,26 @@ export interface OldVersion {
   readonly newRoot: string;
   /** For a revision, the source files that differ, relative to the roots. */
   readonly changedFiles: readonly string[];
+  /** The files that the revision has added since the branch left it, and that the work tree lacks. */
+  readonly unmergedFiles?: readonly string[];
 }
+
+/** The tools whose folders of SQL files have a recognizable layout. */
+export type MigrationTool = 'Prisma' | 'Flyway' | 'Drizzle' | 'golang-migrate';
 
 /** The files of a schema that differ between the versions. */
 export interface SchemaChange {
-  /** Only the new version has these, in the order of their application. */
-  readonly added: readonly string[];
-  /** The first other file that differs. */
+  readonly tool: MigrationTool | undefined;
+  /** The files that a deployment applies, in their order. */
+  readonly pending: readonly { readonly path: string; readonly sql: string }[];
+  /** The applied migrations that the new version lacks. */
+  readonly lacking: readonly string[];
+  /** The first new file that the tool does not list as a migration. */
+  readonly ignored: string | undefined;
+  /** The first new file whose version is taken, and the first whose version precedes an applied one. */
+  readonly duplicate: string | undefined;
+  readonly outOfOrder: string | undefined;
+  /** The first applied file that differs, unless it is repeatable. */
   readonly edited: string | undefined;
 }
 

@@ -34,6 +34,7 @@ import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { Proxies } from './proxy/proxies.ts';
+import { readSchemaFolder } from './schema-files.ts';
 import type { Inputs } from './stores/migration-inputs.ts';
 import { requireVirtualTime } from './stores/store.ts';
 import { type SharedMigrations, StoreSets } from './stores/store-sets.ts';
@@ -425,8 +426,9 @@ export class ProcessTestbed implements Testbed {
     const { directory } = launcher.spec;
     const env = launcher.environmentOf(variables);
     const client = this.stores.databaseOf(this.endpoints.of(actor).service).scriptClient(
-      command.slice(1).map((path) => resolve(directory, path)),
+      command.slice(2).map((path) => resolve(directory, path)),
       { ...variables, SQLITE_PATH: env.SQLITE_PATH ?? '' },
+      readSchemaFolder(directory, command[1] ?? '').tool,
     );
     return { ...client, directory, env, signals: 'tree' };
   }

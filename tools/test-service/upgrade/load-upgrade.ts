@@ -5,7 +5,7 @@ import type { Order, UpgradePlan, UpgradeSettings } from '../../../src/engines/s
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { APPLY_FILES } from '../../../src/kernel/migration.ts';
 import type { ServiceCommand, StoreSpec, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
-import type { OldVersion } from '../../../src/kernel/versions.ts';
+import type { OldVersion, SchemaChange } from '../../../src/kernel/versions.ts';
 import type { TestRequest } from '../../testing/schema.ts';
 import type { ResolvedFile } from '../file/load-environment.ts';
 import { loadPlan } from '../file/load-plan.ts';
@@ -13,7 +13,7 @@ import type { ServiceFile } from '../file/service-file-schema.ts';
 import { FILE_NAME, loadRecording } from '../scan/load-recording.ts';
 import type { RecordingInput } from '../scan/replay-recording.ts';
 import type { ServiceRequest } from '../schema.ts';
-import { listOf } from './describe-migration.ts';
+import { describePending, requireDeployable } from './pending-files.ts';
 
 /** A plan needs an action and a service for it. The recording replaces the action, and without requests neither runs. */
 const PLACEHOLDER = { actions: [{ get: '/' }], never: {}, finally: {} };
@@ -51,7 +51,8 @@ export async function loadUpgrade(
   const order = parseOrder(steps);
   const { directory } = source;
   const old = await services.prepareOldVersion({ directory, from, install });
-  const migrations = await migrationsOf(plan.testbed, migrate, old, services);
+  const { migrations, folders } = await migrationsOf(plan.testbed, migrate, old, services);
+  for (const folder of folders) requireDeployable(folder, from);
   if (migrations.length === 0 && order.migration === 'last')
     rejectUpgrade(
       'upgrade.order',
@@ -66,7 +67,7 @@ export async function loadUpgrade(
       [],
       'a recording, actions, or e.g. postgres: npm run migrate',
     );
-  const applied = migrations.flatMap(({ command }) => (command[0] === APPLY_FILES ? command.slice(1) : []));
+  const applied = folders.flatMap(({ pending }) => pending);
   const { untested_tables: untestedTables = [], large_tables: largeTables = [] } = file.upgrade ?? {};
   const recorded = typeof given === 'string' && FILE_NAME.test(given) ? [given] : [];
   return {
@@ -86,12 +87,7 @@ export async function loadUpgrade(
       depth,
     },
     testFiles: [source.name, source.environment, ...recorded],
-    notes:
-      applied.length === 0
-        ? []
-        : [
-            `The migration applied ${listOf(applied)} without adding a transaction: if your tool adds one, set upgrade.migrate.`,
-          ],
+    notes: folders.flatMap(describePending),
   };
 }
 
@@ -119,23 +115,21 @@ async function migrationsOf(
   migrate: ServiceCommand | undefined,
   old: OldVersion,
   services: TestbedServices,
-): Promise<UpgradePlan['migrations']> {
+): Promise<Pick<UpgradePlan, 'migrations'> & { readonly folders: readonly SchemaChange[] }> {
+  const folders: SchemaChange[] = [];
   const migrations: UpgradePlan['migrations'][number][] = [];
   for (const [service, { stores, directory }] of ownersOf(testbed)) {
     const schema = schemaOf(stores);
     if (schema && 'command' in schema) migrations.push({ command: schema.command, service, save: {} });
     if (schema === undefined || 'command' in schema) continue;
-    const { added, edited } = await services.compareSchema(old, directory, schema.file);
-    if (edited !== undefined && migrate === undefined)
-      rejectUpgrade(
-        'upgrade.migrate',
-        'the schema file has changed, and cannot be applied to an existing database',
-        edited,
-        'the command that migrates, e.g. migrate: psql -v ON_ERROR_STOP=1 -f migration.sql',
-      );
-    if (added.length > 0) migrations.push({ command: [APPLY_FILES, ...added], service, save: {} });
+    const folder = await services.compareSchema(old, directory, schema.file);
+    const files = folder.pending.map(({ path }) => path);
+    folders.push(folder);
+    if (files.length > 0) migrations.push({ command: [APPLY_FILES, schema.file, ...files], service, save: {} });
   }
-  return migrate === undefined ? migrations : [{ command: migrate, save: {} }];
+  return migrate === undefined
+    ? { migrations, folders }
+    : { migrations: [{ command: migrate, save: {} }], folders: [] };
 }
 
 function ownersOf(testbed: TestbedSpec): (readonly [string | undefined, Pick<TestbedSpec, 'stores' | 'directory'>])[] {

@@ -30,8 +30,10 @@ import { SavedSearch } from '../saved-search.ts';
 import { openForReplay, type RecordingInput, replayRecording } from '../scan/replay-recording.ts';
 import { type Destination, opaqueValuesOf } from '../scan/save-finding.ts';
 import { environmentAndSetup, fingerprintInput } from '../scan/scan-input.ts';
+import { listOf } from './describe-migration.ts';
 import { identify } from './identify.ts';
 import { loadUpgrade, rejectUpgrade, type UpgradeInput, type UpgradeRequest } from './load-upgrade.ts';
+import { rejectBehind } from './pending-files.ts';
 import { reportUpgrade } from './report.ts';
 import { acceptedIds, reviewMigration } from './review-migration.ts';
 import { blameOldVersion, UpgradeTestbeds } from './upgrade-testbeds.ts';
@@ -129,12 +131,23 @@ class UpgradeSession {
         input.settings.migrations[0]?.command,
         'a command that only applies the pending migrations, without the seed',
       );
+    if (this.unmerged.length > 0 && result.record?.runs.some(({ abort }) => abort?.step === 'migration'))
+      rejectBehind(input.from, this.unmerged);
     if (result.record) await this.review(result.record);
     return this.report();
   }
 
   private get upgradePlan(): UpgradePlan {
     return planUpgrade(this.plan, this.input.old, this.input.settings);
+  }
+
+  /** The files that the deployed migration has loaded, and that the branch has yet to merge. */
+  private get unmerged(): string[] {
+    const { root, unmergedFiles = [] } = this.input.old;
+    const loaded = this.testbeds.opened.flatMap((testbeds) => testbeds.loadedFiles());
+    return unmergedFiles.filter((name) =>
+      loaded.some(({ path, isMigration }) => isMigration && path === `${root}/${name}`),
+    );
   }
 
   private get accepted(): string[] {
@@ -234,6 +247,9 @@ class UpgradeSession {
     if (obstacle === undefined) await this.saved?.discard();
     return withNotes(withCost(report, this.execution.ledger, obstacle?.code === 'search/stopped'), [
       stale.length > 0 ? `The test file accepts ${formatList(stale)}, which did not occur.` : '',
+      this.unmerged.length > 0
+        ? `The branch is behind ${input.from}, whose migration loads ${listOf(this.unmerged)}: merge or rebase, and test again.`
+        : '',
       ...input.notes,
       this.saved?.describeStart(record?.planDigest ?? '') ?? '',
       (obstacle && (await this.saved?.save(undefined))) ?? '',

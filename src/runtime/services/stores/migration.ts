@@ -10,7 +10,7 @@ import type { StoreSpec } from '../../../kernel/testbed.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
 import { FunctionLog } from '../host/sources/function-log.ts';
-import { schemaFiles } from '../schema-files.ts';
+import { readSchemaFolder, schemaFiles } from '../schema-files.ts';
 import { FileTrace, type Inputs, LOG } from './migration-inputs.ts';
 import { type Database, readSchema, type Store } from './store.ts';
 
@@ -85,7 +85,11 @@ async function applySchema(
   isTraced: boolean,
 ): Promise<Inputs | undefined> {
   if ('file' in schema) {
-    await database?.loadSchema(schemaFiles(launcher.spec.directory, schema.file));
+    const { files, tool } = readSchemaFolder(launcher.spec.directory, schema.file);
+    await database?.loadSchema(
+      files.map(({ path }) => path),
+      tool,
+    );
     return launcher.isolation.recorded().length > 0 ? undefined : [];
   }
   const spec = launcher.userProcess(schema.command, variables);

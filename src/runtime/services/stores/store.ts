@@ -7,6 +7,7 @@ import { gunzipSync } from 'node:zlib';
 import { attempt, fail } from '../../../kernel/failure.ts';
 import type { LockTrace } from '../../../kernel/migration.ts';
 import type { BrokerMessage, Exit, Revert, Row, Testbed, Unsupported } from '../../../kernel/testbed.ts';
+import type { MigrationTool } from '../../../kernel/versions.ts';
 import { encodingOf } from '../../files/text-decoder.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
@@ -96,9 +97,9 @@ export interface StoreTimer {
 
 export interface Database extends Store, Pick<Testbed, 'tables' | 'catalog' | 'changes' | 'query' | 'isLocked'> {
   /** Applies the files, in order, to the empty database. */
-  loadSchema(paths: readonly string[]): Promise<void>;
+  loadSchema(paths: readonly string[], tool?: MigrationTool): Promise<void>;
   /** The program that applies the files to the database at the address in `variables`. The paths are absolute. */
-  scriptClient(paths: readonly string[], variables: Variables): ScriptClient;
+  scriptClient(paths: readonly string[], variables: Variables, tool?: MigrationTool): ScriptClient;
   /** Recognizes a limitation of the server in the output of a failed migration command. */
   readonly findUnsupported?: (output: string) => Unsupported | undefined;
   /** Describes the tables of a service's own database. */
@@ -143,6 +144,8 @@ export const OBSTACLES = {
 /** dbmate, goose and sql-migrate keep both directions of a migration in one file. */
 const UP_MARKER = /^(?:\s*--.*\r?\n)*?\s*-- *(?:migrate:|\+goose |\+migrate )up\b/i;
 const DOWN_SECTION = /^-- *(migrate:|\+goose |\+migrate )down\b[\s\S]*?(?=^-- *\1up\b|(?![\s\S]))/gim;
+/** Drizzle ends a statement here, even without a semicolon. */
+const BREAKPOINT = /;?--> statement-breakpoint/g;
 const CLOCK_PROBE_MS = 600_000;
 const CONNECT_INTERVAL_MS = 5;
 
@@ -171,7 +174,8 @@ export function readSchema(path: string): Buffer {
   const hasMark = /^(?:fffe|feff|efbbbf)/.test(raw.toString('hex', 0, 3));
   const bytes = hasMark ? Buffer.from(new TextDecoder(encodingOf(raw)).decode(raw)) : raw;
   const text = bytes.toString('latin1');
-  return UP_MARKER.test(text) ? Buffer.from(text.replace(DOWN_SECTION, ''), 'latin1') : bytes;
+  const up = UP_MARKER.test(text) ? text.replace(DOWN_SECTION, '') : text;
+  return Buffer.from(up.replace(BREAKPOINT, ';'), 'latin1');
 }
 
 function decompress(bytes: Buffer): Buffer {

@@ -12,7 +12,8 @@ import { programEnvironment } from '../../processes/program-environment.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
 import { failOnExit, type Host, resolveCommand } from '../host/launcher.ts';
-import { schemaFiles } from '../schema-files.ts';
+import { compareNumerically, type MigrationFile, readSchemaFolder } from '../schema-files.ts';
+import { readSchema } from '../stores/store.ts';
 import { failOnRevision, Repository } from './repository.ts';
 import { haveSameContent } from './version-pair.ts';
 
@@ -30,10 +31,31 @@ export function compareSchema(old: OldVersion, directory: string, schema: string
       received: counterpart,
       nextStep: 'Create the schema with a file or a command that both versions have.',
     });
-  const earlier = schemaFiles(counterpart, schema);
+  const [earlier, { tool, files, ignored }] = [
+    readSchemaFolder(counterpart, schema),
+    readSchemaFolder(directory, schema),
+  ];
+  const isIn = (list: readonly MigrationFile[], { path }: MigrationFile): boolean =>
+    list.some((each) => each.path === path);
+  const sqlOf = (root: string, { path }: MigrationFile): string =>
+    isFile(resolve(root, path)) ? readSchema(resolve(root, path)).toString().replaceAll('\r\n', '\n') : '';
+  const added = files.filter((file) => !isIn(earlier.files, file));
+  const edited = files.filter((file) => !added.includes(file) && sqlOf(counterpart, file) !== sqlOf(directory, file));
+  const pending = files.filter(
+    (file) => added.includes(file) || file.repeats === 'always' || (file.repeats && edited.includes(file)),
+  );
+  const orderOf = (a: MigrationFile, b: MigrationFile): number =>
+    a !== b && a.version && b.version ? compareNumerically(a.version, b.version) : 1;
   return {
-    added: schemaFiles(directory, schema).filter((name) => !earlier.includes(name)),
-    edited: earlier.find((name) => !haveSameContent(resolve(counterpart, name), resolve(directory, name))),
+    tool,
+    pending: pending.map((file) => ({ path: file.path, sql: sqlOf(directory, file) })),
+    lacking: earlier.files.flatMap((file) => (file.repeats || isIn(files, file) ? [] : file.path)),
+    ignored: ignored?.find((path) => !earlier.ignored?.includes(path)),
+    duplicate: added.find((file) =>
+      (tool === 'Drizzle' ? earlier.files : files).some((each) => orderOf(file, each) === 0),
+    )?.path,
+    outOfOrder: added.find((file) => earlier.files.some((each) => orderOf(file, each) < 0))?.path,
+    edited: edited.find(({ repeats }) => !repeats)?.path,
   };
 }
 
@@ -88,7 +110,8 @@ async function exportRevision({ directory, from, install }: OldVersionRequest, h
     (name) => !packages.some((folder) => isWithin(folder, name)),
   );
   const changedFiles = files.filter((name) => !haveSameContent(join(root, name), join(newRoot, name)));
-  const old = { directory: join(root, project), root, newRoot, changedFiles };
+  const unmergedFiles = (await repository.addedSinceFork(commit)).filter((name) => !existsSync(join(newRoot, name)));
+  const old = { directory: join(root, project), root, newRoot, changedFiles, unmergedFiles };
   if (install === undefined) requireSamePackages(old, files, host);
   return old;
 }

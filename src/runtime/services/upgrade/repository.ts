@@ -99,6 +99,11 @@ export class Repository {
     return git(this.root, ['diff', ...PLAIN_DIFF, '--text', '--unified=0', commit, '--', `:(literal)${path}`]);
   }
 
+  /** The files that the commit has added since its merge base with HEAD. A shallow clone may have no merge base. */
+  addedSinceFork(commit: string): Promise<string[]> {
+    return this.list('diff', ...PLAIN_DIFF, '--name-only', '--diff-filter=A', `HEAD...${commit}`, '--').catch(() => []);
+  }
+
   /** The untracked and ignored entries. A folder without a tracked file is one entry. */
   untrackedEntries(): Promise<string[]> {
     return this.list('ls-files', '--others', '--directory');

@@ -7,7 +7,7 @@ import { invariant } from '../../../../kernel/invariant.ts';
 import type { Revert } from '../../../../kernel/testbed.ts';
 import { Inconclusive, type Observations, type Row, type Table } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
-import type { Variables } from '../../host/launcher.ts';
+import { failOnExit, type Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import { DiskServer } from '../disk-server.ts';
@@ -66,6 +66,8 @@ const SESSION = `set sql_log_bin = 0, autocommit = 1, foreign_key_checks = 0, sq
   set session transaction isolation level read committed`;
 const GLOBALS = `select variable_name as name, global_value as value, variable_type rlike 'INT|DOUBLE' as isNumber
   from information_schema.system_variables where global_value_origin = 'SQL'`;
+/** Sends a last statement that has no delimiter, and resets the delimiter. */
+const END_OF_FILE = '\n\\g\ndelimiter ;\n';
 const GLOBALS_FILE = 'globals.sql';
 const SCHEMA_REMEDY =
   'The test runs MariaDB in place of MySQL, so the statement must be valid in an empty MariaDB database.';
@@ -143,19 +145,21 @@ class MariaDb implements Database {
     const texts = paths.map((path) => readSchema(resolve(directory, path)).toString('latin1'));
     const { setup, scripts } = adaptScripts(texts, Object.values(env).map(String));
     if (setup !== undefined) await this.run(setup);
-    for (const [index, path] of paths.entries()) {
-      const script = scripts[index] ?? '';
-      const spec = { ...this.clientProgram('mariadb', [NAME]), input: Buffer.from(script, 'latin1') };
-      await launcher.prepare(`The schema ${path}`, spec, SCHEMA_REMEDY, (output) =>
-        unsupportedStatement(path, script, output),
-      );
-    }
+    const parts = scripts.map((script) => `${script}${END_OF_FILE}connect ${NAME}\n`);
+    const spec = { ...this.clientProgram('mariadb', [NAME]), input: Buffer.from(parts.join(''), 'latin1') };
+    const exit = await this.context.activity.limit('The schema', launcher.start('The schema', spec));
+    if (exit.isSuccess) return;
+    const { index, output } = locateError(parts, exit.output);
+    const [path = '', script = ''] = [paths[index], scripts[index]];
+    throw (
+      unsupportedStatement(path, script, output) ?? failOnExit(`The schema ${path}`, { ...exit, output }, SCHEMA_REMEDY)
+    );
   }
 
   scriptClient(paths: readonly string[], { MYSQL_PORT, MYSQL_PASSWORD }: Variables): ScriptClient {
     const texts = paths.map((path) => readSchema(path).toString('latin1'));
     const { command } = this.clientProgram('mariadb', [`--port=${MYSQL_PORT}`, `--password=${MYSQL_PASSWORD}`, NAME]);
-    return { command, input: Buffer.from(adaptScripts(texts, []).scripts.join('\n;\n'), 'latin1') };
+    return { command, input: Buffer.from(adaptScripts(texts, []).scripts.join(END_OF_FILE), 'latin1') };
   }
 
   async dumpText(): Promise<string> {
@@ -330,4 +334,16 @@ class MariaDb implements Database {
     });
     return rows as Result[];
   };
+}
+
+/** Finds the part of the client's input that failed, and makes the line number in the output relative to it. */
+function locateError(parts: readonly string[], output: string): { readonly index: number; readonly output: string } {
+  const position = /(?<=^ERROR[^:]* at line )\d+/m;
+  let line = Number(position.exec(output)?.[0]);
+  for (const [index, part] of parts.entries()) {
+    const count = part.split('\n').length - 1;
+    if (line <= count) return { index, output: output.replace(position, String(line)) };
+    line -= count;
+  }
+  return { index: 0, output };
 }

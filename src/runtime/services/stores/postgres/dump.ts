@@ -3,6 +3,7 @@
  * locales of the original, and may be older. Other scripts only get their missing roles. Every statement keeps its line number.
  */
 import { Unsupported } from '../../../../kernel/testbed.ts';
+import { collapse } from '../sql-statement.ts';
 import { DATABASE } from './cluster.ts';
 import { ADMIN, USER } from './roles.ts';
 import { literal } from './sql.ts';
@@ -46,6 +47,22 @@ export function adaptScript(text: string): string {
   return parts
     .map((part) => (/^CREATE\s+ROLE\b/i.test(part) ? part : rolesOf(part).map(ensureRole).join('') + part))
     .join('');
+}
+
+/** The statements of a script, each on one line. */
+export function statementsOf(text: string): string[] {
+  return [...splitScript(text)].filter(isStatement).map(collapse);
+}
+
+/** psql sends statements that end with `\;` together with the next one. */
+export function asOneQuery(text: string): string {
+  const parts = [...splitScript(text)];
+  const last = parts.findLastIndex(isStatement);
+  return parts.map((part, index) => (index < last && isStatement(part) ? part.replace(/;$/, '\\;') : part)).join('');
+}
+
+function isStatement(part: string): boolean {
+  return !/^(?:\s|--|\/\*|\\)/.test(part);
 }
 
 /** Returns undefined if the script itself may be wrong. The original server has accepted every statement of a whole dump. */

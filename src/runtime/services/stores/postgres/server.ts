@@ -1,10 +1,11 @@
 /** A private PostgreSQL server in a temporary folder. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, normalize, resolve } from 'node:path';
 import { DatabaseError } from 'pg-protocol';
 import { invariant } from '../../../../kernel/invariant.ts';
 import type { Observations, Revert, Row } from '../../../../kernel/testbed.ts';
+import type { MigrationTool } from '../../../../kernel/versions.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
@@ -22,11 +23,12 @@ import {
   tracked,
   withArguments,
 } from '../store.ts';
+import { fitsTransaction, postgresScope, withTransactions } from '../transaction-scope.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { describeCatalog } from './describe-catalog.ts';
-import { adaptScript, isDump, unsupportedDump } from './dump.ts';
+import { adaptScript, asOneQuery, isDump, statementsOf, unsupportedDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
@@ -125,31 +127,46 @@ class Postgres implements Database {
     await cluster.admin(`create database ${DATABASE} owner ${USER}`);
   }
 
-  async loadSchema(paths: readonly string[]): Promise<void> {
-    for (const path of paths) await this.loadFile(path);
-  }
-
-  scriptClient(paths: readonly string[], { DATABASE_URL = '' }: Variables): ScriptClient {
-    const files = paths.flatMap((path) => ['-f', this.adaptedCopy(path, readSchema(path).toString('latin1'))]);
-    return { command: [...this.cluster.program('psql').command, ...PSQL, '-d', DATABASE_URL, ...files] };
-  }
-
-  private async loadFile(path: string): Promise<void> {
-    let text = readSchema(resolve(this.context.launcher.spec.directory, path)).toString('latin1');
-    // The custom, directory and tar formats of pg_dump.
-    if (/^(?:PGDMP|toc\.dat\0)/.test(text)) {
-      const copy = this.pathOfCopy(path);
-      await this.runClient('pg_restore', ['-f', copy, '--', basename(path) === 'toc.dat' ? dirname(path) : path]);
-      text = readFileSync(copy, 'latin1');
+  /** These files have been applied in production, so one that cannot run in a transaction gets none. Each has its own session. */
+  async loadSchema(paths: readonly string[], tool?: MigrationTool): Promise<void> {
+    const files: Record<'path' | 'text' | 'copy', string>[] = [];
+    for (const path of paths) {
+      const text = await this.readScript(path);
+      files.push({ path, text, copy: this.adaptedCopy(path, text) });
     }
-    await this.runClient('psql', [...PSQL, '-f', this.adaptedCopy(path, text)], (output) =>
-      unsupportedDump(path, text, output),
-    );
+    const args = files.flatMap(({ text, copy }, index) => {
+      const scope = tool && fitsTransaction(statementsOf(text)) ? 'file' : 'statement';
+      const session = index === 0 ? [] : asCommand(`\\connect ${DATABASE} ${USER}`);
+      return [...session, ...withTransactions([{ scope, parts: ['-f', copy] }], asCommand)];
+    });
+    await this.runClient('psql', [...PSQL, ...args], (output) => {
+      const failed = files.findLast(({ copy }) => output.includes(`${normalize(copy)}:`));
+      return failed && unsupportedDump(failed.path, failed.text, output);
+    });
+  }
+
+  scriptClient(paths: readonly string[], { DATABASE_URL = '' }: Variables, tool?: MigrationTool): ScriptClient {
+    const files = paths.map((path) => {
+      const text = readSchema(path).toString('latin1');
+      const scope = postgresScope(tool, path, statementsOf(text));
+      return { scope, parts: ['-f', this.adaptedCopy(path, text, scope === 'query')] };
+    });
+    const args = [...PSQL, '-d', DATABASE_URL, ...withTransactions(files, asCommand)];
+    return { command: [...this.cluster.program('psql').command, ...args] };
+  }
+
+  private async readScript(path: string): Promise<string> {
+    const text = readSchema(resolve(this.context.launcher.spec.directory, path)).toString('latin1');
+    // The custom, directory and tar formats of pg_dump.
+    if (!/^(?:PGDMP|toc\.dat\0)/.test(text)) return text;
+    const copy = this.pathOfCopy(path);
+    await this.runClient('pg_restore', ['-f', copy, '--', basename(path) === 'toc.dat' ? dirname(path) : path]);
+    return readFileSync(copy, 'latin1');
   }
 
   /** Returns the path itself if psql can read that. */
-  private adaptedCopy(path: string, text: string): string {
-    const adapted = Buffer.from(adaptScript(text), 'latin1');
+  private adaptedCopy(path: string, text: string, isOneQuery = false): string {
+    const adapted = Buffer.from(isOneQuery ? asOneQuery(adaptScript(text)) : adaptScript(text), 'latin1');
     // psql resolves these includes from the folder of the file.
     const hasIncludes = /^[ \t]*\\(?:ir|include_relative)\s/m.test(text) && /\.sql$/i.test(path) && !isDump(text);
     if (hasIncludes || adapted.equals(readFileSync(resolve(this.context.launcher.spec.directory, path)))) return path;
@@ -296,6 +313,10 @@ class Postgres implements Database {
   private run(sql: string): Promise<string[]> {
     return this.cluster.query(DATABASE, sql);
   }
+}
+
+function asCommand(command: string): string[] {
+  return ['-c', command];
 }
 
 /** jsonb has no NUL characters and no lone surrogates, which are the only ones that JSON.stringify escapes. */

@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../../kernel/failure.ts';
 import type { Revert } from '../../../../kernel/testbed.ts';
 import { Inconclusive, type Observations, type Row } from '../../../../kernel/testbed.ts';
+import type { MigrationTool } from '../../../../kernel/versions.ts';
 import { isAllowed, isFile } from '../../../files/find-program.ts';
 import { compileC } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';
@@ -20,6 +21,7 @@ import {
   type ScriptClient,
   type StoreContext,
 } from '../store.ts';
+import { sqliteScope, withTransactions } from '../transaction-scope.ts';
 import { layoutOf, overwriteDatabase, readCommitted, replaceDatabase } from './database-file.ts';
 import { describeCatalog } from './describe-catalog.ts';
 import { exportTables } from './export-tables.ts';
@@ -99,9 +101,15 @@ class Sqlite implements Database, CodecContext {
     });
   }
 
-  scriptClient(paths: readonly string[], { SQLITE_PATH = '' }: Variables): ScriptClient {
+  scriptClient(paths: readonly string[], { SQLITE_PATH = '' }: Variables, tool?: MigrationTool): ScriptClient {
     const { command } = installedProgram(this.context, SHELL, ['sqlite3'], this.context.launcher.host.folder('shell'));
-    const input = paths.map((path) => readSchema(path).toString()).join('\n;\n');
+    const files = paths.map((path) => {
+      const text = readSchema(path).toString();
+      return { scope: sqliteScope(tool, path, text), parts: [text] };
+    });
+    // Prisma and better-sqlite3 enforce foreign keys, under which DROP TABLE cascades. The shell does not.
+    const settings = tool === 'Prisma' || tool === 'Drizzle' ? ['pragma foreign_keys = on'] : [];
+    const input = [...settings, ...withTransactions(files, (sql) => [sql]), ''].join('\n;\n');
     return { command: [...command, '-bail', '-cmd', '.timeout 5000', SQLITE_PATH], input };
   }
 
