@@ -3,7 +3,7 @@
 /** The command `[APPLY_FILES, schema, ...files]` applies files of a schema with the store's own client, as their tool would. */
 export const APPLY_FILES = 'apply-sql';
 
-/** The tables and views, by the name that checks and reports use. A function or a sequence is a view without columns. */
+/** The tables and views, by the name that checks and reports use. A function, a sequence or an extension is a view without columns. */
 export type Catalog = ReadonlyMap<string, Relation>;
 
 /** Every field named `sql`, and every expression, is in the dialect of the store. */
@@ -14,6 +14,21 @@ export interface Relation {
   /** The names of the columns of the primary key. */
   readonly key: readonly string[];
   readonly constraints: readonly Constraint[];
+  /** Survives a rename, and differs after a drop. Only PostgreSQL has one, the OID. */
+  readonly id?: string | undefined;
+  readonly service?: string | undefined;
+  /** Present if one session cannot reach all databases of the store. */
+  readonly database?: string;
+  /** The `id` of the root of a partition. */
+  readonly root?: string | null;
+  /** The partition keys of a root, each followed by the bounds of its partitions. */
+  readonly partitioning?: string | null;
+  /** A write may change more than it names, through a trigger, a rule or ON UPDATE. */
+  readonly hasTriggers?: boolean;
+  /** The source of a function or a procedure. */
+  readonly body?: string;
+  /** The `sql` of the shorter signatures that a function serves through its default arguments. */
+  readonly aliases?: readonly string[];
 }
 
 export interface Column {
@@ -23,22 +38,35 @@ export interface Column {
   readonly isNullable: boolean;
   /** An identity and a generated value count too. */
   readonly hasDefault: boolean;
+  /** The attribute number in PostgreSQL. */
+  readonly id?: number;
+  readonly isGenerated?: boolean;
+  /** An insert needs OVERRIDING SYSTEM VALUE. */
+  readonly isIdentity?: boolean;
+  /** The SQL literals of an enumerated type, or of the elements of an array or a set. */
+  readonly labels?: readonly string[] | null;
   /** Absent if the store does not enforce the type. */
   readonly domain?: Domain | undefined;
 }
 
-/** A type accepts every value of another one of its family that has no larger size and no further values. */
+/** A type accepts every value of another one of its family that has no larger size or scale, and no further values. */
 export interface Domain {
   /** `text`, `number`, `enum`, or the name of the type. */
   readonly family: string;
   /** The number of characters, or of digits before the decimal point. */
   readonly size: number;
+  /** The number of digits after the decimal point. */
+  readonly scale?: number;
   readonly values?: readonly string[];
   /** A condition for the values of any type that do not fit. Absent if only a cast can tell. */
   readonly misfit?: string;
 }
 
-export type Constraint =
+export type Constraint = {
+  readonly name?: string | undefined;
+  /** Existing rows may violate a constraint that was added with NOT VALID. */
+  readonly isUnvalidated?: boolean;
+} & (
   | { readonly kind: 'unique'; readonly expressions: readonly string[]; readonly predicate?: string | null | undefined }
   | { readonly kind: 'check'; readonly expressions: readonly string[] }
   | {
@@ -47,7 +75,8 @@ export type Constraint =
       /** The `sql` of the referenced table, and of its columns. */
       readonly parent: string;
       readonly referenced: readonly string[];
-    };
+    }
+);
 
 /** The table locks of PostgreSQL that queries and row changes do not take, the weakest first. */
 export const LOCK_MODES = [
@@ -74,7 +103,7 @@ export type Operation =
   | 'vacuum'
   | 'refresh';
 
-/** Concerns only the tables that existed before the migration, under their name at that time. */
+/** Concerns only the tables that existed before the migration, under their name at that time. A partition counts as its root. */
 export interface ObservedStatement {
   readonly sql: string;
   readonly operations: readonly Operation[];
@@ -84,10 +113,27 @@ export interface ObservedStatement {
   /** The strongest lock of the session on each table, at the end of the statement. */
   readonly locks: ReadonlyMap<string, LockMode>;
   readonly work: ReadonlyMap<string, 'scan' | 'rewrite'>;
+  /** The number of rows that it read from each table, also through an index. */
+  readonly rowsRead?: ReadonlyMap<string, number>;
 }
 
 export interface LockTrace {
   readonly statements: readonly ObservedStatement[];
   /** The statements that may commit by themselves, or that could not be parsed. */
   readonly unobserved: readonly string[];
+}
+
+/** The part of a testbed that observes a migration. */
+export interface MigrationProbes {
+  catalog(): Promise<Catalog>;
+  /**
+   * Observes the new connections of the actors until the result is called. That is undefined if no store can do so.
+   * With `hasGeneratedRows`, the observer changes the database and its query plans, so no application may use it later.
+   */
+  observeLocks(hasGeneratedRows?: boolean): Promise<() => LockTrace | undefined>;
+  /**
+   * Runs a statement in the database of a table, without checking foreign keys. Only `recreate` undoes it. Returns the
+   * number of rows in its result, or the error message.
+   */
+  write(table: Relation, sql: string): Promise<number | string>;
 }

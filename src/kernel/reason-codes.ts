@@ -193,8 +193,13 @@ export const REASON_CODES = {
     fix: 'Build the new version, and set `upgrade.install` for the old one.',
   },
   'upgrade/unaccepted_change': {
-    cause: 'The migration removes, requires, deletes or omits something that no request needed.',
+    cause: 'The migration removes, requires, deletes, overwrites or omits something that no request needed.',
     fix: 'Record a request that uses it, or list the id under `upgrade.accepted`.',
+  },
+  'upgrade/untested_rows': {
+    cause:
+      'A table could not be filled, the migration failed on ordinary generated rows, or a statement that deletes or overwrites changed none.',
+    fix: 'Supply rows with `upgrade.rows`, or list the id under `upgrade.accepted`.',
   },
   'upgrade/locks_not_judged': {
     cause: 'With `--strict` or `large_tables`, a lock was not observed or a listed table does not exist.',

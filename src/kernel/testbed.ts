@@ -6,7 +6,7 @@
 
 import type { Json } from './canonical-json.ts';
 import type { ChangeTracer, CodeChange } from './code-change.ts';
-import type { Catalog, LockTrace } from './migration.ts';
+import type { MigrationProbes } from './migration.ts';
 import type { Project } from './project.ts';
 import type { ProjectState } from './project-state.ts';
 import type { ReasonCode } from './reason-codes.ts';
@@ -156,6 +156,8 @@ export interface Statement {
   readonly template: string;
   /** The statement with its arguments. */
   readonly text: string;
+  /** The SQL with its line breaks. Present if it may have a line comment, whose end `text` does not show. */
+  readonly multiline?: string;
   readonly isRead: boolean;
   /** An HTTP call, to a stub or to another service. */
   readonly isStubCall?: true;
@@ -489,7 +491,7 @@ export interface TestbedClock {
 }
 
 /** The content of the stores, and the calls to the stubs. */
-export interface TestbedData {
+export interface TestbedData extends MigrationProbes {
   readonly spec: TestbedSpec;
   calls(): readonly CallRow[];
   /** Reads the stores' views, by default all. The views of a store that the test lacks are empty. */
@@ -500,9 +502,6 @@ export interface TestbedData {
   isLocked(): Promise<boolean>;
   /** Reads whole tables, by default all. Prefer `changes`, whose size does not depend on the seed. */
   tables(names?: readonly string[]): Promise<Readonly<Record<string, Table>>>;
-  catalog(): Promise<Catalog>;
-  /** Observes the new connections of the actors until the result is called. That is undefined if no store can do so. */
-  observeLocks(): Promise<() => LockTrace | undefined>;
   /** The difference of every table from its state after the migration. */
   changes(): Promise<Readonly<Record<string, TableChanges>>>;
   /** Returns the first rows of a read-only query, or the database's error message. */

@@ -2,12 +2,15 @@
 import type { MigrationDetails } from './upgrade-schema.ts';
 
 export function migrationListings(migration: MigrationDetails | undefined): Record<string, readonly string[]> {
-  const { blocking = [], tightened = [] } = migration ?? {};
+  const { blocking = [], tightened = [], failing_values: failing = [] } = migration ?? {};
   return {
     'Blocking statements': blocking.map(({ id, text, safe_forms: forms, source }) =>
       [...(source === undefined ? [] : [`${source}:`]), text, ...forms, `ID: ${id}`].join(' '),
     ),
-    'Queries for production': tightened.map(({ target, change, query }) => `${query}; -- ${target}: ${change}`),
+    'Queries for production': [
+      ...tightened.map(({ target, change, query }) => `${query}; -- ${target}: ${change}`),
+      ...failing.map(({ target, value, query }) => `${query}; -- ${target}: fails on ${value}`),
+    ],
   };
 }
 

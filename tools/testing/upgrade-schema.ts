@@ -34,11 +34,29 @@ const lock = z.object({
 });
 
 const migration = z.object({
-  removed: names.describe('The tables and columns that are dropped or renamed.'),
+  removed: names.describe('The tables, columns, unique constraints and functions that are dropped or renamed.'),
   required: names.describe('The columns to which an insert must now give a value.'),
   missing: names.describe('The tables and columns that only a new database has.'),
   deleted: names.describe('The tables that have fewer rows.'),
   overwritten: names.describe('The columns in which a row has lost its value.'),
+  untested: z
+    .array(
+      z.object({
+        id: z.string().describe('List it under upgrade.accepted to accept the risk.'),
+        text: z.string().describe('The reason.'),
+      }),
+    )
+    .optional()
+    .describe('The tables and statements that no row has tested.'),
+  generated_rows: z
+    .array(
+      z.object({
+        table: z.string().describe('Its old name.'),
+        rows: z.int().min(0).max(1_000_000).describe('The number of generated rows.'),
+      }),
+    )
+    .optional()
+    .describe('The tables that the migration touches.'),
   tightened: z
     .array(
       z.object({
@@ -48,6 +66,16 @@ const migration = z.object({
       }),
     )
     .describe('The changes that existing rows may violate.'),
+  failing_values: z
+    .array(
+      z.object({
+        target: z.string().describe('The table and column.'),
+        value: z.string().describe('The generated value.'),
+        query: z.string().describe('Finds that value, or the extremes of the column.'),
+      }),
+    )
+    .optional()
+    .describe('The values on which the migration fails, although both schemas permit them.'),
   locks: z.array(lock).optional().describe('The first 200 table locks. Absent unless the store is PostgreSQL.'),
   blocking: z
     .array(

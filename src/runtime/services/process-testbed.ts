@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
 import type { CodeChange } from '../../kernel/code-change.ts';
 import { variableText } from '../../kernel/expand-variables.ts';
-import { APPLY_FILES } from '../../kernel/migration.ts';
+import { APPLY_FILES, type Relation } from '../../kernel/migration.ts';
 import { storeName } from '../../kernel/service-names.ts';
 import type {
   BrokerMessage,
@@ -367,8 +367,12 @@ export class ProcessTestbed implements Testbed {
     return this.stores.catalog();
   }
 
-  observeLocks(): ReturnType<Testbed['observeLocks']> {
-    return this.stores.observeLocks();
+  write(table: Relation, sql: string): ReturnType<Testbed['write']> {
+    return this.stores.databaseOf(table.service).write(table, sql);
+  }
+
+  observeLocks(hasGeneratedRows = false): ReturnType<Testbed['observeLocks']> {
+    return this.stores.observeLocks(hasGeneratedRows);
   }
 
   changes(): ReturnType<Testbed['changes']> {

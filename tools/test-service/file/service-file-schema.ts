@@ -102,6 +102,9 @@ const upgrade = z.strictObject({
     .optional()
     .describe('The order of the deployment; default [migrate, service].'),
   accepted: z.array(text).optional().describe('The ids of findings that do not fail the upgrade.'),
+  rows: text
+    .optional()
+    .describe('A SQL file with rows for the old schema, which replace the generated rows of their tables.'),
   large_tables: z
     .array(text)
     .optional()

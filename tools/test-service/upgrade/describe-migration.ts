@@ -1,6 +1,5 @@
 /** The sentences and the result field about the catalog, the rows and the locks of a migration. */
 
-import { unqualified } from '../../../src/engines/services/model/conflicts.ts';
 import type { Tightening } from '../../../src/engines/services/model/migration-effects.ts';
 import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts';
 import type { LockReport } from '../../../src/engines/services/oracles/lock-reports.ts';
@@ -13,9 +12,11 @@ import type { Operation } from '../../../src/kernel/migration.ts';
 import { parseStoreName } from '../../../src/kernel/service-names.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { MigrationDetails } from '../../testing/upgrade-schema.ts';
-import { type Blocking, type MigrationReview, nameOf, type Risk } from './review-migration.ts';
+import { type Blocking, listedTables, type MigrationReview, nameOf, type Risk } from './review-migration.ts';
 
 const STATEMENT_LENGTH_MAX = { sentence: 80, field: 1_000 };
+const VALUE_LENGTH_MAX = 30;
+const ERROR_LENGTH_MAX = 160;
 const NAMES_MAX = 6;
 const SENTENCES_MAX = 2;
 const LOCKS_MAX = 200;
@@ -36,13 +37,16 @@ const SAFE_FORMS: Readonly<Record<Operation, string>> = {
   refresh: 'Use REFRESH MATERIALIZED VIEW CONCURRENTLY, which needs a unique index.',
 };
 
-const RISKS: Readonly<Record<Risk['kind'], readonly [change: (names: string) => string, condition: string]>> = {
+const RISKS: Readonly<
+  Record<Exclude<Risk['kind'], 'untested'>, readonly [change: (names: string) => string, condition: string]>
+> = {
   removed: [(names) => `The migration removes ${names}`, 'the old code does not use that'],
   required: [
     (names) => `The migration requires a value for ${names}, without a default`,
     'the old code inserts no row without one',
   ],
   deleted: [(names) => `The migration deletes rows of ${names}`, 'that is intended'],
+  overwritten: [(names) => `The migration overwrites ${names}`, 'that is intended'],
   missing: [
     (names) => `The migration does not create ${names}, which a new database has`,
     'the new code does not use that',
@@ -50,12 +54,57 @@ const RISKS: Readonly<Record<Risk['kind'], readonly [change: (names: string) => 
 };
 
 export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
-  return [...groupBy(risks, ({ kind }) => kind)].map(([kind, own]) => ({
-    code: 'upgrade/unaccepted_change',
-    isMet: false,
-    missing: RISKS[kind][0](listOf(own.map(nameOf))),
-    remedy: `if ${RISKS[kind][1]}, set upgrade: { accepted: [${own.map(({ id }) => JSON.stringify(id)).join(', ')}] }`,
-  }));
+  return [...groupBy(risks, ({ kind, isUntested, cause }) => cause ?? isUntested ?? kind).values()].map((own) => {
+    const first = itemAt(own, 0);
+    const names = listOf(own.map(nameOf));
+    const accept = `set upgrade: { accepted: [${own.map(({ id }) => JSON.stringify(id)).join(', ')}] }`;
+    if (first.kind === 'untested' || first.isUntested)
+      return {
+        code: 'upgrade/untested_rows',
+        isMet: false,
+        missing: describeUntested(first, names),
+        remedy: `supply realistic rows with upgrade: { rows: rows.sql }, or review that and ${accept}`,
+      };
+    const [describe, condition] = RISKS[first.kind];
+    return {
+      code: 'upgrade/unaccepted_change',
+      isMet: false,
+      missing: describe(names) + evidenceOf(first),
+      remedy: `if ${condition}, ${accept}`,
+    };
+  });
+}
+
+function describeUntested(risk: Risk, names: string): string {
+  const detail = oneLine(risk.detail ?? '', ERROR_LENGTH_MAX);
+  if (risk.cause === undefined)
+    return `The migration may lose data in ${names}, but no row of the test showed its effect${evidenceOf(risk)}`;
+  switch (risk.cause) {
+    case 'excluded':
+      return `The test file excludes ${names} from the generated rows`;
+    case 'no rows':
+      return `No rows could be generated for ${names} (${detail})`;
+    case 'no values':
+      return `The migration changes columns of ${names} that had only NULL in the test (${detail})`;
+    case 'failure':
+      return `The migration fails on generated rows of ${names} (${detail})`;
+  }
+}
+
+function evidenceOf({ sql, example }: Risk): string {
+  const values =
+    example && [example.before, example.after].map((value) => oneLine(JSON.stringify(value), VALUE_LENGTH_MAX));
+  const parts = [sql && oneLine(sql, STATEMENT_LENGTH_MAX.sentence), values?.join(' became ')].filter(Boolean);
+  return parts.length === 0 ? '' : ` (${parts.join('; ')})`;
+}
+
+export function rowRequirement({ rows, plan }: UpgradeRecord): CodedRequirement {
+  return {
+    code: 'search/stopped',
+    isMet: rows !== undefined || plan.migrations.length === 0,
+    missing: 'The test ended before the migration ran on generated rows',
+    remedy: 'repeat it with more time',
+  };
 }
 
 /** With `strict` or `large_tables`, the locks decide the verdict, so one that was not judged withholds `holds`. */
@@ -64,7 +113,9 @@ export function lockRequirement(record: UpgradeRecord, { blocking }: MigrationRe
   const hasPostgres = Object.keys(plan.base.testbed.stores).some((name) => parseStoreName(name).kind === 'postgres');
   const areRequired =
     order.migration !== 'offline' && (plan.largeTables.length > 0 || (plan.base.isStrict === true && hasPostgres));
-  const areJudged = effects?.locks ? effects.locks.unobserved.length === 0 : migration.size === 0;
+  const areJudged = effects?.locks
+    ? (record.rows?.locks ?? effects.locks).unobserved.length === 0
+    : migration.size === 0;
   const isAmbiguous = unknownTables(record).length > 0 && blocking.some(({ isAccepted }) => !isAccepted);
   return {
     code: 'upgrade/locks_not_judged',
@@ -77,8 +128,8 @@ export function lockRequirement(record: UpgradeRecord, { blocking }: MigrationRe
 }
 
 function unknownTables({ effects, plan }: UpgradeRecord): string[] {
-  const tables = [...(effects?.catalog.keys() ?? []), ...(effects?.removed.map(nameOf) ?? [])].map(unqualified);
-  return plan.largeTables.filter((name) => !tables.includes(unqualified(name)));
+  const exists = (table: string): boolean => effects?.oldCatalog.has(table) || effects?.catalog.has(table) || false;
+  return plan.largeTables.filter((name) => !(effects && listedTables([name], effects).some(exists)));
 }
 
 export function describeRisks(risks: readonly Risk[]): string[] {
@@ -109,10 +160,12 @@ export function safeFormsOf({ locks }: Blocking): string[] {
 }
 
 export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview): string[] {
-  const { effects, plan, migration } = record;
+  const { effects, plan, migration, rows } = record;
   if (effects === undefined) return [];
-  const { tightened, overwritten, locks: trace } = effects;
+  const [tightened, trace] = [tighteningsOf(record), rows?.locks ?? effects.locks];
+  const overwritten = rows ? [] : effects.overwritten;
   const waiting = locks.filter(({ blocks, hasLockTimeout }) => blocks !== 'schema changes' && !hasLockTimeout);
+  const failing = failingValuesOf(record).map(({ target, value }) => `${value} in ${target}`);
   const unknown = unknownTables(record);
   const lockNotes = [
     waiting.length === 0
@@ -131,25 +184,55 @@ export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview
     tightened.length === 0
       ? ''
       : `The migration can fail on existing rows, because it tightens ${listOf(tightened.map(targetOf))}: run the queries of this report on production data.`,
+    failing.length === 0
+      ? ''
+      : `The migration fails on a row with ${listOf(failing)}: run the queries of this report on production data.`,
+    rows?.history.length ? `The migration tool's own state in ${listOf(rows.history)} was not judged.` : '',
+    rows?.hasHiddenStatements
+      ? 'On SQLite, the statements inside a transaction of a command are judged only by their effect on the rows.'
+      : '',
     ...(plan.order.migration === 'offline' ? [] : lockNotes),
   ];
 }
 
-export function migrationDetails({ effects }: UpgradeRecord, review: MigrationReview): MigrationDetails | undefined {
-  const names = (kind: Risk['kind']): string[] => review.risks.filter((each) => each.kind === kind).map(nameOf);
+function tighteningsOf({ effects, rows }: UpgradeRecord): Tightening[] {
+  return [...(effects?.tightened ?? []), ...(rows?.tightened.filter(({ kind }) => kind !== 'value') ?? [])];
+}
+
+/** A guard or an overflow refuses these values, although the new schema permits them. */
+function failingValuesOf({ rows }: UpgradeRecord): NonNullable<MigrationDetails['failing_values']> {
+  return (rows?.tightened ?? []).flatMap((each) =>
+    each.kind === 'value' ? { target: targetOf(each), value: each.detail, query: each.query } : [],
+  );
+}
+
+export function migrationDetails(record: UpgradeRecord, review: MigrationReview): MigrationDetails | undefined {
+  const { effects, rows } = record;
+  const names = (kind: Risk['kind']): string[] =>
+    review.risks.filter((each) => each.kind === kind && !each.isUntested).map(nameOf);
   return (
     effects && {
       removed: names('removed'),
       required: names('required'),
       missing: names('missing'),
       deleted: names('deleted'),
-      overwritten: effects.overwritten.map(nameOf),
-      tightened: effects.tightened.map((each) => ({
+      overwritten: [...new Set([...effects.overwritten.map(nameOf), ...names('overwritten')])],
+      untested: review.risks.flatMap((each) =>
+        each.kind === 'untested' || each.isUntested
+          ? { id: each.id, text: `${describeUntested(each, nameOf(each))}.` }
+          : [],
+      ),
+      generated_rows: rows?.touched.map((table) => ({
+        table,
+        rows: rows.filled.find((each) => each.table === table)?.generated ?? 0,
+      })),
+      tightened: tighteningsOf(record).map((each) => ({
         target: targetOf(each),
         change:
           each.detail === '' ? each.kind : `${each.kind} ${each.kind === 'type' ? each.detail : `(${each.detail})`}`,
         query: each.query,
       })),
+      failing_values: failingValuesOf(record),
       locks: effects.locks && review.locks.slice(0, LOCKS_MAX).map(lockDetails),
       blocking: review.blocking.flatMap((each) =>
         each.isAccepted

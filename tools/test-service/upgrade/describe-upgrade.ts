@@ -30,6 +30,8 @@ const FAILURES: Readonly<Record<Direction, string>> = {
 };
 
 export function describeFailure(direction: Direction, { run }: Trial, plan: UpgradePlan): string {
+  if (run.abort?.step === 'migration' && plan.roundLength === 0)
+    return 'The migration fails on the database of the old version.';
   const cause = run.race?.schedule.deviations.length ? `${describeCause(run.race)}, and ` : '';
   return `${FAILURES[direction]}: ${cause}${describeIncompatibility(itemAt(incompatibilitiesOf(run.violation), 0), run, plan)}.`;
 }

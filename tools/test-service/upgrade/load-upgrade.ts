@@ -81,6 +81,8 @@ export async function loadUpgrade(
     settings: {
       order,
       migrations,
+      scripts: applied.map(({ sql }) => sql),
+      rowsFile: await findRows(file.upgrade?.rows, directory, services),
       usesSchemaCommand: migrate === undefined && applied.length === 0,
       untestedTables,
       largeTables,
@@ -89,6 +91,17 @@ export async function loadUpgrade(
     testFiles: [source.name, source.environment, ...recorded],
     notes: folders.flatMap(describePending),
   };
+}
+
+/** Returns an absolute path, because the migration of a service runs in that service's folder. */
+async function findRows(
+  path: string | undefined,
+  directory: string,
+  services: TestbedServices,
+): Promise<string | undefined> {
+  if (path === undefined) return undefined;
+  await services.readFile(directory, path, 'upgrade.rows');
+  return path.startsWith('/') ? path : `${directory}/${path}`;
 }
 
 async function planOf(

@@ -73,8 +73,8 @@ const TOKENS = { migrate: ['create table if not exists notes (a text, token text
 
 test.each([
   ['a, token', 'violated'],
-  ['a', 'holds'],
-])('new tokens are a finding only if a client has read the old ones: select %s', async (columns, verdict) => {
+  ['a', 'unknown'],
+])('new tokens are a violation only if a client has read the old ones: select %s', async (columns, verdict) => {
   const old = { ...TOKENS, GET: `select ${columns} from notes` };
   const report = await upgrade(old, {
     ...old,

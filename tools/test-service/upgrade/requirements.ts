@@ -1,6 +1,5 @@
 /** The conditions under which an upgrade without a violation may say `holds`, and the limits of that verdict. */
 
-import { unqualified } from '../../../src/engines/services/model/conflicts.ts';
 import { workOf } from '../../../src/engines/services/model/schedule.ts';
 import { VERSIONS } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { httpStatusOf, isServerError } from '../../../src/engines/services/oracles/agreement.ts';
@@ -13,7 +12,7 @@ import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { VersionComparison } from '../../../src/kernel/versions.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeSubject } from './describe-upgrade.ts';
-import { isUsed } from './review-migration.ts';
+import { isUsed, listedTables } from './review-migration.ts';
 
 const STATEMENT_LENGTH_MAX = 80;
 
@@ -25,7 +24,7 @@ export function upgradeRequirements(record: UpgradeRecord): CodedRequirement[] {
   const workers = idleWorkers(record);
   const failing = plan.base.checks.filter(({ name }) => ![1, 2].some((round) => agreement.isRequired({ name, round })));
   const hasCrashed = references.new.first.events.some((event) => event.kind === 'exit' && !event.isSuccess);
-  const unused = unusedTables(record).filter((name) => !plan.untestedTables.map(unqualified).includes(name));
+  const unused = unusedTables(record);
   return [
     ...firstRound(record)
       .flatMap((index) => requestRequirement(record, index) ?? [])
@@ -164,11 +163,12 @@ function idleWorkers({ plan: { workers, base }, references }: UpgradeRecord): st
   });
 }
 
-/** The tables whose constraints the migration changes, and that the traffic never reaches. */
+/** The tables whose constraints the migration tightens, and that the traffic never reaches. */
 function unusedTables(record: UpgradeRecord): string[] {
-  const { tightened = [], loosened = [] } = record.effects ?? {};
-  const altered = new Set([...tightened.map(({ table }) => table), ...loosened]);
-  return [...altered].filter((table) => !isUsed(record, table)).map(unqualified);
+  const { effects, plan } = record;
+  const listed = effects ? listedTables(plan.untestedTables, effects) : [];
+  const altered = new Set(effects?.tightened.map(({ table }) => table));
+  return [...altered].filter((table) => !listed.includes(table) && !isUsed(record, table));
 }
 
 function firstRound({ plan }: UpgradeRecord): number[] {

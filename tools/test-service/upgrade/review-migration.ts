@@ -1,11 +1,17 @@
 /** Decides which effects of a migration fail the test, which withhold `holds`, and which the test file has accepted. */
 
-import { mayAccess, unqualified } from '../../../src/engines/services/model/conflicts.ts';
-import type { SchemaObject } from '../../../src/engines/services/model/migration-effects.ts';
+import { resolveTable, rootOf } from '../../../src/engines/services/model/catalog-identity.ts';
+import { mayAccess } from '../../../src/engines/services/model/conflicts.ts';
+import {
+  includesObject,
+  type MigrationEffects,
+  type SchemaObject,
+} from '../../../src/engines/services/model/migration-effects.ts';
 import { workOf } from '../../../src/engines/services/model/schedule.ts';
 import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { missingFrom } from '../../../src/engines/services/oracles/catalog-changes.ts';
 import { type LockReport, lockReportsOf } from '../../../src/engines/services/oracles/lock-reports.ts';
+import type { Loss, UntestedTable } from '../../../src/engines/services/upgrade/check-rows.ts';
 import { runsOf } from '../../../src/engines/services/upgrade/references.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
@@ -15,8 +21,12 @@ import { itemAt } from '../../../src/kernel/invariant.ts';
 const HASH_LENGTH = 7;
 
 /** A change that may break the old code or lose data, where the requests cannot show that. */
-export interface Risk extends SchemaObject {
-  readonly kind: 'removed' | 'required' | 'deleted' | 'missing';
+export interface Risk
+  extends SchemaObject,
+    Partial<Pick<Loss, 'sql' | 'example'> & Pick<UntestedTable, 'cause' | 'detail'>> {
+  readonly kind: 'removed' | 'required' | 'deleted' | 'overwritten' | 'untested' | 'missing';
+  /** The statement could cause this loss, but changed no value in the test. */
+  readonly isUntested?: boolean;
   readonly id: string;
   readonly isAccepted: boolean;
 }
@@ -37,42 +47,71 @@ export interface MigrationReview {
 }
 
 export function reviewMigration(record: UpgradeRecord, accepted: readonly string[]): MigrationReview | undefined {
-  const { effects, plan, references } = record;
+  const { effects, plan, rows } = record;
   if (effects === undefined) return undefined;
-  const isListed = (names: readonly string[], table: string): boolean =>
-    names.map(unqualified).includes(unqualified(table));
-  const risksOf = (kind: Risk['kind'], objects: readonly SchemaObject[]): Risk[] =>
-    objects.map((each) => {
-      const id = `${kind}:${nameOf(each)}`;
-      return { ...each, kind, id, isAccepted: accepted.includes(id) || isListed(plan.untestedTables, each.table) };
-    });
+  const untested = listedTables(plan.untestedTables, effects);
+  const large = listedTables(plan.largeTables, effects).map((table) => rootOf(effects.oldCatalog, table));
+  const locks = lockReportsOf(
+    (rows?.locks ?? effects.locks)?.statements ?? [],
+    (table) => large.includes(table) || isUsed(record, table) || hasGrown(record, table),
+  );
+  const long = plan.order.migration === 'offline' ? [] : locks.filter(({ work }) => work);
+  return {
+    risks: risksOf(record, effects).map((risk) => {
+      const own = `${risk.kind}:${nameOf(risk)}`;
+      // The id of a function without its argument types accepts all its signatures.
+      const id = accepted.find((each) => each === own || each === own.replace(/\(.*\)$/, '()'));
+      return { ...risk, id: id ?? own, isAccepted: id !== undefined || untested.includes(risk.table) };
+    }),
+    locks,
+    blocking: [...groupBy(long, ({ sql }) => sql)].map(([sql, own]) => {
+      const hash = fingerprint(sql).slice(0, HASH_LENGTH);
+      // The hash identifies the statement. The table in an id may be any that it scans, or a partition.
+      const acceptedId = accepted.find((each) => each.startsWith('blocking:') && each.endsWith(`:${hash}`));
+      const [id, isAccepted] = [
+        acceptedId ?? `blocking:${itemAt(own, 0).work?.table}:${hash}`,
+        acceptedId !== undefined,
+      ];
+      const isLarge = own.some(({ work }) => work && large.includes(work.table));
+      return { id, locks: own, isAccepted, isFailure: !isAccepted && (isLarge || plan.base.isStrict === true) };
+    }),
+  };
+}
+
+function risksOf(record: UpgradeRecord, effects: MigrationEffects): Omit<Risk, 'id' | 'isAccepted'>[] {
+  const { plan, references, rows, startupMigration } = record;
   // The rollouts test a table that the requests use, and a request may create one.
   const missing = missingFrom(effects.catalog, references.new.catalog).filter(
     ({ table, column }) => plan.roundLength > 0 && (column !== undefined || !isUsed(record, table)),
   );
-  const locks = lockReportsOf(
-    effects.locks?.statements ?? [],
-    (table) => isListed(plan.largeTables, table) || isUsed(record, table),
+  // A migration at the startup gets no generated rows, so only the rows of the requests can clear a replaced column.
+  const replaced = (rows && !startupMigration ? [] : effects.replaced).filter(
+    (each) => !effects.compared.get(each.table)?.includes(each.column) || includesObject(effects.overwritten, each),
   );
-  const long = plan.order.migration === 'offline' ? [] : locks.filter(({ work }) => work);
-  return {
-    risks: [
-      ...risksOf('removed', effects.removed),
-      ...risksOf('required', effects.required),
-      ...risksOf(
-        'deleted',
-        effects.deleted.map((table) => ({ table })),
-      ),
-      ...risksOf('missing', missing),
-    ],
-    locks,
-    blocking: [...groupBy(long, ({ sql }) => sql)].map(([sql, own]) => {
-      const id = `blocking:${itemAt(own, 0).work?.table}:${fingerprint(sql).slice(0, HASH_LENGTH)}`;
-      const isAccepted = accepted.includes(id);
-      const isLarge = own.some(({ work }) => work && isListed(plan.largeTables, work.table));
-      return { id, locks: own, isAccepted, isFailure: !isAccepted && (isLarge || plan.base.isStrict === true) };
-    }),
-  };
+  // The overwrite of a value that a response had shown is a finding with its own id.
+  const shown = record.runs.flatMap((run) => run.effects?.overwritten.filter(({ read }) => read) ?? []);
+  const losses: SchemaObject[] = [
+    ...(rows?.losses ?? effects.deleted.map((table) => ({ table }))).filter((each) => !includesObject(shown, each)),
+    ...(rows?.untestedStatements.map((each) => ({ ...each, isUntested: true })) ?? []),
+  ];
+  const groups: readonly (readonly [Risk['kind'], readonly SchemaObject[]])[] = [
+    ['removed', [...effects.removed, ...replaced]],
+    ['required', effects.required],
+    ['deleted', losses.filter(({ column }) => column === undefined)],
+    ['overwritten', losses.filter(({ column }) => column !== undefined)],
+    ['untested', rows?.untestedTables ?? []],
+    ['missing', missing],
+  ];
+  return groups.flatMap(([kind, objects]) => objects.map((each) => ({ ...each, kind })));
+}
+
+/** The tables that a list in the test file denotes. An unknown name stays, because it may be that of a collection. */
+export function listedTables(names: readonly string[], { oldCatalog, catalog }: MigrationEffects): string[] {
+  return names.flatMap((name) => [name, ...resolveTable([...oldCatalog.keys(), ...catalog.keys()], name)]);
+}
+
+function hasGrown({ rows }: UpgradeRecord, table: string): boolean {
+  return rows?.filled.some((each) => each.table === table && each.generated > 1) === true;
 }
 
 /**
@@ -85,7 +124,7 @@ export function openRisks({ risks }: MigrationReview, record: UpgradeRecord, { m
   );
   return risks.filter(({ kind, table, isAccepted }) => {
     if (isAccepted) return false;
-    if (migration === 'first' || kind === 'deleted' || kind === 'missing') return true;
+    if (migration === 'first' || (kind !== 'removed' && kind !== 'required')) return true;
     return kind === 'removed' && !(hasFailed && isUsed(record, table));
   });
 }

@@ -27,6 +27,7 @@ import {
   lockRequirement,
   migrationNotes,
   riskRequirements,
+  rowRequirement,
   summarizeBlocking,
 } from './describe-migration.ts';
 import { describeFailure } from './describe-upgrade.ts';
@@ -129,11 +130,13 @@ function unchangedVerdict(result: ObservedResult, evidence: Parameters<typeof un
   return withNotes(verdict, [describeUnread(versions)]);
 }
 
-function describeCoverage({ from }: ObservedResult, { plan, deployment, migration }: UpgradeRecord): string {
+function describeCoverage({ from }: ObservedResult, { plan, deployment, migration, rows }: UpgradeRecord): string {
+  const filled =
+    rows?.filled.flatMap(({ table, generated }) => (generated > 0 && rows.touched.includes(table) ? table : [])) ?? [];
   if (plan.roundLength === 0)
     return migration.size === 0
       ? `The migration from ${from} changed nothing.`
-      : `The migration from ${from} succeeded, without an unaccepted removal of tables, columns or rows.`;
+      : `The migration from ${from} succeeded${filled.length > 0 ? ` on generated rows of ${listOf(filled)}` : ''}, without an unaccepted removal or loss.`;
   const count = deployment.results.reduce((sum, each) => sum + each.rollouts, 0);
   return `The upgrade from ${from} in the order [${formatOrder(plan.order, plan).join(', ')}] kept everything that both versions agree on, in all ${plural(count, plan.depth === 'quick' ? 'quick rollout' : 'rollout')} of ${plural(plan.roundLength, 'request')}.`;
 }
@@ -193,6 +196,7 @@ function requirementsOf(
   return [
     ...environmentRequirements(result, hasTraffic),
     ...riskRequirements(openRisks(result.review ?? NO_REVIEW, record, order)),
+    rowRequirement(record),
     lockRequirement(record, result.review ?? NO_REVIEW, order),
     ...(hasTraffic ? upgradeRequirements(record) : []),
   ];

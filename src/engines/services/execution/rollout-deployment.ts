@@ -42,11 +42,13 @@ export class RolloutDeployment implements Deployment {
 
   async deploy({ schedule }: RunRequest): Promise<void> {
     const { testbed } = this;
-    const { prefix = [], isShifted } = schedule.rollout ?? {};
+    const { prefix = [], steps = [], isShifted } = schedule.rollout ?? {};
     await testbed.recreate();
     if (isShifted) testbed.shiftWallClock(SHIFT_MS.start);
     const fleet = new Fleet(this.plan.base, this, this.context.options.sleep);
     this.state = { fleet, execution: this.newExecution(fleet, schedule) };
+    this.snapshot = undefined;
+    if (steps[0]?.kind === 'migrate-rows') return;
     await this.unlessAborted(schedule, async (execution) => {
       for (const step of prefix) await execution.execute(step);
       await testbed.snapshot();
@@ -64,6 +66,7 @@ export class RolloutDeployment implements Deployment {
     if (state.fleet.supervisor.exits.size > 0) return 'a process had exited';
     await state.fleet.scaleTo(snapshot.running);
     state.execution = this.newExecution(state.fleet, schedule, structuredClone(snapshot.history));
+    if (this.plan.roundLength === 0) return undefined;
     return (await testbed.restore(snapshot.running)) ? undefined : 'the stores could not be reset';
   }
 
@@ -82,6 +85,8 @@ export class RolloutDeployment implements Deployment {
     const { testbed, context } = this;
     const { fleet } = this.state;
     const { steps = [], isReference, isShifted } = schedule.rollout ?? {};
+    // Without requests, a version alone does nothing, and leaves its deployment to the migration.
+    if (isReference && this.plan.roundLength === 0) return this.resultOf(schedule, { data: new Map() });
     if (!isReference) fleet.guard(context.startupStatements);
     const before = isReference && (await readStoredData(testbed));
     await this.unlessAborted(schedule, async (execution) => {
@@ -95,7 +100,10 @@ export class RolloutDeployment implements Deployment {
     });
     const isFirst = before && !isShifted;
     const tables = before ? changedSources(before, await readStoredData(testbed)) : context.writtenTables;
-    const run = this.resultOf(schedule, this.state.abort ? { data: new Map() } : await this.readData(tables));
+    const run = this.resultOf(
+      schedule,
+      this.state.abort || this.plan.roundLength === 0 ? { data: new Map() } : await this.readData(tables),
+    );
     if (isReference) context.startupStatements.learn(run);
     if (!isFirst) return run;
     const idle = await runIdlePeriod(fleet.supervisor, IDLE_JUMPS_MS);

@@ -1,11 +1,13 @@
 /** Executes the steps of one rollout. Unlike the client of an action, its traffic continues after a failed request. */
 
 import { expandVariables } from '../../../kernel/expand-variables.ts';
-import { FailureError } from '../../../kernel/failure.ts';
+import { FailureError, fail } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import { APPLY_FILES } from '../../../kernel/migration.ts';
 import { MIGRATION, parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
 import type { Testbed } from '../../../kernel/testbed.ts';
 import type { AttemptRow } from '../model/client-views.ts';
+import type { FilledTable } from '../model/generated-rows.ts';
 import type { MigrationEffects } from '../model/migration-effects.ts';
 import type { CheckResult, RolloutStep } from '../model/rollout.ts';
 import type { SentRequest } from '../model/rollout-run.ts';
@@ -20,6 +22,7 @@ import {
 import { withRequests } from '../model/service-plan.ts';
 import { type UpgradePlan, type UserRequest, VERSIONS, type Version } from '../model/upgrade-plan.ts';
 import { findViolation } from '../oracles/run-checks.ts';
+import { fillTables } from '../rows/fill-tables.ts';
 import { logOf, runBackgroundWork, runClient, runRequests } from './boot.ts';
 import type { Session } from './build-request.ts';
 import type { Client } from './client.ts';
@@ -58,6 +61,7 @@ export interface History {
   hasNewSchema: boolean;
   race?: ServiceRun;
   effects?: MigrationEffects;
+  filled?: readonly FilledTable[];
 }
 
 export interface ExecutionContext {
@@ -98,7 +102,11 @@ export class RolloutExecution {
         this.history.startup.push(
           ...exchangesOf(await fleet.scaleTo([...replicasOf(plan, step), ...fleet.running.filter(isWorker)])),
         );
-        if (this.watch) this.history.effects = await this.watch.afterStartup(this.history.requests);
+        if (this.watch)
+          this.history.effects =
+            fleet.running.length > 0
+              ? await this.watch.afterStartup(this.history.requests)
+              : this.watch.effects(this.history.requests);
         this.watch = undefined;
         return;
       case 'workers':
@@ -110,8 +118,10 @@ export class RolloutExecution {
         return this.setUp(step.version);
       case 'migrate':
         if (!step.isObserved) return this.migrate(step.version === 'new' ? MIGRATION : step.version);
-        this.watch = await MigrationWatch.observe(testbed, observesLocks, () => this.migrate(MIGRATION));
+        this.watch = await MigrationWatch.observe(testbed, { observesLocks }, () => this.migrate(MIGRATION));
         return;
+      case 'migrate-rows':
+        return this.migrateRows(step);
       case 'race':
         return this.race(step.version);
       case 'send':
@@ -122,6 +132,7 @@ export class RolloutExecution {
   /** Waits for delayed jobs and retries. */
   async finish(): Promise<void> {
     const { history, context } = this;
+    if (history.filled) return;
     const [earlier, nowMs] = [history.events.length, context.testbed.wallMs()];
     await this.wait(QUIET_MS_MAX);
     history.endMs = nowMs + (effectsOf(exchangesOf(history.events.slice(earlier))).at(-1)?.atMs ?? 0);
@@ -156,6 +167,44 @@ export class RolloutExecution {
     await runClient(scheduler, actor, migrations, this.sessionOf(undefined));
     this.history.events.push(...scheduler.events);
     this.requireMigrated(actor, scheduler.attempts);
+  }
+
+  private async migrateRows({ rows, observesLocks }: Extract<RolloutStep, { kind: 'migrate-rows' }>): Promise<void> {
+    const { testbed } = this.context;
+    let catalog = await testbed.catalog();
+    // The old version creates these tables at its startup.
+    if (rows.tables.some((table) => !catalog.has(table))) {
+      for (const versions of [['old'], []] as const) await this.execute({ kind: 'services', versions });
+      catalog = await testbed.catalog();
+    }
+    const supplied = await this.supplyRows(rows.tables);
+    const tables = rows.tables.filter((table) => !supplied.includes(table));
+    this.history.filled = await fillTables(testbed, catalog, { ...rows, tables });
+    const options = { observesLocks, generated: { catalog, tables: rows.tables } };
+    this.history.effects = (await MigrationWatch.observe(testbed, options, () => this.migrate(MIGRATION))).effects();
+  }
+
+  /** Applies the user's rows, and returns the tables that got some. */
+  private async supplyRows(tables: readonly string[]): Promise<string[]> {
+    const { plan, testbed } = this.context;
+    if (plan.rowsFile === undefined) return [];
+    const [before, scheduler, service] = [
+      await testbed.tables(tables),
+      this.newScheduler(),
+      plan.migrations[0]?.service,
+    ];
+    const request = { command: [APPLY_FILES, plan.rowsFile, plan.rowsFile], service, save: {} };
+    await runClient(scheduler, MIGRATION, [request], this.sessionOf(undefined));
+    if (!scheduler.attempts[0]?.ok)
+      fail('input/invalid', {
+        message: 'the rows did not load into the old schema',
+        path: 'field upgrade.rows',
+        received: logOf(testbed, replicaName(MIGRATION, service)),
+        expected: 'INSERT statements for the deployed schema, with the parents of each row first',
+        nextStep: "For example: insert into users (id, name) values (1, 'Ann');",
+      });
+    const after = await testbed.tables(tables);
+    return tables.filter((table) => before[table]?.rows.length !== after[table]?.rows.length);
   }
 
   private async send(planned: Version): Promise<void> {

@@ -2,6 +2,7 @@
 
 import { invariant } from '../../../kernel/invariant.ts';
 import type { ResponseRow, Row } from '../../../kernel/testbed.ts';
+import type { FilledTable } from './generated-rows.ts';
 import type { MigrationEffects } from './migration-effects.ts';
 import type { Abort, CheckResult } from './rollout.ts';
 import type { Exchange, ServiceEvent, ServiceRun } from './schedule.ts';
@@ -35,6 +36,7 @@ export interface RolloutRun extends ServiceRun {
   /** The serial columns of those tables, and the references to them. */
   readonly serials?: ReadonlyMap<string, readonly string[]>;
   readonly effects?: MigrationEffects | undefined;
+  readonly filled?: readonly FilledTable[] | undefined;
   readonly race?: ServiceRun | undefined;
   readonly abort?: Abort | undefined;
 }

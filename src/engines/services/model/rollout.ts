@@ -1,4 +1,5 @@
 /** A rollout of an upgrade, and the ways in which it can fail. */
+import type { RowRequest } from './generated-rows.ts';
 import type { Overwrite } from './migration-effects.ts';
 import type { Version } from './upgrade-plan.ts';
 
@@ -8,6 +9,8 @@ export type RolloutStep =
   | { readonly kind: 'setup'; readonly version: Version }
   /** An observed migration runs alone, and the next step starts the service. */
   | { readonly kind: 'migrate'; readonly version: Version; readonly isObserved?: true }
+  /** Generates rows, and observes the migration on them. No step may follow. */
+  | { readonly kind: 'migrate-rows'; readonly rows: RowRequest; readonly observesLocks: boolean }
   /** Sends the traffic up to this number of requests, by default all. */
   | { readonly kind: 'send'; readonly version: Version; readonly until?: number | undefined }
   /** Sends the next request during the migration. */

@@ -34,6 +34,10 @@ export interface UpgradePlan {
   readonly roundLength: number;
   /** The commands that migrate, in their order. */
   readonly migrations: readonly Extract<ClientRequest, { readonly command: unknown }>[];
+  /** The SQL of the pending files of a folder. */
+  readonly scripts?: readonly string[];
+  /** A SQL file with rows for the old schema. The tables that it fills get no generated rows. */
+  readonly rowsFile?: string | undefined;
   /** Those commands also create the schema of a new database. */
   readonly usesSchemaCommand: boolean;
   readonly order: Order;
@@ -46,7 +50,7 @@ export interface UpgradePlan {
 
 export type UpgradeSettings = Pick<
   UpgradePlan,
-  'migrations' | 'usesSchemaCommand' | 'order' | 'untestedTables' | 'largeTables' | 'depth'
+  'migrations' | 'scripts' | 'rowsFile' | 'usesSchemaCommand' | 'order' | 'untestedTables' | 'largeTables' | 'depth'
 >;
 
 export function planUpgrade(plan: ServicePlan, old: OldVersion, settings: UpgradeSettings): UpgradePlan {

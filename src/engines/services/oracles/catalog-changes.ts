@@ -1,42 +1,65 @@
 /** Compares the catalogs before and after a migration. A rename counts as a removal, as it does for the old code. */
 import type { Catalog, Column, Constraint, Domain, Relation } from '../../../kernel/migration.ts';
+import { findBeside, pairTables, parentOf, type TablePair } from '../model/catalog-identity.ts';
 import type { CatalogChanges, SchemaObject, Tightening } from '../model/migration-effects.ts';
-
-const TOKEN = /'(?:[^']|'')*'|"(?:[^"]|"")*"|`[^`]*`|[\p{L}\w$]+/gu;
+import { columnAt, columnsIn, isKeyword, tokenize } from '../model/sql-tokens.ts';
 
 export function compareCatalogs(before: Catalog, after: Catalog): CatalogChanges {
-  const pairs = [...before].flatMap(([table, old]) => {
-    const current = after.get(table);
-    return current && !current.isView && !old.isView ? { table, old, current } : [];
-  });
+  const all = pairTables(before, after);
+  const pairs = all.filter(({ old, current }) => JSON.stringify(old) !== JSON.stringify(current));
+  const constraintsOf = (pair: TablePair): Constraint[] =>
+    withKey(pair.current).flatMap((each) => {
+      const parent = each.kind === 'foreign key' ? parentOf(after, pair.current, each.parent) : undefined;
+      return (
+        inOldNames(
+          each,
+          pair,
+          all.find(({ newName }) => newName === parent),
+        ) ?? []
+      );
+    });
+  const lost = [...before].flatMap(([table, { isView, root }]) =>
+    !isView && !root && after.has(table) && !all.some((pair) => pair.table === table) ? { table } : [],
+  );
   return {
-    removed: missingFrom(after, before),
-    required: pairs.flatMap(({ table, old, current }) =>
+    removed: [
+      ...missingFrom(after, before),
+      ...lost,
+      ...pairs.flatMap((pair) => droppedUniques(pair, constraintsOf(pair))),
+    ],
+    replaced: pairs.flatMap(({ table, old, current, columns }) =>
+      old.columns.flatMap(({ name, id }) =>
+        columns.has(name) && (old.id !== current.id || columns.get(name)?.id !== id) ? { table, column: name } : [],
+      ),
+    ),
+    required: pairs.flatMap(({ table, newName, old, current }) =>
       current.columns.flatMap((column) =>
-        !column.isNullable && !column.hasDefault && columnOf(old, column.name)?.hasDefault !== false
+        table === newName &&
+        !column.isNullable &&
+        !column.hasDefault &&
+        columnOf(old, column.name)?.hasDefault !== false
           ? { table, column: column.name }
           : [],
       ),
     ),
-    tightened: pairs.flatMap(({ table, old, current }) =>
-      [
-        ...current.columns.flatMap((column) => tightenedColumn(old, column)),
-        ...current.constraints.flatMap((constraint) => tightenedBy(constraint, old, current, before) ?? []),
-      ].map((each) => ({ table, ...each })),
-    ),
-    loosened: pairs.flatMap(({ table, old, current }) =>
-      old.constraints.some((each) => each.kind === 'unique' && !current.constraints.some((own) => isEqual(own, each)))
-        ? table
-        : [],
-    ),
+    tightened: pairs.flatMap((pair) => [
+      ...pair.old.columns.flatMap((column) => tightenedColumn(pair, column)),
+      ...constraintsOf(pair).flatMap((constraint) => tightenedBy(constraint, pair) ?? []),
+    ]),
   };
 }
 
-/** The tables and columns of `other` that `catalog` lacks. */
+/** The tables, columns and functions of `other` that `catalog` lacks. */
 export function missingFrom(catalog: Catalog, other: Catalog): SchemaObject[] {
-  return [...other].flatMap(([table, { columns }]): SchemaObject[] => {
+  return [...other].flatMap(([table, relation]): SchemaObject[] => {
+    const { sql, aliases, columns, root } = relation;
+    const isCallable = (call: string): boolean =>
+      findBeside(catalog, relation, (each) => each.sql === call || each.aliases?.includes(call) === true) !== undefined;
+    if (aliases) return [sql, ...aliases].every(isCallable) ? [] : [{ table }];
     const own = catalog.get(table);
-    return own ? columns.flatMap(({ name }) => (columnOf(own, name) ? [] : { table, column: name })) : [{ table }];
+    return own
+      ? columns.flatMap(({ name }) => (root || columnOf(own, name) ? [] : { table, column: name }))
+      : [{ table }];
   });
 }
 
@@ -44,42 +67,92 @@ function columnOf({ columns }: Relation, name: string): Column | undefined {
   return columns.find((column) => column.name === name);
 }
 
-function tightenedColumn(old: Relation, { name, sql, type, isNullable, domain }: Column): Omit<Tightening, 'table'>[] {
-  const earlier = columnOf(old, name);
-  const rows = `select * from ${old.sql} where`;
-  const tightened: Omit<Tightening, 'table'>[] = [];
-  if (earlier?.isNullable && !isNullable)
-    tightened.push({ columns: [name], kind: 'not null', detail: '', query: `${rows} ${sql} is null` });
-  if (earlier?.domain && domain && !includes(domain, earlier.domain)) {
-    const query = domain.misfit ? `${rows} ${domain.misfit}` : `select cast(${sql} as ${type}) from ${old.sql}`;
-    tightened.push({ columns: [name], kind: 'type', detail: type, query });
+/** SQLite has no index for an integer primary key. */
+function withKey({ constraints, columns, key }: Relation): readonly Constraint[] {
+  const primary: Constraint = {
+    kind: 'unique',
+    expressions: columns.flatMap(({ name, sql }) => (key.includes(name) ? sql : [])),
+  };
+  return key.length === 0 || constraints.some((each) => isEqual(each, primary))
+    ? constraints
+    : [...constraints, primary];
+}
+
+/** Undefined for a constraint on a new column, which only a run on rows can judge. A new parent gets no `referenced` columns. */
+function inOldNames(constraint: Constraint, pair: TablePair, parent: TablePair | undefined): Constraint | undefined {
+  const [predicate, ...expressions] = [predicateOf(constraint), ...constraint.expressions].map((each) =>
+    translate(each, pair),
+  );
+  if (predicate === undefined || !expressions.every((each) => each !== undefined)) return undefined;
+  if (constraint.kind !== 'foreign key') return { ...constraint, expressions, ...(predicate && { predicate }) };
+  const referenced = constraint.referenced.map((each) => parent && translate(each, parent));
+  return parent && referenced.every((each) => each !== undefined)
+    ? { ...constraint, expressions, parent: parent.old.sql, referenced }
+    : { ...constraint, expressions, referenced: [] };
+}
+
+function translate(expression: string, { old, current, columns }: TablePair): string | undefined {
+  const tokens = tokenize(expression);
+  let result = expression;
+  for (const [index, token] of [...tokens.entries()].reverse()) {
+    const column = columnAt(token, current.columns);
+    if (!column || isKeyword(tokens[index - 1], '::') || isKeyword(tokens[index + 1], '(')) continue;
+    const earlier = old.columns.find(({ name }) => columns.get(name) === column);
+    if (earlier === undefined) return undefined;
+    if (earlier.name !== column.name) result = result.slice(0, token.start) + earlier.sql + result.slice(token.end);
+  }
+  return result;
+}
+
+/** An upsert needs a constraint on exactly its columns. The removal of a column covers its constraints. */
+function droppedUniques({ table, old, columns }: TablePair, remaining: readonly Constraint[]): SchemaObject[] {
+  return withKey(old).flatMap((each) => {
+    const used = columnsIn([...each.expressions, predicateOf(each)].join(), old.columns);
+    if (each.kind !== 'unique' || !used.every((name) => columns.has(name))) return [];
+    if (remaining.some((own) => isEqual(own, each) || isEqual(own, { ...each, predicate: null }))) return [];
+    // MariaDB names a constraint after its first column.
+    return { table, column: each.name && !columnOf(old, each.name) ? each.name : `unique(${used.join()})` };
+  });
+}
+
+function tightenedColumn(pair: TablePair, earlier: Column): Tightening[] {
+  const { table, old, columns } = pair;
+  const { name, sql } = earlier;
+  const { type, labels = null, isNullable, domain } = columns.get(name) ?? earlier;
+  const [target, rows] = [{ table, columns: [name] }, `select * from ${old.sql} where`];
+  const tightened: Tightening[] = [];
+  if (earlier.isNullable && !isNullable)
+    tightened.push({ ...target, kind: 'not null', detail: '', query: `${rows} ${sql} is null` });
+  if (earlier.domain && domain && !includes(domain, earlier.domain)) {
+    const misfit = domain.misfit && translate(domain.misfit, pair);
+    const query = misfit ? `${rows} ${misfit}` : `select cast(${sql} as ${type}) from ${old.sql}`;
+    const constraint: Constraint | undefined = misfit ? { kind: 'check', expressions: [`not (${misfit})`] } : undefined;
+    tightened.push({ ...target, kind: 'type', detail: type, query, constraint, newType: { type, labels } });
   }
   return tightened;
 }
 
-function includes({ family, size, values = [] }: Domain, old: Domain): boolean {
+function includes({ family, size, scale = 0, values = [] }: Domain, old: Domain): boolean {
   if (family === 'text' && size === Infinity) return true;
-  return family === old.family && size >= old.size && (old.values ?? []).every((value) => values.includes(value));
+  const isAsWide = size >= old.size && scale >= (old.scale ?? 0);
+  return family === old.family && isAsWide && (old.values ?? []).every((value) => values.includes(value));
 }
 
-/** A constraint on a new column or table concerns no existing value. */
-function tightenedBy(
-  constraint: Constraint,
-  old: Relation,
-  current: Relation,
-  before: Catalog,
-): Omit<Tightening, 'table'> | undefined {
+function tightenedBy(constraint: Constraint, { table, old }: TablePair): Tightening | undefined {
+  if (withKey(old).some((each) => implies(each, constraint))) return undefined;
   const { kind, expressions } = constraint;
   const detail = expressions.join(', ');
-  const columns = columnsIn(detail, current);
-  const used = [...columns, ...columnsIn(predicateOf(constraint), current)];
-  const hasNewParent = kind === 'foreign key' && ![...before.values()].some(({ sql }) => sql === constraint.parent);
-  if (hasNewParent || used.some((name) => !columnOf(old, name))) return undefined;
-  if (old.constraints.some((each) => implies(each, constraint))) return undefined;
-  return { columns, kind, detail, query: queryOf(constraint, old.sql) };
+  return {
+    table,
+    columns: columnsIn(detail, old.columns),
+    kind,
+    detail,
+    query: queryOf(constraint, old.sql),
+    constraint,
+  };
 }
 
-function queryOf(constraint: Constraint, table: string): string {
+export function queryOf(constraint: Constraint, table: string): string {
   const { expressions } = constraint;
   const list = expressions.join(', ');
   const present = expressions.map((each) => `${each} is not null`);
@@ -91,27 +164,36 @@ function queryOf(constraint: Constraint, table: string): string {
       return `select ${list}, count(*) from ${table} where ${conditions.join(' and ')} group by ${list} having count(*) > 1`;
     }
     case 'foreign key': {
+      if (constraint.referenced.length === 0) return `select * from ${table} where ${present.join(' and ')}`;
       const join = expressions.map((each, index) => `p.${constraint.referenced[index]} = c.${each}`).join(' and ');
       return `select * from ${table} c where ${present.join(' and ')} and not exists (select 1 from ${constraint.parent} p where ${join})`;
     }
   }
 }
 
-function columnsIn(expression: string, { columns }: Relation): string[] {
-  const tokens: readonly string[] = expression.match(TOKEN) ?? [];
-  return columns.flatMap(({ name, sql }) => (tokens.includes(sql) || tokens.includes(name) ? name : []));
-}
-
 function implies(old: Constraint, constraint: Constraint): boolean {
+  if (old.isUnvalidated && !constraint.isUnvalidated) return false;
   if (old.kind !== 'unique' || constraint.kind !== 'unique') return isEqual(old, constraint);
-  const isWider = old.expressions.every((each) => constraint.expressions.includes(each));
-  return isWider && ['', predicateOf(constraint)].includes(predicateOf(old));
+  const isWider = old.expressions.every((each) => constraint.expressions.map(normalize).includes(normalize(each)));
+  return isWider && ['', normalize(predicateOf(constraint))].includes(normalize(predicateOf(old)));
 }
 
 function isEqual(a: Constraint, b: Constraint): boolean {
   const keyOf = (each: Constraint): string =>
-    JSON.stringify([each.kind, each.expressions.toSorted(), predicateOf(each), 'parent' in each && each.parent]);
+    JSON.stringify([
+      each.kind,
+      each.expressions.map(normalize).sort(),
+      normalize(predicateOf(each)),
+      'parent' in each && normalize(each.parent),
+    ]);
   return keyOf(a) === keyOf(b);
+}
+
+/** Ignores quotes, case and spacing, which SQLite keeps as written, and the casts to text that PostgreSQL adds for varchar. */
+function normalize(expression: string): string {
+  return tokenize(expression.replaceAll('::text', ''))
+    .map(({ value }) => value)
+    .join(' ');
 }
 
 function predicateOf(constraint: Constraint): string {

@@ -1,8 +1,12 @@
 /** Derives from the statements of a migration which locks they take, for how long, and what they do under them. */
 import { groupBy } from '../../../kernel/group-by.ts';
 import { LOCK_MODES, type LockMode, type ObservedStatement } from '../../../kernel/migration.ts';
+import { ORDINARY_ROWS } from '../model/generated-rows.ts';
 
 export const BLOCKED = ['schema changes', 'writes', 'reads and writes'] as const;
+
+/** A migration that reads this many more rows after the generation does work that grows with the table. */
+const GROWTH_MIN = ORDINARY_ROWS / 2;
 
 export interface LockReport extends Pick<ObservedStatement, 'sql' | 'operations' | 'hasLockTimeout'> {
   readonly table: string;
@@ -46,6 +50,40 @@ export function lockReportsOf(
       });
     });
   });
+}
+
+/**
+ * Joins the statements of two runs: `small` without generated rows, and `large` with them. Reads under a lock that grow
+ * between the two count as a scan, even if they are spread over many statements. `small` decides for the other tables.
+ */
+export function withGrowingWork(
+  small: readonly ObservedStatement[],
+  large: readonly ObservedStatement[],
+  grownTables: readonly string[],
+): ObservedStatement[] {
+  const earlier = groupBy(small, ({ sql }) => sql);
+  const joined = large.map((each) => {
+    const other = earlier.get(each.sql)?.shift();
+    const kept = [...(other?.work ?? [])].filter(([table]) => !grownTables.includes(table));
+    return { statement: { ...each, work: new Map([...kept, ...each.work]) }, other };
+  });
+  const locked = joined.filter(({ statement }) => [...statement.locks.values()].some((lock) => lock !== LOCK_MODES[0]));
+  for (const transaction of groupBy(locked, ({ statement }) => statement.transaction).values())
+    for (const table of grownTables) {
+      const readers = transaction.flatMap(({ statement: { work, rowsRead }, other }) => {
+        const growth = (rowsRead?.get(table) ?? 0) - (other?.rowsRead?.get(table) ?? 0);
+        return growth > 0 && !work.has(table) ? { work, growth } : [];
+      });
+      if (readers.reduce((sum, { growth }) => sum + growth, 0) < GROWTH_MIN) continue;
+      const long = readers.filter(({ growth }) => growth >= GROWTH_MIN);
+      for (const { work } of long.length > 0 ? long : readers.slice(0, 1)) work.set(table, 'scan');
+    }
+  // A statement that only the small run has sent may be the one that production gets.
+  const skipped = small.filter((each) => earlier.get(each.sql)?.includes(each) && each.work.size > 0);
+  return [
+    ...joined.map(({ statement }) => statement),
+    ...skipped.map((each) => ({ ...each, transaction: `small ${each.transaction}` })),
+  ];
 }
 
 function blockedBy(lock: LockMode): LockReport['blocks'] {

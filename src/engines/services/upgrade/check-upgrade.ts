@@ -6,7 +6,7 @@ import { Inconclusive } from '../../../kernel/testbed.ts';
 import type { Executor } from '../execution/executor.ts';
 import { covers } from '../findings/finding-id.ts';
 import { symptomOf } from '../findings/upgrade-symptom.ts';
-import type { Incompatibility } from '../model/rollout.ts';
+import type { Incompatibility, Rollout } from '../model/rollout.ts';
 import { asRollout, type RolloutRun } from '../model/rollout-run.ts';
 import { isPassed, type ServiceSchedule, workOf } from '../model/schedule.ts';
 import { type Order, testbedOf } from '../model/upgrade-plan.ts';
@@ -21,6 +21,7 @@ import {
 } from '../plans/rollouts.ts';
 import { type Candidate, childPath, STAGE, scheduleKey } from '../search/frontier.ts';
 import { A_DAY, Search } from '../search/search.ts';
+import { RowCheck } from './check-rows.ts';
 import { preemptionsOf, racingRequests, usesDataOf, writesOf } from './races.ts';
 import { boundariesOf, onlyVersionsOf, writeAlike } from './references.ts';
 import { type Assessment, addResult, type DirectionResult, statusOf, type UpgradeRecord } from './upgrade-record.ts';
@@ -35,6 +36,7 @@ const FIRST_PASS = ['old-code-new-schema', 'new-code-old-schema', 'old-data'] as
 const HANDOVERS: readonly Direction[] = ['old-to-new', 'new-to-old', 'alternating'];
 /** These include the other directions. */
 const COMPOSITES: readonly Direction[] = ['alternating', 'live-migration'];
+const BUDGET_ENDED = 'The budget ended before the last rollout: raise or remove seconds and schedules.';
 
 export interface UpgradeOptions {
   readonly executor: Executor;
@@ -79,11 +81,30 @@ export class UpgradeCheck {
       });
       record.isUnrepeatable = asRollout(result).abort !== undefined;
     }
-    if (!hasTraffic) return;
+    if (hasTraffic) await this.assessAlternatives();
+    await this.checkRows();
+  }
+
+  private async assessAlternatives(): Promise<void> {
+    const { record } = this;
+    const { order } = record.plan;
     if (statusOf(record.deployment) === 'holds') record.safeOrder = order;
-    if (first?.problem?.run.abort === undefined)
+    if (record.deployment.results[0]?.problem?.run.abort === undefined)
       await this.assess(record.rollback, { ...order, migration: 'first' }, ROLLBACK);
     if (statusOf(record.deployment) === 'violated') record.safeOrder = await this.findSafeOrder();
+  }
+
+  /** No checkpoint has these runs, so they come last. They use the budget of time, but not that of rollouts. */
+  private async checkRows(): Promise<void> {
+    const { plan, runs, effects } = this.record;
+    const { executor, accepted, hasBudget } = this.options;
+    if (effects === undefined || plan.migrations.length === 0) return;
+    const run = async (rollout: Rollout): Promise<RolloutRun> => {
+      if (!hasBudget(0)) throw new Inconclusive('search/stopped', BUDGET_ENDED);
+      const options = { ...A_DAY, purpose: 'comparison', isFirstUse: true } as const;
+      return asRollout((await executor.run(plan.base, scheduleOf(rollout), options)).result);
+    };
+    this.record.rows = await new RowCheck({ plan, runs, effects, accepted, run }).run();
   }
 
   private async findSafeOrder(): Promise<Order | null | undefined> {
@@ -247,11 +268,7 @@ export class UpgradeCheck {
         rollouts: resumed + failure.index + 1,
         problem: { status: 'violated', run: asRollout(failure.run) },
       };
-    if (!search.record.level(1).isExhausted)
-      throw new Inconclusive(
-        'search/stopped',
-        'The budget ended before the last rollout: raise or remove seconds and schedules.',
-      );
+    if (!search.record.level(1).isExhausted) throw new Inconclusive('search/stopped', BUDGET_ENDED);
     const rollouts = resumed + schedules;
     if (parents.length + covered.filter((each) => each.startsWith(key)).length === rollouts) covered.push(...parents);
     const [undecided] = [...unconfirmed, ...levels.flatMap(({ firstIncomplete }) => firstIncomplete ?? [])];

@@ -16,6 +16,7 @@ export interface Reference {
   readonly first: RolloutRun;
   /** Unlike the first run, it tells the polls from the work. */
   readonly second: RolloutRun;
+  /** Empty if the test has no requests. */
   readonly catalog: Catalog;
 }
 
@@ -23,13 +24,19 @@ export type References = Readonly<Record<Version, Reference>>;
 
 export async function runReference(plan: UpgradePlan, version: Version, executor: Executor): Promise<Reference> {
   const runs: RolloutRun[] = [];
-  for (const schedule of referenceSchedules(version, plan)) {
+  const hasTraffic = plan.roundLength > 0;
+  // Without requests, a second run could not differ.
+  for (const schedule of referenceSchedules(version, plan).slice(0, hasTraffic ? 2 : 1)) {
     const { result } = await executor.run(plan.base, schedule, { ...A_DAY, purpose: 'serial' });
     const obstacle = findEscapeObstacle(result.escapes);
     if (obstacle !== undefined) throw new Inconclusive(obstacle.code, obstacle.message);
     runs.push(asRollout(result));
   }
-  return { first: itemAt(runs, 0), second: itemAt(runs, 1), catalog: await executor.testbed.catalog() };
+  return {
+    first: itemAt(runs, 0),
+    second: itemAt(runs, runs.length - 1),
+    catalog: hasTraffic ? await executor.testbed.catalog() : new Map(),
+  };
 }
 
 export function runsOf(references: References): RolloutRun[] {

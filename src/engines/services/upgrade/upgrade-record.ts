@@ -9,6 +9,7 @@ import { type Exchange, labelOf, workOf } from '../model/schedule.ts';
 import type { Order, UpgradePlan } from '../model/upgrade-plan.ts';
 import { Agreement } from '../oracles/agreement.ts';
 import { DIRECTIONS, type Direction } from '../plans/rollouts.ts';
+import type { RowReport } from './check-rows.ts';
 import { isPlainSchemaChange, writesOf } from './races.ts';
 import { boundariesOf, type References, runsOf } from './references.ts';
 
@@ -49,6 +50,8 @@ export class UpgradeRecord {
   startupMigration: Exchange | undefined;
   /** Joins the observations of all rollouts. */
   effects: MigrationEffects | undefined;
+  /** Absent if the test has no migration command, or if it ended before the generated rows. */
+  rows: RowReport | undefined;
   readonly agreement: Agreement;
   readonly references: References;
   /** The rollouts of this call. */
@@ -75,10 +78,10 @@ export class UpgradeRecord {
 
   /** The rollouts so far have passed, and the migration has kept the catalog and the rows without a lock. */
   get hasNoEffect(): boolean {
-    const { effects, deployment, references } = this;
+    const { effects, deployment } = this;
     if (effects === undefined || deployment.results.some(({ problem }) => problem)) return false;
     const hasLocked = effects.locks?.statements.some(({ locks }) => locks.size > 0);
-    const isSame = JSON.stringify([...effects.catalog]) === JSON.stringify([...references.old.catalog]);
+    const isSame = JSON.stringify([...effects.catalog]) === JSON.stringify([...effects.oldCatalog]);
     return isSame && !hasLocked && effects.overwritten.length + effects.deleted.length === 0;
   }
 

@@ -19,10 +19,12 @@ export interface Dialect {
 /** `values` are the literals of an enumerated type. */
 export function domainOf(column: string, type: string, values: readonly string[] | null, dialect: Dialect): Domain {
   const text = dialect.asText(column);
-  const number = (pattern: string, size: number, isOutside: string): Domain => {
-    const outOfRange = Number.isFinite(size) ? `${dialect.asNumber(text)} ${isOutside}` : 'false';
+  const number = (pattern: string, size: number, isOutside: string, scale: number): Domain => {
+    const value = dialect.asNumber(text);
+    const isRounded = pattern === NUMBER_TEXT ? ` or ${value} <> round(${value}, ${scale})` : '';
+    const outOfRange = Number.isFinite(size) ? `${value} ${isOutside}${isRounded}` : 'false';
     const misfit = `case when ${text} ${dialect.matches} ${pattern} then ${outOfRange} else ${column} is not null end`;
-    return { family: 'number', size, misfit };
+    return { family: 'number', size, scale, misfit };
   };
   const [integer, decimal, characters] = [INTEGER, DECIMAL, TEXT].map((pattern) => pattern.exec(type));
   if (values) return { family: 'enum', size: 0, values, misfit: `${text} not in (${values.join(', ')})` };
@@ -30,11 +32,16 @@ export function domainOf(column: string, type: string, values: readonly string[]
     const range = 2n ** BigInt(INTEGER_BITS[integer[1] ?? ''] ?? 0);
     const min = type.includes('unsigned') ? 0n : -range / 2n;
     const max = min + range - 1n;
-    return number(INTEGER_TEXT, Math.log10(Number(max)), `not between ${min} and ${max}`);
+    return number(INTEGER_TEXT, Math.log10(Number(max)), `not between ${min} and ${max}`, 0);
   }
   if (decimal || FLOAT.test(type)) {
     const digits = Number(decimal?.[1] ?? Infinity) - Number(decimal?.[2] ?? 0);
-    return number(NUMBER_TEXT, digits, `not between -1e${digits} + 1 and 1e${digits} - 1`);
+    return number(
+      NUMBER_TEXT,
+      digits,
+      `not between -1e${digits} + 1 and 1e${digits} - 1`,
+      decimal?.[1] ? Number(decimal[2] ?? 0) : Infinity,
+    );
   }
   if (!characters) return { family: type.replaceAll(/\(.*\)| with(?:out)? time zone/g, ''), size: 0 };
   const size = Number(characters[1] ?? Infinity);

@@ -84,6 +84,7 @@ export class SqlClassifier {
     const statement: Statement = {
       template: held.join('; '),
       text,
+      ...(text.includes('--') && { multiline: executions.map(({ sql }) => sql).join('\n;') }),
       isRead: access.writes?.length === 0 && !isCommit,
       canFail: expectsReply && !endsTransaction && !isSubscription,
       ...access,

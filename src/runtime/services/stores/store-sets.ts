@@ -147,13 +147,15 @@ export class StoreSets {
   async catalog(): Promise<Catalog> {
     const catalog = new Map<string, Relation>();
     for (const [service, database] of this.databases)
-      for (const [name, relation] of await database.catalog()) catalog.set(prefixOf(service) + name, relation);
+      for (const [name, relation] of await database.catalog())
+        catalog.set(prefixOf(service) + name, { ...relation, service });
     return catalog;
   }
 
-  async observeLocks(): Promise<() => LockTrace | undefined> {
+  async observeLocks(hasGeneratedRows: boolean): Promise<() => LockTrace | undefined> {
     const ends: (readonly [Service, () => LockTrace])[] = [];
-    for (const [service, { locks }] of this.databases) if (locks) ends.push([service, await locks.begin()]);
+    for (const [service, { locks }] of this.databases)
+      if (locks) ends.push([service, await locks.begin(hasGeneratedRows)]);
     return () => {
       const traces = ends.map(([service, end]) => withPrefix(end(), prefixOf(service)));
       const [statements, unobserved] = [
@@ -215,6 +217,7 @@ function withPrefix(trace: LockTrace, prefix: string): LockTrace {
     transaction: prefix + each.transaction,
     locks: prefixed(each.locks),
     work: prefixed(each.work),
+    rowsRead: prefixed(each.rowsRead ?? new Map<string, number>()),
   }));
   return { ...trace, statements };
 }

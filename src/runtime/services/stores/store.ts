@@ -84,7 +84,7 @@ export interface LockObserver {
   /** Returns the stream that replaces a new connection to the server. */
   readonly wrap: (server: Duplex) => Duplex;
   /** The result ends the observation. */
-  begin(): Promise<() => LockTrace>;
+  begin(hasGeneratedRows: boolean): Promise<() => LockTrace>;
 }
 
 export type ScriptClient = Pick<ProcessSpec, 'command' | 'input'>;
@@ -95,7 +95,9 @@ export interface StoreTimer {
   readonly fire: () => Promise<void> | void;
 }
 
-export interface Database extends Store, Pick<Testbed, 'tables' | 'catalog' | 'changes' | 'query' | 'isLocked'> {
+export interface Database
+  extends Store,
+    Pick<Testbed, 'tables' | 'catalog' | 'write' | 'changes' | 'query' | 'isLocked'> {
   /** Applies the files, in order, to the empty database. */
   loadSchema(paths: readonly string[], tool?: MigrationTool): Promise<void>;
   /** The program that applies the files to the database at the address in `variables`. The paths are absolute. */

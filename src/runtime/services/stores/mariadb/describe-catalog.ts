@@ -10,7 +10,7 @@ const DIALECT: Dialect = {
   matches: 'regexp',
 };
 const COLUMNS = `
-  select table_schema as db, table_name as owner, table_type = 'VIEW' as isView, column_name as name, column_type as type,
+  select table_schema as db, table_name as owner, table_type = 'VIEW' as isView, column_name as name, column_type as type, extra,
     is_nullable = 'YES' as isNullable, nullif(column_default, 'NULL') is not null or extra rlike 'auto_increment|GENERATED' as hasDefault
   from information_schema.columns join information_schema.tables using (table_schema, table_name)
   where ${isApplication('table_schema')} and table_type <> 'SEQUENCE' order by db, owner, ordinal_position`;
@@ -18,33 +18,41 @@ const KEYS = `
   select table_schema as db, table_name as owner, constraint_name as id, column_name as name,
     referenced_table_schema as parentDb, referenced_table_name as parent, referenced_column_name as referenced
   from information_schema.key_column_usage where ${isApplication('table_schema')} order by ordinal_position`;
-const CHECKS = `select constraint_schema as db, table_name as owner, check_clause as expression
+const CHECKS = `select constraint_schema as db, table_name as owner, constraint_name as name, check_clause as expression
   from information_schema.check_constraints where ${isApplication('constraint_schema')}`;
+const TRIGGERS = `select event_object_schema as db, event_object_table as owner
+  from information_schema.triggers where ${isApplication('event_object_schema')}`;
+const ROUTINES = `select routine_schema as db, concat(routine_name, '()') as owner, routine_definition as body
+  from information_schema.routines where ${isApplication('routine_schema')} order by db, owner`;
 
 type Owned<Text extends string, Flag extends string = never> = Readonly<
   Record<'db' | 'owner' | Text, string> & Record<Flag, number>
 >;
-type ColumnRow = Owned<'name' | 'type', 'isView' | 'isNullable' | 'hasDefault'>;
+type ColumnRow = Owned<'name' | 'type' | 'extra', 'isView' | 'isNullable' | 'hasDefault'>;
 type KeyRow = Owned<'id' | 'name' | 'parentDb' | 'referenced'> & { readonly parent: string | null };
 
 export async function describeCatalog(run: Run): Promise<Catalog> {
   const byTable = async <Row extends Owned<never>>(sql: string): Promise<Map<string, Row[]>> =>
     groupBy(await run<Row>(sql), ({ db, owner }) => labelOf(`${db}.${owner}`));
-  const [keys, checks] = [await byTable<KeyRow>(KEYS), await byTable<Owned<'expression'>>(CHECKS)];
+  const [keys, checks] = [await byTable<KeyRow>(KEYS), await byTable<Owned<'name' | 'expression'>>(CHECKS)];
   const catalog = new Map<string, Relation>();
+  const triggers = await byTable(TRIGGERS);
+  for (const { db, owner, body } of await run<Owned<'body'>>(ROUTINES))
+    catalog.set(labelOf(`${db}.${owner}`), { sql: owner, body, isView: true, columns: [], key: [], constraints: [] });
   for (const [label, columns] of await byTable<ColumnRow>(COLUMNS)) {
     const { db = '', owner = '', isView } = columns[0] ?? {};
     const own = keys.get(label) ?? [];
     catalog.set(label, {
       sql: qualify(db, owner),
       isView: Boolean(isView),
+      hasTriggers: triggers.has(label) || columns.some(({ extra }) => /on update/i.test(extra)),
       columns: columns.map(columnOf),
       key: own.flatMap(({ id, name }) => (id === 'PRIMARY' ? name : [])),
       constraints: [
         // A foreign key may have the name of its index.
         ...[...groupBy(own, ({ id, parent }) => `${id} ${parent}`).values()].map(constraintOf),
         ...(checks.get(label) ?? []).map(
-          ({ expression }): Constraint => ({ kind: 'check', expressions: [expression] }),
+          ({ name, expression }): Constraint => ({ kind: 'check', name, expressions: [expression] }),
         ),
       ],
     });
@@ -52,16 +60,25 @@ export async function describeCatalog(run: Run): Promise<Catalog> {
   return catalog;
 }
 
-function columnOf({ name, type, isNullable, hasDefault }: ColumnRow): Column {
-  const values = type.startsWith('enum(') ? type.match(/'(?:[^']|'')*'/g) : null;
-  const domain = domainOf(quote(name), type, values, DIALECT);
-  return { name, sql: quote(name), type, isNullable: Boolean(isNullable), hasDefault: Boolean(hasDefault), domain };
+function columnOf({ name, type, extra, isNullable, hasDefault }: ColumnRow): Column {
+  const labels = type.match(/'(?:[^']|'')*'/g);
+  const domain = domainOf(quote(name), type, type.startsWith('enum(') ? labels : null, DIALECT);
+  return {
+    name,
+    sql: quote(name),
+    type,
+    isNullable: Boolean(isNullable),
+    hasDefault: Boolean(hasDefault),
+    isGenerated: extra.includes('GENERATED'),
+    labels,
+    domain,
+  };
 }
 
 function constraintOf(parts: readonly KeyRow[]): Constraint {
   const expressions = parts.map(({ name }) => quote(name));
-  const { parentDb = '', parent } = parts[0] ?? {};
-  if (!parent) return { kind: 'unique', expressions };
+  const { id, parentDb = '', parent } = parts[0] ?? {};
+  if (!parent) return { kind: 'unique', name: id, expressions };
   const referenced = parts.map((part) => quote(part.referenced));
   return { kind: 'foreign key', expressions, parent: qualify(parentDb, parent), referenced };
 }

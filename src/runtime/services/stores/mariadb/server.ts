@@ -4,6 +4,7 @@ import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { type Connection, createConnection, type QueryError } from 'mysql2/promise';
 import { invariant } from '../../../../kernel/invariant.ts';
+import type { Relation } from '../../../../kernel/migration.ts';
 import type { Revert } from '../../../../kernel/testbed.ts';
 import { Inconclusive, type Observations, type Row, type Table } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
@@ -241,6 +242,13 @@ class MariaDb implements Database {
 
   catalog(): ReturnType<Database['catalog']> {
     return describeCatalog(this.run);
+  }
+
+  write(_: Relation, sql: string): ReturnType<Database['write']> {
+    return this.run(`set statement sql_mode = 'STRICT_ALL_TABLES' for ${sql}`).then(
+      (rows) => (Array.isArray(rows) ? rows.length : 0),
+      (error: Error) => (error instanceof Inconclusive ? Promise.reject(error) : error.message),
+    );
   }
 
   changes(): ReturnType<Database['changes']> {

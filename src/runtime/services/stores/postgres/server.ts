@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import { DatabaseError } from 'pg-protocol';
 import { invariant } from '../../../../kernel/invariant.ts';
+import type { Relation } from '../../../../kernel/migration.ts';
 import type { Observations, Revert, Row } from '../../../../kernel/testbed.ts';
 import type { MigrationTool } from '../../../../kernel/versions.ts';
 import { freePort } from '../../../processes/relay.ts';
@@ -258,6 +259,15 @@ class Postgres implements Database {
 
   catalog(): ReturnType<Database['catalog']> {
     return describeCatalog(this.cluster);
+  }
+
+  async write({ database = DATABASE }: Relation, sql: string): ReturnType<Database['write']> {
+    try {
+      return (await this.cluster.query(database, sql)).length;
+    } catch (error) {
+      if (!(error instanceof DatabaseError)) throw error;
+      return error.message;
+    }
   }
 
   changes(): ReturnType<Database['changes']> {

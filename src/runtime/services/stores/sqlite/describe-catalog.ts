@@ -5,18 +5,19 @@ import type { Catalog, Constraint, Relation } from '../../../../kernel/migration
 
 const RELATIONS = `select name, t.type, sql from pragma_table_list t join sqlite_schema using (name)
   where schema = 'main' and t.type in ('table', 'view') and name not glob 'sqlite_*' order by name`;
-const COLUMNS = `select name, type, "notnull" as isRequired, pk,
+const COLUMNS = `select name, type, "notnull" as isRequired, pk, hidden,
   dflt_value is not null or hidden > 1 or (pk = 1 and type like 'integer') as hasDefault from pragma_table_xinfo(?)`;
 const UNIQUE_COLUMNS = `select i.name as id, c.name, sql from pragma_index_list(?) i join pragma_index_info(i.name) c
   left join sqlite_schema s on s.name = i.name where "unique" order by seqno`;
 const REFERENCES = `select id, "table" as parent, "from" as name,
   coalesce("to", (select name from pragma_table_info(k."table") where pk = k.seq + 1), 'rowid') as referenced
   from pragma_foreign_key_list(?) k order by seq`;
+const TRIGGERS = "select 1 from sqlite_schema where type = 'trigger' and tbl_name = ? collate nocase";
 const TOKEN = /'(?:[^']|'')*'|"(?:[^"]|"")*"|`[^`]*`|\[[^\]]*\]|--.*|\/\*[\s\S]*?\*\/|\w+|[(),]/g;
 
 type Texts<Name extends string> = Readonly<Record<Name, string>>;
 
-type ColumnRow = Texts<'name' | 'type'> & Record<'isRequired' | 'pk' | 'hasDefault', number>;
+type ColumnRow = Texts<'name' | 'type'> & Record<'isRequired' | 'pk' | 'hidden' | 'hasDefault', number>;
 
 /** A pair of parentheses. */
 interface Group {
@@ -39,12 +40,14 @@ export function describeCatalog(database: Database): Catalog {
     catalog.set(name, {
       sql: quote(name),
       isView: type === 'view',
+      hasTriggers: all(TRIGGERS, name).length > 0,
       columns: columns.map((column) => ({
         name: column.name,
         sql: quote(column.name),
         type: column.type,
         isNullable: column.isRequired === 0,
         hasDefault: column.hasDefault === 1,
+        isGenerated: column.hidden > 1,
       })),
       key: columns.flatMap((column) => (column.pk > 0 ? column.name : [])),
       constraints: [
@@ -76,10 +79,13 @@ function columnsOf(database: Database, name: string): ColumnRow[] {
 }
 
 /** The index of a constraint has no statement, and an expression has no name. */
-function uniqueOf(parts: readonly { readonly name: string | null; readonly sql: string | null }[]): Constraint {
+function uniqueOf(
+  parts: readonly { readonly id: string; readonly name: string | null; readonly sql: string | null }[],
+): Constraint {
   const { items = [], rest = '' } = groupsOf(parts[0]?.sql ?? '').find(({ depth }) => depth === 0) ?? {};
   return {
     kind: 'unique',
+    name: parts[0]?.sql ? parts[0].id : undefined,
     expressions: parts.map(({ name }, index) =>
       name === null ? (items[index] ?? '').replace(/\s(?:asc|desc)$/i, '') : quote(name),
     ),

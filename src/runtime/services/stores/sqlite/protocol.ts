@@ -129,7 +129,15 @@ function statementOf(kind: string, sql: string, { tables, views }: Version): Sta
   const isRead = kind !== 'write';
   const writes = mentioned.filter((name) => name.toLowerCase() === WRITTEN_TABLE.exec(template)?.[1]?.toLowerCase());
   const access = isRead || writes.length > 0 ? { reads, writes } : {};
-  return { template, text: collapse(sql) || kind, isRead, canFail: !isRead, isLocal: true, ...access };
+  return {
+    template,
+    text: collapse(sql) || kind,
+    isRead,
+    canFail: !isRead,
+    isLocal: true,
+    ...access,
+    ...(sql.includes('--') && { multiline: sql }),
+  };
 }
 
 /** An update shows the first column, which is usually the key, and the columns that changed. */

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../../kernel/failure.ts';
+import type { Relation } from '../../../../kernel/migration.ts';
 import type { Revert } from '../../../../kernel/testbed.ts';
 import { Inconclusive, type Observations, type Row } from '../../../../kernel/testbed.ts';
 import type { MigrationTool } from '../../../../kernel/versions.ts';
@@ -184,6 +185,18 @@ class Sqlite implements Database, CodecContext {
 
   async catalog(): ReturnType<Database['catalog']> {
     return withDatabase(this.files.scratch, this.committed().content, describeCatalog);
+  }
+
+  async write(_: Relation, sql: string): ReturnType<Database['write']> {
+    const { copy, scratch } = this.files;
+    const content = readCommitted(copy);
+    try {
+      const { length } = withDatabase(scratch, content, (database) => database.all(sql));
+      replaceDatabase(copy, readFileSync(scratch));
+      return length;
+    } catch (error) {
+      return (error as Error).message;
+    }
   }
 
   async changes(): ReturnType<Database['changes']> {

@@ -6,6 +6,8 @@ import { commandsOf, type RawStatement } from '../analyze-sql.ts';
 /** These take no table lock of interest. A query before SET TRANSACTION, or during COPY, would be an error. */
 const UNPROBED =
   /^(?:Transaction|VariableSet|VariableShow|ConstraintsSet|Copy|Discard|Deallocate|Prepare|Listen|Unlisten|Notify|CheckPoint|(?:Create|Drop)db|AlterDatabase\w*|AlterSystem|\w+TableSpace|\w+Subscription)Stmt$/;
+const ROW_CHANGE = /^(?:Update|Delete|Merge|Do)Stmt$/;
+const INEQUALITY = /"sval":"[<>]=?"/;
 const STATEMENT_OPERATIONS: Readonly<Record<string, Operation>> = {
   IndexStmt: 'index',
   ReindexStmt: 'reindex',
@@ -44,6 +46,10 @@ export interface ScriptStatement {
   readonly concurrentTable?: string | undefined;
   /** TRUNCATE replaces the files of its tables without reading them. */
   readonly isTruncate?: boolean;
+  /** It may run further statements, each of which takes its own locks. */
+  readonly isBlock?: boolean;
+  /** The indexes through which it changes an unbounded number of rows. With an inequality, a unique index is among them. */
+  readonly unboundedIndexes?: 'non-unique' | 'all' | undefined;
 }
 
 /** The fields that this file reads, from nodes of all types. */
@@ -91,5 +97,15 @@ function classify(sql: string, tree: object): ScriptStatement {
     return { ...statement, probe: 'unobserved' };
   const hasManyTables = (type === 'ClusterStmt' || type === 'ReindexStmt') && root.relation === undefined;
   if (type === 'VacuumStmt' || hasManyTables) return { ...statement, probe: 'after' };
-  return { ...statement, probe: 'inside', isTruncate: type === 'TruncateStmt' };
+  return {
+    ...statement,
+    probe: 'inside',
+    isTruncate: type === 'TruncateStmt',
+    isBlock: type === 'DoStmt' || type === 'SelectStmt',
+    unboundedIndexes: ROW_CHANGE.test(type)
+      ? INEQUALITY.test(JSON.stringify(root))
+        ? 'all'
+        : 'non-unique'
+      : undefined,
+  };
 }

@@ -16,7 +16,9 @@ const PROBE_REPLIES = '123TDCZ';
 
 export interface Prober {
   /** A query that returns one value. */
-  readonly sql: string;
+  readonly sqlOf: (statement: ScriptStatement) => string;
+  /** Gets each notice of the server, and returns whether the client must not see it. */
+  readonly onNotice: (message: string) => boolean;
   readonly parse: (sql: string) => ScriptStatement[];
   /** Gets the values of the probes of a statement that has ended. */
   readonly onStatement: (statement: ScriptStatement, before?: string, after?: string) => void;
@@ -121,7 +123,7 @@ export class ProbingConnection extends Duplex {
         { ends: 'C', isHidden: true, onValue: after },
       );
       // The statement may end with a comment.
-      return `${prober.sql};${statement.sql}\n;${prober.sql};`;
+      return `${prober.sqlOf(statement)};${statement.sql}\n;${prober.sqlOf(statement)};`;
     });
     expected.push({ ends: 'Z' });
     return [statements.some(({ probe }) => probe === 'inside') ? serialize.query(parts.join('')) : message];
@@ -129,11 +131,11 @@ export class ProbingConnection extends Duplex {
 
   private translateExecute(statement: ScriptStatement | undefined, message: Buffer): Buffer[] {
     const readers = statement?.probe === 'inside' ? this.readersOf(statement) : undefined;
-    const before = readers ? this.probe(readers[0]) : [];
+    const before = statement && readers ? this.probe(statement, readers[0]) : [];
     this.expected.push({ ends: 'CIs' });
     if (statement?.probe === 'after') this.standalone = statement;
     if (statement?.probe === 'unobserved') this.prober.onStatement(statement);
-    return [...before, message, ...(readers ? this.probe(readers[1]) : [])];
+    return [...before, message, ...(statement && readers ? this.probe(statement, readers[1]) : [])];
   }
 
   private readersOf(statement: ScriptStatement): [(before: string) => void, (after: string) => void] {
@@ -149,17 +151,17 @@ export class ProbingConnection extends Duplex {
   /** The client gets only the second `ReadyForQuery`, so that it cannot disconnect before the probe has answered. */
   private probeAfter(statement: ScriptStatement): Buffer[] {
     this.expected.push({ ends: 'Z', isHidden: true, isSync: false });
-    const messages = this.probe((after) => this.prober.onStatement(statement, undefined, after));
+    const messages = this.probe(statement, (after) => this.prober.onStatement(statement, undefined, after));
     this.expected.push({ ends: 'Z' });
     return [...messages, serialize.sync()];
   }
 
   /** The names keep the unnamed statement and portal of the client intact. */
-  private probe(onValue: (value: string) => void): Buffer[] {
+  private probe(statement: ScriptStatement, onValue: (value: string) => void): Buffer[] {
     this.expected.push(...['3', '1', '2', 'C', '3'].map((ends): Expected => ({ ends, isHidden: true, onValue })));
     return [
       serialize.close({ type: 'S', name: NAME }),
-      serialize.parse({ name: NAME, text: this.prober.sql }),
+      serialize.parse({ name: NAME, text: this.prober.sqlOf(statement) }),
       serialize.bind({ portal: NAME, statement: NAME }),
       serialize.execute({ portal: NAME }),
       serialize.close({ type: 'P', name: NAME }),
@@ -180,6 +182,7 @@ export class ProbingConnection extends Duplex {
 
   private isHidden({ type, body }: Frame): boolean {
     const { expected } = this;
+    if (type === 'N') return this.prober.onNotice(messageOf(body));
     // After an error, the server skips everything up to its next `ReadyForQuery`.
     if (type === 'Z') while (expected.length > 0 && expected[0]?.ends !== 'Z') expected.shift();
     const [next] = expected;
@@ -188,4 +191,10 @@ export class ProbingConnection extends Duplex {
     if (type === 'D' && body.int16() === 1) next.onValue?.(body.string(body.int32()));
     return true;
   }
+}
+
+function messageOf(notice: Frame['body']): string {
+  for (let field = notice.cstring(); field !== ''; field = notice.cstring())
+    if (field.startsWith('M')) return field.slice(1);
+  return '';
 }

@@ -1,0 +1,30 @@
+/** The rows that are generated for a migration. No process of the application sees them. */
+import type { Tightening } from './migration-effects.ts';
+
+/** The least number of ordinary rows that a table is offered. Its constraints may refuse some. */
+export const ORDINARY_ROWS = 32;
+
+/** A row that is ordinary except in these columns. Production may have such a row, but need not. */
+export interface EdgeRow {
+  readonly table: string;
+  readonly columns: readonly string[];
+  /** A `duplicate` repeats the first row. A `limit` is an extreme of the type, and a `value` any other notable one. */
+  readonly kind: 'null' | 'duplicate' | 'limit' | 'value';
+  readonly value?: string;
+}
+
+export interface RowRequest {
+  readonly tables: readonly string[];
+  /** The rows per table, including its edge rows. It is the same for all tables, so that each row has its own parent. */
+  readonly count: number;
+  readonly edges: readonly EdgeRow[];
+  /** The constraints of the new schema that the rows must satisfy too. */
+  readonly rules: readonly Tightening[];
+}
+
+export interface FilledTable {
+  readonly table: string;
+  readonly generated: number;
+  /** The reason why the table is still empty. */
+  readonly error?: string | undefined;
+}

@@ -1,0 +1,157 @@
+/** Fills tables from their catalog, the parents first. */
+import { itemAt } from '../../../kernel/invariant.ts';
+import type { Catalog, Column, Constraint, Relation } from '../../../kernel/migration.ts';
+import type { Testbed } from '../../../kernel/testbed.ts';
+import { parentOf, rootOf } from '../model/catalog-identity.ts';
+import type { FilledTable, RowRequest } from '../model/generated-rows.ts';
+import type { Tightening } from '../model/migration-effects.ts';
+import { columnsIn, literalsByColumn, tokenize } from '../model/sql-tokens.ts';
+import { type Series, seriesFromLiterals, seriesOf } from './column-values.ts';
+import { type ColumnSource, TableWriter, type TextRow } from './table-writer.ts';
+
+type ForeignKey = Extract<Constraint, { readonly kind: 'foreign key' }>;
+type Database = Pick<Testbed, 'tables' | 'write'>;
+
+export async function fillTables(database: Database, catalog: Catalog, request: RowRequest): Promise<FilledTable[]> {
+  const filler = new Filler(database, catalog, request);
+  for (const table of request.tables) await filler.rowsOf(table);
+  return filler.results;
+}
+
+class Filler {
+  readonly results: FilledTable[] = [];
+  private readonly database: Database;
+  private readonly catalog: Catalog;
+  private readonly request: RowRequest;
+  private readonly rows = new Map<string, () => readonly TextRow[]>();
+
+  constructor(database: Database, catalog: Catalog, request: RowRequest) {
+    this.database = database;
+    this.catalog = catalog;
+    this.request = request;
+  }
+
+  /** Fills the table at the first call. Returns the rows to which a child can refer. */
+  async rowsOf(table: string): Promise<readonly TextRow[]> {
+    const [known, relation] = [this.rows.get(table), this.catalog.get(table)];
+    if (known || relation === undefined) return known?.() ?? [];
+    // In a cycle of foreign keys, a child refers to the ordinary rows that its parent is about to get.
+    this.rows.set(table, () => this.predictRows(table, relation));
+    const writer = this.request.tables.includes(table) ? await this.fill(table, relation) : undefined;
+    const rows = writer?.rows.length ? writer.rows : await this.readRows(table);
+    if (writer)
+      this.results.push({ table, generated: writer.rows.length, error: rows.length > 0 ? undefined : writer.error });
+    this.rows.set(table, () => rows);
+    return rows;
+  }
+
+  private async fill(table: string, relation: Relation): Promise<TableWriter> {
+    const { count, edges } = this.request;
+    const rules = this.rulesOf(table);
+    const constraints = [...relation.constraints, ...rules.flatMap(({ constraint }) => constraint ?? [])];
+    const references = await this.referencesOf(
+      table,
+      relation,
+      constraints.filter((each) => each.kind === 'foreign key'),
+    );
+    const checks = constraints.flatMap(({ kind, expressions }) => (kind === 'check' ? expressions : []));
+    const [literals, bounds] = [checks.join(';'), relation.partitioning?.replaceAll(/WITH \(.*?\)/g, '') ?? ''].map(
+      (text) => literalsByColumn(tokenize(text), relation.columns),
+    );
+    const sources = relation.columns.flatMap((column, position): ColumnSource | [] => {
+      const { name } = column;
+      if (column.isGenerated) return [];
+      const isNullable =
+        column.isNullable &&
+        !relation.key.includes(name) &&
+        !rules.some(({ kind, columns }) => kind === 'not null' && columns.includes(name));
+      const series = references.get(name) ?? [
+        ...seriesFromLiterals(column, bounds?.get(name) ?? []),
+        ...this.ownSeries(table, column, position).toSpliced(
+          1,
+          0,
+          ...seriesFromLiterals(column, literals?.get(name) ?? []),
+        ),
+      ];
+      return { column, isNullable, series };
+    });
+    const writer = new TableWriter(relation, sources, rules, (sql) => this.database.write(relation, sql));
+    await writer.fill(
+      count,
+      edges.filter((edge) => edge.table === table),
+    );
+    return writer;
+  }
+
+  /**
+   * All columns of a type get the same values in another rotation. A join without a foreign key therefore finds its rows,
+   * while two columns of one row differ.
+   */
+  private ownSeries(table: string, column: Column, position: number): Series[] {
+    const { count } = this.request;
+    const types = this.rulesOf(table).flatMap(
+      ({ columns, newType }) => (columns.includes(column.name) && newType) || [],
+    );
+    return [...types, column]
+      .flatMap(seriesOf)
+      .map((series) => (index) => series(index < count ? (index + position) % count : index));
+  }
+
+  /** A column of several foreign keys follows the widest one. */
+  private async referencesOf(
+    table: string,
+    child: Relation,
+    keys: readonly ForeignKey[],
+  ): Promise<Map<string, ColumnSource['series']>> {
+    const references = new Map<string, ColumnSource['series']>();
+    const sorted = keys.toSorted((a, b) => a.expressions.length - b.expressions.length);
+    for (const [position, key] of sorted.entries()) {
+      const parent = rootOf(this.catalog, parentOf(this.catalog, child, key.parent) ?? '');
+      const referenced = key.referenced.flatMap((sql) => columnsIn(sql, this.catalog.get(parent)?.columns ?? []));
+      const rows = (await this.parentRows(parent)).filter((row) => referenced.every((name) => row[name] !== null));
+      const isSingle = key.expressions.length === 1;
+      const shift = isSingle ? sorted.slice(0, position).filter((each) => each.parent === key.parent).length : 0;
+      for (const [part, name] of key.expressions.flatMap((sql) => columnsIn(sql, child.columns)).entries()) {
+        const at = (index: number): string | null => rows[index % rows.length]?.[referenced[part] ?? ''] ?? null;
+        if (parent === table && name === referenced[part]) continue;
+        // A self-reference forms a chain, because a recursive query would not end on a cycle.
+        const shifts = isSingle && parent === table ? [-1, 0] : [shift];
+        references.set(
+          name,
+          shifts.map((each) => (index) => at(index + each)),
+        );
+      }
+    }
+    return references;
+  }
+
+  /** Foreign keys are not checked here, so a child can be tested although its parent stays empty. */
+  private async parentRows(table: string): Promise<readonly TextRow[]> {
+    const [rows, relation] = [await this.rowsOf(table), this.catalog.get(table)];
+    return rows.length === 0 && relation ? this.predictRows(table, relation) : rows;
+  }
+
+  private predictRows(table: string, { columns }: Relation): TextRow[] {
+    const series = columns.map(
+      (column, position) => [column.name, itemAt(this.ownSeries(table, column, position), 0)] as const,
+    );
+    return Array.from({ length: this.request.count }, (_, index) =>
+      Object.fromEntries(series.map(([name, each]) => [name, each(index)])),
+    );
+  }
+
+  private async readRows(table: string): Promise<TextRow[]> {
+    const { rows = [] } = (await this.database.tables([table]))[table] ?? {};
+    return rows
+      .slice(0, this.request.count)
+      .map((row) =>
+        Object.fromEntries(
+          Object.entries(row).map(([name, value]) => [name, typeof value === 'object' ? null : String(value)]),
+        ),
+      );
+  }
+
+  private rulesOf(table: string): Tightening[] {
+    return this.request.rules.filter((rule) => rule.table === table);
+  }
+}

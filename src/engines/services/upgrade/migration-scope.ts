@@ -1,0 +1,135 @@
+/** Relates the statements of a migration to the tables of the old catalog. */
+import { MIGRATION } from '../../../kernel/service-names.ts';
+import { pairTables, resolveTable, rootOf, type TablePair } from '../model/catalog-identity.ts';
+import { unqualified } from '../model/conflicts.ts';
+import { includesObject, type MigrationEffects, type SchemaObject } from '../model/migration-effects.ts';
+import type { RolloutRun } from '../model/rollout-run.ts';
+import { type Exchange, exchangesOf } from '../model/schedule.ts';
+import { isIdentifier, isKeyword, tokenize } from '../model/sql-tokens.ts';
+import type { UpgradePlan } from '../model/upgrade-plan.ts';
+import { type DataChange, dataChangesOf, filteredCopyOf, textOf, type SqlStatement, StatementReader } from './read-statements.ts';
+
+/** Stands for the table of a statement that computes its name. */
+export const ANY_TABLE = '*';
+
+/** A statement that can delete rows of an old table, or overwrite one of its old columns. */
+export interface DestructiveStatement extends SchemaObject {
+  readonly sql: string;
+}
+
+export class MigrationScope {
+  readonly effects: MigrationEffects;
+  readonly pairs: readonly TablePair[];
+  readonly statements: SqlStatement[] = [];
+  readonly destructive: DestructiveStatement[] = [];
+  /** The statements of a command that have met rows. An ORM assigns all columns of a row, whether or not they change. */
+  readonly exercised = new Set<string>();
+  /** SQLite shows only the first statement of a transaction. */
+  hasHiddenStatements = false;
+  private readonly plan: UpgradePlan;
+  private readonly reader: StatementReader;
+  private readonly seen = new Set<string>();
+
+  constructor(plan: UpgradePlan, effects: MigrationEffects) {
+    this.plan = plan;
+    this.effects = effects;
+    this.pairs = pairTables(effects.oldCatalog, effects.catalog);
+    this.reader = new StatementReader(effects.oldCatalog);
+  }
+
+  /** A run on more rows may send further statements. */
+  add(run: RolloutRun): void {
+    const { scripts = [] } = this.plan;
+    for (const exchange of statementsSentBy(MIGRATION, run)) {
+      const { multiline, text, template, isLocal, isBatch, hasEffect, writes = [], target } = exchange;
+      if (target.endsWith('mongodb') && !hasEffect && /^(?:delete|update) /.test(template))
+        for (const table of writes)
+          this.destructive.push({ table, sql: template, ...(template.startsWith('update') && { column: ANY_TABLE }) });
+      if (!/postgres$|mysql$|sqlite$/.test(target)) continue;
+      this.hasHiddenStatements ||= isLocal === true && scripts.length === 0;
+      const hasMetRows =
+        scripts.length === 0 && hasEffect === true && !isLocal && !isBatch && /^update\b/i.test(template);
+      for (const source of isLocal && scripts.length > 0 ? scripts : [multiline ?? text]) this.read(source, hasMetRows);
+    }
+  }
+
+  /** The statements that name the table or one of its partitions, in any schema. */
+  statementsOn(table: string): SqlStatement[] {
+    const { oldCatalog } = this.effects;
+    const partitions = oldCatalog.get(table)?.partitioning
+      ? [...oldCatalog.keys()].filter((each) => rootOf(oldCatalog, each) === table)
+      : [];
+    const newName = this.pairs.find((pair) => pair.table === table)?.newName ?? table;
+    const names = [table, newName, ...partitions].map((name) => unqualified(name).toLowerCase());
+    return this.statements.filter(({ tokens }) =>
+      tokens.some((token) => isIdentifier(token) && names.includes(token.value)),
+    );
+  }
+
+  /** The statements that name both the table and the column. */
+  statementsAbout({ table, column }: SchemaObject): SqlStatement[] {
+    const name = column?.toLowerCase();
+    return this.statementsOn(table).filter(
+      ({ tokens }) => name === undefined || tokens.some(({ value }) => value === name),
+    );
+  }
+
+  /** A table that is rebuilt from some of its rows loses the others. A rename shows that the copy replaces the original. */
+  filteredCopies(): DestructiveStatement[] {
+    const renames = this.statements.filter(({ tokens }) => tokens.some((token) => isKeyword(token, 'rename'))).map(textOf);
+    return this.statements.flatMap((statement) => {
+      const names = filteredCopyOf(statement) ?? [];
+      const isRebuild = new Set(names).size === 2 && renames.some((sql) => names.every((name) => mentions(sql, name)));
+      return isRebuild ? names.flatMap((table) => this.targetsOf({ table, sql: textOf(statement) })) : [];
+    });
+  }
+
+  isAltered(table: string): boolean {
+    return JSON.stringify(this.effects.oldCatalog.get(table)) !== JSON.stringify(this.effects.catalog.get(table));
+  }
+
+  isTouched(table: string): boolean {
+    const isLocked = this.effects.locks?.statements.some(({ locks, work }) => locks.has(table) || work.has(table));
+    return isLocked || this.isAltered(table) || this.statementsOn(table).length > 0;
+  }
+
+  private read(source: string, hasMetRows: boolean): void {
+    if (this.seen.has(source) && !hasMetRows) return;
+    const statements = this.reader.read(source);
+    const changes = statements.flatMap(dataChangesOf);
+    if (hasMetRows) for (const { sql } of changes) this.exercised.add(sql);
+    if (this.seen.has(source)) return;
+    this.seen.add(source);
+    this.statements.push(...statements);
+    this.destructive.push(...changes.flatMap((change) => this.targetsOf(change)));
+  }
+
+  /** A new table or column has no values to lose, and a removed one is reported anyway. */
+  private targetsOf({ sql, table: name, column }: DataChange): DestructiveStatement[] {
+    const { oldCatalog, catalog, replaced } = this.effects;
+    const oldColumnOf = ({ columns }: TablePair): string | undefined =>
+      [...columns].find(([old, current]) => [old, current.name].some((each) => each.toLowerCase() === column))?.[0];
+    if (name === '') {
+      const isNew = /^\w/.test(column ?? '') && !this.pairs.some(oldColumnOf);
+      return isNew
+        ? []
+        : [{ sql, table: ANY_TABLE, ...(column !== undefined && { column: /^\w/.test(column) ? column : ANY_TABLE }) }];
+    }
+    return resolveTable([...new Set([...oldCatalog.keys(), ...catalog.keys()])], name).flatMap((label) => {
+      if (oldCatalog.get(label)?.isView) return { sql, table: label, ...(column && { column }) };
+      const pair = this.pairs.find(({ table, newName }) => [table, newName].includes(rootOf(oldCatalog, label)));
+      if (pair === undefined || column === undefined) return pair ? { sql, table: pair.table } : [];
+      const target = { sql, table: pair.table, column: oldColumnOf(pair) ?? '' };
+      const isCopy = pair.old.id === pair.current.id && includesObject(replaced, target);
+      return target.column === '' || isCopy ? [] : target;
+    });
+  }
+}
+
+export function statementsSentBy(actor: string, { events }: RolloutRun): Exchange[] {
+  return exchangesOf(events).filter((each) => each.actor === actor && each.role === 'round-trip');
+}
+
+export function mentions(text: string, table: string): boolean {
+  return tokenize(text).some(({ value }) => value === unqualified(table).toLowerCase());
+}

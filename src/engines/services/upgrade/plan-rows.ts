@@ -1,0 +1,126 @@
+/** Chooses the tables and the edge rows for a migration, and the constraints that rows must satisfy for it to succeed. */
+import { itemAt } from '../../../kernel/invariant.ts';
+import type { Relation } from '../../../kernel/migration.ts';
+import { parentsOf, rootOf, type TablePair } from '../model/catalog-identity.ts';
+import type { EdgeRow } from '../model/generated-rows.ts';
+import { includesObject, type Tightening } from '../model/migration-effects.ts';
+import { columnAt, columnsIn, isKeyword, literalsByColumn, quoteLiteral } from '../model/sql-tokens.ts';
+import { queryOf } from '../oracles/catalog-changes.ts';
+import { edgeValues } from '../rows/column-values.ts';
+import type { MigrationScope } from './migration-scope.ts';
+
+const LITERALS_PER_COLUMN_MAX = 8;
+/** A statement with one of these words may compare columns with literals. */
+const CONDITIONS = ['select', 'update', 'delete', 'using', 'where'];
+const STRICT_TYPE = /^(?:(?:small|big)?int|numeric|decimal|double|real|float|bool|json|uuid|date|time|inet)/;
+
+/** The touched tables, the children to which a change may cascade, and all their parents. */
+export function tablesToFill({ effects, destructive, pairs }: MigrationScope, touched: readonly string[]): string[] {
+  const { oldCatalog } = effects;
+  const parents = new Map(
+    [...oldCatalog.keys()].map((table) => [
+      table,
+      parentsOf(oldCatalog, table).map((each) => rootOf(oldCatalog, each)),
+    ]),
+  );
+  const changed = new Set(destructive.map(({ table }) => table));
+  for (const parent of changed)
+    for (const { table } of pairs) if (parents.get(table)?.includes(parent)) changed.add(table);
+  const tables = new Set([...touched, ...changed]);
+  for (const table of tables) for (const parent of parents.get(table) ?? []) tables.add(parent);
+  return [...tables];
+}
+
+/** Edge rows for the columns that the migration names, alters or copies. */
+export function edgeRowsOf(scope: MigrationScope, table: string, old: Relation): EdgeRow[] {
+  const { replaced, tightened } = scope.effects;
+  const statements = scope.statementsOn(table).map(({ tokens }) => tokens);
+  const named = new Set(statements.flat().map(({ value }) => value));
+  const rules = tightened.filter((rule) => rule.table === table);
+  const isInvolved = (column: string): boolean =>
+    scope.hasHiddenStatements ||
+    named.has('*') ||
+    named.has(column.toLowerCase()) ||
+    includesObject(replaced, { table, column }) ||
+    rules.some(({ columns }) => columns.includes(column));
+  const keysOf = (kind: string): string[][] =>
+    old.constraints.flatMap((each) => (each.kind === kind ? [columnsIn(each.expressions.join(), old.columns)] : []));
+  const [uniques, references] = [
+    [...keysOf('unique'), ...(old.key.length > 0 ? [old.key] : [])],
+    keysOf('foreign key'),
+  ];
+  const involved = old.columns.filter(({ name, isGenerated }) => !isGenerated && isInvolved(name));
+  const literals = statements.flatMap((tokens) =>
+    tokens.some((token) => isKeyword(token, ...CONDITIONS)) ? literalsByColumn(tokens, old.columns) : [],
+  );
+  const values = involved.flatMap((column): EdgeRow[] => {
+    const { name, isNullable } = column;
+    const own = literals.flatMap((each) => each.get(name) ?? []).slice(0, LITERALS_PER_COLUMN_MAX);
+    // Other rows refer to a key, and a loop up to the highest possible id would not end.
+    if (old.key.includes(name)) return [];
+    const edges = references.flat().includes(name) ? [] : edgeValues(column, own);
+    return [...(isNullable ? [{ kind: 'null' } as const] : []), ...edges].map((edge) => ({
+      table,
+      columns: [name],
+      ...edge,
+    }));
+  });
+  const names = involved.map(({ name }) => name);
+  const groups = [
+    ...names.map((name) => [name]),
+    names.filter((name) => !uniques.flat().includes(name)),
+    ...rules.map(({ columns }) => columns),
+  ];
+  const isPermitted = (group: readonly string[]): boolean =>
+    group.length > 0 &&
+    !uniques.some((key) => key.every((name) => group.includes(name))) &&
+    !references.some((key) => key.length > 1 && key.some((name) => group.includes(name)));
+  const duplicates = [...new Map(groups.filter(isPermitted).map((group) => [group.join(), group])).values()];
+  return [...values, ...duplicates.map((columns): EdgeRow => ({ table, columns, kind: 'duplicate' }))];
+}
+
+/** A cast of a text column fails on other text, as a new type does. */
+export function castRules(scope: MigrationScope, { table, old }: TablePair): Tightening[] {
+  const rules = new Map<string, Tightening>();
+  for (const { tokens } of scope.statementsOn(table))
+    for (const [index, token] of tokens.entries()) {
+      const isCast =
+        isKeyword(tokens[index + 1], '::') ||
+        (isKeyword(tokens[index + 1], 'as') && isKeyword(tokens[index - 2], 'cast'));
+      const [column, type = ''] = isCast ? [columnAt(token, old.columns), tokens[index + 2]?.value] : [];
+      if (column?.domain?.family !== 'text' || !STRICT_TYPE.test(type)) continue;
+      const query = `select cast(${column.sql} as ${type === 'double' ? 'float' : type}) from ${old.sql}`;
+      rules.set(column.name, { table, columns: [column.name], kind: 'type', detail: type, query, newType: { type } });
+    }
+  for (const rule of scope.effects.tightened)
+    if (rule.table === table && rule.kind === 'type') rules.delete(itemAt(rule.columns, 0));
+  return [...rules.values()];
+}
+
+/** Whether the rule forbids the edge row. The writer evaluates checks and unique constraints itself. */
+export function breaksRule(edge: EdgeRow, { table, columns, kind, constraint }: Tightening): boolean {
+  if (edge.table !== table || !edge.columns.some((name) => columns.includes(name))) return false;
+  if (edge.kind === 'null') return kind === 'not null';
+  if (edge.kind === 'duplicate') return kind === 'foreign key' && columns.length > 1;
+  return kind === 'foreign key' || (kind === 'type' && constraint === undefined);
+}
+
+/** The query for production rows that resemble an edge row on which the migration has failed. */
+export function ruleAgainst({ table, columns, kind, value = '' }: EdgeRow, relation: Relation): Tightening {
+  const expressions = relation.columns.flatMap(({ name, sql }) => (columns.includes(name) ? sql : []));
+  const [target, sql, rows] = [{ table, columns }, expressions.join(', '), `select * from ${relation.sql} where`];
+  if (kind === 'null') return { ...target, kind: 'not null', detail: '', query: `${rows} ${sql} is null` };
+  if (kind === 'duplicate')
+    return { ...target, kind: 'unique', detail: sql, query: queryOf({ kind: 'unique', expressions }, relation.sql) };
+  if (kind === 'value' || value === '0' || value.startsWith('{'))
+    return { ...target, kind: 'value', detail: quoteLiteral(value), query: `${rows} ${sql} = ${quoteLiteral(value)}` };
+  // The migration may also fail on a less extreme value, so the query returns the extremes.
+  return /^-?\d/.test(value)
+    ? { ...target, kind: 'value', detail: value, query: `select min(${sql}), max(${sql}) from ${relation.sql}` }
+    : {
+        ...target,
+        kind: 'value',
+        detail: `${value.length} characters`,
+        query: `select max(length(${sql})) from ${relation.sql}`,
+      };
+}
