@@ -24,7 +24,7 @@ export interface SchemaChange {
   readonly lacking: readonly string[];
   /** The first new file that the tool does not list as a migration. */
   readonly ignored: string | undefined;
-  /** The first new file whose version is taken, and the first whose version precedes an applied one. */
+  /** The first new file whose version is taken, and the first whose version is not above all applied ones. */
   readonly duplicate: string | undefined;
   readonly outOfOrder: string | undefined;
   /** The first applied file that differs, unless it is repeatable. */

@@ -47,6 +47,10 @@ const RISKS: Readonly<
   ],
   deleted: [(names) => `The migration deletes rows of ${names}`, 'that is intended'],
   overwritten: [(names) => `The migration overwrites ${names}`, 'that is intended'],
+  unordered: [
+    (tool) => `By default, ${tool} does not apply a migration that is older than an applied one`,
+    'your deployment applies it anyway',
+  ],
   missing: [
     (names) => `The migration does not create ${names}, which a new database has`,
     'the new code does not use that',
@@ -91,10 +95,10 @@ function describeUntested(risk: Risk, names: string): string {
   }
 }
 
-function evidenceOf({ sql, example }: Risk): string {
+function evidenceOf({ sql, example, detail }: Risk): string {
   const values =
     example && [example.before, example.after].map((value) => oneLine(JSON.stringify(value), VALUE_LENGTH_MAX));
-  const parts = [sql && oneLine(sql, STATEMENT_LENGTH_MAX.sentence), values?.join(' became ')].filter(Boolean);
+  const parts = [detail, sql && oneLine(sql, STATEMENT_LENGTH_MAX.sentence), values?.join(' became ')].filter(Boolean);
   return parts.length === 0 ? '' : ` (${parts.join('; ')})`;
 }
 

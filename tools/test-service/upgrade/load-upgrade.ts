@@ -82,6 +82,7 @@ export async function loadUpgrade(
       order,
       migrations,
       scripts: applied.map(({ sql }) => sql),
+      outOfOrder: folders.flatMap(({ tool, outOfOrder: path }) => (tool && path ? { tool, path } : [])),
       rowsFile: await findRows(file.upgrade?.rows, directory, services),
       usesSchemaCommand: migrate === undefined && applied.length === 0,
       untestedTables,

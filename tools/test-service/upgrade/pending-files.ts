@@ -3,10 +3,7 @@ import { fail } from '../../../src/kernel/failure.ts';
 import type { SchemaChange } from '../../../src/kernel/versions.ts';
 import { listOf } from './describe-migration.ts';
 
-export function requireDeployable(
-  { tool, lacking, edited, ignored, duplicate, outOfOrder }: SchemaChange,
-  from: string,
-): void {
+export function requireDeployable({ tool, lacking, edited, ignored, duplicate }: SchemaChange, from: string): void {
   if (lacking.length > 0) rejectBehind(from, lacking);
   if (edited !== undefined)
     fail('input/invalid', {
@@ -23,14 +20,12 @@ export function requireDeployable(
       expected: tool === 'Drizzle' ? 'an entry in meta/_journal.json' : 'a name such as V2__add_plan.sql',
       nextStep: tool === 'Drizzle' ? 'Create the file with drizzle-kit generate --custom.' : 'Rename the file.',
     });
-  // Only Flyway can be configured to apply an earlier version.
-  const skipped = duplicate ?? (tool === 'Flyway' ? undefined : outOfOrder);
-  if (skipped !== undefined)
+  if (duplicate !== undefined)
     fail('input/invalid', {
-      message: `${tool} would not apply a new migration`,
-      received: skipped,
-      expected: `a ${tool === 'Drizzle' ? 'time in the journal' : 'unique version'} after all those of ${from}`,
-      nextStep: 'Create the migration again, as the latest one.',
+      message: `${tool} would refuse two migrations with one version`,
+      received: duplicate,
+      expected: 'a version that no other file has',
+      nextStep: 'Give the new file the next free version.',
     });
 }
 
@@ -44,13 +39,12 @@ export function rejectBehind(from: string, lacking: readonly string[]): never {
   });
 }
 
-export function describePending({ tool, pending, outOfOrder }: SchemaChange): string[] {
+export function describePending({ tool, pending }: SchemaChange): string[] {
   if (pending.length === 0) return [];
   const applied = `The migration applied ${listOf(pending.map(({ path }) => path))}`;
   return [
     tool
       ? `${applied} as ${tool} does.`
       : `${applied} without adding a transaction: if your tool adds one, set upgrade.migrate.`,
-    outOfOrder ? `${outOfOrder} precedes an applied version, so it needs the setting outOfOrder.` : '',
   ];
 }

@@ -24,7 +24,7 @@ const HASH_LENGTH = 7;
 export interface Risk
   extends SchemaObject,
     Partial<Pick<Loss, 'sql' | 'example'> & Pick<UntestedTable, 'cause' | 'detail'>> {
-  readonly kind: 'removed' | 'required' | 'deleted' | 'overwritten' | 'untested' | 'missing';
+  readonly kind: 'removed' | 'required' | 'deleted' | 'overwritten' | 'untested' | 'missing' | 'unordered';
   /** The statement could cause this loss, but changed no value in the test. */
   readonly isUntested?: boolean;
   readonly id: string;
@@ -84,9 +84,14 @@ function risksOf(record: UpgradeRecord, effects: MigrationEffects): Omit<Risk, '
   const missing = missingFrom(effects.catalog, references.new.catalog).filter(
     ({ table, column }) => plan.roundLength > 0 && (column !== undefined || !isUsed(record, table)),
   );
-  // A migration at the startup gets no generated rows, so only the rows of the requests can clear a replaced column.
-  const replaced = (rows && !startupMigration ? [] : effects.replaced).filter(
-    (each) => !effects.compared.get(each.table)?.includes(each.column) || includesObject(effects.overwritten, each),
+  // Without generated rows, as at the startup, only the rows of the requests can clear a replaced column.
+  const isJudged = (table: string): boolean =>
+    !startupMigration &&
+    rows?.untestedTables.some((each) => each.table === table && each.cause === 'excluded') === false;
+  const replaced = effects.replaced.filter(
+    (each) =>
+      !isJudged(each.table) &&
+      (!effects.compared.get(each.table)?.includes(each.column) || includesObject(effects.overwritten, each)),
   );
   // The overwrite of a value that a response had shown is a finding with its own id.
   const shown = record.runs.flatMap((run) => run.effects?.overwritten.filter(({ read }) => read) ?? []);
@@ -101,6 +106,7 @@ function risksOf(record: UpgradeRecord, effects: MigrationEffects): Omit<Risk, '
     ['overwritten', losses.filter(({ column }) => column !== undefined)],
     ['untested', rows?.untestedTables ?? []],
     ['missing', missing],
+    ['unordered', plan.outOfOrder?.map(({ tool, path }) => ({ table: tool, detail: path })) ?? []],
   ];
   return groups.flatMap(([kind, objects]) => objects.map((each) => ({ ...each, kind })));
 }

@@ -36,6 +36,8 @@ export interface UpgradePlan {
   readonly migrations: readonly Extract<ClientRequest, { readonly command: unknown }>[];
   /** The SQL of the pending files of a folder. */
   readonly scripts?: readonly string[];
+  /** The pending files that their tool skips or refuses by default, because a later version has been applied. */
+  readonly outOfOrder?: readonly { readonly tool: string; readonly path: string }[];
   /** A SQL file with rows for the old schema. The tables that it fills get no generated rows. */
   readonly rowsFile?: string | undefined;
   /** Those commands also create the schema of a new database. */
@@ -50,7 +52,15 @@ export interface UpgradePlan {
 
 export type UpgradeSettings = Pick<
   UpgradePlan,
-  'migrations' | 'scripts' | 'rowsFile' | 'usesSchemaCommand' | 'order' | 'untestedTables' | 'largeTables' | 'depth'
+  | 'migrations'
+  | 'scripts'
+  | 'rowsFile'
+  | 'outOfOrder'
+  | 'usesSchemaCommand'
+  | 'order'
+  | 'untestedTables'
+  | 'largeTables'
+  | 'depth'
 >;
 
 export function planUpgrade(plan: ServicePlan, old: OldVersion, settings: UpgradeSettings): UpgradePlan {

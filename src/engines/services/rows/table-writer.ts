@@ -152,5 +152,8 @@ export class TableWriter {
 
 function literalOf(value: string | null, { type }: Column): string {
   if (value === null) return 'null';
+  // SQLite does not convert text to a blob.
+  if (/^blob$/i.test(type))
+    return `x'${[...new TextEncoder().encode(value)].map((byte) => byte.toString(16).padStart(2, '0')).join('')}'`;
   return `${/^bit\(\d+\)$/.test(type) ? 'b' : ''}${quoteLiteral(value)}`;
 }

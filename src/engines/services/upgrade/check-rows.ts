@@ -2,6 +2,8 @@
  * Runs the migration on generated rows. The first run has all edge rows. If it fails, the rows are made to satisfy the
  * new constraints. If that fails too, bisection finds the edge rows that cause it.
  */
+
+import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { APPLY_FILES, type LockTrace } from '../../../kernel/migration.ts';
 import { MIGRATION } from '../../../kernel/service-names.ts';
@@ -19,11 +21,10 @@ import type { RolloutRun } from '../model/rollout-run.ts';
 import { isKeyword } from '../model/sql-tokens.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { withGrowingWork } from '../oracles/lock-reports.ts';
-import { asTimeMs } from '../oracles/values.ts';
 import { REPEATED_MIGRATION } from '../plans/rollouts.ts';
 import { ANY_TABLE, type DestructiveStatement, MigrationScope, mentions, statementsSentBy } from './migration-scope.ts';
 import { breaksRule, castRules, edgeRowsOf, ruleAgainst, tablesToFill } from './plan-rows.ts';
-import { textOf } from './read-statements.ts';
+import { type SqlStatement, textOf } from './read-statements.ts';
 
 const RUNS_MAX = 24;
 
@@ -113,9 +114,18 @@ export class RowCheck {
     const related = [...oldCatalog.keys()].flatMap((table) =>
       parentsOf(oldCatalog, table).flatMap((parent) => [table, parent]),
     );
-    const candidates = touched.filter((table) => !related.includes(table) && !this.scope.isAltered(table));
+    const candidates = touched.filter(
+      (table) =>
+        !related.includes(table) &&
+        !this.input.runs.some(({ data }) => data.has(table)) &&
+        !this.scope.isAltered(table),
+    );
     if (candidates.length === 0) return [];
-    const idle = statementsSentBy('old', await this.input.run(REPEATED_MIGRATION));
+    const idle = await this.input.run(REPEATED_MIGRATION).then(
+      (run) => statementsSentBy('old', run),
+      // The old version may lack the program.
+      (error: unknown) => (error instanceof FailureError ? [] : Promise.reject(error)),
+    );
     return candidates.filter((table) =>
       idle.some(
         ({ template }) =>
@@ -223,7 +233,7 @@ export class RowCheck {
     const all = [scope, ...passed].map(({ effects }) => effects);
     const observed: Omit<Loss, 'sql'>[] = all.flatMap(({ deleted, overwritten }) => [
       ...deleted.map((table) => ({ table })),
-      ...overwritten.filter((each) => !history.includes(each.table) && !this.isUpdateTime(each)),
+      ...overwritten.filter((each) => !history.includes(each.table) && !this.isMaintained(each)),
     ]);
     const isTested = (each: DestructiveStatement): boolean => {
       const isSole = !scope.destructive.some((other) => other.sql !== each.sql && includesObject([other], each));
@@ -254,18 +264,17 @@ export class RowCheck {
     };
   }
 
-  /** A trigger that records the time of each update does so in a backfill too. */
-  private isUpdateTime(overwrite: Overwrite): boolean {
+  /** A trigger that maintains a column, such as the time of the last update, does so in a backfill too. */
+  private isMaintained(column: SchemaObject): boolean {
     const { scope } = this;
-    const { table, example } = overwrite;
-    if (!scope.effects.catalog.get(table)?.hasTriggers || includesObject(scope.effects.replaced, overwrite))
-      return false;
-    const isNamed = scope.statementsAbout(overwrite).some(({ tokens }) => !isKeyword(tokens[0], 'update'));
-    return (
-      !isNamed &&
-      !includesObject(scope.destructive, overwrite) &&
-      asTimeMs(typeof example.after === 'string' ? example.after : JSON.stringify(example.after)) !== undefined
-    );
+    const has = (statements: readonly SqlStatement[], ...words: string[]): boolean =>
+      statements.some(({ tokens }) => tokens.some((token) => isKeyword(token, ...words)));
+    const own = scope.statementsOn(column.table);
+    const isBackfill = has(own, 'update') && !has(own, 'insert') && !scope.hasHiddenStatements;
+    const isChanged =
+      has(scope.statementsAbout(column), 'alter') ||
+      includesObject([...scope.destructive, ...scope.effects.replaced], column);
+    return scope.effects.oldCatalog.get(column.table)?.hasTriggers === true && isBackfill && !isChanged;
   }
 
   private causeOf(loss: SchemaObject): string | undefined {

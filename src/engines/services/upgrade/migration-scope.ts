@@ -7,7 +7,14 @@ import type { RolloutRun } from '../model/rollout-run.ts';
 import { type Exchange, exchangesOf } from '../model/schedule.ts';
 import { isIdentifier, isKeyword, tokenize } from '../model/sql-tokens.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
-import { type DataChange, dataChangesOf, filteredCopyOf, textOf, type SqlStatement, StatementReader } from './read-statements.ts';
+import {
+  type DataChange,
+  dataChangesOf,
+  filteredCopyOf,
+  type SqlStatement,
+  StatementReader,
+  textOf,
+} from './read-statements.ts';
 
 /** Stands for the table of a statement that computes its name. */
 export const ANY_TABLE = '*';
@@ -76,7 +83,9 @@ export class MigrationScope {
 
   /** A table that is rebuilt from some of its rows loses the others. A rename shows that the copy replaces the original. */
   filteredCopies(): DestructiveStatement[] {
-    const renames = this.statements.filter(({ tokens }) => tokens.some((token) => isKeyword(token, 'rename'))).map(textOf);
+    const renames = this.statements
+      .filter(({ tokens }) => tokens.some((token) => isKeyword(token, 'rename')))
+      .map(textOf);
     return this.statements.flatMap((statement) => {
       const names = filteredCopyOf(statement) ?? [];
       const isRebuild = new Set(names).size === 2 && renames.some((sql) => names.every((name) => mentions(sql, name)));

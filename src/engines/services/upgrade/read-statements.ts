@@ -128,9 +128,12 @@ export function dataChangesOf(statement: SqlStatement): DataChange[] {
 
 /** The target and the source of a statement that copies only some rows. */
 export function filteredCopyOf({ tokens }: SqlStatement): string[] | undefined {
-  const find = (...words: string[]): number => tokens.findIndex((token) => token.depth === 0 && isKeyword(token, ...words));
+  const find = (...words: string[]): number =>
+    tokens.findIndex((token) => token.depth === 0 && isKeyword(token, ...words));
   const positions = [find('into', 'table'), find('from')];
-  return [...positions, find('where', 'limit')].includes(-1) ? undefined : positions.map((index) => nameAt(tokens, index + 1));
+  return [...positions, find('where', 'limit')].includes(-1)
+    ? undefined
+    : positions.map((index) => nameAt(tokens, index + 1));
 }
 
 /** Omits an assignment that can only replace NULL. */

@@ -51,10 +51,8 @@ export function compareSchema(old: OldVersion, directory: string, schema: string
     pending: pending.map((file) => ({ path: file.path, sql: sqlOf(directory, file) })),
     lacking: earlier.files.flatMap((file) => (file.repeats || isIn(files, file) ? [] : file.path)),
     ignored: ignored?.find((path) => !earlier.ignored?.includes(path)),
-    duplicate: added.find((file) =>
-      (tool === 'Drizzle' ? earlier.files : files).some((each) => orderOf(file, each) === 0),
-    )?.path,
-    outOfOrder: added.find((file) => earlier.files.some((each) => orderOf(file, each) < 0))?.path,
+    duplicate: added.find((file) => tool !== 'Drizzle' && files.some((each) => orderOf(file, each) === 0))?.path,
+    outOfOrder: added.find((file) => earlier.files.some((each) => orderOf(file, each) <= 0))?.path,
     edited: edited.find(({ repeats }) => !repeats)?.path,
   };
 }

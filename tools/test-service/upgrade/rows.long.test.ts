@@ -1,0 +1,162 @@
+import { expect, test } from 'vitest';
+import type { TestReport } from '../../testing/schema.ts';
+import { migrateFolder } from './testdata/migrate-folder.ts';
+
+const STORES = ['postgres', 'mysql', 'sqlite'];
+const tables = (...names: string[]): string =>
+  names.map((name) => `create table ${name} (id int primary key, name varchar(40), credit numeric(12,4));`).join('\n');
+
+function migrate(schema: string, sql: string, upgrade: object = {}, store = 'postgres'): Promise<TestReport> {
+  return migrateFolder({ '1.sql': schema }, { '2.sql': sql }, { upgrade }, store);
+}
+
+function idsOf({ summary }: TestReport): string[] {
+  return [...summary.matchAll(/"([a-z]+:[^"]+)"/g)].map(([, id]) => id!).sort();
+}
+
+const rebuild = (table: string, rows: string): string =>
+  `${tables(`${table}_2`)} insert into ${table}_2 ${rows}; drop table ${table}; alter table ${table}_2 rename to ${table};`;
+
+test.each(STORES)('on %s, empty tables show each loss, and nothing else', async (store) => {
+  const schema = `${tables(...'abcdefghijk'.split(''))} create unique index one_name on i (name);`;
+  const sql = `alter table a drop name; alter table a add name varchar(40);
+    drop table b; ${tables('b')}
+    ${store === 'sqlite' ? 'delete from' : 'truncate'} c;
+    delete from d where name is null;
+    update e set credit = round(credit, 2);
+    ${rebuild('f', 'select id, substr(name, 1, 30), credit from f')}
+    ${rebuild('g', 'select * from g')}
+    delete from h -- Only the first.
+      where id = 1;
+    drop index one_name ${store === 'mysql' ? 'on i' : ''};
+    alter table j add slug text; update j set slug = lower(name); update j set credit = 0 where credit is null;
+    ${rebuild('k', 'select * from k where id <> 5')}`;
+  const report = await migrate(schema, sql, {}, store);
+  expect(report.upgrade?.migration, report.summary).toMatchObject({
+    deleted: ['b', 'c', 'd'],
+    overwritten: ['a.name', 'e.credit', 'f.name'],
+    removed: ['i.one_name'],
+    untested: [{ id: 'deleted:h', text: expect.stringContaining('delete from h where id = 1') }, { id: 'deleted:k' }],
+    tightened: [],
+  });
+  expect(report.reason_codes).toEqual(['upgrade/unaccepted_change', 'upgrade/untested_rows']);
+  expect(await migrate(schema, sql, { accepted: idsOf(report) }, store)).toMatchObject({ verdict: 'holds' });
+});
+
+const CONSTRAINED = `create table orgs (id int primary key, code char(2) not null unique, boss int, foreign key (boss) references orgs (id));
+  create table plans (org int not null, n smallint not null check (n between 1 and 5), primary key (org, n), foreign key (org) references orgs (id));
+  create table bills (id int primary key, org int not null, n smallint not null, state varchar(9) not null check (state in ('open', 'paid')),
+    ends date not null, starts date not null, email varchar(60) not null check (email like '%@%'), card int, iban text, body json not null,
+    check (starts < ends), check ((card is null) <> (iban is null)), foreign key (org, n) references plans (org, n));`;
+const SPECIFIC: Record<string, string> = {
+  postgres: `create type mood as enum ('a', 'b'); create domain zip as text check (value ~ '^[0-9]{5}$');
+    create table rest (id bigint generated always as identity, day date not null, moods mood[] not null, z zip not null, u uuid not null,
+      i inet not null, r tstzrange not null, b bytea not null, v tsvector not null, twice bigint generated always as (id * 2) stored) partition by range (day);
+    create table rest_1 partition of rest for values from ('2031-01-01') to ('2032-01-01');`,
+  mysql: `create table rest (id tinyint unsigned auto_increment primary key, e enum('a', 'b') not null, s set('x', 'y') not null,
+    f bit(1) not null, b binary(16) not null, y year not null, t timestamp not null default now() on update now());`,
+  sqlite: 'create table rest (id integer primary key, b blob not null, r real not null, twice int as (id * 2)) strict;',
+};
+
+test.each(STORES)('on %s, generated rows satisfy checks, keys and types', async (store) => {
+  const sql = ['orgs', 'plans', 'bills', 'rest'].map(
+    (table) => `alter table ${table} add extra int; update ${table} set extra = 1;`,
+  );
+  const validate =
+    'alter table bills add foreign key (org, n) references plans (org, n); alter table orgs add foreign key (boss) references orgs (id);';
+  const { verdict, summary, upgrade } = await migrate(
+    CONSTRAINED + SPECIFIC[store],
+    sql.join('\n') + (store === 'sqlite' ? '' : validate),
+    {},
+    store,
+  );
+  expect([verdict, upgrade!.migration!.tightened], summary).toEqual(['holds', []]);
+  expect(upgrade!.migration!.generated_rows!.filter(({ rows }) => rows >= 32)).toHaveLength(4);
+});
+
+test('identity follows renames, signatures, schemas and partitions', async () => {
+  const fee = (name: string, parameters: string): string =>
+    `create function ${name}(${parameters}) returns int language sql as 'select 1';`;
+  const schema = `${tables('a', 'b', 'c')} create schema archive; ${tables('archive.a')} ${fee('fee', 'int')} ${fee('tax', 'int')} ${fee('old', 'int')}
+    create unique index on b (name); create extension pgcrypto; ${tables('p').replace(';', ' partition by list (id);')}
+    create table p1 partition of p for values in (1); create table p2 partition of p default;`;
+  const sql = `alter table a drop name; alter table b rename name to title; update b set title = lower(title);
+    alter table c add copy varchar(40); update c set copy = name; alter table c drop name; alter table c rename copy to name;
+    drop function fee, tax, old; ${fee('fee', 'int, text')} ${fee('tax', 'int, int default 1')} drop extension pgcrypto;
+    alter table p detach partition p1; alter table p drop credit;`;
+  expect(idsOf(await migrate(schema, sql, { untested_tables: ['archive.a'], accepted: ['removed:old()'] }))).toEqual([
+    'overwritten:b.name',
+    'removed:a.name',
+    'removed:b.name',
+    'removed:extension.pgcrypto',
+    'removed:fee(integer)',
+    'removed:p.credit',
+  ]);
+});
+
+test('work under a lock counts only if it grows with the table, and follows the lock', async () => {
+  const schema = `${tables('ranged', 'point', 'early', 'late', 'swapped', 'locked', 'other')} create index on point (name);
+    create table parts (day date) partition by range (day); create table parts_1 partition of parts for values from ('2026-01-01') to ('2027-01-01');`;
+  const sql = `begin; alter table ranged add n int; update ranged set n = 1 where id between 0 and 99999; commit;
+    begin; alter table point add n int; update point set n = 1 where id = 1005; commit;
+    do $$ begin perform count(name) from early; alter table early add n int; end $$;
+    do $$ begin alter table late add n int; perform count(name) from late; end $$;
+    ${rebuild('swapped', 'table swapped')} create index on swapped (name);
+    begin; lock locked; select count(name) from other; commit;
+    create index on parts (day);`;
+  const { verdict, upgrade } = await migrate(schema, sql, { large_tables: ['parts'] });
+  expect([verdict, upgrade!.migration!.blocking.map(({ id }) => id.split(':')[1])]).toEqual([
+    'violated',
+    ['ranged', 'late', 'swapped', 'other', 'parts'],
+  ]);
+});
+
+test('a failure on a possible row gives its query, and no violation', async () => {
+  const sql = 'alter table a add n int; update a set n = name::int; alter table a alter n set not null;';
+  const { verdict, upgrade } = await migrate(tables('a'), sql, { accepted: ['required:a.n'] });
+  expect([verdict, upgrade!.migration!.tightened.map(({ query }) => query)]).toEqual([
+    'holds',
+    ['select cast(name as int) from a', 'select * from a where name is null'],
+  ]);
+});
+
+test('a failure on ordinary rows is untested, and its acceptance hides no other loss', async () => {
+  const sql = 'alter table a add token int default 0 unique; alter table b drop name, add name text;';
+  expect(idsOf(await migrate(tables('a', 'b'), sql))).toEqual(['untested:a']);
+  for (const upgrade of [{ accepted: ['untested:a'] }, { untested_tables: ['a'] }])
+    expect(idsOf(await migrate(tables('a', 'b'), sql, upgrade))).toEqual(['overwritten:b.name']);
+});
+
+test('a table that cannot be filled is untested until the user supplies rows', async () => {
+  const old = { '1.sql': "create table a (word text not null check (md5(word) = md5('se' || 'same')));" };
+  const check = (upgrade: object, word = 'sesame'): Promise<TestReport> =>
+    migrateFolder(
+      old,
+      { '2.sql': 'alter table a add n int;', '../rows.sql': `insert into a values ('${word}');` },
+      { upgrade },
+    );
+  expect((await check({})).summary).toMatch(/^No rows could be generated for a .*a_word_check/);
+  expect(await check({ rows: 'rows.sql' })).toMatchObject({ verdict: 'holds' });
+  await expect(check({ rows: 'rows.sql' }, 'wrong')).rejects.toThrow('the rows did not load');
+});
+
+test("a command's own history gets no rows, and its update is no loss", async () => {
+  const script = (version: number, sql: string): string =>
+    `select n < ${version} as pending from history \\gset\n\\if :pending\n${sql} update history set n = ${version};\n\\endif\n`;
+  const first = `create table if not exists history as select 0 as n;\n${script(1, tables('a'))}`;
+  const postgres = 'psql -X -f db/run.psql -v ON_ERROR_STOP=1';
+  const report = await migrateFolder(
+    { 'run.psql': first },
+    { 'run.psql': first + script(2, 'truncate a;') },
+    { postgres },
+  );
+  expect([idsOf(report), report.upgrade!.migration!.deleted], report.summary).toEqual([['deleted:a'], ['a']]);
+});
+
+test('a backfill may fire the triggers of its table, and a deletion cascades', async () => {
+  const schema = `${tables('a', 'b')} create table child (b int references b on delete set null);
+    create function bump() returns trigger language plpgsql as 'begin new.credit = 1; return new; end';
+    create trigger bump before update on a for each row execute function bump();`;
+  const report = await migrate(schema, 'alter table a add n int; update a set n = 1; delete from b;');
+  expect(idsOf(report)).toEqual(['deleted:b', 'overwritten:child.b']);
+});
