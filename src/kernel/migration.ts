@@ -43,6 +43,8 @@ export interface Column {
   readonly isGenerated?: boolean;
   /** An insert needs OVERRIDING SYSTEM VALUE. */
   readonly isIdentity?: boolean;
+  /** An insert needs ST_GeomFromText. */
+  readonly isSpatial?: boolean;
   /** The SQL literals of an enumerated type, or of the elements of an array or a set. */
   readonly labels?: readonly string[] | null;
   /** Absent if the store does not enforce the type. */

@@ -51,6 +51,8 @@ export interface VersionComparison {
   readonly unread: readonly string[];
   /** The changed files that only the migration has loaded, the added ones first. */
   readonly migrationFiles: readonly string[];
+  /** The text of the added SQL files among them. */
+  readonly migrationScripts?: readonly string[];
   /** Present if the code that ran may not have been built from the `source` of its version. */
   readonly unbuilt?:
     | { readonly reason: 'shared' | 'stale'; readonly output: string; readonly source: string }

@@ -8,7 +8,7 @@ import type { MigrationTool } from '../../kernel/versions.ts';
 import { isDirectory, isFile } from '../files/find-program.ts';
 
 /** Flyway's undo migrations have names such as `U1__name.sql`. */
-const UP_MIGRATION = /^(?!\.|U\d[\d._]*__).*(?<!\.down)\.sql$/i;
+export const UP_MIGRATION = /^(?!\.|down\.sql$|U\d[\d._]*__).*(?<!\.down)\.sql$/i;
 /** Prisma and Diesel have a folder per migration. */
 const NESTED_FILES = ['migration.sql', 'up.sql'];
 const FLYWAY = { any: /^(?:V\d|R__|(?:before|after)[A-Z])/, versioned: /^V(\d+(?:[._]\d+)*)(?:__.*)?\.sql$/ };

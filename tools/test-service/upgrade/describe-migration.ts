@@ -67,7 +67,7 @@ export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
         code: 'upgrade/untested_rows',
         isMet: false,
         missing: describeUntested(first, names),
-        remedy: `supply realistic rows with upgrade: { rows: rows.sql }, or review that and ${accept}`,
+        remedy: `supply realistic data, as with upgrade: { rows: rows.sql }, or review that and ${accept}`,
       };
     const [describe, condition] = RISKS[first.kind];
     return {

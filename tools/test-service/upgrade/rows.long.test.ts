@@ -54,7 +54,7 @@ const SPECIFIC: Record<string, string> = {
       i inet not null, r tstzrange not null, b bytea not null, v tsvector not null, twice bigint generated always as (id * 2) stored) partition by range (day);
     create table rest_1 partition of rest for values from ('2031-01-01') to ('2032-01-01');`,
   mysql: `create table rest (id tinyint unsigned auto_increment primary key, e enum('a', 'b') not null, s set('x', 'y') not null,
-    f bit(1) not null, b binary(16) not null, y year not null, t timestamp not null default now() on update now());`,
+    f bit(1) not null, b binary(16) not null, y year not null, p point not null, t timestamp not null default now() on update now());`,
   sqlite: 'create table rest (id integer primary key, b blob not null, r real not null, twice int as (id * 2)) strict;',
 };
 
@@ -78,11 +78,11 @@ test('identity follows renames, signatures, schemas and partitions', async () =>
   const fee = (name: string, parameters: string): string =>
     `create function ${name}(${parameters}) returns int language sql as 'select 1';`;
   const schema = `${tables('a', 'b', 'c')} create schema archive; ${tables('archive.a')} ${fee('fee', 'int')} ${fee('tax', 'int')} ${fee('old', 'int')}
-    create unique index on b (name); create extension pgcrypto; ${tables('p').replace(';', ' partition by list (id);')}
+    create unique index on b (name); create extension pgcrypto; create sequence s; ${tables('p').replace(';', ' partition by list (id);')}
     create table p1 partition of p for values in (1); create table p2 partition of p default;`;
   const sql = `alter table a drop name; alter table b rename name to title; update b set title = lower(title);
     alter table c add copy varchar(40); update c set copy = name; alter table c drop name; alter table c rename copy to name;
-    drop function fee, tax, old; ${fee('fee', 'int, text')} ${fee('tax', 'int, int default 1')} drop extension pgcrypto;
+    drop function fee, tax, old; ${fee('fee', 'int, text')} ${fee('tax', 'int, int default 1')} drop extension pgcrypto; drop sequence s; create sequence s;
     alter table p detach partition p1; alter table p drop credit;`;
   expect(idsOf(await migrate(schema, sql, { untested_tables: ['archive.a'], accepted: ['removed:old()'] }))).toEqual([
     'overwritten:b.name',
@@ -91,6 +91,7 @@ test('identity follows renames, signatures, schemas and partitions', async () =>
     'removed:extension.pgcrypto',
     'removed:fee(integer)',
     'removed:p.credit',
+    'removed:s',
   ]);
 });
 
@@ -159,4 +160,24 @@ test('a backfill may fire the triggers of its table, and a deletion cascades', a
     create trigger bump before update on a for each row execute function bump();`;
   const report = await migrate(schema, 'alter table a add n int; update a set n = 1; delete from b;');
   expect(idsOf(report)).toEqual(['deleted:b', 'overwritten:child.b']);
+});
+
+test('on SQLite, a statement inside the transaction of a command is read from its file', async () => {
+  const old = { '1.sql': 'create table if not exists a (id int primary key);' };
+  const changes = { '2.sql': 'begin; alter table a add n int; delete from a where id = 1; commit;' };
+  const report = await migrateFolder(
+    old,
+    changes,
+    { sqlite: { schema: 'cat db/*.sql | sqlite3 "$SQLITE_PATH"' } },
+    'sqlite',
+  );
+  expect(idsOf(report), report.summary).toEqual(['deleted:a']);
+});
+
+test('a wider type loses nothing, and a floating-point type gets a query for large integers', async () => {
+  const schema = 'create table t (a date, b json, c boolean, d char(4), e numeric(8,2), f bigint);';
+  const sql = `alter table t alter a type timestamptz, alter b type jsonb, alter c type int using c::int,
+    alter d type text, alter e type numeric(12,4), alter f type float8;`;
+  const { verdict, upgrade, summary } = await migrate(schema, sql);
+  expect([verdict, upgrade!.migration!.tightened.at(-1)?.target], summary).toEqual(['holds', 't.f']);
 });

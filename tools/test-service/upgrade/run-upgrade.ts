@@ -184,6 +184,7 @@ class UpgradeSession {
       executor: await opening,
       others: Array.from({ length: count }, () => openAdditional(() => Executor.openUpgrade(plan, testbeds, shared))),
       accepted: this.accepted,
+      loadedScripts: async () => (await this.compareWith(input.old)).migrationScripts ?? [],
       isUnchanged: () => this.isUnchanged(),
       hasBudget: (started) => record.resumed + started < schedules && context.programs.nowMs() < endMs,
       onProgress: (direction) => this.onProgress(record, direction),

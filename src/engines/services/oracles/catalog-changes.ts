@@ -18,9 +18,13 @@ export function compareCatalogs(before: Catalog, after: Catalog): CatalogChanges
         ) ?? []
       );
     });
-  const lost = [...before].flatMap(([table, { isView, root }]) =>
-    !isView && !root && after.has(table) && !all.some((pair) => pair.table === table) ? { table } : [],
-  );
+  // The name remains, but a view has replaced the table, or a new sequence the old one.
+  const lost = [...before].flatMap(([table, { id, isView, root, columns }]) => {
+    const isLost = isView
+      ? columns.length === 0 && after.get(table)?.id !== id
+      : !root && !all.some((pair) => pair.table === table);
+    return isLost && after.has(table) ? { table } : [];
+  });
   return {
     removed: [
       ...missingFrom(after, before),

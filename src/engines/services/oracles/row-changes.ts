@@ -135,7 +135,10 @@ function lostLeaves(column: string, before: Json, after: Json, format: Format): 
 /** Another type prints the same value differently: 1 and true, 1.5 and 1.50, a date and its midnight, x and [x]. */
 function convertedTextOf(value: Json): string {
   if (Array.isArray(value) && value.length === 1) return convertedTextOf(value[0] ?? null);
-  const text = textOf(value).trimEnd();
+  // MariaDB's driver returns bit(1) as a buffer.
+  const text = textOf(value)
+    .trimEnd()
+    .replace(/^\{"data":\[([01])\],"type":"Buffer"\}$/, '$1');
   if (text === 'true' || text === 'false') return String(Number(text === 'true'));
   if (/^-?\d+(?:\.\d+)?$/.test(text)) return String(Number(text));
   const [, day = '', time = '00:00:00', fraction] =

@@ -18,7 +18,7 @@ const TEXT = /char|text|clob|^string|^$/;
 
 /** Gives each row a value, which is distinct if the type has enough values. */
 export type Series = (index: number) => string;
-type Type = Pick<Column, 'type' | 'labels'>;
+type Type = Pick<Column, 'type' | 'labels' | 'isSpatial'>;
 
 const pad = (value: number, length: number): string => String(value).padStart(length, '0');
 const word: Series = (index) => `Ab${FIRST_NUMBER + index}`;
@@ -63,7 +63,7 @@ export function seriesOf(column: Type): Series[] {
   if (DECIMAL.test(type) || /^(?:real|float)/.test(type))
     return size ? numberSeries(10 ** (size - scale) - 1, scale > 0 ? '.5' : '') : numberSeries(Infinity, '.5');
   if (type.startsWith('json')) return [json, (index) => `["${word(index)}"]`, (index) => `[${json(index)}]`];
-  const other = OTHER_TYPES.find(([pattern]) => pattern.test(type))?.[1];
+  const other = OTHER_TYPES.find(([pattern]) => pattern.test(column.isSpatial ? 'geometry' : type))?.[1];
   // The offsets satisfy a check that orders several columns.
   return other
     ? [0, 1_000, 2_000].map((offset) => (index) => other(index + offset, size))

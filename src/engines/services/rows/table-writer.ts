@@ -47,7 +47,7 @@ export class TableWriter {
   }
 
   async fill(count: number, edges: readonly EdgeRow[]): Promise<void> {
-    if (!(await this.search(0, ATTEMPTS_MAX.first))) return;
+    if (this.sources.length === 0 || !(await this.search(0, ATTEMPTS_MAX.first))) return;
     const pinned = [
       ...Array.from({ length: count - edges.length - 1 }, () => undefined),
       ...edges.map((edge) => this.valuesOf(edge)),
@@ -150,8 +150,9 @@ export class TableWriter {
   }
 }
 
-function literalOf(value: string | null, { type }: Column): string {
+function literalOf(value: string | null, { type, isSpatial }: Column): string {
   if (value === null) return 'null';
+  if (isSpatial) return `st_geomfromtext(${quoteLiteral(value)})`;
   // SQLite does not convert text to a blob.
   if (/^blob$/i.test(type))
     return `x'${[...new TextEncoder().encode(value)].map((byte) => byte.toString(16).padStart(2, '0')).join('')}'`;

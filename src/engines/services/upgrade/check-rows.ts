@@ -58,6 +58,8 @@ export interface RowReport {
 
 export interface RowCheckInput {
   readonly plan: UpgradePlan;
+  /** The SQL files of the migration, if it has any. */
+  readonly scripts: readonly string[];
   /** The rollouts without generated rows, and their joined effects. */
   readonly runs: readonly RolloutRun[];
   readonly effects: MigrationEffects;
@@ -75,7 +77,7 @@ export class RowCheck {
 
   constructor(input: RowCheckInput) {
     this.input = input;
-    this.scope = new MigrationScope(input.plan, input.effects);
+    this.scope = new MigrationScope(input.scripts, input.effects);
     for (const run of input.runs) if (run.effects) this.scope.add(run);
   }
 

@@ -46,6 +46,8 @@ export interface UpgradeOptions {
   readonly hasBudget: (started: number) => boolean;
   /** Is asked once the migration has run without any effect, and ends the check if it returns true. */
   readonly isUnchanged: () => Promise<boolean>;
+  /** The text of the new SQL files that the migration command has read. */
+  readonly loadedScripts: () => Promise<readonly string[]>;
   readonly onProgress: (direction: Direction) => void;
 }
 
@@ -104,7 +106,8 @@ export class UpgradeCheck {
       const options = { ...A_DAY, purpose: 'comparison', isFirstUse: true } as const;
       return asRollout((await executor.run(plan.base, scheduleOf(rollout), options)).result);
     };
-    this.record.rows = await new RowCheck({ plan, runs, effects, accepted, run }).run();
+    const scripts = plan.scripts?.length ? plan.scripts : await this.options.loadedScripts();
+    this.record.rows = await new RowCheck({ plan, scripts, runs, effects, accepted, run }).run();
   }
 
   private async findSafeOrder(): Promise<Order | null | undefined> {

@@ -6,7 +6,6 @@ import { includesObject, type MigrationEffects, type SchemaObject } from '../mod
 import type { RolloutRun } from '../model/rollout-run.ts';
 import { type Exchange, exchangesOf } from '../model/schedule.ts';
 import { isIdentifier, isKeyword, tokenize } from '../model/sql-tokens.ts';
-import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import {
   type DataChange,
   dataChangesOf,
@@ -29,16 +28,16 @@ export class MigrationScope {
   readonly pairs: readonly TablePair[];
   readonly statements: SqlStatement[] = [];
   readonly destructive: DestructiveStatement[] = [];
-  /** The statements of a command that have met rows. An ORM assigns all columns of a row, whether or not they change. */
+  /** The statements from code that have met rows. An ORM assigns all columns of a row, whether or not they change. */
   readonly exercised = new Set<string>();
   /** SQLite shows only the first statement of a transaction. */
   hasHiddenStatements = false;
-  private readonly plan: UpgradePlan;
+  private readonly scripts: readonly string[];
   private readonly reader: StatementReader;
   private readonly seen = new Set<string>();
 
-  constructor(plan: UpgradePlan, effects: MigrationEffects) {
-    this.plan = plan;
+  constructor(scripts: readonly string[], effects: MigrationEffects) {
+    this.scripts = scripts;
     this.effects = effects;
     this.pairs = pairTables(effects.oldCatalog, effects.catalog);
     this.reader = new StatementReader(effects.oldCatalog);
@@ -46,7 +45,7 @@ export class MigrationScope {
 
   /** A run on more rows may send further statements. */
   add(run: RolloutRun): void {
-    const { scripts = [] } = this.plan;
+    const { scripts } = this;
     for (const exchange of statementsSentBy(MIGRATION, run)) {
       const { multiline, text, template, isLocal, isBatch, hasEffect, writes = [], target } = exchange;
       if (target.endsWith('mongodb') && !hasEffect && /^(?:delete|update) /.test(template))

@@ -5,7 +5,7 @@ test.each([
   ['delete from only "App".users u using b', 'app.users'],
   ['truncate table a, b cascade', 'a b'],
   ['with gone as (delete from a returning *) update b set (x, y) = (1, 2), z = f(1, 2) from gone, c', 'a b.x b.y b.z'],
-  ['update a set x = 1, y = 2 where a.x is null and y > 0', 'a.y'],
+  ['update a set x = 1, y = 2 where (a.x is null and (y is null or z))', 'a.y'],
   ['update a set x = 1 where x is null and y > 0 or z', 'a.x'],
   ['update a set x = coalesce(x, 0), y = coalesce(y, 0) + 1', 'a.y'],
   ['update a join `b` c on c.id = a.id set c.x = 1', 'b.x'],

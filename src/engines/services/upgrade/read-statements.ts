@@ -139,8 +139,7 @@ export function filteredCopyOf({ tokens }: SqlStatement): string[] | undefined {
 /** Omits an assignment that can only replace NULL. */
 function assignedColumns(tokens: readonly Token[], depth: number): { column: string; alias: Token | undefined }[] {
   const [head = [], condition = []] = splitAt(tokens, depth, 'where');
-  const conjuncts =
-    splitAt(condition, depth, 'or').length > 1 ? [] : splitAt(condition, depth, 'and', 'limit', 'returning');
+  const conjuncts = conjunctsOf(condition, depth);
   const wordsOf = (part: readonly Token[]): string =>
     part
       .flatMap((token, index) =>
@@ -158,6 +157,14 @@ function assignedColumns(tokens: readonly Token[], depth: number): { column: str
       conjuncts.some((part) => wordsOf(part) === `${column} is null`) ||
       (isOneCall && ['coalesce', 'ifnull'].some((name) => wordsOf(value).startsWith(`${name} ${column} ,`)));
     return names.flatMap(({ value: column }) => (keepsValues(column) ? [] : { column, alias }));
+  });
+}
+
+function conjunctsOf(condition: readonly Token[], depth: number): Token[][] {
+  if (splitAt(condition, depth, 'or').length > 1) return [];
+  return splitAt(condition, depth, 'and', 'limit', 'returning').flatMap((part) => {
+    const isGroup = isKeyword(part[0], '(') && part.filter((token) => token.depth === depth).length === 2;
+    return isGroup ? conjunctsOf(part.slice(1, -1), depth + 1) : [part];
   });
 }
 

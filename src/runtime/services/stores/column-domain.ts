@@ -5,6 +5,8 @@ const INTEGER = /^(tiny|small|medium|big)?int(?:eger)?\b/;
 const INTEGER_BITS: Readonly<Record<string, number>> = { tiny: 8, small: 16, medium: 24, '': 32, big: 64 };
 const DECIMAL = /^(?:numeric|decimal)(?:\((\d+)(?:,(\d+))?\))?(?: unsigned)?$/;
 const FLOAT = /^(?:real|float|double(?: precision)?)$/;
+/** A floating-point type rounds integers with more digits. */
+const EXACT_DIGITS = { single: 7, double: 15 };
 const TEXT = /^(?:character varying|varchar|character|char|(?:medium|long|ci)?text)(?:\((\d+)\))?$/;
 const INTEGER_TEXT = "'^ *[+-]?[0-9]+ *$'";
 const NUMBER_TEXT = "'^ *[+-]?([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][+-]?[0-9]+)? *$'";
@@ -21,7 +23,8 @@ export function domainOf(column: string, type: string, values: readonly string[]
   const text = dialect.asText(column);
   const number = (pattern: string, size: number, isOutside: string, scale: number): Domain => {
     const value = dialect.asNumber(text);
-    const isRounded = pattern === NUMBER_TEXT ? ` or ${value} <> round(${value}, ${scale})` : '';
+    const isRounded =
+      pattern === NUMBER_TEXT && Number.isFinite(scale) ? ` or ${value} <> round(${value}, ${scale})` : '';
     const outOfRange = Number.isFinite(size) ? `${value} ${isOutside}${isRounded}` : 'false';
     const misfit = `case when ${text} ${dialect.matches} ${pattern} then ${outOfRange} else ${column} is not null end`;
     return { family: 'number', size, scale, misfit };
@@ -35,7 +38,9 @@ export function domainOf(column: string, type: string, values: readonly string[]
     return number(INTEGER_TEXT, Math.log10(Number(max)), `not between ${min} and ${max}`, 0);
   }
   if (decimal || FLOAT.test(type)) {
-    const digits = Number(decimal?.[1] ?? Infinity) - Number(decimal?.[2] ?? 0);
+    const digits = decimal
+      ? Number(decimal[1] ?? Infinity) - Number(decimal[2] ?? 0)
+      : EXACT_DIGITS[type.startsWith('double') ? 'double' : 'single'];
     return number(
       NUMBER_TEXT,
       digits,

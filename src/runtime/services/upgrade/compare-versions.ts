@@ -7,6 +7,8 @@ import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
 import { isByproduct } from '../stores/migration-inputs.ts';
+import { UP_MIGRATION } from '../schema-files.ts';
+import { readSchema } from '../stores/store.ts';
 import { LOCK_FILE, MANIFEST, packageFolders } from './old-version.ts';
 import { Repository } from './repository.ts';
 import { INCIDENTAL, VersionPair } from './version-pair.ts';
@@ -57,6 +59,9 @@ export async function compareVersions(
     runsBuild: differing.some(({ path }) => !old.changedFiles.includes(versions.nameOf(path) ?? '')),
     unread: loads.unread.map(shown),
     migrationFiles: migrationFiles.sort((a, b) => Number(isAdded(b)) - Number(isAdded(a))).map(shown),
+    migrationScripts: migrationFiles.flatMap((name) =>
+      isAdded(name) && UP_MIGRATION.test(basename(name)) ? readSchema(join(newRoot, name)).toString() : [],
+    ),
     unbuilt,
   };
 }

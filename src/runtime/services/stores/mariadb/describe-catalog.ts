@@ -70,6 +70,7 @@ function columnOf({ name, type, extra, isNullable, hasDefault }: ColumnRow): Col
     isNullable: Boolean(isNullable),
     hasDefault: Boolean(hasDefault),
     isGenerated: extra.includes('GENERATED'),
+    isSpatial: type === 'point' || type === 'geometry',
     labels,
     domain,
   };

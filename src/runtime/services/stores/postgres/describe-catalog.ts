@@ -60,7 +60,7 @@ function signatureOf(count: string): string {
 
 /** The old code may call these too. A sequence of a column and the function of a trigger have no other caller. */
 const CALLABLES = `
-  select jsonb_build_object('sql', c.oid::regclass::text) from ${APPLICATION_RELATIONS} and relkind = 'S'
+  select jsonb_build_object('id', c.oid, 'sql', c.oid::regclass::text) from ${APPLICATION_RELATIONS} and relkind = 'S'
     and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and refclassid = classid)
   union select jsonb_build_object('sql', 'extension.' || extname) from pg_extension where oid >= 16384
   union select jsonb_build_object('sql', ${signatureOf('pronargs')}, 'body', prosrc,
@@ -72,7 +72,7 @@ const CALLABLES = `
 export async function describeCatalog(cluster: Cluster): Promise<Catalog> {
   const catalog = new Map<string, Relation>();
   for (const { name: database } of await cluster.databases()) {
-    for (const each of await cluster.queryJson<Pick<Relation, 'sql' | 'body' | 'aliases'>>(database, CALLABLES))
+    for (const each of await cluster.queryJson<Pick<Relation, 'id' | 'sql' | 'body' | 'aliases'>>(database, CALLABLES))
       catalog.set(labelOf(database, each.sql), {
         ...each,
         database,
