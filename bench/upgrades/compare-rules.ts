@@ -41,23 +41,29 @@ export async function compareRules(bench: UpgradeBench): Promise<Check[]> {
   ];
 }
 
-export function scanMigration({ scan, scratch }: UpgradeBench, sql: string): Promise<Answer> {
+export function scanMigration(
+  { scan, scratch }: UpgradeBench,
+  sql: string,
+  schema = SCHEMA,
+  flags = ['--strict'],
+): Promise<Answer> {
   const folder = join(scratch, 'rule');
   for (const version of ['old', 'new']) {
     mkdirSync(join(folder, version, 'migrations'), { recursive: true });
-    writeFileSync(join(folder, version, 'migrations', '1.sql'), SCHEMA);
+    writeFileSync(join(folder, version, 'migrations', '1.sql'), schema);
   }
   writeFileSync(join(folder, 'new', 'migrations', '2.sql'), sql);
   writeFileSync(join(folder, 'new', 'quorate.yaml'), 'postgres: migrations/\n');
-  return scan(join(folder, 'new'), '--upgrade-from=../old', '--strict');
+  return scan(join(folder, 'new'), '--upgrade-from=../old', ...flags);
 }
 
 function complaintOf({ verdict, upgrade, summary }: Answer, countsTimeout = false): string | undefined {
   if (upgrade === undefined) throw new Error(summary);
-  const { locks = [], removed = [], deleted = [] } = upgrade.migration ?? {};
+  const { locks = [], removed = [], deleted = [], untested = [] } = upgrade.migration ?? {};
   const work = locks.find((each) => each.work);
   if (work) return `${work.work} under ${work.lock}`;
   if (verdict === 'violated') return 'the migration fails';
+  if (untested.length > 0) return `untested ${untested.map(({ id }) => id).join()}`;
   if (verdict === 'unknown') return removed.length > 0 ? `removes ${removed.join()}` : `deletes from ${deleted.join()}`;
   const waits =
     countsTimeout && locks.find(({ blocks, lock_timeout: hasTimeout }) => blocks !== 'schema changes' && !hasTimeout);

@@ -1,13 +1,9 @@
-/** Compares the lock reports, which come from one row, with the stalls of a writer on a million rows and a plain server. */
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { chmodSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+/** Compares the lock reports, which come from a few rows, with the stalls of a writer on a million rows and a plain server. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import pg from 'pg';
+import type pg from 'pg';
 import type { Check } from '../topic.ts';
 import { scanMigration } from './compare-rules.ts';
+import { withServer } from './plain-server.ts';
 import { RULES, SCHEMA } from './rules.ts';
 import type { UpgradeBench } from './scan-upgrade.ts';
 
@@ -20,8 +16,6 @@ const CASES = [
 ];
 const ROWS =
   "insert into users select n, 'user ' || n, n || '@example.com', n % 90, 1 from generate_series(2, 1000000) n";
-const INSTALLATIONS = '/usr/lib/postgresql';
-const NOBODY = 65_534;
 /** A writer that does not wait for the table needs a few milliseconds. */
 const STALL_MS_MIN = 50;
 
@@ -81,33 +75,4 @@ async function migrateUnderWrites(
   await writes;
   await Promise.all([migration.end(), writer.end()]);
   return { migrationMs, stallMs: state.stallMs };
-}
-
-/** The server listens only on a socket in its own folder. */
-async function withServer(use: (connect: (database: string) => Promise<pg.Client>) => Promise<void>): Promise<void> {
-  const bin = join(INSTALLATIONS, readdirSync(INSTALLATIONS).sort().at(-1)!, 'bin');
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
-  chmodSync(folder, 0o777);
-  const options = {
-    cwd: folder,
-    stdio: 'ignore',
-    ...(process.getuid?.() === 0 && { uid: NOBODY, gid: NOBODY }),
-  } as const;
-  execFileSync(join(bin, 'initdb'), ['-D', 'data', '-U', 'bench', '--no-sync'], options);
-  const server = spawn(join(bin, 'postgres'), ['-D', 'data', '-k', folder, '-h', '', '-F'], options);
-  const connect = async (database: string, attempts = 100): Promise<pg.Client> => {
-    const client = new pg.Client({ host: folder, port: 5432, user: 'bench', database });
-    return client.connect().then(
-      () => client.on('error', () => {}),
-      (error: Error) =>
-        attempts === 0 ? Promise.reject(error) : sleep(100).then(() => connect(database, attempts - 1)),
-    );
-  };
-  try {
-    await use(connect);
-  } finally {
-    server.kill('SIGQUIT');
-    await once(server, 'exit');
-    rmSync(folder, { recursive: true, force: true });
-  }
 }
