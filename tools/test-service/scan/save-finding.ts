@@ -21,6 +21,7 @@ import { variablesOf } from '../../../src/engines/services/recording/step.ts';
 import { portable, type Reduction } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence } from '../../../src/engines/services/scan/scan.ts';
 import type { Finding } from '../../../src/engines/services/scan/scan-record.ts';
+import { plural } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
@@ -38,6 +39,8 @@ import { describeHarm } from './consequence.ts';
 import type { ScanFinding } from './schema.ts';
 
 const ROW_LENGTH_MAX = 300;
+/** The start of an ISO time looks like a token. `OpaqueValues` must still find it for the tests that refer to it. */
+const DATE_AND_HOUR = /^\d{4}-\d\d-\d\dT\d\d$/;
 const TWO_REPLICAS = ' This schedule needs two processes: if only one is deployed, set replicas: 1.';
 
 export interface Destination {
@@ -56,10 +59,13 @@ export interface Destination {
 export type SavedTest = Pick<ScanFinding, 'secrets' | 'kept' | 'reduced' | 'test_file' | 'scenario_file'>;
 export type SavedFinding = Omit<ScanFinding, 'id' | 'kind' | 'requests'>;
 
-/** A value that the test file has in plain text is not opaque. */
+/** A time is not opaque, nor is a value that the test file has in plain text. */
 export function opaqueValuesOf({ document }: ResolvedFile, detector: SecretDetector): OpaqueValues {
   const testFile = JSON.stringify(document);
-  return new OpaqueValues(detector, (text) => testFile.includes(`:${JSON.stringify(text)}`));
+  return new OpaqueValues(
+    detector,
+    (text) => DATE_AND_HOUR.test(text) || testFile.includes(`:${JSON.stringify(text)}`),
+  );
 }
 
 export function describeFinding(
@@ -71,12 +77,18 @@ export function describeFinding(
   const explanation = explainRun(run, plan.checks);
   return {
     harm: describeHarm(run, plan, subject),
-    text: describeViolation(run, plan.checks) + (needsTwoReplicas ? TWO_REPLICAS : ''),
+    text: describeViolation(run, plan.checks) + describeWait(run.waitedMs) + (needsTwoReplicas ? TWO_REPLICAS : ''),
     conflict: explanation.conflict,
     steps: findingSteps(explanation),
     rows: explainRows(run).map((row) => oneLine(row, ROW_LENGTH_MAX)),
     exception: loggedException(run),
   };
+}
+
+function describeWait(waitedMs: number | undefined): string {
+  return waitedMs === undefined
+    ? ''
+    : ` No job repaired it within ${plural(Math.floor(waitedMs / 3_600_000), 'hour')}.`;
 }
 
 export function saveFinding(
