@@ -48,7 +48,7 @@ export class RolloutDeployment implements Deployment {
     const fleet = new Fleet(this.plan.base, this, this.context.options.sleep);
     this.state = { fleet, execution: this.newExecution(fleet, schedule) };
     this.snapshot = undefined;
-    if (steps[0]?.kind === 'migrate-rows') return;
+    if (steps[0]?.kind === 'migrate-rows') return [];
     await this.unlessAborted(schedule, async (execution) => {
       for (const step of prefix) await execution.execute(step);
       await testbed.snapshot();
