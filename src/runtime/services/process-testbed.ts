@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
 import type { CodeChange } from '../../kernel/code-change.ts';
 import { variableText } from '../../kernel/expand-variables.ts';
-import { APPLY_FILES } from '../../kernel/migration.ts';
+import { APPLY_FILES, type Relation } from '../../kernel/migration.ts';
 import { storeName } from '../../kernel/service-names.ts';
 import type {
   BrokerMessage,
@@ -34,6 +34,7 @@ import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { Proxies } from './proxy/proxies.ts';
+import { readSchemaFolder } from './schema-files.ts';
 import type { Inputs } from './stores/migration-inputs.ts';
 import { requireVirtualTime } from './stores/store.ts';
 import { type SharedMigrations, StoreSets } from './stores/store-sets.ts';
@@ -366,8 +367,12 @@ export class ProcessTestbed implements Testbed {
     return this.stores.catalog();
   }
 
-  observeLocks(): ReturnType<Testbed['observeLocks']> {
-    return this.stores.observeLocks();
+  write(table: Relation, sql: string): ReturnType<Testbed['write']> {
+    return this.stores.databaseOf(table.service).write(table, sql);
+  }
+
+  observeLocks(hasGeneratedRows = false): ReturnType<Testbed['observeLocks']> {
+    return this.stores.observeLocks(hasGeneratedRows);
   }
 
   changes(): ReturnType<Testbed['changes']> {
@@ -425,8 +430,9 @@ export class ProcessTestbed implements Testbed {
     const { directory } = launcher.spec;
     const env = launcher.environmentOf(variables);
     const client = this.stores.databaseOf(this.endpoints.of(actor).service).scriptClient(
-      command.slice(1).map((path) => resolve(directory, path)),
+      command.slice(2).map((path) => resolve(directory, path)),
       { ...variables, SQLITE_PATH: env.SQLITE_PATH ?? '' },
+      readSchemaFolder(directory, command[1] ?? '').tool,
     );
     return { ...client, directory, env, signals: 'tree' };
   }

@@ -3,8 +3,10 @@
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../../kernel/failure.ts';
+import type { Relation } from '../../../../kernel/migration.ts';
 import type { Revert } from '../../../../kernel/testbed.ts';
 import { Inconclusive, type Observations, type Row } from '../../../../kernel/testbed.ts';
+import type { MigrationTool } from '../../../../kernel/versions.ts';
 import { isAllowed, isFile } from '../../../files/find-program.ts';
 import { compileC } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';
@@ -20,6 +22,7 @@ import {
   type ScriptClient,
   type StoreContext,
 } from '../store.ts';
+import { sqliteScope, withTransactions } from '../transaction-scope.ts';
 import { layoutOf, overwriteDatabase, readCommitted, replaceDatabase } from './database-file.ts';
 import { describeCatalog } from './describe-catalog.ts';
 import { exportTables } from './export-tables.ts';
@@ -99,9 +102,15 @@ class Sqlite implements Database, CodecContext {
     });
   }
 
-  scriptClient(paths: readonly string[], { SQLITE_PATH = '' }: Variables): ScriptClient {
+  scriptClient(paths: readonly string[], { SQLITE_PATH = '' }: Variables, tool?: MigrationTool): ScriptClient {
     const { command } = installedProgram(this.context, SHELL, ['sqlite3'], this.context.launcher.host.folder('shell'));
-    const input = paths.map((path) => readSchema(path).toString()).join('\n;\n');
+    const files = paths.map((path) => {
+      const text = readSchema(path).toString();
+      return { scope: sqliteScope(tool, path, text), parts: [text] };
+    });
+    // Prisma and better-sqlite3 enforce foreign keys, under which DROP TABLE cascades. The shell does not.
+    const settings = tool === 'Prisma' || tool === 'Drizzle' ? ['pragma foreign_keys = on'] : [];
+    const input = [...settings, ...withTransactions(files, (sql) => [sql]), ''].join('\n;\n');
     return { command: [...command, '-bail', '-cmd', '.timeout 5000', SQLITE_PATH], input };
   }
 
@@ -176,6 +185,18 @@ class Sqlite implements Database, CodecContext {
 
   async catalog(): ReturnType<Database['catalog']> {
     return withDatabase(this.files.scratch, this.committed().content, describeCatalog);
+  }
+
+  async write(_: Relation, sql: string): ReturnType<Database['write']> {
+    const { copy, scratch } = this.files;
+    const content = readCommitted(copy);
+    try {
+      const { length } = withDatabase(scratch, content, (database) => database.all(sql));
+      replaceDatabase(copy, readFileSync(scratch));
+      return length;
+    } catch (error) {
+      return (error as Error).message;
+    }
   }
 
   async changes(): ReturnType<Database['changes']> {
