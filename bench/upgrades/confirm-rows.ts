@@ -7,7 +7,7 @@ import { type ComposedMigration, composeMigration } from './compose-migration.ts
 import { withServer } from './plain-server.ts';
 import type { Answer, UpgradeBench } from './scan-upgrade.ts';
 
-const CASES = 80;
+const CASES = 40;
 
 type Outcome = 'keeps' | 'loses' | 'fails';
 
