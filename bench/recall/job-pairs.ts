@@ -19,6 +19,7 @@ const during = (action: string, status = 200, job = 'the job'): Pick<Pattern, 'o
   next: { post: `/orders/$id/${action}`, status },
 });
 
+/** `isHeldOut` marks the patterns that the first version of the rules for jobs had not seen. */
 export const JOB_PATTERNS: Readonly<Record<string, Pattern>> = {
   'idempotency-key': { ...FAULT, damage: ['/charges'] },
   'retry-limit': { ...FAULT, damage: ['/prints'] },
