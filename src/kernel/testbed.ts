@@ -303,7 +303,6 @@ export interface Exit {
 
 export interface Table {
   readonly rows: readonly Row[];
-
   /** For each serial column and each reference to one, that serial column as `table.column`. */
   readonly serials?: Readonly<Record<string, string>>;
 }
