@@ -17,7 +17,7 @@ const SERVICE_LAYERS = [
   ['search', 'findings'],
   ['recording'],
   ['execution'],
-  ['oracles'],
+  ['oracles', 'rows'],
   ['model'],
 ].map((row) => row.map((folder) => `${SERVICES}/${folder}`));
 

@@ -126,7 +126,10 @@ export class RowCheck {
     const idle = await this.input.run(REPEATED_MIGRATION).then(
       (run) => statementsSentBy('old', run),
       // The old version may lack the program.
-      (error: unknown) => (error instanceof FailureError ? [] : Promise.reject(error)),
+      (error: unknown) => {
+        if (error instanceof FailureError) return [];
+        throw error;
+      },
     );
     return candidates.filter((table) =>
       idle.some(
