@@ -88,7 +88,6 @@ export class Runner {
   private readonly serialWrites = new Set<string>();
   /** The serial orders from which the schedules descend. */
   private readonly roots: ServiceSchedule[] = [];
-  private hasReuseArtifact = false;
   private hasClockArtifact = false;
   private hasUndecidedRun = false;
 
@@ -203,9 +202,8 @@ export class Runner {
     const { run, cause } = await this.removeShortcuts(executor, suspect);
     if (run.violation === undefined) this.states.forget();
     if (cause !== 'chance') emit({ type: 'decided', run: suspect, artifact: cause });
-    // Earlier faults may have broken a connection, which the restart of this confirmation has repaired.
-    if (cause === 'reuse' && (this.hasReuseArtifact || !this.options.plan.countsEffects)) this.withdrawn.add(cause);
-    this.hasReuseArtifact ||= cause === 'reuse';
+    // A scan's faults may have broken a connection, which the restart of this confirmation has repaired.
+    if (cause === 'reuse' && !this.options.plan.countsEffects) this.withdrawn.add(cause);
     this.hasClockArtifact ||= cause === 'clock';
     return cause === 'clock' ? this.preferExact(run) : run;
   }
