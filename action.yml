@@ -26,11 +26,11 @@ inputs:
     default: ''
   since:
     description: >-
-      A git revision, such as origin/main. scan then searches only what the change since it can affect, and fails only for new findings.
+      A git revision, such as origin/main. scan then compares the behavior with that of the merge base, searches the change, and fails only for new findings.
       The checkout must have it, as with fetch-depth 0.
     default: ''
   cache:
-    description: Whether scan keeps its compiled helpers, compile caches and installed revisions between runs.
+    description: Whether scan keeps its compiled helpers, migrations, and base revisions with their results between runs.
     default: 'true'
 
 outputs:
@@ -72,7 +72,7 @@ runs:
       with:
         path: |
           ~/.cache/quorate/*
-          !~/.cache/quorate/migrations
+          !~/.cache/quorate/private-migrations
         key: quorate-${{ runner.os }}-${{ github.job }}-${{ github.run_id }}-${{ github.run_attempt }}
         restore-keys: quorate-${{ runner.os }}-${{ github.job }}-
 
@@ -120,5 +120,5 @@ runs:
       with:
         path: |
           ~/.cache/quorate/*
-          !~/.cache/quorate/migrations
+          !~/.cache/quorate/private-migrations
         key: ${{ steps.cache.outputs.cache-primary-key }}

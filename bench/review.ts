@@ -1,5 +1,6 @@
 /** Measures the review loop through the plugin's launcher: proofs, `verify`, short calls, `since` and warm verdicts. */
 
+import { measureBound } from './review/bound.ts';
 import { Plugin } from './review/plugin.ts';
 import { measureProofs } from './review/proofs.ts';
 import { measureChanges, measureShortCalls, measureVerify } from './review/scans.ts';
@@ -12,6 +13,7 @@ const PARTS = {
   verify: measureVerify,
   calls: measureShortCalls,
   changes: measureChanges,
+  bound: measureBound,
   warm: compareWarmCalls,
 };
 

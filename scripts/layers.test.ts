@@ -13,6 +13,7 @@ const LAYERS = [['src/app'], ['tools'], ['src/catalog'], ['src/engines', 'src/ru
 const SERVICES = 'src/engines/services';
 const SERVICE_LAYERS = [
   ['draft', 'scan', 'upgrade'],
+  ['changes'],
   ['plans'],
   ['search', 'findings'],
   ['recording'],

@@ -8,7 +8,8 @@ import { applyEdits, applyOnly, checkOut, SCAN } from './project.ts';
 const VERIFY_SECONDS_MAX = 5;
 const SHORT_CALL_SECONDS = 50;
 const SHORT_CALLS_RATIO_MAX = 1.2;
-const SINCE_SECONDS_MAX = 60;
+const SINCE_RUNS_MAX = 150;
+const DIFFERENCES_MAX = 4;
 
 /** Each finding has a single case. */
 export const measureVerify = forEachProject(async ({ name, fix }, folder, { plugin, record }) => {
@@ -55,55 +56,66 @@ export const measureShortCalls = forEachProject(async ({ name, shard }, folder, 
 });
 
 /** The harmless changes go first, while the cache has the migration of the release. */
-export const measureChanges = forEachProject(
-  async ({ name, harmful, harmless }, folder, { plugin, options, record }) => {
-    const answers = new Map<string, Answer>();
-    for (const [change, edits] of Object.entries({ ...harmless, ...harmful })) {
-      if (options.get('changes')?.split(',').includes(change) === false) continue;
-      applyOnly(folder, edits);
-      const answer = await plugin.session(folder, (call) => call({ ...SCAN, since: 'HEAD' }));
-      answers.set(change, answer);
-      record(
-        `${name} ${change}`,
-        `${describe(answer)}\n    ${answer.summary} ${answer.scan?.findings.map(({ id }) => id).join(' ')}`,
-      );
-    }
-    const count = (changes: object, verdict: string): number =>
-      Object.keys(changes).filter((change) => answers.get(change)?.verdict === verdict).length;
-    const [found, alarms] = [count(harmful, 'violated'), count(harmless, 'violated')];
-    const seconds = median([...answers.values()].map((each) => each.seconds));
-    return [
-      {
-        claim: `${name}: since fails at least four of five harmful changes, and no harmless one`,
-        measured: `${found} and ${alarms}; ${count(harmless, 'holds')} harmless changes hold`,
-        holds: found >= 4 && alarms === 0,
-      },
-      {
-        claim: `${name}: since takes a median of at most ${SINCE_SECONDS_MAX} s`,
-        measured: `${seconds.toFixed(0)} s`,
-        holds: seconds <= SINCE_SECONDS_MAX,
-      },
-    ];
-  },
-);
+const scanChanges = forEachProject(async ({ name, harmful, harmless }, folder, { plugin, options, record }) => {
+  const results: (Answer & { readonly isHarmful: boolean })[] = [];
+  for (const [change, edits] of Object.entries({ ...harmless, ...harmful })) {
+    if (options.get('changes')?.split(',').includes(change) === false) continue;
+    applyOnly(folder, edits);
+    const answer = await plugin.session(folder, (call) =>
+      call({ ...SCAN, since: 'HEAD', response_format: 'detailed' }),
+    );
+    const { cost, scan, summary } = answer;
+    const counts = `${cost?.runs} runs, ${cost?.starts} starts, ${scan?.cases?.finished} of ${scan?.cases?.planned} cases`;
+    const differences = scan?.since?.differences?.slice(0, DIFFERENCES_MAX).map(({ text }) => text) ?? [];
+    record(`${name} ${change}`, [`${describe(answer)}, ${counts}`, summary, ...differences].join('\n    '));
+    results.push({ ...answer, isHarmful: change in harmful });
+  }
+  return results;
+});
 
-/** An unmeasured scan without cases fills the migration cache. */
-function forEachProject(
-  measure: (project: Project, folder: string, bench: Bench) => Promise<Check[]>,
-): (bench: Bench) => Promise<Check[]> {
+export async function measureChanges(bench: Bench): Promise<Check[]> {
+  const all = await scanChanges(bench);
+  const count = (isHarmful: boolean, verdict: string): number =>
+    all.filter((each) => each.isHarmful === isHarmful && each.verdict === verdict).length;
+  const decided = all.filter(({ verdict }) => verdict === 'holds' || verdict === 'violated').length;
+  const runs = median(all.map(({ cost }) => cost?.runs ?? Infinity));
+  const [alarms, missed] = [count(false, 'violated'), count(true, 'holds')];
+  return [
+    {
+      claim: 'since reaches a verdict on nine of ten changes',
+      measured: `${decided} of ${all.length}`,
+      holds: 10 * decided >= 9 * all.length,
+    },
+    {
+      claim: `since takes a median of at most ${SINCE_RUNS_MAX} runs`,
+      measured: `${runs}`,
+      holds: runs <= SINCE_RUNS_MAX,
+    },
+    {
+      claim: 'no harmless change fails, and at most one harmful change holds',
+      measured: `${alarms} and ${missed}`,
+      holds: alarms === 0 && missed <= 1,
+    },
+  ];
+}
+
+/** An unmeasured scan without a change caches the migration and the replay of the release. */
+function forEachProject<Result>(
+  measure: (project: Project, folder: string, bench: Bench) => Promise<Result[]>,
+): (bench: Bench) => Promise<Result[]> {
   return async (bench) => {
     const names = select(
       bench.options,
       'cases',
       PROJECTS.map(({ name }) => name),
     );
-    const checks: Check[] = [];
+    const results: Result[] = [];
     for (const project of PROJECTS.filter(({ name }) => names.includes(name))) {
       const folder = await checkOut(project.name, bench.note);
-      await bench.plugin.session(folder, (call) => call({ ...SCAN, since: 'HEAD' }));
-      checks.push(...(await measure(project, folder, bench)));
+      await bench.plugin.session(folder, (call) => call({ ...SCAN, since: 'HEAD', seconds: 900 }));
+      results.push(...(await measure(project, folder, bench)));
     }
-    return checks;
+    return results;
   };
 }
 

@@ -20,7 +20,8 @@ const service = (name: string, ...names: string[]): Selection => ({
  */
 export const FEATURES: readonly Selection[] = [
   service('scan/consequences', 'cancel has a finding', 'cache has a finding'),
-  service('review/review', 'a finding is verified', 'fails only for the findings that the change has added'),
+  service('review/review', 'a finding is verified'),
+  service('since/since', 'fails only for the findings that the change has added'),
   service('search', 'mysql a lost update', 'mysql row locks', 'a failure replays'),
   service('warm-testbeds', 'a warm call starts no process'),
   service('replica-lag', 'a stale response holds'),

@@ -164,6 +164,10 @@ export const REASON_CODES = {
     cause: 'No request wrote, no case applied, or no request ran a changed function.',
     fix: 'Record an HTTP request that changes data or runs the function, or use fewer shards.',
   },
+  'scan/not_loaded': {
+    cause: 'With `since`, no process loaded a changed source file.',
+    fix: 'Add the request or worker that runs it. List tests and scripts under `scan.unrelated`.',
+  },
   'scan/undecided': {
     cause: 'A case had no result.',
     fix: 'Look up its code, listed under "Undecided".',

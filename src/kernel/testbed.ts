@@ -5,7 +5,7 @@
  */
 
 import type { Json } from './canonical-json.ts';
-import type { ChangeTracer, CodeChange } from './code-change.ts';
+import type { BaseRevision, ChangeTracer } from './code-change.ts';
 import type { MigrationProbes } from './migration.ts';
 import type { Project } from './project.ts';
 import type { ProjectState } from './project-state.ts';
@@ -48,8 +48,6 @@ export interface TestbedSpec {
   readonly scopesObstacles?: boolean;
   /** The queries of the checks come from a caller that may not run commands, so they can only read the data. */
   readonly restrictsQueries?: boolean;
-  /** The first testbed gets a `changeTracer`. */
-  readonly change?: CodeChange | undefined;
   /** The `oldActors` run in the folder of the old version. The stores begin with the `schema` of one version. */
   readonly upgrade?: {
     readonly old: OldVersion;
@@ -520,7 +518,7 @@ export interface TestbedServices {
   relativePath(directory: string, path: string): string;
   /** The names of the saved tests in a folder of findings, without their suffix. */
   listFindings(folder: string): readonly string[];
-  readChange(directory: string, revision: string): Promise<CodeChange>;
+  findBase(spec: TestbedSpec, revision: string): Promise<BaseRevision>;
   /** Parses a list of requests, or a HAR file. The entries of that go to `onEntry`, and are not in the result. */
   readRecording(directory: string, path: string, onEntry: (entry: unknown) => void): Promise<unknown>;
   /** Reads the file that `field` of the test file names. */

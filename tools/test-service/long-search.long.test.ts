@@ -96,7 +96,7 @@ test('a number of schedules is repeatable, and changed code starts over', async 
   expect((await search({ schedules: 6 })).search?.covered).toEqual(first.search?.covered);
   writeFiles(folder, { 'service.cjs': FILES['service.cjs'].replace("'/first', ACTOR", "'/first'") });
   const { verdict, summary } = await search();
-  expect([verdict, summary]).toEqual(['violated', expect.stringContaining('a file of the project has changed')]);
+  expect([verdict, summary]).toEqual(['violated', expect.stringContaining('service.cjs has changed')]);
 });
 
 test('two sweep workers cover the schedules of one run, and claim the bound', async () => {

@@ -10,8 +10,7 @@ const INPUTS: SearchInputs = {
   version: '1',
   file: 'f',
   faults: 'kill',
-  code: () => 'c',
-  dependencies: () => ({ scope: 'project', outside: {} }),
+  dependencies: () => ({ inputs: [] }),
   findChanged: () => undefined,
   environment: 'e',
   outputs: [],
@@ -33,7 +32,6 @@ test.each([
   [{ version: '2' }, 'the version of quorate'],
   [{ file: 'g' }, 'the test file'],
   [{ faults: '' }, 'the list of faults'],
-  [{ code: () => 'd' }, 'a file of the project'],
   [{ findChanged: () => '/lib/a.js' }, '/lib/a.js'],
   [{ environment: 'x' }, 'an environment variable'],
 ])('after the change %j, a search starts over and names %s', async (changes, cause) => {
@@ -53,5 +51,7 @@ test('a checkpoint resumes unless the caller restarts or its file is damaged', a
 test('an unusable store or a project without a fingerprint gives a note', async () => {
   const unusable = await open(join(createProject({ file: '' }), 'file'));
   expect(await unusable.save(CHECKPOINT)).toContain('There is no checkpoint');
-  expect(await (await open(createProject(), { code: () => undefined })).save(CHECKPOINT)).toContain('too many files');
+  expect(await (await open(createProject(), { dependencies: () => undefined })).save(CHECKPOINT)).toContain(
+    'too many files',
+  );
 });

@@ -5,7 +5,7 @@
 import type { SearchCheckpoint } from '../../src/engines/services/search/search-record.ts';
 import type { CheckpointSlot } from '../../src/kernel/call-services.ts';
 import { FailureError } from '../../src/kernel/failure.ts';
-import type { CodeScope, Dependencies, ProjectState } from '../../src/kernel/project-state.ts';
+import type { Dependencies, ProjectState } from '../../src/kernel/project-state.ts';
 
 export interface SearchInputs extends ProjectState {
   readonly file: string;
@@ -15,7 +15,7 @@ export interface SearchInputs extends ProjectState {
 type Progress = Pick<SearchCheckpoint, 'planDigest' | 'covered'>;
 
 interface Stored<Checkpoint = Progress> {
-  readonly inputs: Pick<SearchInputs, (typeof COMPARED)[number][0] | 'outputs'> & { readonly code: string };
+  readonly inputs: Pick<SearchInputs, (typeof COMPARED)[number][0] | 'outputs'>;
   /** A checkpoint of version 0.5.0 or earlier has none, and starts over. */
   readonly dependencies?: Dependencies;
   readonly checkpoint: Checkpoint;
@@ -36,7 +36,6 @@ export class SavedSearch<Checkpoint extends Progress = SearchCheckpoint> {
   private readonly slot: CheckpointSlot;
   private readonly inputs: SearchInputs;
   private readonly changed: string | undefined;
-  private readonly fingerprints = new Map<CodeScope, string | undefined>();
   private writing = Promise.resolve('');
 
   /** `inputsWithout` must leave the output files of earlier calls out of the fingerprint. */
@@ -81,23 +80,15 @@ export class SavedSearch<Checkpoint extends Progress = SearchCheckpoint> {
     if (dependencies === undefined) return 'the version of quorate';
     const input = COMPARED.find(([name]) => inputs[name] !== this.inputs[name]);
     if (input !== undefined) return input[1];
-    if (inputs.code !== this.fingerprint(dependencies.scope)) return 'a file of the project';
     return this.inputs.findChanged(dependencies);
-  }
-
-  /** A short search never pays for the fingerprint of the code. */
-  private fingerprint(scope: CodeScope): string | undefined {
-    if (!this.fingerprints.has(scope)) this.fingerprints.set(scope, this.inputs.code(scope));
-    return this.fingerprints.get(scope);
   }
 
   private async write(checkpoint: Checkpoint, usedFiles: readonly string[] | undefined): Promise<string> {
     const dependencies = this.inputs.dependencies(usedFiles, this.dependencies);
     this.dependencies = dependencies;
-    const code = this.fingerprint(dependencies.scope);
-    if (code === undefined) return 'There is no checkpoint: the project has too many files to detect a change.';
+    if (dependencies === undefined) return 'There is no checkpoint: the project has too many files to detect a change.';
     const { version, file, faults, environment, outputs } = this.inputs;
-    const inputs = { version, file, faults, environment, outputs, code };
+    const inputs = { version, file, faults, environment, outputs };
     try {
       await this.slot.write({ inputs, dependencies, checkpoint } satisfies Stored);
       return 'Its progress is saved, and the next run resumes it.';

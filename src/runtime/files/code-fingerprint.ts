@@ -1,10 +1,10 @@
-/** Detects changes to the code of a project, so that results of older code are not reused. */
+/** Detects changes to a whole folder, for callers that have no trace of the files in use. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 
 /** Logs and caches, which running the code changes. */
-const BYPRODUCT = /^(?:\.git|\.quorate|__pycache__|\.(?:\w+_)?cache|nohup\.out)$|\.(?:log|pid)$/;
+export const BYPRODUCT = /^(?:\.git|\.quorate|__pycache__|\.(?:\w+_)?cache|nohup\.out)$|\.(?:log|pid)$/;
 const PACKAGE_FOLDER = /^(?:node_modules|site-packages|vendor)$/;
 export const MARKDOWN = /\.md$/;
 const CONTENT_BYTES_MAX = 1_000_000;

@@ -250,8 +250,7 @@ function createTestbedServices(host: Host): TestbedServices {
     relativePath: (directory, path) =>
       relative(resolve(host.scope.directory, directory), resolve(host.scope.directory, path)),
     listFindings: (folder) => listFindings(folder, host.scope),
-    readChange: async (directory, revision) =>
-      (await import('../services/changes/read-change.ts')).readChange(directory, revision),
+    findBase: async (...input) => (await import('../services/changes/base-revision.ts')).findBase(...input),
     readRecording: async (directory, path, onEntry) =>
       (await import('../services/recording-file.ts')).readRecordingFile(
         resolve(host.scope.directory, directory, path),

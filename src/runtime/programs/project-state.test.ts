@@ -14,7 +14,7 @@ test.each<[string, Files, boolean]>([
 ])('writing %s beside %j changes the code: %s', (name, files, isChanged) => {
   const root = createProject({ 'test/quorate.yaml': '', ...files });
   const read = (): string | undefined =>
-    projectState(join(root, 'test'), [join(root, 'test/report.xml')]).code('project');
+    projectState(join(root, 'test'), [join(root, 'test/report.xml')]).code('repository');
   const before = read();
   writeFiles(root, { [name]: 'new' });
   expect(read() !== before).toBe(isChanged);
@@ -27,7 +27,7 @@ test('an edit between the start of a search and its first checkpoint counts as a
   clock.mockRestore();
   writeFiles(root, { 'app.js': 'new' });
   const outside = join(createProject({ 'lib.js': 'new' }), 'lib.js');
-  expect(started.findChanged(started.dependencies([outside]))).toBe(outside);
+  expect(started.findChanged(started.dependencies([outside])!)).toBe(outside);
   expect(started.code('project')).not.toBe(projectState(root, []).code('project'));
 });
 
@@ -60,5 +60,5 @@ test.each([
   const state = projectState(join(root, 'api'), []);
   const earlier = state.dependencies(['lib/used.js', 'lib/override.js', 'plugins/'].map((path) => join(root, path)));
   writeFiles(root, { [name]: 'new' });
-  expect(state.findChanged(state.dependencies([], earlier))).toBe(changed && join(root, changed));
+  expect(state.findChanged(state.dependencies([], earlier)!)).toBe(changed && join(root, changed));
 });

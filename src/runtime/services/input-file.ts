@@ -3,6 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { isAllowed, isFile, type ProgramScope } from '../files/find-program.ts';
+import { ownInputs } from '../files/own-inputs.ts';
 
 const FILE_BYTES_MAX = 100_000_000;
 
@@ -23,6 +24,7 @@ export function readInputFile(directory: string, name: string, field: string, sc
     fail('file/unreadable', { ...details, message: `the file ${reason}` });
   if (!isFile(path)) return failUnreadable('does not exist');
   if (statSync(path).size > FILE_BYTES_MAX) return failUnreadable('is too large');
+  ownInputs.add(path);
   try {
     return readFileSync(path);
   } catch (error) {

@@ -1,10 +1,10 @@
 /** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
 
-import { chmodSync, copyFileSync, realpathSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, realpathSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { SecretDetector } from '../../kernel/secret-detector.ts';
+import { ownInputs } from '../files/own-inputs.ts';
 import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../kernel/testbed.ts';
 import type { LoadedFile } from '../../kernel/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../files/find-program.ts';
@@ -12,7 +12,7 @@ import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } 
 import { programEnvironment } from '../processes/program-environment.ts';
 import { PRELOAD } from './host/clock/page-layout.ts';
 import { setUpIsolation } from './host/isolation/setup.ts';
-import { envFilesIn, readVariables } from './host/isolation/variables.ts';
+import { envFilesIn, readSecrets } from './host/isolation/variables.ts';
 import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
 import { readProc } from './host/proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
@@ -20,12 +20,11 @@ import { Recorder } from './recorder.ts';
 import { schemaFiles } from './schema-files.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
-import { areSharedWith, signaturesOf } from './stores/migration-inputs.ts';
+import { areSharedWith, signaturesOf } from './inputs/traced-files.ts';
 import type { SharedMigrations } from './stores/store-sets.ts';
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {
   const env = programEnvironment(process.env);
-  const detector = new SecretDetector(spec.secretNames);
   requireFiles(spec, host, env);
   for (const [name, service] of Object.entries(spec.services ?? {})) {
     requireFolder(name, service.directory, host);
@@ -48,13 +47,14 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   let recorder: Recorder | undefined;
   const migrations: SharedMigrations = new Map();
   const settings = signaturesOf(settingFiles(spec));
+  const ownFiles = [...settingFiles(spec), ...schemaPaths(spec)];
   let isClosed = false;
   return {
     cores: Math.min(availableParallelism(), host.scope.simulator?.threadsMax ?? Infinity),
     open: async () => {
       if (isClosed) throw new Inconclusive('search/stopped', 'The test was stopped.');
       const testbed = new ProcessTestbed(host, spec, preload, readableFolder(), isolation);
-      if (testbeds.push(testbed) === 1 && spec.change) testbed.traceChange(spec.change);
+      testbeds.push(testbed);
       await testbed.open(migrations).catch(explainFullDisk);
       return testbed;
     },
@@ -81,14 +81,16 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       JSON.stringify(signaturesOf(settingFiles(spec))) === JSON.stringify(settings),
     sharesMigrationWith: (old) => {
       const inputs = testbeds[0]?.migrationInputs;
-      return inputs !== undefined && !testbeds[0]?.hasMigratedFiles && areSharedWith([...inputs, ...settings], old);
+      return (
+        inputs !== undefined &&
+        !testbeds[0]?.hasMigratedFiles &&
+        areSharedWith([...inputs, ...signaturesOf(ownFiles)], old)
+      );
     },
-    usedFiles: () => (isolation.supervisor === undefined ? undefined : testbeds.flatMap(usedFilesOf)),
+    usedFiles: () =>
+      isolation.supervisor === undefined ? undefined : [...testbeds.flatMap(usedFilesOf), ...ownFiles, ...ownInputs],
     loadedFiles: () => [...(isolation.versions?.loaded ?? []), ...migrationFiles(spec, testbeds[0])],
-    secrets: () =>
-      readVariables(process.env, isolation.envFiles, spec.directory).flatMap(({ name, value }) =>
-        detector.secretsOf(name, value),
-      ),
+    secrets: () => readSecrets(spec, isolation.envFiles),
     close: () => {
       if (!isClosed) for (const testbed of testbeds) testbed.close();
       recorder?.close();
@@ -114,6 +116,23 @@ function settingFiles(spec: TestbedSpec): string[] {
     ...envFilesIn(directory),
     ...Object.values(stores).flatMap(({ path }) => (path === undefined ? [] : resolve(directory, path))),
   ]);
+}
+
+/** The schema files of each version, and the lists of their folders. */
+function schemaPaths(spec: TestbedSpec): string[] {
+  const pathsOf = (directory: string, name: string): string[] => {
+    const path = resolve(directory, name);
+    const files = existsSync(path) ? schemaFiles(directory, name).map((file) => resolve(directory, file)) : [];
+    return isDirectory(path) ? [`${path}/`, ...files.flatMap((file) => [file, `${dirname(file)}/`])] : files;
+  };
+  return [spec, spec.upgrade?.old ?? []].flat().flatMap((version) =>
+    [spec, ...Object.values(spec.services ?? {})].flatMap(({ directory, stores }) => {
+      const folder = resolve(version.directory, relative(spec.directory, directory));
+      return Object.values(stores).flatMap(({ schema }) =>
+        schema && 'file' in schema ? pathsOf(folder, schema.file) : [],
+      );
+    }),
+  );
 }
 
 function requireFiles(spec: TestbedSpec, host: Host, env: NodeJS.ProcessEnv): void {

@@ -1,8 +1,8 @@
 /** Implements `Testbed` with real processes. */
 
+import type { Inputs } from '../../kernel/project-state.ts';
 import type { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
-import type { CodeChange } from '../../kernel/code-change.ts';
 import { variableText } from '../../kernel/expand-variables.ts';
 import { APPLY_FILES, type Relation } from '../../kernel/migration.ts';
 import { storeName } from '../../kernel/service-names.ts';
@@ -35,7 +35,6 @@ import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { Proxies } from './proxy/proxies.ts';
 import { readSchemaFolder } from './schema-files.ts';
-import type { Inputs } from './stores/migration-inputs.ts';
 import { requireVirtualTime } from './stores/store.ts';
 import { type SharedMigrations, StoreSets } from './stores/store-sets.ts';
 import { StubSet } from './stubs/stub-set.ts';
@@ -47,7 +46,7 @@ export class ProcessTestbed implements Testbed {
   readonly spec: TestbedSpec;
   readonly isolation: Isolation;
   readonly topology: Topology;
-  changeTracer: FunctionTracer | undefined;
+  readonly changeTracer: FunctionTracer;
   private readonly inputs: InputTrace;
   private readonly preload: string;
   private readonly activity: Activity;
@@ -76,6 +75,7 @@ export class ProcessTestbed implements Testbed {
     this.proxies = new Proxies(this.activity, () => this.wallMs());
     this.endpoints = new Endpoints(this.launcher, this.proxies);
     this.sources = new SourceTracer(this.launcher);
+    this.changeTracer = new FunctionTracer(this.launcher);
     this.inputs = new InputTrace(this.isolation);
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
     this.time = new TimeController({
@@ -122,10 +122,6 @@ export class ProcessTestbed implements Testbed {
 
   get hasMigratedFiles(): boolean {
     return this.stores.haveFiles;
-  }
-
-  traceChange(change: CodeChange): void {
-    this.changeTracer = new FunctionTracer(change, this.launcher, this.inputs, () => this.stores.inputs);
   }
 
   get reuse(): TestbedReuse {
@@ -228,7 +224,7 @@ export class ProcessTestbed implements Testbed {
     };
     this.isolation.files.store.onStart(actor);
     const hooked = this.sources.instrument(actor, this.stubs.instrument(spec));
-    const traced = this.inputs.instrument(actor, this.changeTracer?.instrument(actor, hooked) ?? hooked);
+    const traced = this.inputs.instrument(actor, this.changeTracer.instrument(hooked));
     void this.launcher.start(actor, traced, onLine).then(onExit);
   }
 

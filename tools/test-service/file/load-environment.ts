@@ -58,7 +58,7 @@ export function uninheritedKeys(document: object): Record<string, unknown> {
 }
 
 /** The name of a test file may be that of its folder. */
-function fileOf({ name, directory }: TestFile): string {
+export function fileOf({ name, directory }: TestFile): string {
   const last = name.replace(/.*\//s, '');
   const isFolder = /^\.{0,2}$/.test(last) || (directory.endsWith(`/${last}`) && !/\.(?:ya?ml|json)$/i.test(last));
   return `${directory}/${isFolder ? 'quorate.yaml' : last}`;

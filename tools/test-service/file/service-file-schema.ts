@@ -90,6 +90,12 @@ const scan = z.strictObject({
     .optional()
     .describe('An OpenAPI file, or { get: PATH } if the service serves it. The scan lists the writes that it lacks.'),
   accepted: z.array(text).default([]).describe('The ids of findings that do not fail a scan.'),
+  unrelated: z
+    .array(text)
+    .optional()
+    .describe(
+      'Paths or patterns of code that the service does not run, such as tests. With since, nothing needs to load them.',
+    ),
 });
 const upgrade = z.strictObject({
   from: text.optional().describe('The deployed version: a git revision, or a folder.'),

@@ -10,14 +10,14 @@ export type ScanTask = (context: TestContext, onOpen: (scan: OpenScan) => void) 
 interface OpenScan {
   /** Reports the progress so far. */
   readonly report: () => ScanReport;
-  /** Whether the files outside the project that the scan has used are unchanged. */
-  readonly isCurrent: () => boolean;
+  /** Returns a test of whether the files that the scan uses are still as they are now. */
+  readonly watchFiles: () => () => boolean;
 }
 
 interface Job {
   readonly key: string;
-  /** Returns a fingerprint of the project and the input as of the call. It is slow, and undefined if unknown. */
-  readonly fingerprint: () => string | undefined;
+  /** Covers the input of the call. */
+  readonly fingerprint: string;
   readonly task: ScanTask;
   readonly mayJoin: boolean;
 }
@@ -27,7 +27,7 @@ export async function runInBackground(job: Job, context: TestContext): Promise<S
   const { warm, deadlineMs } = context.programs;
   if (warm === undefined || deadlineMs === undefined) return job.task(context, () => {});
   let scan = await warm.take<BackgroundScan>(job.key);
-  if (scan !== undefined && !(job.mayJoin && scan.continues(job.fingerprint()))) {
+  if (scan !== undefined && !(job.mayJoin && scan.continues(job.fingerprint))) {
     await scan.close();
     scan = undefined;
   }
@@ -41,16 +41,16 @@ export async function runInBackground(job: Job, context: TestContext): Promise<S
 class BackgroundScan implements WarmEntry {
   private readonly result: Promise<ScanReport>;
   private readonly abort = new AbortController();
-  private readonly fingerprintOf: () => string | undefined;
-  private fingerprint: string | undefined;
+  private readonly fingerprint: string;
+  private isCurrent: (() => boolean) | undefined;
   private caller: TestContext | undefined;
   private open: OpenScan | undefined;
   private isStopped = false;
 
-  constructor(task: ScanTask, warm: WarmStore, context: TestContext, fingerprintOf: () => string | undefined) {
+  constructor(task: ScanTask, warm: WarmStore, context: TestContext, fingerprint: string) {
     const programs = warm.createPrograms();
     const progress: TestContext['progress'] = (...status) => this.caller?.progress(...status);
-    this.fingerprintOf = fingerprintOf;
+    this.fingerprint = fingerprint;
     this.result = task({ ...context, programs, progress, signal: this.abort.signal }, (open) => {
       this.open = open;
     }).finally(() => programs.close());
@@ -63,9 +63,8 @@ class BackgroundScan implements WarmEntry {
   }
 
   /** A scan that has used up its budget resumes from its checkpoint instead. */
-  continues(fingerprint: string | undefined): boolean {
-    if (this.isStopped || fingerprint === undefined) return false;
-    return fingerprint === this.fingerprint && this.open?.isCurrent() === true;
+  continues(fingerprint: string): boolean {
+    return !this.isStopped && fingerprint === this.fingerprint && this.isCurrent?.() === true;
   }
 
   /** Returns undefined at the deadline of the call. */
@@ -79,7 +78,7 @@ class BackgroundScan implements WarmEntry {
     });
     try {
       const report = await Promise.race([this.result, deadline]);
-      if (report === undefined) this.fingerprint ??= this.fingerprintOf();
+      if (report === undefined) this.isCurrent = this.open?.watchFiles();
       return report;
     } finally {
       stopListening();

@@ -3,7 +3,7 @@
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ClientRequest } from '../../../src/engines/services/model/service-plan.ts';
 import { digestOf, planCases } from '../../../src/engines/services/plans/cases.ts';
-import { scopeOfChange } from '../../../src/engines/services/plans/change-scope.ts';
+import type { ChangeReview } from '../since/change-review.ts';
 import { planSavedCases, type SavedCases } from '../../../src/engines/services/plans/saved-cases.ts';
 import { Variants } from '../../../src/engines/services/plans/variants.ts';
 import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
@@ -13,12 +13,10 @@ import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
 import { coverageOf, describeGaps, describeWrite } from './coverage.ts';
-import { type RecordingInput, replayRecording } from './replay-recording.ts';
+import { type RecordingInput, readCatalog, replayRecording } from './replay-recording.ts';
 import type { ScanResult } from './report.ts';
 
 export interface PlanSettings extends Pick<ScanOptions<never>, 'plan' | 'faults'> {
-  /** The caller has set no budget, so a scan since a revision saves time where it can. */
-  readonly isBrief: boolean;
   /** Replaces the cases of the recording by those of one finding. */
   readonly savedCases?: SavedCases | undefined;
 }
@@ -27,6 +25,7 @@ export interface PlanContext {
   readonly testbeds: IsolatedTestbeds;
   readonly detector: SecretDetector;
   readonly executor: Executor;
+  readonly review: ChangeReview | undefined;
   /** Is called before the replay, whose messages may quote the requests. */
   readonly onRequests: (requests: readonly ClientRequest[]) => void;
   readonly notice: (line: string) => void;
@@ -34,24 +33,26 @@ export interface PlanContext {
 
 export interface ScanPlan extends Pick<ScanOptions<never>, 'plan' | 'cases'> {
   readonly invented: Variants['invented'];
-  readonly replay: Pick<ScanResult, 'steps' | 'notReplayed' | 'ignored' | 'coverage' | 'planDigest' | 'scope'>;
+  readonly replay: Pick<ScanResult, 'steps' | 'notReplayed' | 'ignored' | 'coverage' | 'planDigest'>;
 }
 
 export async function planScan(
   input: RecordingInput,
-  { plan, faults, isBrief, savedCases }: PlanSettings,
-  { testbeds, detector, executor, onRequests, notice }: PlanContext,
+  { plan, faults, savedCases }: PlanSettings,
+  { testbeds, detector, executor, review, onRequests, notice }: PlanContext,
 ): Promise<ScanPlan> {
-  const { changeTracer } = executor.testbed;
-  const startup = (await changeTracer?.takeCalls()) ?? [];
-  const { steps, warmSteps, failures, silent, ignored, tables, unconsumed, operations } = await replayRecording(
+  await review?.onStarted(executor);
+  const { steps, replays, failures, silent, ignored, tables, unconsumed, operations } = await replayRecording(
     input,
     testbeds,
     executor,
-    onRequests,
+    (requests, recording) => {
+      onRequests(requests);
+      review?.onRecording(recording);
+    },
   );
   const [names, usage] = [nameOperations(steps, detector), usageOf(steps)];
-  const catalog = (await executor.testbed.isLocked()) ? new Map() : await executor.testbed.catalog();
+  const catalog = await readCatalog(executor);
   const variants = new Variants(steps, catalog, new OpaqueValues(detector, () => false));
   const options = {
     variants,
@@ -78,12 +79,9 @@ export async function planScan(
     ...(unconsumed.length > 0 && { unconsumed_queues: unconsumed }),
   };
   for (const line of [...coverage.writes.map(describeWrite), ...describeGaps(coverage)]) notice(line);
-  const { change } = plan.testbed;
-  const scope =
-    change &&
-    changeTracer &&
-    scopeOfChange(cases, change, { ...(await changeTracer.finish()), startup, steps, warmSteps }, isBrief);
-  const selected = savedCases ? planSavedCases(savedCases, steps, options) : (scope?.cases ?? cases);
+  const bounded = (await review?.select(cases, { replays, catalog, names })) ?? cases;
+  for (const { text } of review?.result?.differences ?? []) notice(`Changed: ${text}.`);
+  const selected = savedCases ? planSavedCases(savedCases, steps, options) : bounded;
   if (selected === undefined)
     throw new Inconclusive(
       'scan/no_case',
@@ -93,6 +91,6 @@ export async function planScan(
     plan: { ...plan, usage },
     cases: selected,
     invented: variants.invented,
-    replay: { steps, notReplayed, ignored: [...ignored], coverage, planDigest: digestOf(selected), scope },
+    replay: { steps, notReplayed, ignored: [...ignored], coverage, planDigest: digestOf(selected) },
   };
 }

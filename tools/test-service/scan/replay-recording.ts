@@ -7,6 +7,7 @@ import type { Operation } from '../../../src/engines/services/recording/openapi.
 import type { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { Player, type Replay } from '../../../src/engines/services/recording/replay.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';
+import type { Catalog } from '../../../src/kernel/migration.ts';
 import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/testbed.ts';
 import type { OperationSource } from './coverage.ts';
 import { recordCommand } from './record-command.ts';
@@ -20,7 +21,7 @@ export interface RecordingInput {
 
 export function openForReplay(
   plan: ServicePlan,
-  testbeds: IsolatedTestbeds,
+  testbeds: Pick<IsolatedTestbeds, 'open'>,
   options: ExecutorOptions,
 ): Promise<Executor> {
   return Executor.open({ ...plan, retry: { attempts: 1, statuses: [] } }, testbeds, {
@@ -29,16 +30,21 @@ export function openForReplay(
   });
 }
 
+/** A table lock that a process still holds would block the query. */
+export async function readCatalog({ testbed }: Executor): Promise<Catalog> {
+  return (await testbed.isLocked()) ? new Map() : testbed.catalog();
+}
+
 /** `onRequests` is called before the replay, whose messages may quote them. */
 export async function replayRecording(
   { recording: input, uploads, operations }: RecordingInput,
   testbeds: IsolatedTestbeds,
   executor: Executor,
-  onRequests: (requests: readonly ClientRequest[]) => void,
+  onRequests: (requests: readonly ClientRequest[], recording: Recording) => void,
 ): Promise<
   Replay & {
-    /** The steps of the last repetition. Without one, as in the reference mode, any result may be cached. */
-    readonly warmSteps: Replay['steps'];
+    /** `steps`, and those of each repetition. */
+    readonly replays: readonly Replay['steps'][];
     readonly ignored: readonly string[];
     readonly tables: string[];
     readonly unconsumed: string[];
@@ -50,7 +56,10 @@ export async function replayRecording(
       ? await executor.playOnce((start) => recordCommand(input.command, testbeds, new Player(start), uploads))
       : { recording: input, writers: [] };
   const entries = recording.replayable();
-  onRequests(entries.map((entry) => ('request' in entry ? entry.request : { ...entry.action, save: {} })));
+  onRequests(
+    entries.map((entry) => ('request' in entry ? entry.request : { ...entry.action, save: {} })),
+    recording,
+  );
   const failuresOf = ({ failures, steps }: Replay): string[] => [
     ...failures,
     ...steps
@@ -62,12 +71,13 @@ export async function replayRecording(
     const player = new Player(start);
     const each = await player.replay(entries);
     replays.push(each);
+    executor.testbed.traceSources(false);
     const unconsumed = await player.unconsumedQueues(each.steps);
     return { ...each, unconsumed, tables: player.tables(), operations: await operations?.(player) };
   });
   return {
     ...replay,
-    warmSteps: replays.slice(1).at(-1)?.steps ?? [],
+    replays: replays.map(({ steps }) => steps),
     failures: [...recording.unused, ...failuresOf(replay)],
     ignored: recording.describeIgnored(),
   };

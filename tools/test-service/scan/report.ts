@@ -3,7 +3,6 @@
 import { covers, findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
-import type { ChangeScope } from '../../../src/engines/services/plans/change-scope.ts';
 import { describeUnconsumed } from '../../../src/engines/services/recording/queues.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
 import { type Label, labelOf } from '../../../src/engines/services/scan/baseline.ts';
@@ -30,7 +29,13 @@ import { summarizeFindings } from './consequence.ts';
 import type { SavedFinding } from './save-finding.ts';
 import type { ScanCoverage, ScanDetails } from './schema.ts';
 import type { Selection } from './select-cases.ts';
-import { describeScope, notRunNames } from './since.ts';
+import {
+  type ChangeResult,
+  changeRemarks,
+  changeRequirements,
+  describeBound,
+  notRunNames,
+} from '../since/describe-bound.ts';
 
 const ASSUMPTIONS = [
   'two requests race at a time, or three after a refusal that writes, in the likely schedules with one preemption',
@@ -50,9 +55,9 @@ export interface ScanResult extends Selection {
   coverage?: ScanCoverage | undefined;
   /** Covers the cases of all shards. */
   planDigest?: string;
-  /** The value of `since`, and the cases that its change can affect. */
+  /** The value of `since`. */
   readonly revision?: string | undefined;
-  scope?: ChangeScope | undefined;
+  readonly change?: ChangeResult | undefined;
   progress?: ScanProgress<SavedFinding> | undefined;
   /** The reason why the scan ended early. */
   obstacle?: Reason | undefined;
@@ -67,7 +72,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
   const isWhole = result.obstacle === undefined && !isPartial(result);
   const stale = isWhole ? accepted.filter((id) => !scan.accepted.includes(id)) : [];
   const notes = [
-    ...(result.scope ? describeScope(result.scope, result.revision ?? '') : []),
+    ...(result.change ? changeRemarks(result.change, result.revision ?? '') : []),
     scan.since?.existing.length
       ? `${result.revision} has ${plural(scan.since.existing.length, 'finding')} of these cases too.`
       : '',
@@ -151,6 +156,7 @@ function detailsOf(result: ScanResult, accepted: readonly string[]): ScanDetails
 }
 
 function sinceOf(result: ScanResult, revision: string): ScanDetails['since'] {
+  const { change, progress } = result;
   const listed = (label: Label | undefined): NonNullable<ScanDetails['since']>['existing'] =>
     labeled(result, label).map(({ kind, subject, symptoms, details }) => ({
       id: findingId(kind, subject, symptoms),
@@ -158,9 +164,16 @@ function sinceOf(result: ScanResult, revision: string): ScanDetails['since'] {
     }));
   return {
     revision,
-    existing: listed('existing'),
+    ...(change && { differences: [...change.differences], not_loaded: [...change.unloaded] }),
+    existing: [
+      ...(progress?.existing ?? []).map(({ kind, subject, symptoms, details: text }) => ({
+        id: findingId(kind, subject, symptoms),
+        text,
+      })),
+      ...listed('existing'),
+    ],
     not_compared: listed(undefined),
-    not_run: result.scope ? notRunNames(result.scope) : [],
+    not_run: change ? notRunNames(change) : [],
   };
 }
 
@@ -207,15 +220,6 @@ export function unusedTargets(idle: readonly string[]): CodedUnusedInput[] {
   ];
 }
 
-function runsChange({ scope }: ScanResult): CodedRequirement {
-  return {
-    isMet: !scope?.notRun.length,
-    code: 'scan/no_case',
-    missing: 'A changed function was not exercised',
-    remedy: 'record a request that runs it',
-  };
-}
-
 function describeExtent({ steps, progress }: ScanResult): string {
   if (progress === undefined) return '';
   const { inapplicable, schedules, faults, cases, finished } = progress;
@@ -229,7 +233,7 @@ function verdictOf(
   escapes: readonly Escape[],
   needsCase = !result.isVerification,
 ): { readonly verdict: CodedVerdict; readonly remarks: readonly string[] } {
-  const { plan, steps, progress, obstacle, only, shard } = result;
+  const { plan, steps, progress, obstacle, only, shard, change } = result;
   const { inapplicable = 0, schedules = 0, faults = 0, finished = [] } = progress ?? {};
   const idle = unusedTargets(isPartial(result) ? [] : idleTargets(result));
   const writes = steps.filter(isWriting).length;
@@ -277,17 +281,23 @@ function verdictOf(
   };
   const hasCase: CodedRequirement = {
     // A change may affect no case that applies.
-    isMet: !needsCase || writes === 0 || exercised.cases > 0 || (result.scope !== undefined && !result.scope.unknown),
+    isMet:
+      !needsCase || writes === 0 || exercised.cases > 0 || (change !== undefined && change.sharedFile === undefined),
     code: 'scan/no_case',
     missing: 'No case applied',
     remedy: shard === undefined ? 'record an HTTP request that changes data' : 'use fewer shards',
   };
   const scope = `${only === undefined ? '' : ` of ${only}`}${shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`}`;
   const summary =
-    exercised.cases === 0 && result.scope
+    exercised.cases === 0 && change
       ? 'The recording replays, and no race of its requests involves the change.'
-      : `No new finding in a quick search${scope}: two requests at a time on ${plan.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption${faults > 0 ? ' or fault' : ''}.`;
-  const requires = [hasWrite, hasCase, runsChange(result), ...escapeRequirements(escapes)] as const;
+      : `No new finding in a quick search${scope}: two requests at a time on ${plan.hasOneReplica ? 'one replica' : 'separate replicas'}, in the likely schedules with one preemption${faults > 0 ? ' or fault' : ''}.${change ? ` ${describeBound(change)}` : ''}`;
+  const requires = [
+    hasWrite,
+    hasCase,
+    ...(change ? changeRequirements(change) : []),
+    ...escapeRequirements(escapes),
+  ] as const;
   const verdict = holdsOrUnknown({ ...evidence, summary, requires, unused: [...unused, ...idle] }, related);
   return { verdict, remarks: [describeExtent(result)] };
 }

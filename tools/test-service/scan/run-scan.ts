@@ -34,7 +34,7 @@ import { type ScanReport, withRemarks } from './report.ts';
 import type { Destination, SavedFinding } from './save-finding.ts';
 import { environmentAndSetup, fingerprintInput, TEST_KEYS } from './scan-input.ts';
 import { ScanSession } from './scan-session.ts';
-import { loadChange } from './since.ts';
+import { findBase, testFilesOf } from '../since/load-revision.ts';
 
 const SECONDS_DEFAULT = 240;
 const ARGUMENTS = [
@@ -73,20 +73,19 @@ export async function runScan(
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
   const requested = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
   const faults = requested.filter((kind) => !isTopologyFault(kind));
-  const { only, verify, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
+  const { only, verify, since = '', strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
-  const environment = await loadEnvironment(
+  const plan = await loadEnvironment(
     { ...file, strict, finding: undefined },
     source.directory,
     services,
     faults.length > 0,
   );
-  const recording = await loadRecording(argument, file, environment, services);
-  const { since, change, notes } = await loadChange(request.since, source, services);
-  const plan = { ...environment, testbed: { ...environment.testbed, change } };
+  const recording = await loadRecording(argument, file, plan, services);
+  const { base, notes } = await findBase(request.since, source, plan.testbed, services);
   if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
   const operations = await loadOpenApi(file, source.directory, services);
-  const selection = [only, shard, strict, request.reference && 'reference', since && { since }].filter(Boolean);
+  const selection = [only, shard, strict, request.reference && 'reference', base && { since }].filter(Boolean);
   const key = JSON.stringify([
     'service scan 1',
     source.directory,
@@ -96,7 +95,7 @@ export async function runScan(
   ]);
   const inputsWithout = (earlierOutputs: readonly string[]): SearchInputs => ({
     ...services.projectState(source.environment, [...earlierOutputs, ...outputPaths]),
-    file: fingerprintInput(change ? [source.document, change.commit] : source.document, recording),
+    file: fingerprintInput(base ? [source.document, base.commit] : source.document, recording),
     faults: faults.join(),
   });
   const { seconds = file.seconds ?? SECONDS_DEFAULT, schedules = Infinity } = request;
@@ -122,14 +121,28 @@ export async function runScan(
     const saved =
       slot && (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, inputsWithout));
     const execution = { ...executorOptions(own.programs, request.reference), idleDays: { ...saved?.resume?.idleDays } };
-    const revision =
-      since === undefined ? undefined : { revision: since, install: file.upgrade?.install, services: lasting };
+    const revision = base && {
+      name: since,
+      base,
+      install: file.upgrade?.install,
+      services: lasting,
+      unrelated: file.scan?.unrelated ?? [],
+      ownFiles: [...testFilesOf(source), ...initial.outputs, settings.origin?.recording, file.scan?.recording].filter(
+        (each) => typeof each === 'string',
+      ),
+      settings: [settings.source.document, faults, strict, request.reference],
+    };
     const testbeds = await lasting.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
     try {
       const session = new ScanSession({ ...settings, saved, execution, since: revision }, testbeds, own);
-      const isCurrent = (): boolean =>
-        !initial.findChanged(initial.dependencies(testbeds.usedFiles(), saved?.dependencies));
-      onOpen({ report: () => session.reportProgress(), isCurrent });
+      const watchFiles = (): (() => boolean) => {
+        const dependencies = initial.dependencies(testbeds.usedFiles(), saved?.dependencies);
+        return () => {
+          const all = dependencies && initial.dependencies(testbeds.usedFiles(), dependencies);
+          return all !== undefined && inputsWithout([]).findChanged(all) === undefined;
+        };
+      };
+      onOpen({ report: () => session.reportProgress(), watchFiles });
       return withIsolation(await session.run({ recording, operations, uploads: plan.uploads }), testbeds);
     } catch (error) {
       throw explainError(error, testbeds);
@@ -137,8 +150,7 @@ export async function runScan(
       testbeds.close();
     }
   };
-  const limits = JSON.stringify([faults, seconds, settings.isBrief, schedules, threads, verify]);
-  const fingerprint = (): string | undefined => initial.code('project')?.concat(initial.file, limits);
+  const fingerprint = JSON.stringify([initial.file, faults, seconds, settings.isBrief, schedules, threads, verify]);
   const report = await runInBackground({ key, fingerprint, task, mayJoin: request.restart !== true }, context);
   const ignoredFaults = [...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)];
   const shown = withRemarks(request.include.includes('history') ? report : withoutSteps(report), notes);

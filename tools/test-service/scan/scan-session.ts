@@ -37,7 +37,8 @@ import {
   saveFinding,
 } from './save-finding.ts';
 import { type Selection, selectCases } from './select-cases.ts';
-import { Baseline, type Revision } from './since.ts';
+import { ChangeReview } from '../since/change-review.ts';
+import type { Revision } from '../since/load-revision.ts';
 
 const RESTART_REASONS_MAX = 3;
 const SAVE_INTERVAL_MS = 20_000;
@@ -56,6 +57,8 @@ interface Settings
     PlanSettings,
     Selection {
   readonly seconds: number;
+  /** The caller has set no budget, so a scan since a revision saves time where it can. */
+  readonly isBrief: boolean;
   readonly schedules: number;
   readonly threads: number;
   readonly execution: ExecutorOptions;
@@ -74,7 +77,7 @@ export class ScanSession {
   private readonly unreduced: { readonly cause: Cause; readonly evidence: Evidence; readonly details: SavedFinding }[] =
     [];
   private readonly startMs: number;
-  private readonly baseline: Baseline | undefined;
+  private readonly review: ChangeReview | undefined;
   /** A clause that says what the scan is doing. */
   private status = 'starting the service and replaying the recording';
   private memory: ProcessMemory | undefined;
@@ -83,17 +86,18 @@ export class ScanSession {
   private mask = createSecretMask([]);
 
   constructor(settings: Settings, testbeds: IsolatedTestbeds, context: TestContext) {
-    const { plan, source, only, savedCases, shard, since, execution } = settings;
+    const { plan, source, only, savedCases, shard, since } = settings;
     this.settings = settings;
     this.testbeds = testbeds;
     this.context = context;
-    this.baseline = since && new Baseline(since, execution, testbeds);
+    this.review =
+      since && new ChangeReview({ ...settings, revision: since, testbeds, mask: (text) => this.mask(text) });
     this.result = {
       plan,
       only,
       isVerification: savedCases !== undefined,
       shard,
-      revision: since?.revision,
+      revision: since?.name,
       steps: [],
       notReplayed: [],
       ignored: [],
@@ -115,7 +119,7 @@ export class ScanSession {
       else if (result.obstacle === undefined) throw error;
     } finally {
       stopWatching();
-      this.baseline?.close();
+      this.review?.base.close();
     }
     if (!result.isVerification) await this.completeTests();
     // Only a reduction was stopped.
@@ -152,9 +156,14 @@ export class ScanSession {
   private report(obstacle: Reason | undefined): ScanReport {
     const { result, testbeds, settings } = this;
     const { notReplayed, ignored, coverage } = result;
+    const change = this.review?.result;
     const masked = {
       ...result,
       ...maskDeep({ notReplayed, ignored, obstacle, coverage }, this.mask),
+      change: change && {
+        ...change,
+        ...maskDeep({ differences: change.differences, baseProblem: change.baseProblem }, this.mask),
+      },
       progress: this.maskedProgress(),
     };
     const report = reportScan(masked, settings.accepted, testbeds.escapes());
@@ -197,7 +206,7 @@ export class ScanSession {
     // A case must run again if the testbed closed during it.
     result.progress = structuredClone(result.progress);
     this.testbeds.close();
-    this.baseline?.close();
+    this.review?.base.close();
   }
 
   /** Further cases cannot change the verdict. */
@@ -208,14 +217,15 @@ export class ScanSession {
   }
 
   private async scan(input: RecordingInput): Promise<void> {
-    const { settings, testbeds, context, result } = this;
+    const { settings, testbeds, context, result, review } = this;
+    const opener = review ?? testbeds;
     context.progress(0, 1_000, this.status);
-    const executor = await openForReplay(settings.plan, testbeds, settings.execution);
+    const executor = await openForReplay(settings.plan, opener, settings.execution);
     this.memory = executor.context.memory;
     const executors: Promise<Executor | undefined>[] = [Promise.resolve(executor)];
     const openTestbedsFor = (cases: number): void => {
       while (executors.length < Math.min(settings.threads, testbeds.cores, cases / CASES_PER_TESTBED))
-        executors.push(openAdditional(async () => executor.openAnother(await testbeds.open())));
+        executors.push(openAdditional(async () => executor.openAnother(await opener.open())));
     };
     // The other testbeds start during the replay. A recording has about one case per request, or more.
     if (input.recording instanceof Recording && (settings.only ?? settings.savedCases ?? settings.since) === undefined)
@@ -228,14 +238,14 @@ export class ScanSession {
       plan,
       cases,
       steps: result.steps,
+      change: review?.oracle({ plan, steps: result.steps, faults: settings.faults, hasBudget: this.hasTime }),
       resume: settings.saved?.resume,
       hasBudget: () =>
         this.hasTime() &&
         scan.progress.schedules < settings.schedules &&
         !(result.isVerification && scan.progress.findings.length > 0),
-      onEvent: ({ type, index }) => {
+      onEvent: ({ index }) => {
         this.onProgress(scan.progress, index);
-        if (type === 'violation') void compare();
         this.stopIfDecided(scan.progress);
       },
       describe: (cause, evidence, name) => {
@@ -248,10 +258,6 @@ export class ScanSession {
         return details;
       },
     });
-    const compare = async (): Promise<void> =>
-      this.baseline?.update(scan.progress, { ...settings, plan, cases, steps: result.steps, hasBudget: this.hasTime });
-    if (this.baseline) scan.progress.baseline ??= [];
-    void compare();
     result.progress = scan.progress;
     this.onProgress(scan.progress);
 
@@ -259,14 +265,11 @@ export class ScanSession {
     const reducer = new Reducer({ setup: settings.plan.setup, values: this.values });
     await onEach(executors, async (each) => {
       await scan.work(each);
-      await compare();
+      await review?.onSearched(each);
       await this.reduceTests(each, reducer);
     });
-    if (this.baseline?.problem !== undefined)
-      throw new Inconclusive(
-        'scan/no_baseline',
-        `${settings.since?.revision} could not be scanned: ${this.baseline.problem}`,
-      );
+    if (review?.base.problem !== undefined && !isCompared(scan.progress))
+      throw new Inconclusive('scan/no_baseline', `${result.revision} could not be scanned: ${review.base.problem}`);
     if (!isFinished(scan.progress)) throw new Inconclusive('search/stopped', OUT_OF_BUDGET);
   }
 
@@ -276,6 +279,7 @@ export class ScanSession {
       testbeds,
       detector,
       executor,
+      review: this.review,
       onRequests: (requests) => {
         const secrets = this.values.find(requests).filter(({ isSecret }) => isSecret);
         this.mask = createSecretMask([...testbeds.secrets(), ...secrets.map(plainText)]);
@@ -294,7 +298,7 @@ export class ScanSession {
   private async reduceTests(executor: Executor, reducer: Reducer): Promise<void> {
     const { context, unreduced } = this;
     while (this.hasTime() && !this.result.isVerification) {
-      const { findings = [], baseline } = this.result.progress ?? {};
+      const { findings = [] } = this.result.progress ?? {};
       const reported = new Set(findings.map(({ details }) => details));
       const next = unreduced
         .sort(
@@ -302,7 +306,6 @@ export class ScanSession {
         )
         .shift();
       if (next === undefined) return;
-      if (labelOf({ symptoms: [next.cause.symptom] }, { baseline }) === 'existing') continue;
       context.notice?.(this.mask(`Reducing the test of ${idOf(next.cause)}.`));
       const reduction = await reducer.reduce(executor, next.evidence, this.hasTime);
       if (reduction !== undefined)
@@ -349,8 +352,11 @@ export class ScanSession {
 }
 
 function isFinished(progress: ScanProgress<unknown> | undefined): boolean {
-  const isCompared = progress?.baseline?.every(({ occurs }) => occurs !== undefined) ?? true;
-  return progress !== undefined && progress.finished.length === progress.cases.length && isCompared;
+  return progress !== undefined && progress.finished.length === progress.cases.length && isCompared(progress);
+}
+
+function isCompared({ baseline = [] }: ScanProgress<unknown>): boolean {
+  return baseline.every(({ occurs }) => occurs !== undefined);
 }
 
 function idOf({ symptom, subject }: Cause): string {

@@ -38,8 +38,30 @@ const shard = z.object({
 });
 
 const listed = z.array(z.object({ id: findingSchema.shape.id, text: findingSchema.shape.text }));
+/** The first ones are the most likely to add a race. */
+export const DIFFERENCE_KINDS = [
+  'lock',
+  'constraint',
+  'transaction',
+  'status',
+  'call',
+  'statement',
+  'order',
+  'values',
+  'rows',
+] as const;
+const difference = z.object({
+  kind: z.enum(DIFFERENCE_KINDS).describe('What differs.'),
+  request: z.string().optional().describe('The route; absent for a constraint.'),
+  data: lines.describe('The tables, keys and stubs.'),
+  text: z.string().describe('One line.'),
+  source: z.string().optional().describe('FILE:LINE of the statement.'),
+  base_source: z.string().optional().describe('FILE:LINE of the statement in the revision.'),
+});
 const since = z.object({
   revision: z.string().describe('The value of since.'),
+  differences: z.array(difference).optional().describe('How the replay differs from that of the merge base.'),
+  not_loaded: lines.optional().describe('The changed source files that no process loaded.'),
   existing: listed.describe('The findings that the revision has too.'),
   not_compared: listed.describe('The findings that have not been tried on the revision.'),
   not_run: lines.describe('The changed functions that no request ran.'),
@@ -74,5 +96,6 @@ export const scanSchema = z.object({
 });
 
 export type ScanFinding = z.output<typeof findingSchema>;
+export type ScanDifference = z.output<typeof difference>;
 export type ScanCoverage = z.output<typeof coverage>;
 export type ScanDetails = z.output<typeof scanSchema>;

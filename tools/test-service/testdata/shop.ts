@@ -66,5 +66,5 @@ export function createShop(files: Readonly<Record<string, string>> = {}, keys: o
     if (!read(file).includes(old)) throw new Error(`${file} lacks ${old}`);
     write(file, read(file).replace(old, () => text));
   };
-  return { root, read, write, edit, reset: () => git('checkout', '-q', '.') };
+  return { root, read, write, edit, git, reset: () => git('checkout', '-q', '.') };
 }

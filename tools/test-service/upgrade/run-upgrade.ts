@@ -274,7 +274,7 @@ class UpgradeSession {
       slot &&
       SavedSearch.open(slot, request.restart !== true, (earlierOutputs) => {
         const state = services.projectState(source.environment, [...earlierOutputs, ...outputPaths], old);
-        return { ...state, file: fingerprintInput([source.document, settings.depth], recording), faults: '' };
+        return { ...state, file: fingerprintInput([source.document, settings.depth, old.root], recording), faults: '' };
       })
     );
   }

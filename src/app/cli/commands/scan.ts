@@ -62,7 +62,7 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .option('--only <route>', 'scan only the routes that contain this text, or the case with this name')
     .option(
       '--since <revision>',
-      'scan the cases that the change since this git revision can affect, and fail only for new findings',
+      'compare the behavior with the merge base of this git revision, search the change, and fail only for new findings',
     )
     .option('--verify <id>', 'search the cases of a saved finding again, instead of a scan')
     .option('--watch', WATCH)

@@ -37,6 +37,7 @@ const STYLE = [
 export function renderScanPage({ verdict, summary, scan, upgrade }: ScanOutcome, locator: Locator): string {
   const details = scan ?? upgrade;
   const lists = {
+    'Changed behavior': scan?.since?.differences?.map(({ text }) => text),
     Extent: scan?.remarks,
     ...gapsOf(scan),
     ...migrationListings(upgrade?.migration),

@@ -34,6 +34,7 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
     items.length === 0 ? [] : wrapText(shorten(items, ITEMS_MAX.list).join(', '), inner.columns);
   return joinSections([
     ...resultSections({ summary, verdict }, page),
+    ...section(`Changed since ${since?.revision}`, list(since?.differences?.map(({ text }) => text) ?? [])),
     ...findings.flatMap((finding, index) =>
       section(`${index + 1}. ${finding.id}`, findingLines(finding, index === 0, inner)),
     ),

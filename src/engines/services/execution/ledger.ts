@@ -15,7 +15,7 @@ export const PURPOSES = [
 export type Purpose = (typeof PURPOSES)[number];
 
 export interface LedgerEvent {
-  /** A preparation resets the stores, starts processes and sends the setup. */
+  /** A preparation resets the stores, starts processes and sends the setup. It has the purpose of the next run. */
   readonly type: 'preparation' | 'run';
   readonly purpose: Purpose;
   readonly starts: number;

@@ -25,9 +25,9 @@ import type { Variant, Variants } from './variants.ts';
 
 /**
  * The plan puts the likely bugs first, and cases that need a restart or conflict only on bookkeeping `last`. A scan then
- * runs the best schedules of the costly cases, and the rest. The `unchanged` cases run no function that `since` has changed.
+ * runs the best schedules of the costly cases, and the rest.
  */
-export const PASS = { likely: 0, other: 1, last: 2, costlyBest: 3, rest: 4, unchanged: 5, costlyRest: 6 };
+export const PASS = { likely: 0, other: 1, last: 2, costlyBest: 3, rest: 4, costlyRest: 5 };
 
 export interface ScanCase {
   /**
@@ -57,6 +57,8 @@ export interface ScanCase {
   /** The race also interleaves the first request with the job of the second, which no case of the kind `job` does. */
   readonly racesJobs?: boolean;
   readonly pass: number;
+  /** In a scan of a change, all passes of a tier precede the next tier. */
+  readonly tier?: number;
 }
 
 export interface CaseOptions {

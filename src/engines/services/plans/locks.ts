@@ -4,11 +4,13 @@ import { resourcesOf } from '../model/conflicts.ts';
 import type { Exchange } from '../model/schedule.ts';
 import type { Step } from '../recording/step.ts';
 
-const LOCKING_CLAUSE = /\s+(?:for (?:no key |key )?(?:update|share)|lock in share mode)\b.*/is;
+export const LOCKING_CLAUSE = /\s+(?:for (?:no key |key )?(?:update|share)|lock in share mode)\b.*/is;
+
+export function isLock({ template, routines, isBatch }: Exchange): boolean {
+  return /^\s*select\b/i.test(template) && !routines?.length && !isBatch && LOCKING_CLAUSE.test(template);
+}
 
 export function withoutLocks(step: Step): Step {
-  const isLock = ({ template, routines, isBatch }: Exchange): boolean =>
-    /^\s*select\b/i.test(template) && !routines?.length && !isBatch && LOCKING_CLAUSE.test(template);
   const locks = step.work.filter(isLock);
   const changes = step.work.filter((each) => !each.isRead && !isLock(each) && !endsTransaction(each));
   const isOnlyLocked = (name: string): boolean =>
@@ -32,6 +34,6 @@ export function withoutLocks(step: Step): Step {
 }
 
 /** Such a statement has the writes of its whole transaction. */
-function endsTransaction({ template }: Exchange): boolean {
+export function endsTransaction({ template }: Exchange): boolean {
   return /^\s*(?:commit|rollback|end)\b/i.test(template);
 }

@@ -1,42 +1,61 @@
-/** Searches the case of each violation on an earlier revision, to tell a new bug from one that the revision has too. */
-import { canonicalJson } from '../../../kernel/canonical-json.ts';
-import { itemAt } from '../../../kernel/invariant.ts';
+/** Searches the case of each violation on the base revision, to tell a new bug from one that the revision has too. */
+import { fingerprint } from '../../../kernel/canonical-json.ts';
 import type { Executor } from '../execution/executor.ts';
 import type { Symptom } from '../findings/cause.ts';
-import { findingId } from '../findings/finding-id.ts';
+import type { ScanCase } from '../plans/cases.ts';
 import { Scan, type ScanOptions } from './scan.ts';
-import type { Finding, ScanProgress } from './scan-record.ts';
+import { baselineOf, type Finding, type ScanProgress } from './scan-record.ts';
 
 export type Label = 'new' | 'existing';
 
-/** `options` are those of the scan, with the plan of the revision. Returns undefined if the budget ended first. */
-export async function occursIn(
-  executor: Executor,
-  options: Pick<ScanOptions<never>, 'plan' | 'cases' | 'steps' | 'faults' | 'hasBudget'>,
-  { symptom, index }: { readonly symptom: Symptom; readonly index: number },
-): Promise<boolean | undefined> {
-  const scan: Scan<true> = new Scan({
-    ...options,
-    cases: [itemAt(options.cases, index)],
-    accepted: [findingId(symptom.kind, '', [symptom])],
-    isBaseline: true,
-    resume: undefined,
-    hasBudget: () => options.hasBudget() && scan.progress.accepted.length === 0,
-    describe: () => true,
-    onEvent: () => {},
-  });
-  await scan.work(executor);
-  const { accepted, finished } = scan.progress;
-  return accepted.length > 0 || (finished.length > 0 ? false : undefined);
+/** The symptoms that one case has shown on the revision, as fingerprints. */
+export interface BaseResult {
+  readonly symptoms: readonly string[];
+  /** `undecided` is the end of a case that the revision cannot run, such as one of a new route. */
+  readonly end?: 'finished' | 'undecided' | undefined;
+}
+
+/** Each question continues the search where the previous one ended. */
+export class BaseSearch {
+  private readonly scan: Scan<true>;
+  private readonly symptoms = new Set<string>();
+  private wanted = '';
+
+  /** `options` are those of the scan, with the plan of the revision. */
+  constructor(subject: ScanCase, options: Pick<ScanOptions<never>, 'plan' | 'steps' | 'faults' | 'hasBudget'>) {
+    this.scan = new Scan({
+      ...options,
+      cases: [subject],
+      accepted: [],
+      isBaseline: true,
+      resume: undefined,
+      hasBudget: () => options.hasBudget() && !this.symptoms.has(this.wanted),
+      describe: () => true,
+      onEvent: (event) => {
+        if (event.type === 'violation') this.symptoms.add(fingerprint(event.cause.symptom));
+      },
+    });
+  }
+
+  async lookFor(executor: Executor, symptom: Symptom): Promise<BaseResult> {
+    this.wanted = fingerprint(symptom);
+    await this.scan.work(executor);
+    const { finished, undecided } = this.scan.progress;
+    const end = undecided.length > 0 ? 'undecided' : 'finished';
+    return { symptoms: [...this.symptoms], ...(finished.length > 0 && { end }) };
+  }
+}
+
+/** Undefined if the search has not gone far enough. */
+export function occursIn(result: BaseResult | undefined, symptom: Symptom): boolean | undefined {
+  return result?.symptoms.includes(fingerprint(symptom)) || (result?.end && false);
 }
 
 /** A finding is new if the revision lacks any of its symptoms. */
 export function labelOf(
   { symptoms }: Pick<Finding<unknown>, 'symptoms'>,
-  { baseline = [] }: Pick<ScanProgress<unknown>, 'baseline'>,
+  progress: Pick<ScanProgress<unknown>, 'baseline'>,
 ): Label | undefined {
-  const results = symptoms.map(
-    (symptom) => baseline.find((each) => canonicalJson(each.symptom) === canonicalJson(symptom))?.occurs,
-  );
+  const results = symptoms.map((symptom) => baselineOf(progress, symptom)?.occurs);
   return results.includes(false) ? 'new' : results.includes(undefined) ? undefined : 'existing';
 }

@@ -39,7 +39,7 @@ export class Undecided extends Error {
 /** The requests of the case cannot race from its state. The message is a clause, or empty if that is to be expected. */
 export class Inapplicable extends Error {}
 
-export interface CaseContext extends Pick<RaceOptions, 'faults' | 'sharedVariation' | 'excuses'> {
+export interface CaseContext extends Pick<RaceOptions, 'faults' | 'sharedVariation' | 'excuses' | 'onViolation'> {
   /** Present in the second search of a case. */
   readonly repetition: Repetition | undefined;
   readonly steps: readonly Step[];
@@ -50,7 +50,7 @@ export interface CaseContext extends Pick<RaceOptions, 'faults' | 'sharedVariati
   readonly hasBudget: () => boolean;
   readonly isCovered: (schedule: ServiceSchedule) => boolean;
   readonly isKnown: (run: ServiceRun, plan: ServicePlan) => boolean;
-  /** False if the violation is accepted, or if the revision of `since` may have it too. */
+  /** False if the violation is accepted, or if the base revision has it too. */
   readonly failsScan: (run: ServiceRun, plan: ServicePlan) => boolean;
   readonly onEvent: (event: SearchEvent, plan: ServicePlan) => void;
   /** Lists, as a clause, something that the case skipped. */
@@ -238,6 +238,7 @@ export class CaseSearch {
         !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
       excuses: context.excuses,
+      onViolation: context.onViolation,
       postpone: () => {
         if (!this.isLastVisit) this.quota = 0;
         return !this.isLastVisit;

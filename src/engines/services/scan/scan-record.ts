@@ -25,6 +25,13 @@ export interface Occurrence extends Pick<Cause, 'symptom' | 'subject'> {
   readonly case: string;
 }
 
+/** A symptom with its first case, and whether the base revision has it too. */
+export interface BaselineEntry {
+  readonly symptom: Symptom;
+  readonly index: number;
+  occurs?: boolean | undefined;
+}
+
 export interface ScanProgress<Details> {
   readonly planDigest: string;
   /** The names of the cases. */
@@ -49,8 +56,9 @@ export interface ScanProgress<Details> {
   targets: string[];
   /** The routines and batches that ran as one step. */
   singleSteps: string[];
-  /** Each symptom of the findings with its first case, and whether an earlier revision has it too. */
-  baseline?: { readonly symptom: Symptom; readonly index: number; occurs?: boolean | undefined }[] | undefined;
+  baseline?: BaselineEntry[] | undefined;
+  /** The unconfirmed violations that the base revision has too. Their details are their text. */
+  existing?: Finding<string>[];
   /** Only a checkpoint has them. */
   readonly idleDays?: IdleDays | undefined;
 }
@@ -59,6 +67,7 @@ export type ScanEvent<Details> = { readonly index: number } & (
   | { readonly type: 'schedule'; readonly hasFault: boolean; readonly covers: string | undefined }
   /** A violation has `details` unless it is known. */
   | { readonly type: 'violation'; readonly cause: Cause; readonly details?: Details }
+  | { readonly type: 'existing'; readonly cause: Cause; readonly text: string }
   | { readonly type: 'accepted'; readonly cause: Cause; readonly id: string }
   | { readonly type: 'note'; readonly cause: Cause; readonly reason: NoteReason; readonly violation: Violation }
   | { readonly type: 'undecided'; readonly reason: Reason }
@@ -86,6 +95,13 @@ export function isKnown({ findings }: ScanProgress<unknown>, cause: Cause): bool
   return findings.some((finding) => hasCause(finding, cause) && finding.rank <= cause.rank);
 }
 
+export function baselineOf(
+  { baseline }: Pick<ScanProgress<unknown>, 'baseline'>,
+  symptom: Symptom,
+): BaselineEntry | undefined {
+  return baseline?.find((each) => canonicalJson(each.symptom) === canonicalJson(symptom));
+}
+
 export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: ScanEvent<Details>): void {
   const name = itemAt(progress.cases, event.index);
   const occurrenceOf = ({ symptom, subject }: Cause): Occurrence => ({ symptom, subject, case: name });
@@ -101,6 +117,10 @@ export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: 
       addViolation(progress, event.cause, event.index, event.details);
       if (progress.baseline && lacks(progress.baseline, event.cause))
         progress.baseline.push({ symptom: event.cause.symptom, index: event.index });
+      break;
+    case 'existing':
+      progress.existing ??= [];
+      addViolation({ ...progress, findings: progress.existing }, event.cause, event.index, event.text);
       break;
     case 'accepted':
       if (lacks(progress.accepted, event.cause)) progress.accepted.push({ ...occurrenceOf(event.cause), id: event.id });
@@ -137,7 +157,7 @@ export function addUndecided(progress: ScanProgress<unknown>, { code, message }:
 
 /** Merges all findings that share a key with the violation, so that the result does not depend on the order of the cases. */
 function addViolation<Details>(
-  { findings, cases }: ScanProgress<Details>,
+  { findings, cases }: Pick<ScanProgress<Details>, 'findings' | 'cases'>,
   cause: Cause,
   index: number,
   details: Details | undefined,

@@ -9,7 +9,7 @@ import type { Reason } from '../../../kernel/reason-codes.ts';
 import { Obstructed } from '../../../kernel/testbed.ts';
 import { PreludeError } from '../execution/deployment/service-deployment.ts';
 import type { Executor } from '../execution/executor.ts';
-import { type Cause, causeOf } from '../findings/cause.ts';
+import { type Cause, causeOf, type Symptom } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';
 import type { OtherFindings } from '../findings/other-findings.ts';
 import { isFault, isPassed, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
@@ -19,7 +19,14 @@ import { digestOf, isRaceWithItself, PASS, type ScanCase } from '../plans/cases.
 import type { SearchEvent } from '../search/events.ts';
 import { scheduleKey } from '../search/frontier.ts';
 import { type CaseContext, CaseSearch, Inapplicable, Undecided } from './case-search.ts';
-import { applyScanEvent, emptyProgress, isKnown, type ScanEvent, type ScanProgress } from './scan-record.ts';
+import {
+  applyScanEvent,
+  baselineOf,
+  emptyProgress,
+  isKnown,
+  type ScanEvent,
+  type ScanProgress,
+} from './scan-record.ts';
 
 /** The schedules of a visit. Most races show in the first two, and no case gets its tenth before `rest`. */
 const QUOTA = { best: 2, further: 7 };
@@ -31,11 +38,21 @@ export interface Evidence {
   readonly serialResults: ServicePlan['serialResults'];
 }
 
+/** The questions of a scan of a change. */
+export interface ChangeOracle {
+  /** Is asked before each visit to a case. */
+  isRequired(subject: ScanCase, executor: Executor): Promise<boolean>;
+  /** Undefined if the base revision cannot answer. */
+  occursInBase(subject: ScanCase, symptom: Symptom): Promise<boolean | undefined>;
+  describeExisting(run: ServiceRun, plan: ServicePlan): string;
+}
+
 export interface ScanOptions<Details> extends Pick<CaseContext, 'plan' | 'steps' | 'faults' | 'hasBudget'> {
   readonly cases: readonly ScanCase[];
   readonly accepted: readonly string[];
-  /** The scan only searches a revision for the accepted violation. A note with its symptom does not count. */
+  /** The scan only collects the symptoms of a base revision, and confirms none. */
   readonly isBaseline?: boolean;
+  readonly change?: ChangeOracle | undefined;
   /** The scan verifies one finding, and reports no other. */
   readonly others?: OtherFindings | undefined;
   readonly resume: ScanProgress<Details> | undefined;
@@ -68,6 +85,7 @@ export class Scan<Details> {
             planDigest,
             cases.map(({ name }) => name),
           );
+    if (options.change) this.progress.baseline ??= [];
     const open = [...cases.keys()].filter((index) => !this.progress.finished.includes(index));
     this.tasks = open.map((index) => this.taskOf(index));
   }
@@ -76,14 +94,29 @@ export class Scan<Details> {
   async work(executor: Executor): Promise<void> {
     const { tasks, options } = this;
     const caseOf = ({ index }: Task): ScanCase => itemAt(options.cases, index);
+    const byPriority = (a: Task, b: Task): number =>
+      (caseOf(a).tier ?? 0) - (caseOf(b).tier ?? 0) ||
+      a.pass - b.pass ||
+      caseOf(a).first.number - caseOf(b).first.number;
     while (this.hasBudget()) {
-      const task = tasks.sort((a, b) => a.pass - b.pass || caseOf(a).first.number - caseOf(b).first.number).shift();
-      if (task === undefined) return;
+      const task = tasks.sort(byPriority).shift();
+      if (task === undefined) break;
       await this.visit(executor, task).catch((error: unknown) => {
         this.hasFailed = true;
         throw error;
       });
     }
+    // An earlier call may have ended before the base had answered.
+    for (const { symptom, index } of this.progress.baseline ?? []) await this.askBase(symptom, index);
+  }
+
+  private async askBase(symptom: Symptom, index: number): Promise<void> {
+    const { progress, options } = this;
+    if (baselineOf(progress, symptom)?.occurs !== undefined) return;
+    const occurs = await options.change?.occursInBase(itemAt(options.cases, index), symptom);
+    const entry = baselineOf(progress, symptom);
+    if (entry !== undefined) entry.occurs ??= occurs;
+    else if (occurs !== undefined) progress.baseline?.push({ symptom, index, occurs });
   }
 
   private readonly hasBudget = (): boolean => !this.hasFailed && this.options.hasBudget();
@@ -91,6 +124,8 @@ export class Scan<Details> {
   private async visit(executor: Executor, task: Task): Promise<void> {
     const { index, pass, search } = task;
     const subject = itemAt(this.options.cases, index);
+    if ((await this.options.change?.isRequired(subject, executor)) === false)
+      return this.emit({ type: 'finished', index, record: undefined, isApplicable: false });
     const isCostly = (): boolean => executor.isCostly([...subject.first.work, ...(subject.second?.work ?? [])]);
     // A race with itself has a single serial order, which makes it the cheapest of the costly cases.
     if (pass < PASS.costlyBest && !isRaceWithItself(subject) && isCostly())
@@ -144,15 +179,16 @@ export class Scan<Details> {
       lateWrites: this.lateWrites,
       hasBudget: this.hasBudget,
       isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
+      onViolation: async (run, plan) => {
+        const cause = options.change && causeOf(run, plan, subject.operations);
+        if (cause && !this.isTolerated(cause, run, plan)) await this.askBase(cause.symptom, index);
+      },
       isKnown: (run, plan) => {
         const cause = causeOf(run, plan, subject.operations);
-        return this.acceptanceOf(cause, run, plan) !== undefined || isKnown(progress, cause);
+        return this.isTolerated(cause, run, plan) || isKnown(progress, cause);
       },
       excuses: (run, plan, isConfirmed) => options.others?.claim(run, plan, subject.operations, isConfirmed) ?? false,
-      failsScan: (run, plan) =>
-        !options.isBaseline &&
-        plan.testbed.change === undefined &&
-        this.acceptanceOf(causeOf(run, plan, subject.operations), run, plan) === undefined,
+      failsScan: (run, plan) => !this.isTolerated(causeOf(run, plan, subject.operations), run, plan),
       onEvent: (event, plan) => this.onSearchEvent(index, event, plan, keyOf),
       ignore: (reason) => this.emit({ type: 'ignored', index, reason }),
     };
@@ -168,13 +204,14 @@ export class Scan<Details> {
       this.emit({ type: 'schedule', index, hasFault, covers: isDecided ? keyOf(candidate.schedule) : undefined });
     }
     if (event.type !== 'finding' && event.type !== 'recurrence' && event.type !== 'note') return;
-    if (event.type === 'note' && this.options.isBaseline) return;
     const { run } = event;
     const cause = causeOf(run, plan, operations);
     const id = this.acceptanceOf(cause, run, plan);
     if (id !== undefined) this.emit({ type: 'accepted', index, cause, id });
     else if (event.type === 'note' && run.violation)
       this.emit({ type: 'note', index, cause, reason: event.reason, violation: run.violation });
+    else if (this.options.change && baselineOf(this.progress, cause.symptom)?.occurs)
+      this.emit({ type: 'existing', index, cause, text: this.options.change.describeExisting(run, plan) });
     else if (event.type === 'finding' && !isKnown(this.progress, cause))
       this.emit({
         type: 'violation',
@@ -183,6 +220,12 @@ export class Scan<Details> {
         details: this.options.describe(cause, { ...event, plan }, name),
       });
     else this.emit({ type: 'violation', index, cause });
+  }
+
+  /** Such a violation does not fail the scan, so it needs no confirmation. */
+  private isTolerated(cause: Cause, run: ServiceRun, plan: ServicePlan): boolean {
+    const isExisting = this.options.isBaseline || baselineOf(this.progress, cause.symptom)?.occurs;
+    return isExisting || this.acceptanceOf(cause, run, plan) !== undefined;
   }
 
   private acceptanceOf({ symptom, subject }: Cause, run: ServiceRun, plan: ServicePlan): string | undefined {

@@ -33,6 +33,8 @@ export interface SearchOptions extends Pick<RunnerOptions, 'merging' | 'isFirstU
   readonly isWanted?: (schedule: ServiceSchedule) => boolean;
   /** Makes the search continue after a finding. A known violation is not confirmed. */
   readonly isKnown?: (run: ServiceRun) => boolean;
+  /** Precedes `isKnown`, both before and after the confirmation. */
+  readonly onViolation?: ((run: ServiceRun, plan: ServicePlan) => Promise<void>) | undefined;
   /** Makes a violation count as a pass. It is asked before the confirmation, and again after it. */
   readonly excuses?: ((run: ServiceRun, plan: ServicePlan, isConfirmed: boolean) => boolean) | undefined;
   /** Another testbed is confirming a similar violation. Returns true if this search has ended its budget instead of waiting. */
@@ -113,7 +115,7 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
       purpose: 'schedule',
       ...(schedule.deviations.length === 0 && A_DAY),
     });
-    const run = this.withoutExcused(decided, false);
+    const run = await this.screen(decided, false);
     const { violation } = run;
     if (violation === undefined || isKnown?.(run)) return this.conclude(executor, candidate, index, run);
     const { confirmations } = executor.context;
@@ -122,15 +124,15 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
     if (confirmations.isTaken(key) && this.options.postpone?.()) return;
     return confirmations.take(key, async () => {
       if (isKnown === undefined && (record.failure?.index ?? index) < index) return;
-      const confirmed = isKnown?.(run) ? run : this.withoutExcused(await runner.confirm(executor, run), true);
+      const confirmed = isKnown?.(run) ? run : await this.screen(await runner.confirm(executor, run), true);
       await this.conclude(executor, candidate, index, confirmed);
     });
   }
 
-  private withoutExcused(run: JudgedRun, isConfirmed: boolean): JudgedRun {
-    return run.violation && this.options.excuses?.(run, this.plan, isConfirmed)
-      ? { ...run, violation: undefined }
-      : run;
+  private async screen(run: JudgedRun, isConfirmed: boolean): Promise<JudgedRun> {
+    if (run.violation === undefined) return run;
+    await this.options.onViolation?.(run, this.plan);
+    return this.options.excuses?.(run, this.plan, isConfirmed) ? { ...run, violation: undefined } : run;
   }
 
   private async conclude(executor: Executor, candidate: Candidate, index: number, run: JudgedRun): Promise<void> {

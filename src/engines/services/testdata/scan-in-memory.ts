@@ -4,7 +4,7 @@ import { Executor } from '../execution/executor.ts';
 import { planCases } from '../plans/cases.ts';
 import { Player } from '../recording/replay.ts';
 import { usageOf } from '../recording/usage.ts';
-import { Scan } from '../scan/scan.ts';
+import { Scan, type ScanOptions } from '../scan/scan.ts';
 import type { ScanEvent } from '../scan/scan-record.ts';
 import type { Program } from './memory-testbed.ts';
 import { deployInMemory, executionInMemory, type Service } from './search-in-memory.ts';
@@ -38,7 +38,7 @@ export async function prepareScan(handlers: Program[], { suspends = true, isRefe
   const plan = { ...deployed.plan, usage };
   if (!suspends) executor.canMerge = () => false;
   const events: ScanEvent<boolean>[] = [];
-  const scan = new Scan({
+  const options: ScanOptions<boolean> = {
     plan,
     steps,
     cases: planCases(steps, { names: new Map(), usage, faultyStubs: [], hasWorkers: plan.workers.length > 0, hasKills }).filter(
@@ -50,12 +50,13 @@ export async function prepareScan(handlers: Program[], { suspends = true, isRefe
     hasBudget: () => true,
     describe: () => true,
     onEvent: (event) => void events.push(event),
-  });
+  };
+  const scan = new Scan(options);
   const run = async (threads = 1) => {
     const others = await Promise.all(Array.from({ length: threads - 1 }, open));
     await Promise.all([executor, ...others].map((each) => scan.work(each)));
     const { findings, undecided } = scan.progress;
     return { symptoms: findings.flatMap(({ symptoms }) => symptoms), undecided };
   };
-  return Object.assign(run, { testbed: deployed.testbeds[0]!, housekeeping, ledger: executor.context.options.ledger, events, failures, cases: scan.progress.cases });
+  return Object.assign(run, { executor, options, testbed: deployed.testbeds[0]!, housekeeping, ledger: executor.context.options.ledger, events, failures, cases: scan.progress.cases });
 }

@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import type { UserModule } from '../../../kernel/user-module.ts';
+import { ownInputs } from '../../files/own-inputs.ts';
 import { guardBuiltin } from './hook-guards.ts';
 import { createGlobalPrototype } from './lazy-properties.ts';
 import { Compiler } from './loader/compiler.ts';
@@ -64,7 +65,9 @@ export function loadUserModule(
           throw error;
         },
       });
-      return registry.run(entry) as Exports;
+      const exports = registry.run(entry) as Exports;
+      for (const file of compiler.paths()) ownInputs.add(file);
+      return exports;
     },
     guarded: (iterationsMax, call) => {
       loops.reset(iterationsMax);

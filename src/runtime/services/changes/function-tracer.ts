@@ -1,118 +1,87 @@
-/** Implements `ChangeTracer`. Each request is one epoch of the function log. */
-import { readFileSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
-import type { ChangeTracer, CodeChange, CodeUsage, FunctionRange } from '../../../kernel/code-change.ts';
+/** Implements `ChangeTracer`. Each call of `takeCalls` ends one epoch of the function log. */
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import type { ChangeTracer, CodeChange, CodeCoverage, FunctionRange } from '../../../kernel/code-change.ts';
 import { isFile } from '../../files/find-program.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
-import { isWithin } from '../host/files/entries.ts';
-import type { InputTrace } from '../host/input-trace.ts';
-import { ENV_FILE } from '../host/isolation/variables.ts';
 import type { Launcher } from '../host/launcher.ts';
-import { EPOCH_OFF, FunctionLog } from '../host/sources/function-log.ts';
-import type { Inputs } from '../stores/migration-inputs.ts';
-import { PACKAGES } from './read-change.ts';
+import { EPOCH_OFF, FunctionLog, type LoggedFunction } from '../host/sources/function-log.ts';
+
+interface Trace {
+  readonly root: string;
+  readonly log: FunctionLog;
+  readonly coverage: CodeCoverage;
+}
 
 export class FunctionTracer implements ChangeTracer {
-  private readonly change: CodeChange;
   private readonly launcher: Launcher;
-  private readonly trace: InputTrace;
-  private readonly migrationInputs: () => Inputs | undefined;
-  private readonly log: FunctionLog;
-  private epoch = 0;
-  private readonly started = new Set<string>();
-  private readonly hooked = new Set<string>();
   private readonly signaled = new Set<number>();
-  private readonly functions = new Map<string, FunctionRange[]>();
+  private trace: Trace | undefined;
+  private epoch = 0;
 
-  constructor(change: CodeChange, launcher: Launcher, trace: InputTrace, migrationInputs: () => Inputs | undefined) {
-    this.change = change;
+  constructor(launcher: Launcher) {
     this.launcher = launcher;
-    this.trace = trace;
-    this.migrationInputs = migrationInputs;
-    this.log = new FunctionLog(
-      launcher.host,
-      change.files.map(({ path }) => join(change.root, path)),
-    );
-    trace.begin();
   }
 
-  instrument(actor: string, spec: ProcessSpec): ProcessSpec {
-    if (this.epoch === EPOCH_OFF) return spec;
-    this.started.add(actor);
-    return this.log.instrument(spec);
+  start({ root, files }: CodeChange, coverage: CodeCoverage): void {
+    const watched = files.map(({ path, edits }) => [
+      join(root, path),
+      edits.flatMap(({ line, isRemoved }) => (isRemoved ? [] : line)),
+    ]);
+    this.trace = { root, coverage, log: new FunctionLog(this.launcher.host, Object.fromEntries(watched)) };
+  }
+
+  instrument(spec: ProcessSpec): ProcessSpec {
+    return this.trace?.log.instrument(spec) ?? spec;
   }
 
   takeCalls(): Promise<FunctionRange[]> {
     return this.advance((this.epoch + 1) % EPOCH_OFF);
   }
 
-  async finish(): Promise<CodeUsage> {
+  async stop(): Promise<void> {
     await this.advance(EPOCH_OFF);
-    const { change, functions, started, hooked } = this;
-    const traces = [this.trace.end()?.flatMap(({ inputs }) => inputs), this.migrationInputs()];
-    const read = new Set(traces.flatMap((each = []) => each.map(([path]) => path)));
-    const isComplete = !traces.includes(undefined) && [...started].every((actor) => hooked.has(actor));
-    const isUnread = isComplete && !this.usesBuild(read) ? unreadIn(read) : () => false;
-    const others = change.files.filter(({ path }) => !functions.has(path));
-    return {
-      functions,
-      inputs: others.flatMap(({ path, isManifest }) => (isManifest || !isUnread(join(change.root, path)) ? path : [])),
-    };
+    this.trace = undefined;
   }
 
   /** Node.js reports its calls only at a signal. */
   private async advance(epoch: number): Promise<FunctionRange[]> {
-    if (this.epoch === EPOCH_OFF) return [];
+    const { trace } = this;
+    if (trace === undefined) return [];
     const { activity } = this.launcher;
-    const calls = this.readLog();
+    const calls = this.readLog(trace);
     this.epoch = epoch;
-    this.log.setEpoch(epoch);
+    trace.log.setEpoch(epoch);
     for (const pid of this.signaled) activity.signal(pid, 'SIGWINCH');
     await activity.idle();
-    return [...calls, ...this.readLog()];
+    return [...calls, ...this.readLog(trace)];
   }
 
-  private readLog(): FunctionRange[] {
-    return this.log.take().flatMap((data) => {
-      if ('pid' in data) {
-        this.hooked.add(this.launcher.activity.monitor.owners.get(data.pid) ?? '');
-        if (data.needsSignal) this.signaled.add(data.pid);
-        return [];
+  private readLog({ root, log, coverage }: Trace): FunctionRange[] {
+    const calls: FunctionRange[] = [];
+    for (const entry of log.take()) {
+      if ('pid' in entry) {
+        this.signaled.add(entry.pid);
+        continue;
       }
-      const file = relative(this.change.root, data.file);
-      if ('call' in data) return { ...data.call, file, indent: 0 };
-      const text = isFile(data.file) ? readFileSync(data.file, 'utf8').split('\n') : [];
-      const ranges = data.functions.map((each) => ({
-        ...each,
-        file,
-        indent: text[each.from - 1]?.search(/\S|$/) ?? 0,
-      }));
-      const all = [...(this.functions.get(file) ?? []), ...ranges];
-      this.functions.set(file, [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]);
-      return [];
-    });
+      const file = relative(root, entry.file);
+      const known = coverage.functions.get(file) ?? [];
+      coverage.functions.set(file, known);
+      let lines: string[] | undefined;
+      const intern = ({ name, from, to, body }: LoggedFunction): FunctionRange => {
+        const same = known.find((each) => each.name === name && each.from === from && each.to === to);
+        if (same !== undefined) return same;
+        lines ??= isFile(entry.file) ? readFileSync(entry.file, 'utf8').split('\n') : [];
+        const indent = lines[from - 1]?.search(/\S|$/) ?? 0;
+        const range = { file, name, from, to, indent, ownsLines: body !== undefined };
+        known.push(range);
+        return range;
+      };
+      if ('line' in entry) coverage.lines.add(`${file}:${entry.line}`);
+      else if ('call' in entry) calls.push(intern(entry.call));
+      else for (const each of entry.functions) intern(each);
+    }
+    for (const call of calls) coverage.called.add(call);
+    return calls;
   }
-
-  /** A file that git ignores may have been generated from any source. */
-  private usesBuild(read: ReadonlySet<string>): boolean {
-    const { root } = this.change;
-    const sources = new Set(this.change.sources);
-    const isInEnvironment = (path: string): boolean =>
-      path !== root && (isFile(join(path, 'pyvenv.cfg')) || isInEnvironment(dirname(path)));
-    return [...read].some(
-      (path) =>
-        isWithin(root, path) &&
-        !sources.has(relative(root, path)) &&
-        !PACKAGES.test(path) &&
-        !ENV_FILE.test(path) &&
-        isFile(path) &&
-        !isInEnvironment(path),
-    );
-  }
-}
-
-/** A process may read a file through a link, or as an installed copy. It may also have listed a deleted one. */
-function unreadIn(read: ReadonlySet<string>): (path: string) => boolean {
-  const names = new Set([...read].filter(isFile).map((path) => basename(realpathSync.native(path))));
-  return (path) => !read.has(path) && !names.has(basename(path)) && (isFile(path) || !read.has(`${dirname(path)}/`));
 }

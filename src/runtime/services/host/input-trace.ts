@@ -1,6 +1,7 @@
 /** Records the files that the actors of a testbed use between `begin` and `end`. */
+import type { Inputs } from '../../../kernel/project-state.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
-import { areUnchanged, FileTrace, type Inputs } from '../stores/migration-inputs.ts';
+import { areUnchanged, FileTrace } from '../inputs/traced-files.ts';
 import { ToolchainFiles } from './files/toolchain-files.ts';
 import type { IsolatedSpec, Isolation } from './isolation/isolation.ts';
 

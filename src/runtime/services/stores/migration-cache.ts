@@ -1,13 +1,18 @@
 /** Keeps the images of migrated stores between runs, within limits on their age and total size. */
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import type { Inputs } from '../../../kernel/project-state.ts';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publishFolder, writableCache } from '../../files/user-cache.ts';
 import { syncFolder } from './data-folder.ts';
-import { areUnchanged, type Inputs } from './migration-inputs.ts';
+import { areUnchanged, withDigests } from '../inputs/traced-files.ts';
+import type { VariableDigests } from '../inputs/variables.ts';
+import type { Migrated } from './migration.ts';
 
 const AGE_MS_MAX = 12 * 3_600_000;
 const BYTES_MAX = 2 * 1024 ** 3;
 const MANIFEST = 'manifest.json';
+/** The GitHub Action does not upload the folder for images that contain a secret. */
+const FOLDERS = { shared: 'migrations', secret: 'private-migrations' };
 
 export interface Image {
   /** Has one entry per store, and the files that the migration wrote. */
@@ -18,6 +23,8 @@ export interface Image {
   readonly batch?: string | undefined;
   /** The files that its migration used. Absent if they are unknown. */
   readonly inputs?: Inputs | undefined;
+  /** The environment of its commands. */
+  readonly variables?: VariableDigests | undefined;
 }
 
 interface Manifest extends Omit<Image, 'folder'> {
@@ -27,39 +34,39 @@ interface Manifest extends Omit<Image, 'folder'> {
 
 /** Copies the image to the empty `folder`, because another run may evict the entry. */
 export function loadImage(key: string, folder: string): Image | undefined {
-  const cache = cacheFolder();
-  if (cache === undefined) return undefined;
-  const entry = join(cache, key);
+  const entry = entriesOf(key).find(existsSync);
+  if (entry === undefined) return undefined;
   try {
-    const { wallMs, batch, bytes, inputs } = readManifest(entry);
-    if (isExpired(wallMs) || !areUnchanged(inputs)) return undefined;
+    const { bytes, ...image } = readManifest(entry);
+    if (isExpired(image.wallMs) || !areUnchanged(image.inputs)) return undefined;
     syncFolder(join(entry, 'image'), folder);
-    return readManifest(entry).wallMs === wallMs && sizeOf(folder) === bytes
-      ? { folder, wallMs, batch, inputs }
-      : undefined;
+    return readManifest(entry).wallMs === image.wallMs && sizeOf(folder) === bytes ? { ...image, folder } : undefined;
   } catch {
-    // The entry is missing or damaged.
+    // The entry is damaged.
     return undefined;
   }
 }
 
-export function saveImage(key: string, { folder, wallMs, batch }: Image, inputs: Inputs): void {
-  const [cache, bytes] = [cacheFolder(), sizeOf(folder)];
-  if (cache === undefined || bytes > BYTES_MAX / 2) return;
+export function saveImage(key: string, { folder, ...image }: Image, { inputs, hasSecret }: Migrated): void {
+  const [root, bytes] = [writableCache(process.env), sizeOf(folder)];
+  if (root === undefined || bytes > BYTES_MAX / 2) return;
+  const cache = join(root, hasSecret ? FOLDERS.secret : FOLDERS.shared);
   publishFolder(join(cache, key), (draft) => {
-    evict(cache, key, BYTES_MAX - bytes);
+    for (const entry of entriesOf(key)) rmSync(entry, { recursive: true, force: true });
+    evict(cache, BYTES_MAX - bytes);
     syncFolder(folder, join(draft, 'image'));
-    writeFileSync(join(draft, MANIFEST), JSON.stringify({ wallMs, batch, bytes, inputs } satisfies Manifest));
+    const manifest: Manifest = { ...image, bytes, inputs: withDigests(inputs) };
+    writeFileSync(join(draft, MANIFEST), JSON.stringify(manifest));
   });
 }
 
-function cacheFolder(): string | undefined {
-  const cache = writableCache(process.env);
-  return cache && join(cache, 'migrations');
+function entriesOf(key: string): string[] {
+  const root = writableCache(process.env);
+  return root === undefined ? [] : Object.values(FOLDERS).map((name) => join(root, name, key));
 }
 
-/** Removes the entry `key`, expired entries, and the oldest ones beyond `bytesMax`. */
-function evict(cache: string, key: string, bytesMax: number): void {
+/** Removes expired entries, and the oldest ones beyond `bytesMax`. */
+function evict(cache: string, bytesMax: number): void {
   const entries = readdirSync(cache).map((name) => {
     try {
       return { name, ...readManifest(join(cache, name)) };
@@ -70,7 +77,7 @@ function evict(cache: string, key: string, bytesMax: number): void {
   });
   let total = 0;
   for (const { name, bytes, wallMs } of entries.sort((a, b) => b.wallMs - a.wallMs)) {
-    if (name !== key && !isExpired(wallMs) && total + bytes <= bytesMax) total += bytes;
+    if (!isExpired(wallMs) && total + bytes <= bytesMax) total += bytes;
     else rmSync(join(cache, name), { recursive: true, force: true });
   }
 }

@@ -57,6 +57,20 @@ test('testbeds and runs share a migration and its time of day until one of its i
   expect(await run()).toMatchObject([{ value: 'bcde' }]);
 });
 
+test('a fresh checkout in another CI run keeps the migration, and data with a secret stays out of the shared folder', async () => {
+  vi.stubEnv('XDG_CACHE_HOME', join(project.root, 'cache'));
+  const counts = () =>
+    ['migrations', 'private-migrations'].map((name) => readdirSync(join(project.root, 'cache/quorate', name)).length);
+  migrateWith('echo $ADMIN_TOKEN');
+  const first = await run();
+  migrateWith('echo $ADMIN_TOKEN');
+  vi.stubEnv('GITHUB_RUN_ID', '2');
+  expect(await run()).toEqual(first);
+  vi.stubEnv('ADMIN_TOKEN', 'c9Xk2Lq7Zr4Tv8Bm');
+  expect(await run()).toMatchObject([{ value: 'c9Xk2Lq7Zr4Tv8Bm' }]);
+  expect(counts()).toEqual([0, 1]);
+});
+
 test('an edit of a Python function keeps the migration, unless that ran the function or read its text', async () => {
   const models = (seed: string, view: string, constant = 1) =>
     project.write(
@@ -103,12 +117,13 @@ test('the cache rejects damaged entries, and removes expired ones', () => {
   project.write('file', 'data');
   const cache = join(project.root, 'quorate/migrations');
   const image = { folder: project.directory, wallMs: Date.now() };
+  const migrated = { inputs: [], hasSecret: false };
   const load = (key: string) => loadImage(key, join(project.root, key));
-  for (const key of ['intact', 'damaged']) saveImage(key, image, []);
+  for (const key of ['intact', 'damaged']) saveImage(key, image, migrated);
   rmSync(join(cache, 'damaged/image/file'));
   expect([load('intact')?.wallMs, load('damaged')]).toEqual([image.wallMs, undefined]);
   vi.spyOn(Date, 'now').mockReturnValue(image.wallMs + 13 * 3_600_000);
   expect(load('intact')).toBeUndefined();
-  saveImage('new', { ...image, wallMs: Date.now() }, []);
+  saveImage('new', { ...image, wallMs: Date.now() }, migrated);
   expect(readdirSync(cache).filter((name) => name !== 'new')).toEqual([]);
 });

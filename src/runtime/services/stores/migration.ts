@@ -1,5 +1,6 @@
 /** Runs the migration of a test, and decides whether other testbeds and later runs may reuse its result. */
 
+import type { Inputs } from '../../../kernel/project-state.ts';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
@@ -7,17 +8,15 @@ import { createInterface } from 'node:readline';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { MIGRATION_OWNER } from '../../../kernel/service-names.ts';
 import type { StoreSpec } from '../../../kernel/testbed.ts';
-import { programEnvironment } from '../../processes/program-environment.ts';
+import { createSecretMask } from '../../../kernel/secret-mask.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
 import { FunctionLog } from '../host/sources/function-log.ts';
 import { readSchemaFolder, schemaFiles } from '../schema-files.ts';
-import { FileTrace, type Inputs, LOG } from './migration-inputs.ts';
+import { FileTrace, LOG } from '../inputs/traced-files.ts';
 import { type Database, readSchema, type Store } from './store.ts';
 
 /** Raise it when the content of an image changes. */
-const IMAGE_FORMAT = 4;
-/** The shell changes these by itself. */
-const SHELL_VARIABLES = ['_', 'SHLVL', 'PWD', 'OLDPWD'];
+const IMAGE_FORMAT = 5;
 /** The commands with which a schema file reads other files, variables or the output of programs. */
 const OUTSIDE_INPUT =
   /\\(?:i|ir|include\w*|copy|getenv|cd)\s|\\!|\\\. +\S|\\set .*`|:['"]?PORT\b|(?:^|;)\s*(?:source|system) +\S*[./]|\b(?:infile|load_file|lo_import|pg_read_\w*file)\b|\bcopy\b[^;]{0,2000}\bfrom\s+(?:program\b|E?')/im;
@@ -29,7 +28,7 @@ export function schemasOf({ spec }: Launcher): Schema[] {
   return Object.values(spec.stores).flatMap(({ schema, urlVariable }) => (schema ? { ...schema, urlVariable } : []));
 }
 
-/** Hashes what a migration depends on, apart from the files that a command uses. Undefined if that is unknown. */
+/** Hashes what a migration depends on, apart from the files and variables that a command uses. Undefined if that is unknown. */
 export function migrationKey(launcher: Launcher, stores: readonly Store[]): string | undefined {
   // A trial must observe the migration.
   if (process.env.QUORATE_MIGRATION_CACHE === 'off' || launcher.spec.isTrial) return undefined;
@@ -46,15 +45,11 @@ export function migrationKey(launcher: Launcher, stores: readonly Store[]): stri
     }
     const hasExternalServers = [isolation?.ports, isolation?.hosts, isolation?.sockets].some((list) => list?.length);
     if (!launcher.isolation.isOn || hasExternalServers) return undefined;
-    const inherited = Object.entries(programEnvironment(process.env)).filter(
-      ([name]) => !SHELL_VARIABLES.includes(name),
-    );
     hash.update(
       canonicalJson([
         directory,
         schema.command,
         env,
-        Object.fromEntries(inherited),
         actors[0] ?? '',
         Object.keys(stubs),
         isolation ?? null,
@@ -72,25 +67,32 @@ interface Migration {
   readonly variables: Variables;
 }
 
-/** Returns the files on which the result depends, or undefined if the result cannot be reused. */
-export async function migrate(migration: Migration, isTraced: boolean): Promise<Inputs | undefined> {
-  const inputs: (Inputs | undefined)[] = [];
-  for (const schema of schemasOf(migration.launcher)) inputs.push(await applySchema(schema, migration, isTraced));
-  return inputs.every((each) => each !== undefined) ? inputs.flat() : undefined;
+export interface Migrated {
+  readonly inputs: Inputs;
+  /** The data contains a secret of the environment or of a `.env` file. */
+  readonly hasSecret: boolean;
+}
+
+/** Returns undefined if the result cannot be reused. */
+export async function migrate(migration: Migration, isTraced: boolean): Promise<Migrated | undefined> {
+  const all: (Migrated | undefined)[] = [];
+  for (const schema of schemasOf(migration.launcher)) all.push(await applySchema(schema, migration, isTraced));
+  if (!all.every((each) => each !== undefined)) return undefined;
+  return { inputs: all.flatMap(({ inputs }) => inputs), hasSecret: all.some(({ hasSecret }) => hasSecret) };
 }
 
 async function applySchema(
   schema: Schema,
   { launcher, stores, database, variables }: Migration,
   isTraced: boolean,
-): Promise<Inputs | undefined> {
+): Promise<Migrated | undefined> {
   if ('file' in schema) {
     const { files, tool } = readSchemaFolder(launcher.spec.directory, schema.file);
     await database?.loadSchema(
       files.map(({ path }) => path),
       tool,
     );
-    return launcher.isolation.recorded().length > 0 ? undefined : [];
+    return launcher.isolation.recorded().length > 0 ? undefined : { inputs: [], hasSecret: false };
   }
   const spec = launcher.userProcess(schema.command, variables);
   const trace = new FileTrace(spec);
@@ -113,9 +115,20 @@ async function applySchema(
     .flatMap((value) => /(?:^|:)(\d{4,5})(?:\/|$)/.exec(value)?.[1] ?? [])
     .map(Number);
   const dumps = await Promise.all(stores.map((store) => store.dumpText().catch(() => undefined)));
-  for (const path of [...dumps, ...files.outputs, ...outputs])
+  let hasSecret = false;
+  for (const path of [...dumps, ...files.outputs, ...outputs]) {
     if (path === undefined || (await mentionsTestbed(path, ports, spec.env.TMPDIR ?? ''))) return undefined;
-  return files.inputs;
+    hasSecret ||= await mentionsSecret(path, launcher.isolation.secrets());
+  }
+  return { inputs: files.inputs, hasSecret };
+}
+
+async function mentionsSecret(path: string, secrets: readonly string[]): Promise<boolean> {
+  if (secrets.length === 0) return false;
+  const mask = createSecretMask(secrets);
+  let isFound = false;
+  for await (const line of createInterface({ input: createReadStream(path) })) isFound ||= mask(line) !== line;
+  return isFound;
 }
 
 /** Serial numbers run through the ports too, so a port counts only if it is more frequent than a number next to it. */

@@ -1,15 +1,17 @@
 /** Starts, migrates, resets and reads all stores of one testbed. */
+import type { Inputs } from '../../../kernel/project-state.ts';
 import { join, resolve } from 'node:path';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Views } from '../../../kernel/testbed.ts';
 import { readLayer } from '../host/files/layers.ts';
 import type { Variables } from '../host/launcher.ts';
+import { mayReadChangedVariable, variableDigests } from '../inputs/variables.ts';
 import { schemaFiles } from '../schema-files.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
 import { explainFullDisk } from './disk-space.ts';
 import { migrate, migrationKey, schemasOf } from './migration.ts';
 import { type Image, loadImage, saveImage } from './migration-cache.ts';
-import { areUnchanged, type Inputs, signaturesOf } from './migration-inputs.ts';
+import { areUnchanged, signaturesOf } from '../inputs/traced-files.ts';
 import type { Database, Store, StoreContext } from './store.ts';
 
 /** A schema file that loads faster is not worth an entry in the cache. */
@@ -75,7 +77,12 @@ export class StoreSet {
 
   get isCurrent(): boolean {
     const { inputs } = this;
-    return inputs !== undefined && this.key === migrationKey(this.context.launcher, this.all) && areUnchanged(inputs);
+    return (
+      inputs !== undefined &&
+      this.key === migrationKey(this.context.launcher, this.all) &&
+      areUnchanged(inputs) &&
+      this.hasVariablesOf(this.image)
+    );
   }
 
   async start(): Promise<void> {
@@ -87,7 +94,8 @@ export class StoreSet {
   loadCachedImage(): Image | undefined {
     const { launcher } = this.context;
     const key = migrationKey(launcher, this.all);
-    return key === undefined ? undefined : loadImage(key, launcher.host.dataFolder('image'));
+    const image = key === undefined ? undefined : loadImage(key, launcher.host.dataFolder('image'));
+    return image && this.hasVariablesOf(image) ? image : undefined;
   }
 
   async open(shared: SharedMigration, connect: Connect): Promise<void> {
@@ -137,6 +145,10 @@ export class StoreSet {
     return Object.fromEntries(await Promise.all(entries));
   }
 
+  private hasVariablesOf({ variables, inputs = [] }: Image): boolean {
+    return variables === undefined || !mayReadChangedVariable(variables, inputs, this.context.launcher.spec);
+  }
+
   /** Migrates if there is no image. Returns the image if others may use it. */
   private async openFrom(image: Image | undefined, connect: Connect, key?: string): Promise<Image | undefined> {
     if (image === undefined) return this.createImage(connect, key);
@@ -152,19 +164,21 @@ export class StoreSet {
     const { all: stores, database } = this;
     const startMs = Date.now();
     for (const store of stores) await store.initialize?.();
-    const inputs = await migrate({ launcher, stores, database, variables: await connect() }, key !== undefined);
+    const migrated = await migrate({ launcher, stores, database, variables: await connect() }, key !== undefined);
     await activity.idle(stores.map(({ name }) => name));
-    const image = { folder: launcher.host.dataFolder('image'), wallMs: Date.now(), batch: this.batch };
+    const hasCommand = schemasOf(launcher).some((schema) => 'command' in schema);
+    const variables = hasCommand && migrated ? variableDigests(launcher.spec) : undefined;
+    const image = { folder: launcher.host.dataFolder('image'), wallMs: Date.now(), batch: this.batch, variables };
     for (const store of stores) await store.seal(join(image.folder, store.name));
     launcher.isolation.files.saveMigrated(join(image.folder, 'files'));
     const isWorthCaching = schemasOf(launcher).some(
       (schema) => 'command' in schema || this.batch !== undefined || Date.now() - startMs >= CACHED_SCHEMA_MS_MIN,
     );
-    this.loaded = { ...image, inputs };
+    this.loaded = { ...image, inputs: migrated?.inputs };
     await this.load(stores);
     // A schema file may have been edited while it loaded.
-    if (key === undefined || inputs === undefined || key !== migrationKey(launcher, stores)) return undefined;
-    if (isWorthCaching) saveImage(key, image, inputs);
+    if (key === undefined || migrated === undefined || key !== migrationKey(launcher, stores)) return undefined;
+    if (isWorthCaching) saveImage(key, image, migrated);
     return image;
   }
 

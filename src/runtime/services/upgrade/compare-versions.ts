@@ -7,7 +7,7 @@ import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
 import { UP_MIGRATION } from '../schema-files.ts';
-import { isByproduct } from '../stores/migration-inputs.ts';
+import { isByproduct } from '../inputs/traced-files.ts';
 import { readSchema } from '../stores/store.ts';
 import { LOCK_FILE, MANIFEST, packageFolders } from './old-version.ts';
 import { Repository } from './repository.ts';
@@ -67,7 +67,7 @@ export async function compareVersions(
 }
 
 /** As in make, an output is out of date if it is older than a source. Any changed file may be such a source. */
-async function findUnbuilt(
+export async function findUnbuilt(
   { root, newRoot }: OldVersion,
   loads: Loads,
   hasServiceChange: boolean,

@@ -1,7 +1,18 @@
 /** Provides the folder of the old version. A revision is exported into the cache, and gets its packages there. */
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  lutimesSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+} from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import type { Exit, OldVersionRequest, ServiceCommand } from '../../../kernel/testbed.ts';
@@ -21,6 +32,7 @@ export const LOCK_FILE = /(?:\.lockb?|-lock\.(?:json|yaml)|npm-shrinkwrap\.json|
 /** These pin the packages of a project without a lock file. */
 export const MANIFEST = /(?:^|\/)(?:package\.json|pyproject\.toml|Gemfile|composer\.json)$/;
 const PACKAGE_FOLDERS = ['node_modules', 'vendor'];
+const UNUSED_MS_MAX = 2 * 24 * 3_600_000;
 
 export function compareSchema(old: OldVersion, directory: string, schema: string): SchemaChange {
   const counterpart = resolve(old.root, relative(old.newRoot, realpathSync(directory)));
@@ -122,8 +134,12 @@ export function packageFolders(root: string, untracked: readonly string[]): stri
 async function cached(inputs: unknown, host: Host, fill: (folder: string) => Promise<void>): Promise<string> {
   const key = createHash('sha256').update(JSON.stringify(inputs)).digest('hex').slice(0, 16);
   const link = join(writableCache(process.env) ?? host.folder('cache'), 'versions', key);
-  if (existsSync(link)) return realpathSync(link);
+  if (existsSync(link)) {
+    for (const path of [link, dirname(realpathSync(link))]) lutimesSync(path, new Date(), new Date());
+    return realpathSync(link);
+  }
   mkdirSync(dirname(link), { recursive: true });
+  removeUnused(dirname(link));
   const draft = realpathSync(mkdtempSync(`${link}-`));
   const folder = join(draft, 'old');
   try {
@@ -135,6 +151,14 @@ async function cached(inputs: unknown, host: Host, fill: (folder: string) => Pro
   symlinkSync(folder, join(draft, 'link'));
   renameSync(join(draft, 'link'), link);
   return folder;
+}
+
+/** Each new merge base adds a revision to the cache. */
+function removeUnused(cache: string): void {
+  for (const path of readdirSync(cache).map((name) => join(cache, name))) {
+    const usedMs = lstatSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
+    if (Date.now() - usedMs > UNUSED_MS_MAX) rmSync(path, { recursive: true, force: true });
+  }
 }
 
 /** The command needs a registry, so it runs without isolation. */

@@ -94,9 +94,34 @@ export class Repository {
     return this.list('diff', ...PLAIN_DIFF, '--name-only', commit, '--');
   }
 
-  /** A diff without context lines. */
-  diff(commit: string, path: string): Promise<string> {
-    return git(this.root, ['diff', ...PLAIN_DIFF, '--text', '--unified=0', commit, '--', `:(literal)${path}`]);
+  /** A shallow clone may have no merge base, and then the commit itself is the base. */
+  mergeBaseOf(commit: string): Promise<string> {
+    return git(this.root, ['merge-base', 'HEAD', commit]).catch(() => commit);
+  }
+
+  /** Empty if the commit lacks the file. */
+  textOf(commit: string, path: string): Promise<string> {
+    return git(this.root, ['cat-file', 'blob', `${commit}:${path}`]).catch(() => '');
+  }
+
+  /** The ignored files outside the `excluded` folders. */
+  ignoredFiles(excluded: readonly string[]): Promise<string[]> {
+    const pathspecs = excluded.map((folder) => `:(exclude,literal)${folder}`);
+    return this.list('ls-files', '--others', '--ignored', '--exclude-standard', '--', ...pathspecs);
+  }
+
+  /** The files of the commit and of the work tree that match one of the patterns. */
+  async filesMatching(commit: string, patterns: readonly string[]): Promise<string[]> {
+    if (patterns.length === 0) return [];
+    return this.list('ls-files', '--cached', '--others', `--with-tree=${commit}`, '--', ...patterns);
+  }
+
+  /** A diff of two files, without context lines. Git exits with 1 if they differ. */
+  diff(earlier: string, path: string): Promise<string> {
+    const flags = [...PLAIN_DIFF, '--no-index', '--text', '--unified=0'];
+    return git(this.root, ['diff', ...flags, '--', earlier, path]).catch((error: { code: number; stdout: string }) =>
+      error.code === 1 ? error.stdout : Promise.reject(error),
+    );
   }
 
   /** The files that the commit has added since its merge base with HEAD. A shallow clone may have no merge base. */

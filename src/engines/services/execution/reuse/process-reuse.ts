@@ -109,7 +109,8 @@ export class ProcessReuse {
     const candidates = needsFresh || this.whyNoReuse() ? (scope?.suspended ?? []) : [...plan.processes.keys()];
     const kept = discardReason === undefined ? candidates.filter((process) => !unfit.includes(process)) : [];
     [this.unused, this.undone, this.discardReason] = [undefined, [], undefined];
-    deployment.testbed.traceSources(isConfirming);
+    // The caller of a replay decides whether its statements get source lines.
+    if (purpose !== 'replay') deployment.testbed.traceSources(isConfirming);
     return this.measure('preparation', purpose, async () => {
       try {
         if (needsFresh || obstacle !== undefined || suspects.length > 0) {

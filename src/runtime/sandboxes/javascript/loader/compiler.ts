@@ -63,6 +63,10 @@ export class Compiler {
     return this.modules.has(path);
   }
 
+  paths(): Iterable<string> {
+    return this.modules.keys();
+  }
+
   /** See `Sandbox.takeCoverage`. */
   takeCoverage(): FileCoverage[] {
     const files = this.coverage.flatMap((file) => (file.ran.includes(1) ? { ...file, ran: file.ran.slice() } : []));

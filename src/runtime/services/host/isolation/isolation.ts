@@ -1,4 +1,5 @@
 /** Runs each process of a testbed under the supervisor, and routes its system calls to the policies. */
+import { readSecrets } from './variables.ts';
 import { constants } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { expandVariables } from '../../../../kernel/expand-variables.ts';
@@ -75,6 +76,10 @@ export class Isolation {
     this.setup = setup;
     this.spec = setup.spec;
     this.activity = activity;
+  }
+
+  secrets(): string[] {
+    return readSecrets(this.spec, this.setup.envFiles);
   }
 
   /** An HTTP proxy that is not listed would be refused, and would hide the host that the process wanted. */

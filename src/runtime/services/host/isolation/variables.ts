@@ -2,6 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parse as parseEnv } from 'dotenv';
+import { SecretDetector } from '../../../../kernel/secret-detector.ts';
+import type { TestbedSpec } from '../../../../kernel/testbed.ts';
 import { readText } from './paths.ts';
 
 /** The supervisor reports every read of a file whose name has `.env`. */
@@ -18,6 +20,11 @@ export function envFilesIn(directory: string): string[] {
   return readdirSync(directory)
     .filter((name) => ENV_FILE.test(name))
     .map((name) => join(directory, name));
+}
+
+export function readSecrets({ directory, secretNames }: TestbedSpec, envFiles: Iterable<string>): string[] {
+  const detector = new SecretDetector(secretNames);
+  return readVariables(process.env, envFiles, directory).flatMap(({ name, value }) => detector.secretsOf(name, value));
 }
 
 export function readVariables(env: NodeJS.ProcessEnv, envFiles: Iterable<string>, directory: string): Variable[] {

@@ -1,6 +1,6 @@
 /**
- * Hooks in Node.js and Python append JSON lines to one log: their process, the functions of each watched file that they
- * load, and the calls of those. They log a function once for each epoch.
+ * Hooks in Node.js and Python append JSON lines to one log: the functions of each watched file that they load, the
+ * calls of those, and the watched lines that run. They log each once for each epoch. Node.js also logs its process.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,8 @@ const RANGE = z.object({
   body: z.tuple([z.number(), z.number()]).optional(),
 });
 const ENTRY = z.union([
-  z.object({ pid: z.number(), needsSignal: z.boolean() }),
+  z.object({ pid: z.number() }),
+  z.object({ file: z.string(), line: z.number() }),
   z.object({ file: z.string(), functions: z.array(RANGE) }),
   z.object({ file: z.string(), call: RANGE }),
 ]);
@@ -31,11 +32,11 @@ export class FunctionLog {
   private readonly nodeHook: string | undefined;
   private bytesRead = 0;
 
-  /** Without `paths`, it watches all Python files outside the installed packages. */
-  constructor(host: Host, paths?: readonly string[]) {
+  /** `lines` has the watched lines of each file. Without it, the log watches all Python files outside the installed packages. */
+  constructor(host: Host, lines?: Readonly<Record<string, readonly number[]>>) {
     this.folder = writeHooks(host);
-    this.nodeHook = paths && 'function-hook.cjs';
-    writeFileSync(join(this.folder, 'watched.json'), JSON.stringify(paths ?? null));
+    this.nodeHook = lines && 'function-hook.cjs';
+    writeFileSync(join(this.folder, 'watched.json'), JSON.stringify(lines ?? null));
     writeFileSync(join(this.folder, 'epoch'), Buffer.of(0));
     writeFileSync(join(this.folder, 'functions.log'), '');
   }

@@ -11,13 +11,13 @@ let session;
 if (isMainThread && !process.versions.bun && process.features.inspector && isOn()) install();
 
 function install() {
-  changed = new Set(JSON.parse(readFileSync(`${__dirname}/watched.json`, 'utf8')));
+  changed = new Map(Object.entries(JSON.parse(readFileSync(`${__dirname}/watched.json`, 'utf8'))));
   session = new (require('node:inspector').Session)();
   session.connect();
   session.post('Profiler.enable');
-  session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: false });
+  session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
   process.on('SIGWINCH', report).on('exit', report);
-  log([{ pid: process.pid, needsSignal: true }]);
+  log([{ pid: process.pid }]);
 }
 
 function isOn() {
@@ -56,7 +56,21 @@ function entriesOf({ url, functions }) {
   return [
     { file, functions: all.map(({ range }) => range) },
     ...all.filter(({ count }) => count > 0).map(({ range }) => ({ file, call: range })),
+    ...linesThatRan(text, changed.get(file), functions).map((line) => ({ file, line })),
   ];
+}
+
+/** A line has run if its innermost block has, and no part of it was skipped. */
+function linesThatRan(text, lines, functions) {
+  const blocks = functions.flatMap(({ ranges }) => ranges);
+  const starts = [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1), text.length];
+  return lines.filter((line) => {
+    const code = text.slice(starts[line - 1], starts[line]);
+    const [from, to] = [code.search(/\S/), code.trimEnd().length].map((column) => starts[line - 1] + column);
+    const overlapping = blocks.filter(({ startOffset, endOffset }) => startOffset < to && from < endOffset);
+    const innermost = overlapping.findLastIndex(({ startOffset, endOffset }) => startOffset <= from && to <= endOffset);
+    return overlapping.length > 0 && overlapping.slice(Math.max(0, innermost)).every(({ count }) => count > 0);
+  });
 }
 
 function log(entries) {

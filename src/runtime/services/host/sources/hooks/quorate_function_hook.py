@@ -16,6 +16,7 @@ EPOCH_OFF = 255
 PROBE = "__quorate_call__"
 INSTALLED = re.compile(r".*/(site|dist)-packages/|%s/" % re.escape(os.path.dirname(os.__file__)))
 FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
+BLOCKS = ("body", "orelse", "finalbody", "handlers", "cases")
 
 with open(os.path.join(FOLDER, "watched.json"), encoding="utf-8") as listing:
     WATCHED = json.load(listing)
@@ -38,12 +39,40 @@ def get_code(loader, name):
     if not parsed:
         return get_plain_code(loader, name)
     tree, functions = parsed
+    file = os.path.realpath(loader.path)
+    places = [(place_of(tree, line), line) for line in (WATCHED or {}).get(file, [])]
+    for (block, statement), line in places:
+        if block:
+            insert_probe(block, statement, json.dumps({"file": file, "line": line}))
     for node, _, entry in functions:
-        call = ast.Expr(ast.Call(ast.Name(PROBE, ast.Load()), [ast.Constant(entry)], []))
-        for each in ast.walk(call):
-            ast.copy_location(each, node.body[0])
-        node.body.insert(int(ast.get_docstring(node, False) is not None), call)
+        insert_probe(node.body, node.body[0], entry)
     return compile(tree, loader.path, "exec", dont_inherit=True)
+
+
+def place_of(parent, line, is_in_function=False):
+    """Returns the innermost statement of a function that has the line, with its block. A header stands for its body."""
+    for field in BLOCKS:
+        block = getattr(parent, field, ())
+        for node in block:
+            # A case of a match statement has no position.
+            head, tail = (node.pattern, node.body[-1]) if field == "cases" else (node, node)
+            if not first_line(head) <= line <= tail.end_lineno:
+                continue
+            inner = place_of(node, line, is_in_function or isinstance(node, FUNCTIONS))
+            if inner[0] or not (is_in_function or isinstance(node, FUNCTIONS)):
+                return inner
+            is_header = isinstance(node, FUNCTIONS) or not isinstance(node, ast.stmt)
+            return (node.body, node.body[0]) if is_header else (block, node)
+    return None, None
+
+
+def insert_probe(block, statement, entry):
+    call = ast.Expr(ast.Call(ast.Name(PROBE, ast.Load()), [ast.Constant(entry)], []))
+    for each in ast.walk(call):
+        ast.copy_location(each, statement)
+    # A docstring must stay first.
+    is_docstring = isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
+    block.insert(block.index(statement) + is_docstring, call)
 
 
 def parse(path):
@@ -63,7 +92,7 @@ def parse(path):
 
 
 def functions_in(parent, prefix):
-    for field in ("body", "orelse", "finalbody", "handlers", "cases"):
+    for field in BLOCKS:
         for node in getattr(parent, field, ()):
             is_scope = isinstance(node, (ast.ClassDef, *FUNCTIONS))
             if isinstance(node, FUNCTIONS):
@@ -107,7 +136,6 @@ def log(line):
         file.write((line + "\n").encode())
 
 
-log(json.dumps({"pid": os.getpid(), "needsSignal": False}))
 setattr(builtins, PROBE, on_call)
 SourceFileLoader.get_code = get_code
 if WATCHED and is_watched(sys.argv[0]):

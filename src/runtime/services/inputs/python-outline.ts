@@ -4,16 +4,11 @@
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import type { Outline } from '../../../kernel/project-state.ts';
 import { isFile } from '../../files/find-program.ts';
 import type { LoggedFunction } from '../host/sources/function-log.ts';
 
 const NO_CODE = /^\s*(?:#|$)/;
-
-export interface Outline {
-  readonly hash: string;
-  /** For each omitted body: the number of lines since the previous one, and the indentation of its `def`. */
-  readonly gaps: readonly (readonly [lines: number, indent: number])[];
-}
 
 export function outlineOf(path: string, omitted: readonly LoggedFunction[]): Outline {
   const lines = linesOf(path);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createProject } from '../../sweeps/testdata/project.ts';
-import { areSharedWith, areUnchanged, FileTrace } from './migration-inputs.ts';
+import { areSharedWith, areUnchanged, FileTrace } from './traced-files.ts';
 import { outlineOf } from './python-outline.ts';
 
 test('a recording or a saved finding does not invalidate a migration that listed the project', () => {

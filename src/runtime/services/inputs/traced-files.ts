@@ -1,22 +1,26 @@
-/** Records the files that a command used, as a build system does, so that a later run can tell if any changed. */
-import { readdirSync, realpathSync, statSync } from 'node:fs';
+/**
+ * Records the files that processes have used, as a build system does. Warm calls, checkpoints, cached migrations and the
+ * results of a base revision all stay valid until one of their inputs changes.
+ */
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, relative, resolve } from 'node:path';
 import { groupBy } from '../../../kernel/group-by.ts';
+import type { Inputs, Outline } from '../../../kernel/project-state.ts';
 import type { OldVersion } from '../../../kernel/versions.ts';
-import { MARKDOWN } from '../../files/code-fingerprint.ts';
+import { BYPRODUCT, MARKDOWN } from '../../files/code-fingerprint.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isOutputName } from '../../files/output-names.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { FunctionLog } from '../host/sources/function-log.ts';
-import { hasOutline, type Outline, outlineOf } from './python-outline.ts';
+import { hasOutline, outlineOf } from './python-outline.ts';
 
 /** Python examines the source of each compiled file, and npm lists its logs only to delete old ones. */
-export const IRRELEVANT = /^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)|\/(?:__pycache__|_logs)(?:\/|$)/;
+const IRRELEVANT = /^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)|\/(?:__pycache__|_logs)(?:\/|$)/;
 /** A log differs in each run, and would prevent every reuse. */
 export const LOG = /\.log$/;
-
-/** A signature for each path. For a folder, it covers its existence; with `/`, its list; and with `/.`, its times. */
-export type Inputs = readonly (readonly [path: string, signature: string, outline?: Outline])[];
+export const PACKAGES = /\/(?:node_modules|(?:site|dist)-packages|__pycache__|\.git)\//;
+export const CONTENT_BYTES_MAX = 256 * 1024 ** 2;
 
 export class FileTrace {
   /** The signatures at the first access. */
@@ -94,14 +98,61 @@ function listFilter(inputs: Inputs): (name: string) => boolean {
   return (name) => !isByproduct(name) && (hasMarkdown || !MARKDOWN.test(name));
 }
 
-export function areUnchanged(inputs: Inputs): boolean {
+/** Returns the path of the first input that has changed. The `outputs` of quorate change the list of no folder. */
+export function findChanged(inputs: Inputs, outputs: readonly string[] = []): string | undefined {
   const isListed = listFilter(inputs);
   const relevant = (path: string, signature: string): string =>
-    path.endsWith('/') ? signature.split('/').filter(isListed).join('/') : signature;
-  return inputs.every(
-    ([path, signature, outline]) =>
-      relevant(path, signatureOf(path)) === relevant(path, signature) || (outline && hasOutline(path, outline)),
+    path.endsWith('/')
+      ? signature
+          .split('/')
+          .filter((name) => isListed(name) && !outputs.includes(join(path, name)))
+          .join('/')
+      : signature;
+  const isUnchanged = ([path, signature, outline, digest]: Inputs[number]): boolean =>
+    relevant(path, signatureOf(path)) === relevant(path, signature) ||
+    Boolean(digest && digest === digestOf(path)) ||
+    Boolean(outline && hasOutline(path, outline));
+  return inputs.find((input) => !isUnchanged(input))?.[0];
+}
+
+export function areUnchanged(inputs: Inputs): boolean {
+  return findChanged(inputs) === undefined;
+}
+
+/** A fresh checkout or installation changes every signature, so stored inputs also need a digest of their content. */
+export function withDigests(inputs: Inputs): Inputs {
+  return inputs.map((input) => {
+    const [path, signature, outline] = input;
+    const digest = signature.startsWith('file ') ? digestOf(path) : undefined;
+    return digest && signatureOf(path) === signature ? [path, signature, outline, digest] : input;
+  });
+}
+
+/** If a file has changed since `startMs`, a process may have read either version, so its signature matches none. */
+export function inputsAsOf(paths: readonly string[], startMs: number): Inputs {
+  const relevant = [...new Set(paths)].filter((path) => !IRRELEVANT.test(path) && !LOG.test(path));
+  return withDigests(
+    signaturesOf(relevant).map(([path, signature]) => [
+      path,
+      isFile(path) && statSync(path).ctimeMs > startMs ? 'changed during the test' : signature,
+    ]),
   );
+}
+
+/** The content of a folder in PATH is the name and size of each program. */
+function digestOf(path: string): string | undefined {
+  const hash = createHash('sha1');
+  try {
+    const stats = statSync(path);
+    if (stats.isDirectory())
+      for (const name of readdirSync(path).sort())
+        hash.update(`${name}/${isFile(join(path, name)) && statSync(join(path, name)).size}/`);
+    else if (stats.isFile() && stats.size <= CONTENT_BYTES_MAX) hash.update(readFileSync(path));
+    else return undefined;
+    return hash.digest('base64');
+  } catch {
+    return undefined;
+  }
 }
 
 /** Whether the migration would read the same in a revision, as far as it reads the files of the repository. */
@@ -120,7 +171,7 @@ export function areSharedWith(inputs: Inputs, { root, newRoot, changedFiles }: O
 }
 
 export function isByproduct(name: string): boolean {
-  return isOutputName(name) || name.endsWith('.har');
+  return isOutputName(name) || BYPRODUCT.test(name) || name.endsWith('.har');
 }
 
 export function signaturesOf(paths: readonly string[]): Inputs {
@@ -128,7 +179,7 @@ export function signaturesOf(paths: readonly string[]): Inputs {
 }
 
 /** The status change time reveals an edit that preserves the size and the modification time. */
-export function signatureOf(path: string): string {
+function signatureOf(path: string): string {
   try {
     if (path.endsWith('/'))
       return readdirSync(path)

@@ -1,0 +1,164 @@
+/** What one revision did in a replay, as plain JSON for a cache. It has the hashes of values, and never the values. */
+import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
+import type { Catalog, Constraint } from '../../../kernel/migration.ts';
+import type { Mask } from '../../../kernel/secret-mask.ts';
+import { isOpaque, unqualified } from '../model/conflicts.ts';
+import { statementName } from '../model/masks.ts';
+import type { Item } from '../model/outcome.ts';
+import type { Exchange } from '../model/schedule.ts';
+import { distinctiveLines } from '../model/source-lines.ts';
+import { endsTransaction, isLock, LOCKING_CLAUSE } from '../plans/locks.ts';
+import type { Step } from '../recording/step.ts';
+
+/** The data of a statement that may access anything. */
+export const ANY_DATA = '*';
+/** Precedes the hash of a word that may be an id, a token or a port. */
+export const ID_MARK = '#';
+const TIME = /\b\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|(?<![\w+/-])\d{9,}(?:\.\d+)?(?![\w+/-])/g;
+const WORD = /([\w+/-]+=*)/;
+const MAY_BE_ID = /^(?=.{4})(?:.*\d|.+[A-Z])|^.{20}/;
+const TRANSACTION_MODE = /isolation level \w+(?: (?:read|\w*committed))?|immediate|exclusive/i;
+const HASH_LENGTH = 8;
+
+/** The hash of each possible id of a text, and of each part between them. */
+export type Values = readonly string[];
+
+export interface Access {
+  /** A statement with a locking clause is a `lock` and a `read`. */
+  readonly kind: 'lock' | 'read' | 'write' | 'call' | 'commit';
+  /** Its sender, if it followed the response. */
+  readonly job?: string;
+  readonly name: string;
+  readonly values: Values;
+  /** A repetition had other values, and not only other ids. */
+  readonly varies?: true;
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  /** Present inside a transaction, with its isolation level if it sets one. */
+  readonly transaction?: string;
+  /** `FILE:LINE`, or empty without a hook. */
+  readonly source: string;
+}
+
+export interface RequestBehavior extends Pick<Step, 'number' | 'status'> {
+  readonly accesses: readonly Access[];
+  /** The rows and keys that it added or removed. */
+  readonly rows: readonly { readonly data: string; readonly values: Values }[];
+}
+
+export interface Behavior {
+  readonly requests: readonly RequestBehavior[];
+  readonly constraints: readonly { readonly data: string; readonly text: string }[];
+}
+
+interface Naming {
+  readonly mask: Mask;
+  readonly dataOf: (resource: string) => string;
+  readonly valuesOf: (text: string) => Values;
+  readonly lineOf: (exchange: Exchange) => string;
+  readonly varies: (exchange: Exchange) => boolean;
+}
+
+/** `replays` has the replay and its repetitions on the same processes. */
+export function behaviorOf(
+  [steps = [], ...repetitions]: readonly (readonly Step[])[],
+  catalog: Catalog,
+  mask: Mask,
+): Behavior {
+  const tables = new Set([...catalog.keys()].map(unqualified));
+  const dataOf = (resource: string): string =>
+    tables.has(unqualified(resource)) ? unqualified(resource) : statementName({ template: mask(resource) });
+  const lineOf = distinctiveLines(steps.flatMap(({ work }) => work));
+  const requests = steps.map((step) => {
+    const { number, status, delta } = step;
+    const copies = repetitions.flat().filter((each) => each.number === number && each.status === status);
+    // A read that a process caches moves between the requests, depending on the process that each one reaches.
+    const isCached = ({ isRead, name }: Exchange): boolean =>
+      isRead && copies.some(({ work }) => work.every((each) => each.name !== name));
+    const repeated = copies.map((each) => new Set(mask(textsOf(each).join(' ')).split(WORD)));
+    const mayBeId = (word: string): boolean => MAY_BE_ID.test(word) || repeated.some((words) => !words.has(word));
+    const valuesOf = (text: string): Values => hashValues(mask(text.replace(TIME, '')), mayBeId);
+    const rowsOf = (sign: string, items: readonly Item[]): RequestBehavior['rows'] =>
+      items.map(({ resource, row }) => ({ data: dataOf(resource), values: [sign, ...valuesOf(canonicalJson(row))] }));
+    const shapes = copies.map(({ work }) => new Set(work.map(shapeOf)));
+    const varies = (exchange: Exchange): boolean => shapes.some((each) => !each.has(shapeOf(exchange)));
+    const accesses = accessesOf(
+      { ...step, work: step.work.filter((each) => !isCached(each)) },
+      { mask, dataOf, valuesOf, lineOf, varies },
+    );
+    return { number, status, accesses, rows: [...rowsOf('+', delta.added), ...rowsOf('-', delta.removed)] };
+  });
+  const constraints = [...catalog].flatMap(([name, { constraints: own, hasTriggers, body }]) =>
+    [...own.map(textOf), hasTriggers ? 'a trigger' : [], body ? `the body ${hashOf(body)}` : []]
+      .flat()
+      .map((text) => ({ data: unqualified(name.replace(/\(.*/s, '')), text: mask(text) })),
+  );
+  return { requests, constraints };
+}
+
+function accessesOf({ work, jobs }: Step, { mask, dataOf, valuesOf, lineOf, varies }: Naming): Access[] {
+  const modes = new Map<number | undefined, string>();
+  const dataIn = (resources: readonly string[] = []): string[] => [...new Set(resources.map(dataOf))].sort();
+  return work.flatMap((exchange): Access[] => {
+    const { actor, connection, isInTransaction, isRead, isStubCall, routines = [], text } = exchange;
+    const named = isOpaque(exchange) ? { reads: [ANY_DATA], writes: isRead ? [] : [ANY_DATA] } : exchange;
+    const [reads, writes] = [dataIn([...(named.reads ?? []), ...routines]), dataIn(named.writes)];
+    const name = statementName({ ...exchange, template: mask(exchange.template.replace(TIME, '?')) });
+    if (!isInTransaction) modes.delete(connection);
+    if (reads.length + writes.length === 0) {
+      const [mode] = TRANSACTION_MODE.exec(name) ?? [];
+      if (mode !== undefined) modes.set(connection, mode.toLowerCase());
+      return [];
+    }
+    const common = {
+      ...(jobs.includes(exchange) && { job: actor }),
+      ...(isInTransaction && { transaction: modes.get(connection) ?? '' }),
+      ...(varies(exchange) && { varies: true as const }),
+      source: lineOf(exchange),
+    };
+    if (!isLock(exchange)) {
+      const kind = isStubCall ? 'call' : endsTransaction(exchange) ? 'commit' : isRead ? 'read' : 'write';
+      return [{ ...common, kind, name, values: valuesOf(text), reads, writes }];
+    }
+    const [clause = ''] = LOCKING_CLAUSE.exec(name) ?? [];
+    const read = { name: name.replace(clause, ''), values: valuesOf(text.replace(clause, '')) };
+    return [
+      { ...common, kind: 'lock', name: clause.trim(), values: [], reads: [], writes },
+      { ...common, kind: 'read', ...read, reads: [...new Set([...reads, ...writes])].sort(), writes: [] },
+    ];
+  });
+}
+
+function shapeOf({ text }: Exchange): string {
+  return text
+    .replace(TIME, '')
+    .split(WORD)
+    .filter((part) => !MAY_BE_ID.test(part))
+    .join('');
+}
+
+function textsOf({ work, delta }: Step): string[] {
+  const rows = [...delta.added, ...delta.removed].map(({ row }) => canonicalJson(row));
+  return [...work.map(({ text }) => text), ...rows].map((text) => text.replace(TIME, ''));
+}
+
+function hashValues(text: string, mayBeId: (word: string) => boolean): Values {
+  const values: string[] = [];
+  let plain = '';
+  for (const [index, part] of text.split(WORD).entries())
+    if (index % 2 === 1 && mayBeId(part)) {
+      values.push(hashOf(plain), ID_MARK + hashOf(part));
+      plain = '';
+    } else plain += part;
+  return [...values, hashOf(plain)];
+}
+
+function hashOf(text: string): string {
+  return fingerprint(text).slice(0, HASH_LENGTH);
+}
+
+function textOf(constraint: Constraint): string {
+  const text = `${constraint.kind} (${constraint.expressions.join(', ')})`;
+  if (constraint.kind === 'foreign key') return `${text} references ${constraint.parent}`;
+  return constraint.kind === 'unique' && constraint.predicate ? `${text} where ${constraint.predicate}` : text;
+}

@@ -1,0 +1,108 @@
+/** Selects and orders the cases that a scan of a change searches. */
+import { PASS, type ScanCase } from '../plans/cases.ts';
+import type { Step } from '../recording/step.ts';
+import { type Access, ANY_DATA, type Behavior } from './behavior.ts';
+import type { ChangedCode } from './changed-code.ts';
+import type { BehaviorDifference } from './compare-behavior.ts';
+
+/**
+ * - `differing`: the requests meet on data whose statements, starting rows or constraints differ.
+ * - `own`: a request that runs a changed function races with itself, or gets a fault. Equal statements prove nothing about these.
+ * - `shared`: the same for any request, if a change belongs to none.
+ * - `pairs`: the other cases of those requests.
+ */
+export const TIER = { differing: 0, own: 1, shared: 2, pairs: 3 };
+
+export interface Comparison {
+  readonly base: Behavior;
+  readonly current: Behavior;
+  readonly differences: readonly BehaviorDifference[];
+}
+
+type Code = Pick<ChangedCode, 'sharedFile' | 'isRunBy' | 'hasUntakenBranch'>;
+type Footprint = Pick<Access, 'reads' | 'writes'>;
+
+export interface ChangeBound {
+  readonly cases: readonly ScanCase[];
+  /** The number of further cases that `hasAllPairs` would add. */
+  readonly omitted: number;
+}
+
+/** Without a comparison, any data may differ. */
+export function boundOfChange(
+  all: readonly ScanCase[],
+  comparison: Comparison | undefined,
+  code: Code,
+  hasAllPairs: boolean,
+): ChangeBound {
+  const runsChange = (subject: ScanCase): boolean => stepsOf(subject).some((step) => code.isRunBy(step));
+  const isShared = code.sharedFile !== undefined;
+  const tierOf = (subject: ScanCase): number | undefined => {
+    if (comparison && meetsOnDifference(subject, comparison)) return TIER.differing;
+    if (runsChange(subject)) return isOwn(subject) ? TIER.own : TIER.pairs;
+    if (isShared || comparison === undefined) return isOwn(subject) ? TIER.shared : TIER.pairs;
+    return undefined;
+  };
+  const candidates = all.flatMap((subject) => {
+    const tier = tierOf(subject);
+    // Only a kill reveals a removed transaction.
+    return tier === undefined ? [] : { ...subject, tier, pass: subject.kind === 'crash' ? PASS.likely : subject.pass };
+  });
+  const cases = candidates.filter((each) => hasAllPairs || isRequired(each, code));
+  return { cases, omitted: candidates.length - cases.length };
+}
+
+/** The answer for a pair changes once a run has taken the changed branches of its requests. */
+export function isRequired(subject: ScanCase, code: Code): boolean {
+  return subject.tier !== TIER.pairs || stepsOf(subject).some((step) => code.hasUntakenBranch(step));
+}
+
+/** A case of a single operation. */
+function isOwn({ operations }: ScanCase): boolean {
+  return new Set(Object.values(operations).flat()).size === 1;
+}
+
+function stepsOf({ first, second = first, kind, prelude }: ScanCase): Step[] {
+  return [first, second, ...(kind === 'job' ? prelude : [])];
+}
+
+function meetsOnDifference({ first, second = first }: ScanCase, { base, current, differences }: Comparison): boolean {
+  // Both requests may have lost the lock on which they met.
+  const footprintOf = ({ number }: Step): Footprint => {
+    const versions = [...base.requests, ...current.requests].filter((each) => each.number === number);
+    return union(
+      versions.flatMap(({ accesses, rows }) => [...accesses, { reads: [], writes: rows.map(({ data }) => data) }]),
+    );
+  };
+  const differingOf = (step: Step): Footprint => {
+    const all = footprintOf(step);
+    const limitedTo = (data: string): Footprint => ({
+      reads: overlap(all.reads, [data]) ? [data] : [],
+      writes: overlap(all.writes, [data]) ? [data] : [],
+    });
+    return union(
+      differences.flatMap((each): Footprint[] => {
+        if (each.kind === 'constraint') return [limitedTo(each.data)];
+        if (each.kind === 'rows') return each.number <= step.number ? [limitedTo(each.data)] : [];
+        if (each.number !== step.number) return [];
+        return each.kind === 'status' ? [all] : [each.before ?? [], each.after ?? []].flat();
+      }),
+    );
+  };
+  return conflict(differingOf(first), footprintOf(second)) || conflict(differingOf(second), footprintOf(first));
+}
+
+function union(all: readonly Footprint[]): Footprint {
+  return {
+    reads: [...new Set(all.flatMap(({ reads }) => reads))],
+    writes: [...new Set(all.flatMap(({ writes }) => writes))],
+  };
+}
+
+function conflict(a: Footprint, b: Footprint): boolean {
+  return overlap(a.writes, [...b.reads, ...b.writes]) || overlap(a.reads, b.writes);
+}
+
+function overlap(a: readonly string[], b: readonly string[]): boolean {
+  return a.some((own) => b.some((other) => own === other || own === ANY_DATA || other === ANY_DATA));
+}

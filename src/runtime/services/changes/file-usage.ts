@@ -1,0 +1,78 @@
+/** Sorts the changed files by what the traced processes have done with them. */
+import { realpathSync } from 'node:fs';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
+import type { FileUsage } from '../../../kernel/code-change.ts';
+import type { OldVersion } from '../../../kernel/versions.ts';
+import { MARKDOWN } from '../../files/code-fingerprint.ts';
+import { isFile } from '../../files/find-program.ts';
+import { isWithin } from '../host/files/entries.ts';
+import { PACKAGES } from '../inputs/traced-files.ts';
+import { findUnbuilt } from '../upgrade/compare-versions.ts';
+import { LOCK_FILE, MANIFEST } from '../upgrade/old-version.ts';
+import { INCIDENTAL, VersionPair } from '../upgrade/version-pair.ts';
+
+/** The languages whose programs load their sources at run time, and may do so only in a rare branch. */
+const LANGUAGES = [/\.py$/, /\.[cm]?jsx?$/, /\.[cm]?tsx?$/, /\.rb$/, /\.php$/, /\.p[lm]$/, /\.lua$/, /\.sh$/];
+
+/** The names are relative to `root`. */
+export interface ChangedNames {
+  readonly root: string;
+  readonly directory: string;
+  /** Absent if the revision does not run. */
+  readonly old: OldVersion | undefined;
+  readonly sources: readonly string[];
+  /** The ignored files that differ, such as those of a build. */
+  readonly outputs: readonly string[];
+  readonly unrelated: ReadonlySet<string>;
+}
+
+export async function usageOf(change: ChangedNames, paths: readonly string[] | undefined): Promise<FileUsage> {
+  const { root, directory, old, sources, outputs, unrelated } = change;
+  if (paths === undefined) return { used: [...sources, ...outputs], unloaded: [], unread: [] };
+  const versions = new VersionPair({ directory, root, newRoot: root, changedFiles: sources });
+  const traced = new Set(paths.map((path) => resolve(path) + (path.endsWith('/') ? '/' : '')));
+  const files = [...traced]
+    .filter((path) => !INCIDENTAL.test(path) && isFile(path))
+    .map((path) => realpathSync.native(path));
+  const loaded = new Set(files.flatMap((path) => [versions.nameOf(path) ?? [], versions.sourceOf(path) ?? []].flat()));
+  // A manifest takes effect without being read, and a deleted file through the list of its folder.
+  const isUsed = (name: string, path = join(root, name)): boolean =>
+    loaded.has(name) ||
+    traced.has(path) ||
+    ((LOCK_FILE.test(name) || MANIFEST.test(name)) && sources.includes(name) && !unrelated.has(name)) ||
+    (!isFile(path) && !MARKDOWN.test(name) && traced.has(`${dirname(path)}/`));
+  const used = [...sources, ...outputs].filter((name) => isUsed(name));
+  const unread = sources.filter((name) => !used.includes(name) && !unrelated.has(name));
+
+  // A source of a build has run if its output has. The sources of a bundle cannot be told apart.
+  const languages = LANGUAGES.filter((each) =>
+    [...loaded].some((name) => each.test(name) && !PACKAGES.test(`/${name}`)),
+  );
+  const isCode = (name: string): boolean => languages.some((each) => each.test(name));
+  const built = outputs.filter(isCode);
+  const isUnloaded = (name: string): boolean => {
+    const own = built.filter((output) => stemOf(output) === stemOf(name));
+    return (own.length > 0 || isCode(name)) && !(own.length > 0 ? own : built).some((each) => loaded.has(each));
+  };
+  const unloaded = unread.filter(
+    (name) => isFile(join(root, name)) && isUnloaded(name) && isInUsedProject(join(root, name), directory, traced),
+  );
+
+  const loads = { oldService: old ? loaded : new Set<string>(), newService: loaded, notServed: unread, unread };
+  const shown = (name: string): string => relative(directory, join(root, name));
+  const unbuilt = await findUnbuilt(old ?? versions.old, loads, used.length > 0, shown);
+  const runsBuild = outputs.some((name) => loaded.has(name));
+  return { used, unloaded, unread: runsBuild ? [] : unread.filter((name) => !unloaded.includes(name)), unbuilt };
+}
+
+/** A monorepo has other projects beside the folder of the test. One counts if a process has used any path in it. */
+function isInUsedProject(path: string, directory: string, traced: ReadonlySet<string>): boolean {
+  if (isWithin(directory, path) || isWithin(dirname(path), directory)) return true;
+  let project = dirname(path);
+  while (!isWithin(dirname(project), directory)) project = dirname(project);
+  return [...traced].some((each) => isWithin(project, each));
+}
+
+function stemOf(name: string): string {
+  return basename(name, extname(name));
+}

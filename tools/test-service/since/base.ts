@@ -1,0 +1,158 @@
+/** Runs the base revision. It starts only for an answer that the cache lacks. */
+import { type Behavior, behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
+import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
+import type { Executor } from '../../../src/engines/services/execution/executor.ts';
+import type { Symptom } from '../../../src/engines/services/findings/cause.ts';
+import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
+import { findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
+import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
+import type { Recording } from '../../../src/engines/services/recording/recording.ts';
+import { type BaseResult, BaseSearch, occursIn } from '../../../src/engines/services/scan/baseline.ts';
+import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
+import { fingerprint } from '../../../src/kernel/canonical-json.ts';
+import type { CacheEntry } from '../../../src/kernel/code-change.ts';
+import { FailureError } from '../../../src/kernel/failure.ts';
+import { invariant } from '../../../src/kernel/invariant.ts';
+import { createSecretMask, type Mask } from '../../../src/kernel/secret-mask.ts';
+import { Inconclusive, type IsolatedTestbeds, type Testbed } from '../../../src/kernel/testbed.ts';
+import type { OldVersion } from '../../../src/kernel/versions.ts';
+import { openForReplay, readCatalog, replayRecording } from '../scan/replay-recording.ts';
+import { fingerprintInput } from '../scan/scan-input.ts';
+import type { Revision } from './load-revision.ts';
+
+export interface BaseContext {
+  readonly revision: Revision;
+  readonly plan: ServicePlan;
+  readonly execution: ExecutorOptions;
+  /** Those of the work tree. */
+  readonly testbeds: IsolatedTestbeds;
+}
+
+export type SearchContext = Pick<ScanOptions<never>, 'plan' | 'steps' | 'faults' | 'hasBudget'>;
+
+interface Results {
+  readonly behavior: Behavior;
+  readonly cases: Record<string, BaseResult>;
+}
+
+export class Base {
+  /** A clause, present if the revision could not run. */
+  problem: string | undefined;
+  private readonly context: BaseContext;
+  private readonly searches = new Map<string, BaseSearch>();
+  private old: OldVersion | undefined;
+  private cache: CacheEntry<Results> | undefined;
+  private results: Results | undefined;
+  private testbeds: IsolatedTestbeds | undefined;
+  private executor: Executor | undefined;
+  private queue: Promise<unknown> = Promise.resolve();
+  private isClosed = false;
+
+  constructor(context: BaseContext) {
+    this.context = context;
+  }
+
+  prepare(): Promise<OldVersion | undefined> {
+    const { revision, plan } = this.context;
+    const { base, install, services } = revision;
+    return this.enqueue(async () => {
+      this.old = await services.prepareOldVersion({ directory: plan.testbed.directory, from: base.commit, install });
+      return this.old;
+    });
+  }
+
+  replay(recording: Recording, mask: Mask): Promise<Behavior | undefined> {
+    const { revision, plan } = this.context;
+    return this.enqueue(async () => {
+      this.cache = this.old && revision.base.cacheEntry(fingerprintInput(revision.settings, recording), this.old);
+      this.results = await this.cache?.read();
+      if (this.results !== undefined) return this.results.behavior;
+      const executor = await this.open(true);
+      const input = { recording, uploads: plan.uploads, operations: undefined };
+      const { replays } = await replayRecording(input, this.context.testbeds, executor, () => {});
+      const behavior = behaviorOf(replays, await readCatalog(executor), mask);
+      await this.save({ behavior, cases: {} });
+      return behavior;
+    });
+  }
+
+  /** Undefined if the revision does not run, or the budget has ended. */
+  async occurs(subject: ScanCase, symptom: Symptom, options: SearchContext): Promise<boolean | undefined> {
+    const { name, first, second, prelude } = subject;
+    const key = fingerprint([name, [first, second ?? first, ...prelude].map(({ number }) => number)]);
+    const known = (): boolean | undefined => occursIn(this.results?.cases[key], symptom);
+    return (
+      known() ??
+      this.enqueue(async () => {
+        const { results } = this;
+        if (results === undefined || known() !== undefined || !options.hasBudget()) return known();
+        const executor = await this.open(false);
+        // A request of a new route would fail the setup of every later case.
+        const steps = options.steps.filter(({ number }) =>
+          results.behavior.requests.some((each) => each.number === number),
+        );
+        const plan = { ...options.plan, testbed: executor.testbed.spec };
+        const search = this.searches.get(key) ?? new BaseSearch(subject, { ...options, plan, steps });
+        this.searches.set(key, search);
+        const result = await search.lookFor(executor, symptom);
+        // A case may be undecided by chance, so the next call tries it again.
+        const cases = { ...results.cases, ...(result.end !== 'undecided' && { [key]: result }) };
+        await this.save({ ...results, cases });
+        return occursIn(result, symptom);
+      })
+    );
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.testbeds?.close();
+  }
+
+  /** The revision has one testbed, so its work runs in turn. The first error ends all of it. */
+  private enqueue<Result>(work: () => Promise<Result>): Promise<Result | undefined> {
+    const result = this.queue
+      .then(() => (this.problem === undefined && !this.isClosed ? work() : undefined))
+      .catch((error: unknown) => this.onError(error));
+    this.queue = result.catch(() => {});
+    return result;
+  }
+
+  private async open(tracesSources: boolean): Promise<Executor> {
+    if (this.executor !== undefined) return this.executor;
+    const { old } = this;
+    const { revision, plan, execution, testbeds: current } = this.context;
+    invariant(old !== undefined, 'a revision runs only once it is prepared');
+    // The data of the current migration is in the cache.
+    const schema = revision.install === undefined && current.sharesMigrationWith(old) ? 'new' : 'old';
+    const spec = { ...plan.testbed, upgrade: { old, oldActors: plan.testbed.actors, schema } } as const;
+    const testbeds = await revision.services.openTestbeds(spec);
+    this.testbeds = testbeds;
+    if (this.isClosed) testbeds.close();
+    const open = async (): Promise<Testbed> => {
+      const testbed = await testbeds.open();
+      testbed.traceSources(tracesSources);
+      return testbed;
+    };
+    this.executor = await openForReplay({ ...plan, testbed: spec }, { open }, { ...execution, idleDays: {} });
+    return this.executor;
+  }
+
+  /** A result counts only if the revision ran its own code, and nothing interrupted it. */
+  private async save(results: Results): Promise<void> {
+    if (this.isClosed) throw new Inconclusive('search/stopped', 'The test was stopped.');
+    this.executor?.testbed.dismissObstacles?.();
+    const obstacle = findEscapeObstacle(this.executor?.testbed.escapes() ?? []);
+    if (obstacle !== undefined) throw new Inconclusive(obstacle.code, obstacle.message);
+    this.results = results;
+    const used = this.testbeds?.usedFiles();
+    if (used !== undefined) await this.cache?.write(results, used);
+  }
+
+  private onError(error: unknown): undefined {
+    if (this.isClosed) return;
+    if (!(error instanceof FailureError || error instanceof Inconclusive)) throw error;
+    const text = error instanceof FailureError ? `${error.failure.message}. ${error.failure.nextStep}` : error.message;
+    this.problem = createSecretMask(this.testbeds?.secrets() ?? [])(text);
+    this.testbeds?.close();
+  }
+}

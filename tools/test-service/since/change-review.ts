@@ -1,0 +1,139 @@
+/** The part of a scan that `since` adds: it compares two replays, bounds the cases, and asks the base about violations. */
+import { type Behavior, behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
+import { boundOfChange, isRequired, TIER } from '../../../src/engines/services/changes/change-bound.ts';
+import { ChangedCode } from '../../../src/engines/services/changes/changed-code.ts';
+import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
+import type { Executor } from '../../../src/engines/services/execution/executor.ts';
+import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
+import type { Recording } from '../../../src/engines/services/recording/recording.ts';
+import type { Step } from '../../../src/engines/services/recording/step.ts';
+import type { ChangeOracle } from '../../../src/engines/services/scan/scan.ts';
+import { type CodeChange, CodeCoverage, type FileUsage, type FunctionRange } from '../../../src/kernel/code-change.ts';
+import { invariant } from '../../../src/kernel/invariant.ts';
+import type { Catalog } from '../../../src/kernel/migration.ts';
+import { type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
+import type { Testbed } from '../../../src/kernel/testbed.ts';
+import { describeViolation } from '../report/verdict.ts';
+import { Base, type BaseContext, type SearchContext } from './base.ts';
+import type { ChangeResult } from './describe-bound.ts';
+import { describeDifferences } from './describe-differences.ts';
+
+interface Context extends BaseContext {
+  /** The caller has set no budget. */
+  readonly isBrief: boolean;
+  readonly mask: Mask;
+}
+
+interface Replayed {
+  readonly replays: readonly (readonly Step[])[];
+  readonly catalog: Catalog;
+  readonly names: ReadonlyMap<Step, string>;
+}
+
+export class ChangeReview {
+  readonly base: Base;
+  /** Present once both revisions have been replayed. */
+  result: ChangeResult | undefined;
+  private readonly context: Context;
+  private readonly coverage = new CodeCoverage();
+  private change: CodeChange | undefined;
+  private startup: readonly FunctionRange[] = [];
+  private baseBehavior: Promise<Behavior | undefined> | undefined;
+  private code: ChangedCode | undefined;
+  /** The pairs that are in the plan only because of a branch that no run had taken. */
+  private conditional: readonly ScanCase[] = [];
+
+  constructor(context: Context) {
+    this.context = context;
+    this.base = new Base(context);
+  }
+
+  /** Opens a testbed that traces the changed files. The first one also traces the source lines of the replay. */
+  async open(): Promise<Testbed> {
+    const { testbeds, revision } = this.context;
+    const isFirst = this.change === undefined;
+    const [testbed, change] = await Promise.all([
+      testbeds.open(),
+      this.change ?? this.base.prepare().then((old) => revision.base.readChange({ ...revision, old })),
+    ]);
+    this.change = change;
+    testbed.traceSources(isFirst);
+    if (isFirst || this.needsCoverage()) testbed.changeTracer?.start(change, this.coverage);
+    return testbed;
+  }
+
+  async onStarted({ testbed }: Executor): Promise<void> {
+    this.startup = (await testbed.changeTracer?.takeCalls()) ?? [];
+  }
+
+  /** The base runs beside the replay of the work tree. */
+  onRecording(recording: Recording): void {
+    this.baseBehavior = this.base.replay(recording, this.context.mask);
+  }
+
+  async select(all: readonly ScanCase[], { replays, catalog, names }: Replayed): Promise<readonly ScanCase[]> {
+    const { coverage, startup } = this;
+    const { isBrief, mask, revision } = this.context;
+    const [base, current] = [await this.baseBehavior, behaviorOf(replays, catalog, mask)];
+    const usage = await this.readUsage();
+    const code = new ChangedCode({ files: this.change?.files ?? [], coverage, startup, replays }, usage);
+    const comparison = base && { base, current, differences: compareBehavior(base, current) };
+    const hasAllPairs = !isBrief || base === undefined;
+    const isUntouched = base === undefined && usage.used.length + usage.unloaded.length === 0;
+    const bound = boundOfChange(isUntouched ? [] : all, comparison, code, hasAllPairs);
+    this.code = code;
+    this.conditional = hasAllPairs ? [] : bound.cases.filter(({ tier }) => tier === TIER.pairs);
+    this.result = {
+      ...bound,
+      ...usage,
+      sharedFile: code.sharedFile,
+      notRun: code.notRun(),
+      differences: describeDifferences(comparison?.differences ?? [], names, revision.name),
+      baseProblem: isUntouched ? undefined : this.base.problem,
+    };
+    return bound.cases;
+  }
+
+  oracle(options: SearchContext): ChangeOracle {
+    return {
+      isRequired: async (subject, executor) => {
+        await this.readCoverage(executor);
+        const { result } = this;
+        if (!result || !this.conditional.includes(subject) || this.isStillRequired(subject)) return true;
+        this.result = {
+          ...result,
+          cases: result.cases.filter((each) => each !== subject),
+          omitted: result.omitted + 1,
+        };
+        return false;
+      },
+      occursInBase: (subject, symptom) => this.base.occurs(subject, symptom, options),
+      describeExisting: (run, { checks }) => describeViolation(maskDeep(run, this.context.mask), checks),
+    };
+  }
+
+  /** A race, a fault or a late job may have run code that the replay did not. */
+  async onSearched(executor: Executor): Promise<void> {
+    await this.readCoverage(executor);
+    const usage = this.result?.unloaded.length ? await this.readUsage() : {};
+    this.result &&= { ...this.result, ...usage, notRun: this.code?.notRun() ?? [] };
+  }
+
+  /** The hooks slow a process down, so they stop once they can change nothing. */
+  private async readCoverage({ testbed }: Executor): Promise<void> {
+    await (this.needsCoverage() ? testbed.changeTracer?.takeCalls() : testbed.changeTracer?.stop());
+  }
+
+  private needsCoverage(): boolean {
+    return (
+      Boolean(this.result?.unloaded.length || this.code?.notRun().length) || this.conditional.some(this.isStillRequired)
+    );
+  }
+
+  private readonly isStillRequired = (subject: ScanCase): boolean => !this.code || isRequired(subject, this.code);
+
+  private async readUsage(): Promise<FileUsage> {
+    invariant(this.change !== undefined, 'the change is read before the first start');
+    return this.change.usageOf(this.context.testbeds.usedFiles(), (await this.baseBehavior) !== undefined);
+  }
+}

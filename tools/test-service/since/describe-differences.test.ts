@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
+import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
+import type { Step } from '../../../src/engines/services/recording/step.ts';
+import { createSecretMask } from '../../../src/kernel/secret-mask.ts';
+import { describeDifferences } from './describe-differences.ts';
+
+const SALE =
+  'begin; select n from seats where id = 1 for update; update seats set n = 2; update seats set n = 3; commit';
+
+function stepOf(script: string): Step {
+  let isInTransaction = false;
+  const work = script.split('; ').map((text) => {
+    isInTransaction = text.startsWith('begin') || (isInTransaction && text !== 'commit');
+    const tables = text === 'commit' ? ['seats'] : (text.match(/seats|settings/) ?? []);
+    const isRead = !/update|commit/.test(text);
+    return { name: text, template: text, text, isRead, isInTransaction, reads: tables, writes: isRead ? [] : tables };
+  });
+  return { number: 1, status: 200, work, jobs: [], delta: { added: [], removed: [] } } as unknown as Step;
+}
+
+const behavior = (...replays: string[]) =>
+  behaviorOf(
+    replays.map((each) => [stepOf(each)]),
+    new Map(),
+    createSecretMask(['opensesame']),
+  );
+const differences = (before: string, ...after: string[]) =>
+  describeDifferences(
+    compareBehavior(behavior(before), behavior(...after)),
+    new Map([[stepOf(''), 'POST /holds']]),
+    'main',
+  ).map(({ text }) => text);
+
+test.each([
+  [' for update', '', 'no longer locks seats'],
+  ['for update', 'for update skip locked', 'locks seats with `skip locked`'],
+  [/begin; |; commit/g, '', 'now uses seats outside a transaction'],
+  [
+    'begin',
+    'begin isolation level repeatable read',
+    'now uses seats in a transaction with isolation level repeatable read',
+  ],
+  ['n = 2', 'n = 2; commit; begin', 'now commits seats'],
+  ['n = 2', 'n = n + 2', 'writes seats with `n +`'],
+  ['n = 2', 'n = 4', 'writes seats with other values'],
+  [/2(.*)3/g, '3$12', 'uses seats in another order'],
+])('replacing %s by "%s" is reported', (text, replacement, expected) => {
+  expect(differences(SALE, SALE.replace(text, replacement))[0]).toBe(`POST /holds ${expected}`);
+});
+
+test('times, random ids and reads of constant data are no difference', () => {
+  const before = "update seats set at = '2026-01-01 10:00:00', code = 'X7K2PQ'; select a from settings";
+  expect(differences(before, "update seats set at = '2026-02-03 11:00:01.5', code = '9QWERT'")).toEqual([]);
+});
+
+test('a read that only a fresh process sends counts as removed', () => {
+  const script = 'select n from seats; update seats set n = 1';
+  expect(differences(script, script, 'update seats set n = 1')).toEqual(['POST /holds no longer reads seats']);
+});
+
+test('a stored replay does not depend on a secret', () => {
+  expect(behavior("update seats set key = 'opensesame'")).toEqual(behavior("update seats set key = '***'"));
+});

@@ -1,0 +1,132 @@
+/** Turns the differences of two replays into one line each. */
+import { ANY_DATA } from '../../../src/engines/services/changes/behavior.ts';
+import {
+  type AccessDifference,
+  type BehaviorDifference,
+  dataOf,
+} from '../../../src/engines/services/changes/compare-behavior.ts';
+import type { Step } from '../../../src/engines/services/recording/step.ts';
+import { formatList } from '../../../src/kernel/format.ts';
+import { groupBy } from '../../../src/kernel/group-by.ts';
+import { itemAt } from '../../../src/kernel/invariant.ts';
+import { DIFFERENCE_KINDS, type ScanDifference } from '../scan/schema.ts';
+
+const VERBS = { lock: 'locks', read: 'reads', write: 'writes', call: 'calls', commit: 'commits' };
+const STATEMENT_KINDS = {
+  lock: 'lock',
+  read: 'statement',
+  write: 'statement',
+  call: 'call',
+  commit: 'transaction',
+} as const;
+const NAMES_MAX = 5;
+const EXCERPT_LENGTH_MAX = 80;
+
+/** Differences that share their sentence are merged, and the list of their data goes between its two parts. */
+interface Line extends Omit<ScanDifference, 'text'> {
+  readonly parts: readonly [string, string?];
+}
+
+export function describeDifferences(
+  differences: readonly BehaviorDifference[],
+  names: ReadonlyMap<Step, string>,
+  revision: string,
+): ScanDifference[] {
+  const requests = new Map([...names].map(([{ number }, name]) => [number, name]));
+  const lines = differences.map((each) => lineOf(each, 'number' in each ? requests.get(each.number) : undefined));
+  // A commit lists the writes and locks of its transaction, so it repeats their differences.
+  const explained = lines.filter((_, index) => !isCommit(itemAt(differences, index)));
+  const isRepeated = (line: Line): boolean =>
+    (line.kind === 'rows' || !explained.includes(line)) &&
+    explained.some(
+      ({ kind, request, data }) =>
+        kind !== 'rows' && kind !== 'order' &&
+        request === line.request &&
+        (kind === 'status' || data.some((each) => line.data.includes(each))),
+    );
+  const groups = groupBy(
+    lines.filter((line) => !isRepeated(line)),
+    ({ parts }) => parts.join(),
+  );
+  return [...groups.values()]
+    .map((group) => {
+      const { parts, ...first } = itemAt(group, 0);
+      const data = [...new Set(group.flatMap((each) => each.data))];
+      const place = first.source ?? (first.base_source && `${first.base_source} in ${revision}`);
+      const words = [
+        parts[0],
+        shortList(data.map((each) => (each === ANY_DATA ? 'unknown data' : each))),
+        parts[1],
+        place && `(${place})`,
+      ];
+      return { ...first, data, text: words.filter(Boolean).join(' ') };
+    })
+    .sort((a, b) => DIFFERENCE_KINDS.indexOf(a.kind) - DIFFERENCE_KINDS.indexOf(b.kind));
+}
+
+export function shortList(names: readonly string[]): string {
+  return formatList([
+    ...names.slice(0, NAMES_MAX),
+    ...(names.length > NAMES_MAX ? [`${names.length - NAMES_MAX} more`] : []),
+  ]);
+}
+
+function isCommit(difference: BehaviorDifference): boolean {
+  return difference.kind === 'statement' && (difference.after ?? difference.before)?.kind === 'commit';
+}
+
+function lineOf(difference: BehaviorDifference, request = ''): Line {
+  switch (difference.kind) {
+    case 'constraint': {
+      const { data, before, after } = difference;
+      return {
+        kind: 'constraint',
+        data: [data],
+        parts: ['The schema of', after ? `now has ${after}` : `no longer has ${before}`],
+      };
+    }
+    case 'status': {
+      const { before, after } = difference;
+      const text = before === undefined ? 'succeeds only with the change' : `gets ${after} instead of ${before}`;
+      return { kind: 'status', request, data: [], parts: [`${request} ${text}`] };
+    }
+    case 'rows':
+      return { kind: 'rows', request, data: [difference.data], parts: [`${request} leaves other data in`] };
+    default:
+      return lineOfAccess(difference, request);
+  }
+}
+
+function lineOfAccess({ kind, before, after }: AccessDifference, request: string): Line {
+  const access = itemAt([after ?? [], before ?? []].flat(), 0);
+  const subject = access.job === undefined ? request : `A job of ${request}`;
+  const verb = VERBS[access.kind];
+  const partsOf = (): Line['parts'] => {
+    if (before === undefined || after === undefined) return [`${subject} ${after ? 'now' : 'no longer'} ${verb}`];
+    if (kind === 'statement') return [`${subject} ${verb}`, describeEdit(before.name, after.name)];
+    if (kind === 'values') return [`${subject} ${verb}`, 'with other values'];
+    if (kind === 'order') return [`${subject} uses`, 'in another order'];
+    if (after.transaction === undefined) return [`${subject} now uses`, 'outside a transaction'];
+    const mode = after.transaction || (before.transaction && 'the default isolation');
+    return [`${subject} now uses`, `in a transaction${mode ? ` with ${mode}` : ''}`];
+  };
+  return {
+    kind: kind === 'statement' ? STATEMENT_KINDS[access.kind] : kind,
+    request,
+    data: [...dataOf(access)],
+    parts: partsOf(),
+    ...(after?.source && { source: after.source }),
+    ...(before?.source && { base_source: before.source }),
+  };
+}
+
+/** Quotes the words between the common start and the common end of two statements. */
+function describeEdit(before: string, after: string): string {
+  const [old, current] = [before.split(/\s+/), after.split(/\s+/)];
+  while (old.length > 0 && old[0] === current[0]) for (const words of [old, current]) words.shift();
+  while (old.length > 0 && old.at(-1) === current.at(-1)) for (const words of [old, current]) words.pop();
+  const quote = (words: readonly string[], text = words.join(' ')): string =>
+    `\`${text.length > EXCERPT_LENGTH_MAX ? `${text.slice(0, EXCERPT_LENGTH_MAX)}…` : text}\``;
+  if (current.length === 0) return old.length === 0 ? 'with other white space' : `without ${quote(old)}`;
+  return `with ${quote(current)}${old.length === 0 ? '' : ` instead of ${quote(old)}`}`;
+}
