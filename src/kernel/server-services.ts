@@ -10,7 +10,7 @@ export interface ServerServices {
   readTemplate(directory: string, path: string): string;
   /** Whether a command with this first word would be found. */
   isInstalled(program: string, options: LaunchOptions): boolean;
-  /** Writes a file below a folder from `Programs.folder`. */
+  /** Writes a file below the project, or below a folder from `Programs.folder`. */
   writeFile(folder: string, name: string, text: string | Uint8Array): void;
   removeFile(folder: string, name: string): void;
   /** Frees a folder from `Programs.folder` before the end of the call. */

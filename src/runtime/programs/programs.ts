@@ -6,9 +6,9 @@
  */
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { accessSync, constants, mkdirSync, mkdtempSync, rm, rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, mkdtempSync, rm, rmSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { attempt, fail } from '../../kernel/failure.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../kernel/programs.ts';
@@ -17,6 +17,7 @@ import type { ServerServices } from '../../kernel/server-services.ts';
 import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
 import type { TestbedServices } from '../../kernel/testbed.ts';
 import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
+import { saveInFolder } from '../files/save-file.ts';
 import { createConnectionOwners } from '../processes/connection-owners.ts';
 import { createDisks } from '../processes/disks/disks.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
@@ -89,18 +90,31 @@ export interface StartedPrograms extends Programs {
   close(): void;
 }
 
-/** Pausing and killing programs needs `sh`, process groups and signals. */
-const WINDOWS_PROGRAMS: StartedPrograms = {
-  ...NO_PROGRAMS,
-  start: failOnWindows,
-  openSimulator: async () => failOnWindows(),
-  loadWorkload: async () => failOnWindows(),
-  close: () => {},
-};
+/** A simulation of JavaScript runs in threads. Real processes need `sh`, process groups and signals. */
+function createWindowsPrograms(scope: ProgramScope, calledMs: number): StartedPrograms {
+  const timers = createTimers();
+  const folders = createFolders(undefined, tmpdir);
+  const simulators = createSimulators(scope, () => folders.create('build'));
+  return {
+    ...NO_PROGRAMS,
+    calledMs,
+    deadlineMs: scope.timeLimitMs && calledMs + scope.timeLimitMs,
+    after: timers.after,
+    start: failOnWindows,
+    openSimulator: simulators.open,
+    loadWorkload: async (path) => loadModule(findModule('workload', path, scope)),
+    close: () => {
+      timers.cancelAll();
+      simulators.closeAll();
+      folders.close();
+    },
+  };
+}
 
 function failOnWindows(): never {
   return fail('program/not_started', {
-    message: 'programs cannot be tested on native Windows, which has no process groups or SIGSTOP',
+    message:
+      'native Windows can simulate JavaScript and TypeScript, but real processes need process groups and SIGSTOP',
     received: 'win32',
     expected: 'Linux or macOS',
     nextStep: 'Install WSL (wsl --install), and run quorate and your program inside it.',
@@ -112,7 +126,7 @@ export function createPrograms(
   calledMs = performance.now(),
   platform: NodeJS.Platform = process.platform,
 ): StartedPrograms {
-  if (platform === 'win32') return WINDOWS_PROGRAMS;
+  if (platform === 'win32') return createWindowsPrograms(scope, calledMs);
   const watchdog = createWatchdog();
   const running = new Set<RunningProgram>();
   const timers = createTimers();
@@ -190,12 +204,7 @@ function createServerServices(
       const mayLookUp = !program.includes('/') || isRecipe(options.directory ?? '');
       return attempt(() => prepareLaunch([program], options, scope, mayLookUp)).ok;
     },
-    writeFile: (folder, name, text) => {
-      mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), text, {
-        mode: typeof text === 'string' && text.startsWith('#!') ? 0o700 : 0o600,
-      });
-    },
+    writeFile: saveInFolder,
     removeFile: (folder, name) => rmSync(join(folder, name), { force: true }),
     removeFolder: (folder) => {
       // A server that is still dying may add a file. The end of the call removes the rest.
@@ -224,7 +233,7 @@ function temporaryFolder(): string {
 
 /** Closing the folders closes their watchdog too. */
 function createFolders(
-  watchdog: Watchdog,
+  watchdog: Watchdog | undefined,
   parent = temporaryFolder,
 ): { readonly create: Programs['folder']; readonly close: () => void } {
   let root: string | undefined;
@@ -232,12 +241,12 @@ function createFolders(
     create: (name) => {
       if (root === undefined) {
         root = mkdtempSync(join(parent(), 'quorate-test-'));
-        watchdog.notify('folder', root);
+        watchdog?.notify('folder', root);
       }
       return mkdtempSync(join(root, `${name}-`));
     },
     close: () => {
-      watchdog.close();
+      watchdog?.close();
       if (root !== undefined) rmSync(root, { recursive: true, force: true, maxRetries: 5 });
     },
   };

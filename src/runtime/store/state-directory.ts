@@ -2,8 +2,8 @@
  * Locates the directory for persistent state, following the XDG Base Directory Specification with a quorate-specific
  * override.
  */
-import { homedir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
+import { homeDirectory } from '../files/user-account.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -14,7 +14,7 @@ export function stateDirectory(environment: Environment): string {
   const xdg = environment.XDG_STATE_HOME ?? '';
   // The specification, under "Environment variables", says to ignore relative paths.
   if (isAbsolute(xdg)) return join(xdg, 'quorate');
-  return join(resolve(environment.HOME || homedir()), '.local', 'state', 'quorate');
+  return join(resolve(environment.HOME || homeDirectory()), '.local', 'state', 'quorate');
 }
 
 /** The directory of the run store inside a state directory. */

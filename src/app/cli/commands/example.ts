@@ -6,6 +6,8 @@ import type { Command } from 'commander';
 import { closestName } from '../../../kernel/closest-name.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
+import { createDirectory } from '../../../runtime/files/create-directory.ts';
+import { inheritOwner } from '../../../runtime/files/save-file.ts';
 import { packageFolder } from '../../../runtime/package-folder.ts';
 import { requireRecipe } from '../../../runtime/processes/servers/test-files.ts';
 import type { CliContext } from '../context.ts';
@@ -57,6 +59,7 @@ function findExample(name: string): Example {
 async function copyExample({ name, command }: Example, folder: string): Promise<string> {
   await createFolder(folder, name);
   await cp(join(packageFolder(), 'examples', name), folder, { recursive: true });
+  for (const entry of ['', ...(await readdir(folder, { recursive: true })).sort()]) inheritOwner(join(folder, entry));
   const entries = await readdir(folder, { withFileTypes: true });
   for (const entry of entries.filter((each) => each.isFile())) {
     const path = join(folder, entry.name);
@@ -70,7 +73,7 @@ async function copyExample({ name, command }: Example, folder: string): Promise<
 /** Fails if the folder exists, so that nothing is overwritten. */
 async function createFolder(folder: string, name: string): Promise<void> {
   try {
-    await mkdir(dirname(folder), { recursive: true });
+    await createDirectory(dirname(folder), 0o777);
     await mkdir(folder);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

@@ -1,10 +1,11 @@
 /** `quorate init`: drafts the test file of a service. */
-import { lstatSync, readFileSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { joinShellWords, shellQuote } from '../../../kernel/shell-words.ts';
 import { isDirectory } from '../../../runtime/files/find-program.ts';
+import { saveFile } from '../../../runtime/files/save-file.ts';
 import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
 import type { CommandContext } from '../context.ts';
 import { addCommand } from '../help.ts';
@@ -55,14 +56,14 @@ async function init(
   if (flags.try === true) {
     if (words.length > 0) {
       const text = await draftOf(folder, words, exists ? withWriteErrors(path, () => readFileSync(path, 'utf8')) : '');
-      withWriteErrors(path, () => writeFileSync(path, text));
+      withWriteErrors(path, () => saveFile(path, text));
     }
     return cli.setExitCode(await (await import('../init/try-draft.ts')).tryDraft(folder, cli));
   }
   const draft = await draftOf(folder, words, '');
   if (flags.print === true) return cli.terminal.out.write(draft);
   if (exists) failOnExistingFile(path, folder);
-  withWriteErrors(path, () => writeFileSync(path, draft, { flag: 'wx' }));
+  withWriteErrors(path, () => saveFile(path, draft, { flag: 'wx' }));
   cli.terminal.out.write(
     `Created ${path}:\n\n${draft}\nReview the guesses, install and build the project, and check that it starts:\n  quorate init ${shellQuote(folder)} --try\n`,
   );

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { fail } from '../../../kernel/failure.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
+import { inheritOwner } from '../../../runtime/files/save-file.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import type { Terminal } from '../terminal.ts';
@@ -59,7 +60,9 @@ export function describeUnwritten(path: string): string {
 export async function writeText(path: string, text: string, { err }: Pick<Terminal, 'err'>): Promise<void> {
   const verb = existsSync(path) ? 'replaced' : 'wrote';
   try {
+    const isNew = !existsSync(path);
     await writeFile(path, text);
+    if (isNew) inheritOwner(path);
   } catch (error) {
     fail('input/invalid', {
       message: `the file cannot be written: ${error instanceof Error ? error.message : String(error)}`,

@@ -2,6 +2,7 @@
 import { closeSync, lstatSync, openSync, rmSync, writeSync } from 'node:fs';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
+import { inheritOwner } from '../../../runtime/files/save-file.ts';
 import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
 
 const END = '\n]}}\n';
@@ -51,6 +52,8 @@ export class HarFile {
         expected: 'the path of a new file',
         nextStep: `Delete it, or name another file: quorate record ${shellQuote(path.replace(/\.har$/i, '-2.har'))}`,
       });
-    return withWriteErrors(path, () => openSync(path, 'wx', 0o600));
+    const descriptor = withWriteErrors(path, () => openSync(path, 'wx', 0o600));
+    inheritOwner(path);
+    return descriptor;
   }
 }

@@ -1,6 +1,6 @@
 /** The files that a language toolchain keeps for itself. No rule here permits a change to an existing file. */
-import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { homeDirectory } from '../../../files/user-account.ts';
 import { canonicalPath, isWithin } from './entries.ts';
 
 /** PEP 3147. Python writes to a name with a numeric suffix first. */
@@ -13,7 +13,7 @@ export class ToolchainFiles {
   private readonly locations: readonly string[];
 
   constructor(env: NodeJS.ProcessEnv, project: string) {
-    const home = env.HOME || homedir();
+    const home = env.HOME || homeDirectory();
     const cache = env.XDG_CACHE_HOME || join(home, '.cache');
     const config = env.XDG_CONFIG_HOME || join(home, '.config');
     const temporary = env.TMPDIR || '/tmp';
