@@ -1,11 +1,11 @@
 /** Wires the CLI to the current process: standard streams, signals, the state directory and file access. */
-import { homedir } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { createTextFiles, rootsOfDirectory } from '../../runtime/files/text-files.ts';
+import { homeDirectory } from '../../runtime/files/user-account.ts';
 import { createPrograms } from '../../runtime/programs/programs.ts';
 import { createWarmStore, type OwnedWarmStore } from '../../runtime/programs/warm-store.ts';
 import { createFileCheckpointStore } from '../../runtime/store/checkpoint-store.ts';
@@ -52,7 +52,7 @@ export function createProcessContext(program: string): CliContext {
       node: process.execPath,
       program: fileURLToPath(program),
       platform: process.platform,
-      home: homedir(),
+      home: homeDirectory(),
     },
     registry: listedTools,
     findTool,
@@ -95,6 +95,7 @@ export function createProcessContext(program: string): CliContext {
         workerScript: program,
         stateDirectory: state,
         programsFolder,
+        warmTools: ['test_service'],
         fileRoots: [...workingRoots, ...fileRoots],
       }),
     createJobRunner: async (threads, access) => {

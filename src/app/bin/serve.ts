@@ -2,12 +2,12 @@
  * Starts the MCP server in this process, over standard input and output or over HTTP.
  */
 
-import { homedir } from 'node:os';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { bibliography } from '../../catalog/knowledge/bibliography.ts';
 import { GLOSSARY } from '../../catalog/knowledge/knowledge.generated.ts';
 import { FailureError, fail } from '../../kernel/failure.ts';
 import { rootsOfDirectory } from '../../runtime/files/text-files.ts';
+import { homeDirectory } from '../../runtime/files/user-account.ts';
 import { removeSecrets } from '../../runtime/processes/program-environment.ts';
 import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
@@ -27,16 +27,27 @@ import { extensionSettings, withSettingsAdvice } from '../setup/extension-settin
 import { listedTools } from './listed-tools.ts';
 import { type LimitOverrides, parseServerLimits } from './server-limits.ts';
 
-type BaseDependencies = Pick<ServerDependencies, 'registry' | 'executor' | 'runs' | 'version'>;
+type BaseDependencies = Pick<ServerDependencies, 'registry' | 'executor' | 'runs' | 'version' | 'usesClientRoots'>;
 
 /** Resolves when the server has stopped. Calls run in worker threads whose entry file is `program`. */
 export async function serveInProcess(
-  { http, tools, fileRoots, programsFolder: runFlag, stores, answers, limits = [], warnings = [] }: ServeOptions,
+  {
+    http,
+    tools,
+    fileRoots,
+    missingFolders,
+    programsFolder: runFlag,
+    stores,
+    answers,
+    limits = [],
+    warnings = [],
+  }: ServeOptions,
   program: string,
 ): Promise<void> {
   const state = stateDirectory(process.env);
   removeSecrets([http?.bearerToken]);
-  const settings = http === undefined ? extensionSettings(process.env, process.cwd(), homedir()) : undefined;
+  const settings =
+    http === undefined ? extensionSettings(process.env, process.cwd(), homeDirectory(), missingFolders) : undefined;
   const overrides = parseServerLimits([...(settings?.limits ?? []), ...limits], http !== undefined);
   const programsFolder = runFlag ?? settings?.runFolder;
   // HTTP callers may be remote, so the working directory is not exposed to them by default.
@@ -57,6 +68,7 @@ export async function serveInProcess(
     executor: withDefaultFormat(answers ?? 'concise', withSettingsAdvice(settings, executor)),
     runs: createFileRunStore({ directory: runDirectory(state), nowMs: Date.now }),
     version: packageJson.version,
+    usesClientRoots: http === undefined && settings === undefined && fileRoots === undefined && roots.length === 0,
   };
   // Only the operator sees the HTTP log, so requests are logged by default.
   const environment = http === undefined ? process.env : { QUORATE_LOG: 'info', ...process.env };

@@ -22,6 +22,8 @@ export interface ServerDependencies {
     readonly bibliography: readonly BibliographyEntry[];
     readonly glossary: readonly GlossaryEntry[];
   };
+  /** Whether calls read the client's MCP roots. Only for a local server without a configured or default folder. */
+  readonly usesClientRoots?: boolean;
   readonly version: string;
   readonly logger: ServerLogger;
 }

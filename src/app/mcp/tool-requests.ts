@@ -21,6 +21,7 @@ import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import { NOT_STORED_PREFIX } from '../../runtime/registry/save-run.ts';
 import type { ListedTool, ToolListing } from '../../runtime/registry/tool-registry.ts';
 import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
+import { requestClientRoots } from './client-roots.ts';
 import { pageReceiver, showsPages, withViews } from './mcp-apps.ts';
 import type { ServerDependencies, ServerLogger } from './server-dependencies.ts';
 
@@ -43,7 +44,11 @@ export function describeTools(registry: ToolListing): Tool[] {
   }));
 }
 
-export function serveTools(server: Server, tools: Tool[], { registry, executor, logger }: ServerDependencies): void {
+export function serveTools(
+  server: Server,
+  tools: Tool[],
+  { registry, executor, logger, usesClientRoots }: ServerDependencies,
+): void {
   server.setRequestHandler('tools/list', (_, context) => ({
     tools: showsPages(server, context) ? withViews(tools, registry) : tools,
   }));
@@ -54,7 +59,8 @@ export function serveTools(server: Server, tools: Tool[], { registry, executor, 
     const client = context.http?.req?.headers.get(CLIENT_HEADER) ?? '';
     const view = tool.value.showsPage === true && showsPages(server, context) ? pageReceiver() : undefined;
     const options = { client, signal: context.mcpReq.signal, ...progressOf(context, logger), showPage: view?.showPage };
-    const outcome = await executor.call(params.name, params.arguments ?? {}, options);
+    const roots = usesClientRoots === true && { fileRoots: await requestClientRoots(server, logger) };
+    const outcome = await executor.call(params.name, params.arguments ?? {}, { ...options, ...roots });
     const code = outcome.ok ? 'ok' : outcome.failure.code;
     logger.info({ tool: params.name, outcome: code, ms: Math.round(performance.now() - startMs) }, 'tool call');
     if (outcome.ok) warnIfNotStored(outcome.value, params.name, logger);

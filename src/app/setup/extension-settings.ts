@@ -30,11 +30,19 @@ const EXTENSIONS = new Map([
   ['claude-desktop', { location: 'in Settings > Extensions > Quorate', hasShell: false }],
 ]);
 
-/** Returns undefined unless an extension started the server. Relative folders are resolved against `project`. */
+export function isExtension(environment: Readonly<Record<string, string | undefined>>): boolean {
+  return EXTENSIONS.has(environment.QUORATE_EXTENSION ?? '');
+}
+
+/**
+ * Returns undefined unless an extension started the server. Relative folders are resolved against `project`.
+ * `flagFolders` are further read folders, which the manifest passed as arguments.
+ */
 export function extensionSettings(
   environment: Readonly<Record<string, string | undefined>>,
   project: string,
   home: string,
+  flagFolders: readonly string[] = [],
 ): ExtensionSettings | undefined {
   const extension = EXTENSIONS.get(environment.QUORATE_EXTENSION ?? '');
   if (extension === undefined) return undefined;
@@ -44,7 +52,7 @@ export function extensionSettings(
   const readText = settingValue(environment.QUORATE_READ_FOLDERS);
   // Claude Code joins a list with commas, but a single folder may also contain one.
   const readList = isDirectory(absolute(readText)) ? [readText] : readText.split(',').map((path) => path.trim());
-  const read = readList.filter((path) => path !== '').map(absolute);
+  const read = [...readList, ...flagFolders.map(settingValue)].filter((path) => path !== '').map(absolute);
   const run = [settingValue(environment.QUORATE_RUN_FOLDER)].filter((path) => path !== '').map(absolute);
   const [readWarnings, runWarnings] = [missingFolders(read, READ_SETTING), missingFolders(run, RUN_SETTING)];
   const callSeconds = settingValue(environment.QUORATE_CALL_SECONDS);
@@ -73,7 +81,10 @@ export function extensionSettings(
 }
 
 /** Wraps `executor` so that a refusal names the setting, instead of a flag that the user cannot pass. */
-export function withSettingsAdvice(settings: ExtensionSettings | undefined, executor: ToolExecutor): ToolExecutor {
+export function withSettingsAdvice(
+  settings: Pick<ExtensionSettings, 'advice'> | undefined,
+  executor: ToolExecutor,
+): ToolExecutor {
   if (settings === undefined) return executor;
   return {
     call: async (toolName, args, options) => {

@@ -5,6 +5,8 @@ import type { ToolResult } from '../registry/define-tool.ts';
 export interface CallOptions {
   /** Client identity, for fair scheduling. Calls without it count as a single client. */
   readonly client?: string;
+  /** Replaces the folders that a call in the server's pool may read. */
+  readonly fileRoots?: readonly string[];
   /** Ends the call with `call/cancelled`. */
   readonly signal?: AbortSignal;
   /** Exhausts the call's budget, so that it returns a partial result early. The server's pool ignores it. */

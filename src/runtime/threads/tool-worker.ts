@@ -34,6 +34,8 @@ export interface WorkerCall {
   readonly toolName: string;
   /** The arguments as JSON; absent if the call has none. */
   readonly argsText: string | undefined;
+  /** See `CallOptions.fileRoots`. */
+  readonly fileRoots?: readonly string[] | undefined;
   /** Upper bound on the call's time limit. */
   readonly timeLeftMs: number;
   /** Time that the call spent in the queue. */
@@ -95,9 +97,8 @@ const WARM_IDLE_MS = 600_000;
  */
 export function startToolWorker(findTool: FindTool): void {
   const start = workerData as WorkerStart;
-  const { runDirectory, script, fileRoots, workingDirectory, threadsPerCall, timeLimitMs } = start;
-  const files = createTextFiles(fileRoots, workingDirectory);
-  const threadOptions = { script, fileRoots, workingDirectory, countMax: threadsPerCall, ...start.toolThreads };
+  const { runDirectory, script, workingDirectory, threadsPerCall, timeLimitMs } = start;
+  const threadOptions = { script, workingDirectory, countMax: threadsPerCall, ...start.toolThreads };
   const thread = currentThreadPath();
   const runs = createFileRunStore({ directory: runDirectory, nowMs: Date.now });
   const checkpoints = createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now });
@@ -119,7 +120,7 @@ export function startToolWorker(findTool: FindTool): void {
 
   async function call(this: PooledMethod, request: WorkerCall): Promise<Result<ToolResult>> {
     clearTimeout(idleTimer);
-    const { toolName, argsText, timeLeftMs, queuedMs = 0, wantsProgress, wantsPage, cancelled } = request;
+    const { toolName, argsText, timeLeftMs, queuedMs = 0, fileRoots = start.fileRoots, wantsPage, cancelled } = request;
     const args: unknown = argsText === undefined ? undefined : JSON.parse(argsText);
     abort = new AbortController();
     listenForAbort.call(this);
@@ -133,6 +134,7 @@ export function startToolWorker(findTool: FindTool): void {
     const simulator = { script, threadsMax: threadsPerCall };
     if (request.isWarm && scope) warm ??= createWarmStore({ ...scope, simulator });
     const programs = scope && { ...createPrograms({ ...scope, simulator }), warm };
+    const files = createTextFiles(fileRoots, workingDirectory);
     const sources = { files, programsDirectory: scope?.directory, isConfined: scope?.isConfined };
     const recorder = request.wantsInputs ? createInputRecorder(sources) : undefined;
     // Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it.
@@ -152,12 +154,12 @@ export function startToolWorker(findTool: FindTool): void {
       checkpoints,
       files: recorder?.files ?? files,
       nowMs: () => performance.now(),
-      progress: wantsProgress ? report : undefined,
+      progress: request.wantsProgress ? report : undefined,
       showPage,
       signal: abort.signal,
       isCancelled: () => Atomics.load(cancelled, 0) !== 0,
       runParts: createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall, cancelled),
-      threads: { ...threadOptions, cancelled, onStart },
+      threads: { ...threadOptions, fileRoots, cancelled, onStart },
       timeLeftMs,
       startUpMs: request.sinceEpochMs && Date.now() - request.sinceEpochMs,
       timeLimitMs: hasTimeLimit ? undefined : timeLimitMs,

@@ -177,7 +177,7 @@ async function runInLane(
   queue: Queue,
   toolName: string,
   args: unknown,
-  { client = '', signal, progress, showPage }: CallOptions,
+  { client = '', signal, progress, showPage, fileRoots }: CallOptions,
 ): Promise<Result<ToolResult>> {
   const { pool, lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, quickMs, closing } = queue;
   if (signal?.aborted === true) return cancelledCall(toolName);
@@ -209,6 +209,7 @@ async function runInLane(
       argsText: argsText.value,
       progress,
       showPage,
+      fileRoots,
       cache: queue.cache,
       isWarm: queue.isWarm,
     };

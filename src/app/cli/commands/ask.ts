@@ -9,6 +9,7 @@ import { fail } from '../../../kernel/failure.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import { createDirectory } from '../../../runtime/files/create-directory.ts';
 import { writeErrorReason } from '../../../runtime/files/write-failure.ts';
+import { withoutPrograms } from '../../../runtime/registry/tool-groups.ts';
 import { RESPONSE_FORMATS, withDefaultFormat } from '../../../runtime/threads/response-format.ts';
 import { registryTools } from '../../agent/agent-tools.ts';
 import { ASK_LIMITS, type AskResult, ask } from '../../agent/ask.ts';
@@ -16,6 +17,8 @@ import type { ModelBackend } from '../../agent/backend.ts';
 import type { Entry } from '../../agent/conversation.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import { reopenTranscript, writeEntry } from '../../agent/transcript.ts';
+import { existingFolder } from '../../setup/existing-folder.ts';
+import { withSettingsAdvice } from '../../setup/extension-settings.ts';
 import type { CliContext, CommandContext } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
@@ -27,6 +30,8 @@ import { parseResponseFormat } from './serve-options.ts';
 
 interface AskFlags extends ModelFlags {
   readonly answers?: string;
+  readonly files?: readonly string[];
+  readonly run?: string;
   readonly maxTurns?: string;
   readonly contextTokens?: string;
   readonly timeLimitMs?: string;
@@ -38,6 +43,8 @@ interface AskFlags extends ModelFlags {
 
 const SCRIPTED = 'scripted:';
 const TIME_LIMIT_MS_DEFAULT = 30 * 60 * 1000;
+const WITHOUT_RUN = 'The test tools are unavailable. The user can enable them with quorate ask --run FOLDER.';
+const ADVICE = { 'file/not_allowed': 'Ask the user to allow the directory: quorate ask --files FOLDER' };
 
 export function addAskCommand(program: Command, cli: CommandContext): void {
   addCommand(program, 'ask', {
@@ -53,6 +60,7 @@ export function addAskCommand(program: Command, cli: CommandContext): void {
         'quorate ask "Why did the cluster in examples/etcd lose its leader?"',
         'the tools may read files below the working directory',
       ],
+      ['quorate ask --run . "Does raft.mjs lose writes?"', 'the model may test the programs in this folder'],
       ['quorate ask --resume FILE "And with 7 nodes?"', 'ask a follow-up question'],
       [
         'quorate ask --backend scripted:examples/inputs/ask-quorum.yaml "Is it enough?"',
@@ -67,6 +75,12 @@ export function addAskCommand(program: Command, cli: CommandContext): void {
       '--answers <format>',
       `format of the tool results that the model receives: ${RESPONSE_FORMATS.join(', ')}; default brief`,
     )
+    .option(
+      '--files <folder>',
+      'let the tools also read files in this folder; repeatable',
+      (folder: string, earlier: readonly string[] = []) => [...earlier, folder],
+    )
+    .option('--run <folder>', 'let the test tools start the programs in this folder; without it, the model lacks them')
     .option('--resume <file>', 'resume the conversation in a transcript')
     .option('--transcript <file>', 'transcript path; default a new file in the state directory')
     .option('--max-turns <count>', `maximum number of model turns; default ${ASK_LIMITS.turns}`)
@@ -93,16 +107,19 @@ async function runAsk(cli: CliContext, argument: string | undefined, flags: AskF
   };
   const answers = parseResponseFormat(flags.answers ?? 'brief');
   const timeLimitMs = parseLimit(flags.timeLimitMs, '--time-limit-ms', TIME_LIMIT_MS_DEFAULT);
+  const fileRoots = flags.files?.map((folder) => existingFolder(folder));
+  const runFolder = flags.run === undefined ? undefined : existingFolder(flags.run, '--run');
   const history = resume === undefined ? [] : reopenTranscript(resume);
   const backend = await createBackend(cli, flags);
   const path = flags.transcript ?? resume ?? (await newTranscript(cli));
   const transcript = transcriptWriter(path);
-  const executor = withDefaultFormat(answers, createPooledExecutor());
+  const pool = createPooledExecutor(fileRoots, runFolder);
+  const executor = withDefaultFormat(answers, withSettingsAdvice({ advice: ADVICE }, pool));
   const view = createAskView(terminal);
   const outcome = await ask(question, {
     backend,
-    system: AGENT_TEXT,
-    tools: registryTools(registry, executor),
+    system: runFolder === undefined ? `${AGENT_TEXT}\n\n${WITHOUT_RUN}` : AGENT_TEXT,
+    tools: registryTools(runFolder === undefined ? withoutPrograms(registry) : registry, executor),
     runs,
     limits,
     history,

@@ -6,14 +6,18 @@
 import { closestName } from '../../../kernel/closest-name.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { attempt, fail } from '../../../kernel/failure.ts';
+import { isDirectory } from '../../../runtime/files/find-program.ts';
 import { selectTools } from '../../../runtime/registry/tool-groups.ts';
 import type { ToolListing } from '../../../runtime/registry/tool-registry.ts';
 import { RESPONSE_FORMATS, type ResponseFormat } from '../../../runtime/threads/response-format.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
+import { isExtension } from '../../setup/extension-settings.ts';
 
 export interface ServeOptions {
   /** Folders in which calls may read files. Absent: the working directory, or none over HTTP. */
   readonly fileRoots?: readonly string[];
+  /** Folders of an extension's setting that do not exist, and are skipped. */
+  readonly missingFolders?: readonly string[];
   /** Folder whose programs the test tools may start. Absent: they are not served. */
   readonly programsFolder?: string;
   /** The recipes that `test_implementation` may run. */
@@ -88,8 +92,11 @@ export function commonOptions({ files, run, answers, tools }: CommonFlags, regis
   const requestedTool = needsRun.find((name) => names?.includes(name));
   if (requestedTool !== undefined && run === undefined) failOnMissingRun(requestedTool);
   const isRunUnused = run !== undefined && needsRun.length === 0;
+  // An extension passes a stored setting, whose folder may have been renamed or unplugged since.
+  const missingFolders = isExtension(process.env) ? files?.filter((folder) => !isDirectory(folder)) : undefined;
   return defined({
-    fileRoots: files?.map((folder) => existingFolder(folder)),
+    missingFolders,
+    fileRoots: files?.filter((folder) => !missingFolders?.includes(folder)).map((folder) => existingFolder(folder)),
     programsFolder: run === undefined ? undefined : existingFolder(run, '--run'),
     answers: answers === undefined ? undefined : parseResponseFormat(answers),
     tools: names,
