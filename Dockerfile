@@ -1,15 +1,33 @@
-# quorate with the compiler and stores of service tests; see docs/start/container.md.
-FROM node:22-bookworm-slim AS build
-WORKDIR /quorate
-COPY . .
-RUN npm ci --ignore-scripts --no-audit --no-fund && npm pack
+# The image of `quorate container up`; see docs/start/container.md. The context is the built package.
+ARG BASE=debian:bookworm-slim
+FROM node:22-bookworm-slim AS node
 
-# The full image has Git, Python and the headers that native dependencies need.
-FROM node:22-bookworm
+FROM $BASE
+USER root
 ARG STORES="postgres mysql redis"
-COPY scripts/install-service-tools.sh /tmp/
-RUN sh /tmp/install-service-tools.sh $STORES && rm -rf /var/lib/apt/lists/*
-COPY --from=build /quorate/quorate-*.tgz /tmp/
-RUN npm install --global /tmp/quorate-*.tgz
+COPY scripts/install-service-tools.sh /opt/quorate/scripts/
+RUN sh /opt/quorate/scripts/install-service-tools.sh $STORES \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends \
+      ca-certificates g++ git libfaketime libpq-dev make python3-dev python3-pip python3-venv \
+ && rm -rf /var/lib/apt/lists/*
+
+# PostgreSQL needs a passwd entry. Docker Desktop may report root as the owner of a mount, which Git would refuse.
+ARG UID=1000
+ARG GID=1000
+RUN groupadd --non-unique --gid $GID quorate \
+ && useradd --non-unique --uid $UID --gid $GID --no-log-init --create-home --shell /bin/bash quorate \
+ && git config --system safe.directory '*'
+
+# quorate has its own Node, so that a service keeps the one of the base image.
+COPY --from=node /usr/local /opt/node
+RUN printf '#!/bin/sh\nexec /opt/node/bin/node /opt/quorate/dist/quorate.mjs "$@"\n' > /usr/local/bin/quorate \
+ && chmod 755 /usr/local/bin/quorate
+COPY package.json /opt/quorate/
+COPY examples /opt/quorate/examples
+COPY dist /opt/quorate/dist
+
+ARG VENV=/project/.venv
+ENV PATH="$VENV/bin:$PATH:/opt/node/bin"
 WORKDIR /project
+ENTRYPOINT []
 CMD ["bash"]

@@ -22,6 +22,7 @@ import { hostChecks } from './hosts.ts';
 import { inspectorChecks } from './inspector.ts';
 import { installChecks } from './install.ts';
 import { installPackages } from './install-packages.ts';
+import { linuxChecks } from './linux.ts';
 import { outboxChecks } from './outbox.ts';
 import { packageChecks } from './packages.ts';
 import { productChecks } from './products.ts';
@@ -61,6 +62,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   sweep: sweepChecks,
   products: productChecks,
   install: installChecks,
+  linux: linuxChecks,
 };
 
 const root = fileURLToPath(new URL('../', import.meta.url)).replace(/\/$/, '');

@@ -13,7 +13,12 @@ interface PackageMetadata {
 /** The host substitutes the placeholders, and expands the folder list into one argument per folder. */
 // biome-ignore-start lint/suspicious/noTemplateCurlyInString: placeholders of the format
 const SERVER = ['${__dirname}/server/quorate.mjs', 'serve', '--answers', 'brief', '--files', '${user_config.folders}'];
-const ENVIRONMENT = { QUORATE_EXTENSION: 'claude-desktop', QUORATE_RUN_FOLDER: '${user_config.run_folder}' };
+const ENVIRONMENT = {
+  QUORATE_EXTENSION: 'claude-desktop',
+  QUORATE_RUN_FOLDER: '${user_config.run_folder}',
+  QUORATE_LINUX: '${user_config.linux}',
+  QUORATE_LINUX_MOUNT: '${user_config.linux_mount}',
+};
 // biome-ignore-end lint/suspicious/noTemplateCurlyInString: placeholders of the format
 
 export function mcpbManifest(metadata: PackageMetadata, registry: ToolRegistry): object {
@@ -44,7 +49,22 @@ export function mcpbManifest(metadata: PackageMetadata, registry: ToolRegistry):
         type: 'directory',
         title: RUN_SETTING,
         description:
-          'Quorate can run the programs in this folder with your permissions, to test them under faults (macOS and Linux). If none is set, it runs no programs.',
+          'Quorate can run the programs in this folder with your permissions, to test them under faults. If none is set, it runs no programs.',
+        required: false,
+        default: '',
+      },
+      linux: {
+        type: 'string',
+        title: 'Linux command (QUORATE_LINUX)',
+        description:
+          'Service tests need Linux. Enter the command that reaches one with quorate installed, such as wsl or ssh HOST. Or leave it empty, install the quorate command, and run quorate container up in the project.',
+        required: false,
+        default: '',
+      },
+      linux_mount: {
+        type: 'string',
+        title: 'Linux mount (QUORATE_LINUX_MOUNT)',
+        description: 'HOST_FOLDER=LINUX_FOLDER, if that Linux mounts the project at another path.',
         required: false,
         default: '',
       },

@@ -64,6 +64,7 @@ export const FAILURE_CODES = {
   'internal/invariant': 'An internal invariant of quorate was violated; please report it with the input hash and seed.',
   'library/not_installed':
     'The call requires a library that is not bundled with quorate; the message says how to install it.',
+  'linux/unreachable': 'The container or command that runs tests on Linux has failed; the message says why.',
   'model/bad_expression':
     'A state expression has a syntax error or uses an undefined name; the message gives the location.',
   'model/bad_value': 'Evaluating an expression caused a type error in some state.',

@@ -27,6 +27,8 @@ export interface Programs {
     clockSpeed?: number,
     options?: LaunchOptions,
   ): RunningProgram;
+  /** Present if the platform, not a permission, is the reason why `servers` is absent. */
+  readonly failOnPlatform?: () => never;
   /** Absent if servers cannot be started. */
   readonly servers?: ServerServices | undefined;
   readonly testbeds?: TestbedServices | undefined;

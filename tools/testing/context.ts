@@ -22,11 +22,12 @@ export interface TestContext
   readonly providedArguments?: readonly string[];
 }
 
-export function requireServers({ servers }: Programs): NonNullable<Programs['servers']> {
+export function requireServers({ servers, failOnPlatform }: Programs): NonNullable<Programs['servers']> {
   if (servers !== undefined) return servers;
+  failOnPlatform?.();
   return fail('program/not_allowed', {
     message: 'starting programs is not allowed on this server',
-    expected: 'Linux or macOS, and permission to start programs',
-    nextStep: 'The operator can allow it with quorate serve --run FOLDER. On Windows, run quorate inside WSL.',
+    expected: 'permission to start programs',
+    nextStep: 'The operator can allow it with quorate serve --run FOLDER.',
   });
 }

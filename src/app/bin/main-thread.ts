@@ -27,6 +27,10 @@ async function run(args: readonly string[], program: string): Promise<ExitCode> 
     await serveInProcess(serveOptions, program);
     return EXIT.done;
   }
+  if (args[0] === 'bridge') {
+    await (await import('./bridge.ts')).runBridge(program);
+    return EXIT.done;
+  }
   const [{ runCommandLine }, { createProcessContext }] = await Promise.all([
     import('../cli/command-line.ts'),
     import('./process-context.ts'),

@@ -14,9 +14,9 @@ import { runDirectory, stateDirectory } from '../../runtime/store/state-director
 import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
 import { createInterruptibleExecutor } from '../../runtime/threads/interruptible-executor.ts';
 import { createThreadedParts } from '../../runtime/threads/parts.ts';
-import { createPooledExecutor } from '../../runtime/threads/worker-pool.ts';
 import type { CliContext } from '../cli/context.ts';
 import type { Output, Terminal } from '../cli/terminal.ts';
+import { ForwardingExecutor } from '../linux/forwarding-executor.ts';
 import { findTool } from './find-tool.ts';
 import { listedTools } from './listed-tools.ts';
 
@@ -29,8 +29,8 @@ const LONG_COMMANDS = ['test', 'scan'];
 /** Each thread of a simulation optimizes the same code. Less inlining makes that cheaper. */
 const V8_LONG_COMMAND_FLAGS = '--interrupt-budget=200000 --max-inlined-bytecode-size-cumulative=150';
 
-export function createProcessContext(program: string): CliContext {
-  tuneV8();
+export function createProcessContext(program: string, command = process.argv[2] ?? ''): CliContext {
+  tuneV8(command);
   const state = stateDirectory(process.env);
   const nowMs = (): number => performance.now();
   const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
@@ -91,7 +91,7 @@ export function createProcessContext(program: string): CliContext {
     },
     keepWarm: () => (warm = createWarmStore(scope)),
     createPooledExecutor: (fileRoots = [], programsFolder) =>
-      createPooledExecutor({
+      new ForwardingExecutor(listedTools, process.env, {
         workerScript: program,
         stateDirectory: state,
         programsFolder,
@@ -112,13 +112,11 @@ export function createProcessContext(program: string): CliContext {
   };
 }
 
-function tuneV8(): void {
+function tuneV8(command: string): void {
   // V8 prints an error for unknown flags, and the interrupt budget was removed after Node 20.
   if (process.versions.node.startsWith('20.'))
     setFlagsFromString(
-      LONG_COMMANDS.includes(process.argv[2] ?? '')
-        ? V8_LONG_COMMAND_FLAGS
-        : `--interrupt-budget=${V8_INTERRUPT_BUDGET}`,
+      LONG_COMMANDS.includes(command) ? V8_LONG_COMMAND_FLAGS : `--interrupt-budget=${V8_INTERRUPT_BUDGET}`,
     );
 }
 

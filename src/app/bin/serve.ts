@@ -16,6 +16,8 @@ import { withDefaultFormat } from '../../runtime/threads/response-format.ts';
 import { createPooledExecutor } from '../../runtime/threads/worker-pool.ts';
 import { AGENT_TEXT } from '../agent/persona.generated.ts';
 import type { HttpOptions, ServeOptions } from '../cli/commands/serve-options.ts';
+import { ForwardingExecutor } from '../linux/forwarding-executor.ts';
+import type { PoolOptions } from '../linux/protocol.ts';
 import { INSTRUCTIONS } from '../mcp/instructions.ts';
 import { createLogger } from '../mcp/logger.ts';
 import { PROMPTS } from '../mcp/prompts.generated.ts';
@@ -52,7 +54,7 @@ export async function serveInProcess(
   const programsFolder = runFlag ?? settings?.runFolder;
   // HTTP callers may be remote, so the working directory is not exposed to them by default.
   const roots = fileRoots ?? (http === undefined ? rootsOfDirectory(process.cwd()) : []);
-  const executor = createPooledExecutor({
+  const executor = new ForwardingExecutor(listedTools, process.env, {
     ...overrides.pool,
     workerScript: program,
     stateDirectory: state,
@@ -62,11 +64,12 @@ export async function serveInProcess(
     warmTools: ['test_service'],
     longTools: listedTools.tools.filter(({ isLongRunning }) => isLongRunning === true).map(({ name }) => name),
   });
+  const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
   const listsTests = programsFolder !== undefined || settings?.alwaysListsTests === true;
   const base: BaseDependencies = {
     registry: listsTests ? listedTools : withoutPrograms(listedTools),
     executor: withDefaultFormat(answers ?? 'concise', withSettingsAdvice(settings, executor)),
-    runs: createFileRunStore({ directory: runDirectory(state), nowMs: Date.now }),
+    runs: { ...runs, describe: (id) => runs.describe(id).catch((error) => executor.describeRemoteRun(id, error)) },
     version: packageJson.version,
     usesClientRoots: http === undefined && settings === undefined && fileRoots === undefined && roots.length === 0,
   };
@@ -76,6 +79,24 @@ export async function serveInProcess(
   for (const warning of [...warnings, ...(settings?.warnings ?? [])]) dependencies.logger.warn(warning);
   if (http === undefined) return serveOverStdio(dependencies, process);
   return serveHttpUntilSignal({ ...http, limits: overrides.http }, dependencies);
+}
+
+/** Serves another quorate, which has chosen the options of the pool and the working directory. */
+export function serveForwardedCalls(pool: PoolOptions, program: string): Promise<void> {
+  const state = stateDirectory(process.env);
+  const executor = createPooledExecutor({
+    ...pool,
+    workerScript: program,
+    stateDirectory: state,
+    programsFolder: process.cwd(),
+  });
+  const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
+  // No client waits for the running calls once the input has ended.
+  process.stdin.once('end', () => void executor.close());
+  return serveOverStdio(
+    dependenciesOf({ registry: listedTools, executor, runs, version: packageJson.version }),
+    process,
+  );
 }
 
 /** Builds the server dependencies, restricted to `tools` if given. */

@@ -7,6 +7,7 @@
 
 import { Command, CommanderError, type Option } from 'commander';
 import { FailureError } from '../../kernel/failure.ts';
+import { findTarget } from '../linux/target.ts';
 import { renderShellFailure } from './advice/shell-failure.ts';
 import { describeUsageError } from './advice/usage-error.ts';
 import { addAskCommand } from './commands/ask.ts';
@@ -15,6 +16,7 @@ import { addCallCommand } from './commands/call.ts';
 import { addCheckCommand } from './commands/check.ts';
 import { addCheckModelCommand } from './commands/check-model.ts';
 import { addCompletionCommand } from './commands/completion.ts';
+import { addContainerCommand } from './commands/container.ts';
 import { addDoctorCommand } from './commands/doctor.ts';
 import { addEvalCommand } from './commands/eval.ts';
 import { addExampleCommand } from './commands/example.ts';
@@ -55,6 +57,11 @@ export async function runCommandLine(args: readonly string[], cli: CliContext): 
     exitCode = code;
   });
   try {
+    const target = startsPrograms(args, cli) && findTarget(process.cwd(), terminal.environment, cli.stateDirectory);
+    if (target) {
+      const { forwardCommand } = await import('./forward-command.ts');
+      return await forwardCommand(target, args, terminal, cli.interruption());
+    }
     await program.parseAsync(args, { from: 'user' });
     return exitCode;
   } catch (error) {
@@ -64,6 +71,15 @@ export async function runCommandLine(args: readonly string[], cli: CliContext): 
     terminal.err.write(`${renderShellFailure(error.failure, shell)}\n`);
     return exitCodeOfFailure(error.failure);
   }
+}
+
+/** Such a command runs on the project's Linux target, if it has one. */
+function startsPrograms([command = '', ...rest]: readonly string[], { registry }: CliContext): boolean {
+  const words = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
+  if (words.includes('--help') || words.includes('-h')) return false;
+  if (command === 'init') return words.includes('--try');
+  if (command === 'call') return registry.tools.some((tool) => tool.startsPrograms && words.includes(tool.name));
+  return ['test', 'scan', 'record', 'maelstrom'].includes(command);
 }
 
 export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => void): Command {
@@ -89,6 +105,7 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addExampleCommand(program, cli);
   addSetupCommand(program, cli);
   addDoctorCommand(program, session);
+  addContainerCommand(program, cli);
   program.commandsGroup('Test your code:');
   addInitCommand(program, session);
   addRecordCommand(program, session);

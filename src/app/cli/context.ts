@@ -44,6 +44,8 @@ export interface CliContext {
   readonly stateDirectory: string;
   readonly nodeVersion: string;
   readonly installation: Installation;
+  /** Present in a forwarded command. Relays a port of the user's machine to `origin`, and returns the origin there. */
+  readonly publish?: (origin: string, port: number) => Promise<string>;
   /** Serves MCP until the client disconnects or the process receives a termination signal. */
   readonly serve: (options: ServeOptions) => Promise<void>;
 }

@@ -31,6 +31,10 @@ import type { ServerDependencies, ServerLogger } from './server-dependencies.ts'
  */
 export const CLIENT_HEADER = 'x-quorate-client';
 
+/** Keys of `_meta`. A quorate that forwards a call says whether its host shows pages, and receives a failure as data. */
+export const FORWARDED_KEY = 'quorate/forwarded';
+export const FAILURE_KEY = 'quorate/failure';
+
 /** The `tools/list` entries, in registry order. */
 export function describeTools(registry: ToolListing): Tool[] {
   return registry.tools.map((tool: ListedTool) => ({
@@ -57,7 +61,9 @@ export function serveTools(
     if (!tool.ok) throw new ProtocolError(ProtocolErrorCode.InvalidParams, renderFailure(tool.failure));
     const startMs = performance.now();
     const client = context.http?.req?.headers.get(CLIENT_HEADER) ?? '';
-    const view = tool.value.showsPage === true && showsPages(server, context) ? pageReceiver() : undefined;
+    const forwarded = context.mcpReq._meta?.[FORWARDED_KEY] as { readonly showsPages?: boolean } | undefined;
+    const wantsPage = forwarded?.showsPages ?? showsPages(server, context);
+    const view = tool.value.showsPage === true && wantsPage ? pageReceiver() : undefined;
     const options = { client, signal: context.mcpReq.signal, ...progressOf(context, logger), showPage: view?.showPage };
     const roots = usesClientRoots === true && { fileRoots: await requestClientRoots(server, logger) };
     const outcome = await executor.call(params.name, params.arguments ?? {}, { ...options, ...roots });
@@ -65,7 +71,7 @@ export function serveTools(
     logger.info({ tool: params.name, outcome: code, ms: Math.round(performance.now() - startMs) }, 'tool call');
     if (outcome.ok) warnIfNotStored(outcome.value, params.name, logger);
     const content: CallToolResult['content'] = [{ type: 'text', text: renderOutcome(outcome) }];
-    if (!outcome.ok) return { content, isError: true };
+    if (!outcome.ok) return { content, isError: true, ...(forwarded && { _meta: { [FAILURE_KEY]: outcome.failure } }) };
     return { content, structuredContent: { ...outcome.value }, ...view?.meta() };
   });
 }

@@ -99,7 +99,7 @@ export function withSettingsAdvice(
 }
 
 /** Some hosts leave the placeholder in place when a setting is unset. */
-function settingValue(value = ''): string {
+export function settingValue(value = ''): string {
   return value.startsWith('${user_config.') ? '' : value.trim();
 }
 

@@ -1,9 +1,11 @@
 /**
  * Locates libfaketime, a system library that speeds up a program's clock, and builds the environment that preloads it.
  */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
+import { failWithoutLinux } from '../needs-linux.ts';
 
 const LIBRARY = join('faketime', 'libfaketime.so.1');
 
@@ -15,11 +17,12 @@ export function faketimeEnvironment(clockSpeed: number, path: string): Readonly<
     .flatMap((directory) => [directory, ...multiarchDirectories(directory)]);
   const library = folders.map((folder) => join(folder, LIBRARY)).find((file) => existsSync(file));
   if (library !== undefined) return { LD_PRELOAD: library, FAKETIME: `+0 x${clockSpeed}` };
+  if (process.platform !== 'linux') failWithoutLinux('clock_speed');
   return fail('program/not_started', {
     message: 'clock acceleration is not available on this machine',
     path: 'clock_speed',
     received: `${clockSpeed}`,
-    expected: 'libfaketime, on Linux',
+    expected: 'libfaketime',
     nextStep: 'Install libfaketime (on Debian: apt install libfaketime), or omit clock_speed.',
   });
 }

@@ -18,6 +18,7 @@ import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
 import type { TestbedServices } from '../../kernel/testbed.ts';
 import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
 import { saveInFolder } from '../files/save-file.ts';
+import { failWithoutLinux } from '../needs-linux.ts';
 import { createConnectionOwners } from '../processes/connection-owners.ts';
 import { createDisks } from '../processes/disks/disks.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
@@ -101,6 +102,7 @@ function createWindowsPrograms(scope: ProgramScope, calledMs: number): StartedPr
     deadlineMs: scope.timeLimitMs && calledMs + scope.timeLimitMs,
     after: timers.after,
     start: failOnWindows,
+    failOnPlatform: failOnWindows,
     openSimulator: simulators.open,
     loadWorkload: async (path) => loadModule(findModule('workload', path, scope)),
     close: () => {
@@ -112,13 +114,7 @@ function createWindowsPrograms(scope: ProgramScope, calledMs: number): StartedPr
 }
 
 function failOnWindows(): never {
-  return fail('program/not_started', {
-    message:
-      'native Windows can simulate JavaScript and TypeScript, but real processes need process groups and SIGSTOP',
-    received: 'win32',
-    expected: 'Linux or macOS',
-    nextStep: 'Install WSL (wsl --install), and run quorate and your program inside it.',
-  });
+  return failWithoutLinux('any test but a simulation of JavaScript or TypeScript', 'win32');
 }
 
 export function createPrograms(

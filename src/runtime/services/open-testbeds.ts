@@ -9,6 +9,7 @@ import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../ker
 import type { LoadedFile } from '../../kernel/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../files/find-program.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
+import { failWithoutLinux } from '../needs-linux.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
 import { PRELOAD } from './host/clock/page-layout.ts';
 import { setUpIsolation } from './host/isolation/setup.ts';
@@ -24,6 +25,7 @@ import { areSharedWith, signaturesOf } from './stores/migration-inputs.ts';
 import type { SharedMigrations } from './stores/store-sets.ts';
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {
+  if (process.platform !== 'linux') failWithoutLinux('a service test');
   const env = programEnvironment(process.env);
   const detector = new SecretDetector(spec.secretNames);
   requireFiles(spec, host, env);
@@ -162,9 +164,8 @@ function rejectRedirects({ stores }: TestbedSpec): void {
 function failWithoutProc(): never {
   return fail('program/not_started', {
     message: 'a service test needs /proc, to see when the processes are idle',
-    received: `${process.platform} without /proc`,
-    expected: 'Linux',
-    nextStep: 'Run the test in a Linux container or virtual machine.',
+    received: 'Linux without /proc',
+    nextStep: 'Mount it: mount -t proc proc /proc',
   });
 }
 

@@ -106,7 +106,7 @@ function relocate(text: string, ports: readonly string[], { hostname, port }: UR
   return text.replace(new RegExp(url, 'gi'), (_, slashes, colon) => `${slashes}${hostname}${colon}${port}`);
 }
 
-function failToListen(port: number, { code }: NodeJS.ErrnoException): never {
+export function failToListen(port: number, { code }: NodeJS.ErrnoException): never {
   return fail('input/invalid', {
     message: `the recorder cannot listen on this port (${code})`,
     path: '--port',

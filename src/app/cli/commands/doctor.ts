@@ -56,7 +56,7 @@ async function runChecks(cli: CliContext, { server }: DoctorFlags): Promise<Chec
     checkNode(nodeVersion),
     await checkStateDirectory(stateDirectory),
     await checkWorkers(registry, createPooledExecutor),
-    ...(await checkServiceTests(terminal.environment.PATH ?? '')),
+    ...(await checkServiceTests(cli)),
     checkProgram('claude', 'Claude Code, for the plugin', terminal.environment),
     ...checkHosts({ ...installation, environment: terminal.environment }),
     ...(server === undefined ? [] : [await checkServer(server)]),

@@ -64,7 +64,7 @@ async function serve(
   session: RecordSession,
   origins: Map<string | undefined, string>,
   port: number,
-  { terminal, interruption }: CliContext,
+  { terminal, interruption, publish }: CliContext,
 ): Promise<void> {
   const failure = new AbortController();
   const proxy = new RecordingProxy(session.spec, (request, service) =>
@@ -73,10 +73,12 @@ async function serve(
       return undefined;
     }),
   );
+  const listen = async (service: string | undefined, userPort: number): Promise<string> =>
+    publish ? publish(await proxy.listen(service), userPort) : proxy.listen(service, userPort);
   try {
     const services = session.services.length === 0 ? [undefined] : session.services;
     for (const [index, service] of services.entries())
-      origins.set(service, await proxy.listen(service, index === 0 ? port : 0));
+      origins.set(service, await listen(service, index === 0 ? port : 0));
     const stopped = Promise.race([interruption(), failure.signal].map((signal) => once(signal, 'abort')));
     for (const [service, origin] of origins) terminal.out.write(`Recording ${service ?? 'the service'} at ${origin}\n`);
     terminal.err.write('Use it as two users would, each in a private window. Press Ctrl-C to finish.\n');

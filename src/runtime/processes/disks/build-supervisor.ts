@@ -1,4 +1,5 @@
 /** Compiles the power-loss supervisor into the user's cache, and checks that this machine can run it. */
+
 import { fail } from '../../../kernel/failure.ts';
 import {
   COMPILER_PACKAGES,
@@ -7,6 +8,7 @@ import {
   describeCommandError,
   runCommand,
 } from '../../native/compile-c.ts';
+import { howToReachLinux } from '../../needs-linux.ts';
 import { SUPERVISOR_SOURCES } from './supervisor-sources.generated.ts';
 
 const ALTERNATIVE = 'or use the fault kill, which keeps unsynced writes.';
@@ -21,7 +23,7 @@ export async function buildSupervisor(
     return failUnavailable('is not available on this system', {
       received: `${platform} on ${process.arch}`,
       expected: 'Linux on x86-64 or arm64',
-      nextStep: `Run the test in a Linux container or virtual machine, ${ALTERNATIVE}`,
+      nextStep: platform === 'linux' ? `Use such a machine, ${ALTERNATIVE}` : howToReachLinux(platform),
     });
   }
   const build = { name: 'power-loss', sources: SUPERVISOR_SOURCES, args: ['supervisor.c'] };

@@ -1,4 +1,5 @@
 /** Gives a server a wall clock that can be offset while it runs. */
+import { failWithoutLinux } from '../../needs-linux.ts';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
@@ -7,13 +8,14 @@ import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } 
 import { SKEW_SOURCES } from './skew-sources.generated.ts';
 
 export async function openWallClock(folder: string, env: NodeJS.ProcessEnv): Promise<WallClock> {
+  if (process.platform !== 'linux') failWithoutLinux('the fault clock-skew');
   const build = { name: 'clock-skew', sources: SKEW_SOURCES, args: ['-shared', '-fPIC', 'skew.c', '-ldl'] };
   const compiled = await compileC(build, env, folder).catch((error: CommandError) =>
     fail('program/not_started', {
       message: 'the fault clock-skew cannot build its library',
       path: 'faults',
       received: describeCommandError(error),
-      expected: 'Linux, and cc with the headers of the C library',
+      expected: 'cc with the headers of the C library',
       nextStep: `Install them (${COMPILER_PACKAGES}), or remove the fault.`,
     }),
   );

@@ -48,7 +48,7 @@ export interface NetworkRequest {
 
 const LOOPBACK = '127.0.0.1';
 const ALLOW_NAMESPACES =
-  'On Ubuntu, allow namespaces with sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0; start a Docker container with --privileged; on macOS, use a Linux VM.';
+  'On Ubuntu, allow namespaces with sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0; start a Docker container with --privileged; on macOS, install quorate in Lima and set QUORATE_LINUX="limactl shell default".';
 
 export async function openServerNetwork(request: NetworkRequest): Promise<ServerNetwork> {
   const { plan } = request;

@@ -1,0 +1,2 @@
+service: python3 server.py
+postgres: schema.sql

@@ -1,0 +1,1 @@
+- post: /redeem/WELCOME

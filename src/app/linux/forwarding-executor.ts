@@ -1,0 +1,110 @@
+/**
+ * Forwards the tools that start programs to Linux. One connection serves all calls, so deployments stay warm. Each call
+ * looks the target up, so a new container needs no restart of the server.
+ */
+import { FailureError, type Result } from '../../kernel/failure.ts';
+import type { RunDescription, ToolResult } from '../../runtime/registry/define-tool.ts';
+import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
+import type { Environment } from '../../runtime/store/state-directory.ts';
+import { cancelledCall, crashedCall } from '../../runtime/threads/call-failures.ts';
+import type { CallOptions, ToolExecutor } from '../../runtime/threads/tool-executor.ts';
+import { createPooledExecutor, type PooledExecutorOptions } from '../../runtime/threads/worker-pool.ts';
+import { linuxArgument } from './paths.ts';
+import type { RemoteServer } from './remote-server.ts';
+import { findTarget, type Target } from './target.ts';
+
+/** The arguments with paths that are relative to the folder of the programs. */
+const PROGRAM_PATHS = [
+  'file',
+  'scan',
+  'scenario',
+  'upgrade_from',
+  'program',
+  'server',
+  'client',
+  'workload',
+  'invariants',
+];
+/** These are relative to the first readable folder instead. */
+const FILE_PATHS = ['spec', 'spec_config'];
+
+export class ForwardingExecutor implements ToolExecutor {
+  private readonly local: ToolExecutor;
+  private readonly options: PooledExecutorOptions;
+  private readonly registry: ToolListing;
+  private readonly environment: Environment;
+  private readonly closing = new AbortController();
+  private server: RemoteServer | undefined;
+  private connecting: Promise<RemoteServer> | undefined;
+
+  constructor(registry: ToolListing, environment: Environment, options: PooledExecutorOptions) {
+    this.local = createPooledExecutor(options);
+    this.options = options;
+    this.registry = registry;
+    this.environment = environment;
+  }
+
+  async call(name: string, args: unknown, options: CallOptions = {}): Promise<Result<ToolResult>> {
+    if (this.registry.tools.some((tool) => tool.name === name && tool.startsPrograms))
+      return (await this.forward(name, args, options)) ?? this.local.call(name, args, options);
+    const outcome = await this.local.call(name, args, options);
+    // A run is stored on the system that created it.
+    const isRemoteRun = name === 'read_run' && !outcome.ok && outcome.failure.code === 'run/not_found';
+    return isRemoteRun ? ((await this.forward(name, args, options)) ?? outcome) : outcome;
+  }
+
+  /** Rethrows `localError` unless Linux has the run. */
+  async describeRemoteRun(id: string, localError: unknown): Promise<RunDescription> {
+    const target = this.target();
+    if (target === undefined) throw localError;
+    return (await this.connect(target)).describeRun(id).catch(() => Promise.reject(localError));
+  }
+
+  async close(): Promise<void> {
+    this.closing.abort();
+    await this.connecting?.catch(() => {});
+    await Promise.all([this.local.close(), this.server?.close()]);
+  }
+
+  /** Returns undefined if the call stays on this machine. */
+  private async forward(name: string, args: unknown, options: CallOptions): Promise<Result<ToolResult> | undefined> {
+    try {
+      const target = this.target();
+      return target && (await (await this.connect(target)).call(name, this.withLinuxPaths(args, target), options));
+    } catch (error) {
+      if (options.signal?.aborted || this.closing.signal.aborted) return cancelledCall(name);
+      return error instanceof FailureError ? { ok: false, failure: error.failure } : crashedCall(name, String(error));
+    }
+  }
+
+  /** A server that may start no programs does not start the prefix either. */
+  private target(): Target | undefined {
+    const { programsFolder, stateDirectory } = this.options;
+    return programsFolder === undefined ? undefined : findTarget(programsFolder, this.environment, stateDirectory);
+  }
+
+  private async connect(target: Target): Promise<RemoteServer> {
+    if (this.server?.isConnected) return this.server;
+    this.connecting ??= this.open(target).finally(() => {
+      this.connecting = undefined;
+    });
+    return this.connecting;
+  }
+
+  private async open(target: Target): Promise<RemoteServer> {
+    const { RemoteServer } = await import('./remote-server.ts');
+    this.server = await RemoteServer.open(target, this.options.programsFolder ?? '', this.options, this.closing.signal);
+    return this.server;
+  }
+
+  private withLinuxPaths(args: unknown, { mount }: Target): object {
+    const { programsFolder = '', fileRoots = [] } = this.options;
+    const translate = (name: string, value: unknown): unknown => {
+      if (Array.isArray(value)) return value.map((item) => translate(name, item));
+      if (typeof value !== 'string') return value;
+      if (FILE_PATHS.includes(name)) return linuxArgument(value, fileRoots[0] ?? programsFolder, mount);
+      return PROGRAM_PATHS.includes(name) ? linuxArgument(value, programsFolder, mount) : value;
+    };
+    return Object.fromEntries(Object.entries(args ?? {}).map(([name, value]) => [name, translate(name, value)]));
+  }
+}
