@@ -1,7 +1,8 @@
-import { linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import fs, { linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { createTextFiles } from './text-files.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-folder-'));
@@ -23,4 +24,24 @@ test('links do not duplicate files, escape the allowed directory or break the li
   symlinkSync('gone.log', join(inside, 'broken.log'));
   expect(createTextFiles([inside]).list(inside)).toEqual([join(inside, 'n1-again.log'), join(inside, 'old/n2.log')]);
   expect(createTextFiles([root]).list(inside)).toContain(join(inside, 'secret.log'));
+});
+
+test.each([
+  ['exceed 2^53, as on NTFS', (index: number) => (40n << 48n) + BigInt(index)],
+  ['are all 0', () => 0n],
+])('lists every file if the ids %s', (_, idOf) => {
+  const folder = fs.realpathSync(mkdtempSync(join(root, 'ids-')));
+  const files = ['a', 'b', 'c'].map((name) => join(folder, name));
+  for (const file of files) writeFileSync(file, '');
+  const { statSync } = fs;
+  const spy = vi.spyOn(fs, 'statSync').mockImplementation((path, options) => {
+    const id = idOf(files.indexOf(String(path)));
+    return Object.assign(statSync(path), { ino: options?.bigint ? id : Number(id) });
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  expect(createTextFiles([folder]).list(folder)).toEqual(files);
 });

@@ -6,6 +6,7 @@
  */
 import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileIdentity } from './file-identity.ts';
 
 /** `isAllowed` receives a symlink's target. The default allows everything, as is appropriate on the command line. */
 export function listFiles(folder: string, isAllowed: (path: string) => boolean = () => true): readonly string[] {
@@ -28,12 +29,10 @@ export function listFiles(folder: string, isAllowed: (path: string) => boolean =
   return [...files.values()].sort();
 }
 
-/** Deduplicates by device and inode, since a file may have several names. */
+/** A file may have several names. */
 function addOnce(files: Map<string, string>, path: string): void {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  if (stats === undefined) return;
-  const identity = `${stats.dev} ${stats.ino}`;
-  if (!files.has(identity)) files.set(identity, path);
+  const identity = fileIdentity(path);
+  if (identity !== undefined && !files.has(identity)) files.set(identity, path);
 }
 
 function byName(a: Dirent, b: Dirent): number {

@@ -4,6 +4,7 @@ import {
   chmodSync,
   constants,
   linkSync,
+  lstatSync,
   mkdirSync,
   renameSync,
   rmdirSync,
@@ -13,6 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
+import { fileIdentity } from '../../../files/file-identity.ts';
 import type { Decision } from '../isolation/supervisor-channel.ts';
 import { copyEntry, failCall, isSpecial, isWithin, OWNER_ACCESS, statOf } from './entries.ts';
 import type { Entry, FileView, ResolvedEntry } from './file-view.ts';
@@ -142,7 +144,7 @@ export class FileCall {
     const { stats = failCall('ENOENT') } = from;
     if (flags & ~RENAME_NOREPLACE) failCall('EINVAL');
     if (flags & RENAME_NOREPLACE) this.requireAbsent(to);
-    if (stats.ino === to.stats?.ino && stats.dev === to.stats.dev) return 'skip';
+    if (to.stats && fileIdentity(from.location, lstatSync) === fileIdentity(to.location, lstatSync)) return 'skip';
     if (isWithin(from.path, to.path)) failCall('EINVAL');
     if (to.stats) this.requireRemovable(to, stats.isDirectory());
     for (const entry of [from, to]) this.requireWritableParent(entry);
