@@ -1,10 +1,11 @@
 /** Resolves a command to an executable, and reports problems before anything is started. */
 
 import { accessSync, constants, realpathSync, type Stats, statSync } from 'node:fs';
-import { delimiter, join, resolve, sep } from 'node:path';
+import { delimiter, join, sep } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
 import { joinShellWords, shellQuote } from '../../kernel/shell-words.ts';
 import { isInside } from './is-inside.ts';
+import { resolveUserPath } from './user-path.ts';
 
 export interface ProgramScope {
   /** Base for relative paths, and the working directory of the programs. */
@@ -57,7 +58,7 @@ const MODULE_NOUNS = {
 
 /** Returns the full path of the module that an argument names. It is code, so it is confined like a program. */
 export function findModule(argument: keyof typeof MODULE_NOUNS, name: string, scope: ProgramScope): string {
-  const path = resolve(scope.directory, name);
+  const path = resolveUserPath(scope.directory, name);
   if (isFile(path) && isAllowed(path, scope)) return path;
   const details = { path: argument, received: received(name) };
   if (scope.isConfined) {
@@ -80,7 +81,7 @@ function locate(command: readonly string[], scope: ProgramScope, isLocal: (path:
   const [name = ''] = command;
   const withNul = command.find((word) => word.includes('\0'));
   if (withNul !== undefined) failOnNul(withNul);
-  const localPath = resolve(scope.directory, name);
+  const localPath = resolveUserPath(scope.directory, name);
   if (isLocal(localPath)) return isAllowed(localPath, scope) ? localPath : failOutsideScope(name);
   if (scope.isConfined) return failOutsideScope(name);
   return findCommand(name, scope) ?? failNotFound(name);
@@ -95,9 +96,16 @@ export function isAllowed(path: string, scope: Pick<ProgramScope, 'directory' | 
   return !scope.isConfined || isInside(realpathSync(scope.directory), realpathSync(path));
 }
 
-/** Returns the path of the first executable with this name in `folders`. */
-export function findExecutable(folders: readonly string[], name: string): string | undefined {
-  const files = folders.filter((folder) => folder !== '').map((folder) => join(folder, name));
+/** Returns the path of the first executable with this name in `folders`. On Windows, the name may lack its extension. */
+export function findExecutable(
+  folders: readonly string[],
+  name: string,
+  platform = process.platform,
+): string | undefined {
+  const extensions = platform === 'win32' ? ['.com', '.exe', '.bat', '.cmd', ''] : [''];
+  const files = folders
+    .filter((folder) => folder !== '')
+    .flatMap((folder) => extensions.map((extension) => join(folder, name + extension)));
   return files.find((file) => isFile(file) && isExecutable(file));
 }
 

@@ -14,6 +14,7 @@ import { attempt } from '../../kernel/failure.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from './find-program.ts';
 import { findProjectRoot, isSourceName, listSources } from './source-tree.ts';
+import { resolveUserPath } from './user-path.ts';
 
 /**
  * `file` was read and `folder` was listed by the tool. `program` and `argument` come from a started or simulated command,
@@ -117,7 +118,7 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
 /** The project of a word that names a local program, source file or directory. */
 function projectOf(word: string, isProgram: boolean, base: string | undefined): string | undefined {
   if (base === undefined || word === '') return undefined;
-  const path = resolve(base, word);
+  const path = resolveUserPath(base, word);
   if (isDirectory(path)) return findProjectRoot(path, base);
   return isFile(path) && (isProgram || isSourceName(word)) ? findProjectRoot(dirname(path), base) : undefined;
 }
@@ -129,7 +130,7 @@ export function currentDigest(
   if (kind !== 'file' && kind !== 'folder') {
     if (directory === undefined) return NOT_ALLOWED;
     const digestOf = kind === 'sources' ? digestOfSources : digestOfBytes;
-    return digestOf(resolve(directory, path), { directory, isConfined });
+    return digestOf(resolveUserPath(directory, path), { directory, isConfined });
   }
   const digest = attempt(() =>
     kind === 'folder' ? sha256([JSON.stringify(files.list(path))]) : files.read(path, digestOfText),

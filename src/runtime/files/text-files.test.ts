@@ -120,8 +120,9 @@ describe('a path outside the allowed roots', () => {
     );
   });
 
-  test('a server started in the file system root has no allowed roots', () => {
+  test('a server started in the file system root or in System32 has no allowed roots', () => {
     expect(rootsOfDirectory('/')).toEqual([]);
-    expect(rootsOfDirectory(allowed)).toEqual([allowed]);
+    expect(rootsOfDirectory('/Windows/System32', '/Windows')).toEqual([]);
+    expect(rootsOfDirectory(allowed, '/Windows')).toEqual([allowed]);
   });
 });

@@ -16,12 +16,13 @@ import { failOnFile, formatPath, trySyscall } from './file-failures.ts';
 import { listFiles } from './folder-files.ts';
 import { isInside } from './is-inside.ts';
 import { type ByteSource, textOf } from './text-chunks.ts';
+import { expandUserPath, resolveUserPath } from './user-path.ts';
 
 /** With no roots, nothing may be read. Relative paths are resolved against `base`. */
 export function createTextFiles(rootPaths: readonly string[], base = rootPaths[0] ?? '.'): Required<TextFiles> {
   const roots = new Set(rootPaths);
   const withSource = <T>(path: string, use: (source: ByteSource) => T): T => {
-    const file = openAllowed(path, resolve(base, path), roots);
+    const file = openAllowed(path, resolveUserPath(base, path), roots);
     try {
       return use(sourceOf(file, path));
     } finally {
@@ -29,21 +30,21 @@ export function createTextFiles(rootPaths: readonly string[], base = rootPaths[0
     }
   };
   return {
-    list: (path) => listAllowed(path, resolve(base, path), roots),
+    list: (path) => listAllowed(path, base, roots),
     read: (path, use) => withSource(path, (source) => use(textOf(source, path))),
     unpack: async (path, options) => {
       const { format, version } = withSource(path, (source) => ({
         format: archiveFormatOf(source.read(0, SNIFF_BYTES)),
         version: source.version,
       }));
-      return format && (await unpack(path, resolve(base, path), { format, version }, options));
+      return format && (await unpack(path, resolveUserPath(base, path), { format, version }, options));
     },
   };
 }
 
 /** Allows every path. The allowed root is chosen per path, because Windows has one for each drive. */
 export function createUnrestrictedFiles(cwd: string): TextFiles {
-  const filesFor = (path: string) => createTextFiles([parse(resolve(cwd, path)).root], cwd);
+  const filesFor = (path: string) => createTextFiles([parse(resolveUserPath(cwd, path)).root], cwd);
   return {
     list: (path) => filesFor(path).list(path),
     read: (path, use) => filesFor(path).read(path, use),
@@ -53,17 +54,19 @@ export function createUnrestrictedFiles(cwd: string): TextFiles {
 
 /**
  * The default roots for a server started in `directory`: the directory itself. Some hosts start servers in the file
- * system root, which must not expose every file.
+ * system root or in System32, which the user has not chosen.
  */
-export function rootsOfDirectory(directory: string): readonly string[] {
+export function rootsOfDirectory(directory: string, windowsFolder = process.env.SystemRoot): readonly string[] {
+  if (windowsFolder && isInside(windowsFolder, directory)) return [];
   return resolve(directory, '..') === resolve(directory) ? [] : [directory];
 }
 
-function listAllowed(path: string, absolutePath: string, roots: ReadonlySet<string>): readonly string[] {
-  const real = trySyscall(() => realpathSync(absolutePath));
+function listAllowed(path: string, base: string, roots: ReadonlySet<string>): readonly string[] {
+  const folder = expandUserPath(base, path);
+  const real = trySyscall(() => realpathSync(resolve(base, folder)));
   if (typeof real !== 'string' || !isUnder(real, roots) || !statSync(real).isDirectory()) return [path];
   const names = trySyscall(() =>
-    listFiles(real, (file) => isUnder(file, roots)).map((file) => join(path, relative(real, file))),
+    listFiles(real, (file) => isUnder(file, roots)).map((file) => join(folder, relative(real, file))),
   );
   if ('code' in names) return failOnFile(path, names.code);
   if (names.length > 0 && names.length <= FOLDER_FILES_MAX) return names;

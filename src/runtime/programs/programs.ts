@@ -18,6 +18,7 @@ import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
 import type { TestbedServices } from '../../kernel/testbed.ts';
 import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
 import { saveInFolder } from '../files/save-file.ts';
+import { resolveUserPath } from '../files/user-path.ts';
 import { createConnectionOwners } from '../processes/connection-owners.ts';
 import { createDisks } from '../processes/disks/disks.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
@@ -257,13 +258,13 @@ function createTestbedServices(host: Host): TestbedServices {
     isConfined: host.scope.isConfined,
     variable: (name) => programEnvironment(process.env)[name],
     relativePath: (directory, path) =>
-      relative(resolve(host.scope.directory, directory), resolve(host.scope.directory, path)),
+      relative(resolve(host.scope.directory, directory), resolveUserPath(host.scope.directory, path)),
     listFindings: (folder) => listFindings(folder, host.scope),
     readChange: async (directory, revision) =>
       (await import('../services/changes/read-change.ts')).readChange(directory, revision),
     readRecording: async (directory, path, onEntry) =>
       (await import('../services/recording-file.ts')).readRecordingFile(
-        resolve(host.scope.directory, directory, path),
+        resolveUserPath(resolve(host.scope.directory, directory), path),
         host.scope,
         onEntry,
       ),

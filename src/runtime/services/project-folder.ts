@@ -1,6 +1,6 @@
 /** Reads the files from which `quorate init` drafts a test. It runs none of the project's code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, posix, resolve } from 'node:path';
+import { basename, dirname, join, posix } from 'node:path';
 import { parse as parseEnv } from 'dotenv';
 import { parse as parseYaml } from 'yaml';
 import * as z from 'zod';
@@ -8,6 +8,7 @@ import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { Container, Guess, Project } from '../../kernel/project.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from '../files/find-program.ts';
 import { decodeText } from '../files/text-decoder.ts';
+import { resolveUserPath } from '../files/user-path.ts';
 import { STORE_NAMES, STORES } from './stores/catalog.ts';
 
 const MANIFEST =
@@ -30,7 +31,7 @@ const composeSchema = z.object({ services: z.record(z.string(), containerSchema)
 type Scope = Pick<ProgramScope, 'directory' | 'isConfined'>;
 
 export function readProject(testFile: string, scope: Scope): { project: Project; name: string } {
-  const path = resolve(scope.directory, testFile);
+  const path = resolveUserPath(scope.directory, testFile);
   const [folder, name] = isDirectory(path) ? [path, 'quorate.yaml'] : [dirname(path), basename(path)];
   if (isDirectory(folder) && isAllowed(folder, scope) && /\.ya?ml$/.test(name))
     return { project: new ProjectFolder(folder, scope), name };

@@ -7,6 +7,7 @@ import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { ServerServices, TestFile } from '../../../kernel/server-services.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from '../../files/find-program.ts';
+import { expandUserPath } from '../../files/user-path.ts';
 import { packageFolder } from '../../package-folder.ts';
 
 const TEST_FILE_NAME = 'quorate.yaml';
@@ -27,9 +28,10 @@ export function createTestFiles(scope: ProgramScope): TestFiles {
         recipes.add(directory);
         return parse(readFileSync(join(directory, TEST_FILE_NAME), 'utf8'), `the recipe ${source.store}`, directory);
       }
-      const given = resolve(scope.directory, source.file);
+      const name = expandUserPath(scope.directory, source.file);
+      const given = resolve(scope.directory, name);
       const path = isDirectory(given) ? join(given, TEST_FILE_NAME) : given;
-      return parse(readAllowed(path, source.file, scope), source.file, dirname(path));
+      return parse(readAllowed(path, source.file, scope), name, dirname(path));
     },
     readTemplate: (directory, path) =>
       readAllowed(resolve(directory, path), path, recipes.has(directory) ? { ...scope, directory } : scope),
