@@ -21,7 +21,9 @@ type Command = readonly [string, readonly string[], number, RegExp];
 
 const testCommand = (name: string, options: string, pattern: RegExp): Command => {
   const args = quorate(`test ${options} --nodes 3 --json -- node examples/register/register.mjs`);
-  return process.platform === 'win32' ? [name, args, 2, /WSL/] : [name, args, 0, pattern];
+  return process.platform === 'win32' && options.includes('--mode real')
+    ? [name, args, 2, /wsl/i]
+    : [name, args, 0, pattern];
 };
 
 const LIBRARY = `import { checkSpecification } from 'quorate/tla';

@@ -29,6 +29,8 @@ export interface Programs {
   ): RunningProgram;
   /** Absent if servers cannot be started. */
   readonly servers?: ServerServices | undefined;
+  /** Replaces `servers` on a system that can simulate programs, but cannot `start` them. */
+  readonly simulationOnly?: Pick<ServerServices, 'readTestFile'> | undefined;
   readonly testbeds?: TestbedServices | undefined;
   /** Present if another call is likely to follow. */
   readonly warm?: WarmStore | undefined;

@@ -6,13 +6,13 @@ import { SIMULATED } from '../../src/engines/harness/drivers/simulated/driver.ts
 import { whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { preferredFaultName } from '../../src/engines/harness/faults/kinds.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
-import { fail } from '../../src/kernel/failure.ts';
+import { FailureError, fail } from '../../src/kernel/failure.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { BuildTimeout, NotSimulatable } from '../../src/kernel/sandbox.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import { SERVICE_MODE } from '../test-service/mode.ts';
 import { runServiceTest } from '../test-service/service-test.ts';
-import type { TestContext } from '../testing/context.ts';
+import { requireServers, type TestContext } from '../testing/context.ts';
 import { rejectUnsupportedFaults, requestedFaults } from '../testing/driver-support.ts';
 import type { TestReport, TestRequest } from '../testing/schema.ts';
 import type { CheckedRun } from './check-run.ts';
@@ -45,9 +45,11 @@ const REAL_RUN_MS = 15_000;
 export async function handleTestImplementation(input: TestRequest, context: TestContext): Promise<TestReport> {
   const { file, program, server, client, store } = input;
   const isFileOnly = file !== undefined && (program ?? server ?? client ?? store) === undefined;
-  const source = isFileOnly ? await context.programs.servers?.readTestFile({ file }) : undefined;
+  const { servers, simulationOnly } = context.programs;
+  const source = isFileOnly ? await (servers ?? simulationOnly)?.readTestFile({ file }) : undefined;
   if (source === undefined) return runClusterTest(input, context);
   const mode = modeOfFile(source.document);
+  if (mode !== NODE_MODE) requireServers(context.programs);
   if (mode === SERVICE_MODE) return runServiceTest(source, input, context);
   if (mode === CRASH_MODE) return runCommandTest(source, input, context);
   return runClusterTest(mode === NODE_MODE ? loadNodeFile(source, input, context.providedArguments) : input, context);
@@ -80,11 +82,17 @@ async function runInBestMode(request: NodeRequest, context: TestContext): Promis
         : [];
     return withNotes(await runRealTest(request, context), notes);
   }
+  const hasRealTime = context.programs.simulationOnly === undefined;
   try {
-    return await simulate(request, context, forSimulation.length === 0 && request.scenario === undefined);
+    return await simulate(
+      request,
+      context,
+      hasRealTime && forSimulation.length === 0 && request.scenario === undefined,
+    );
   } catch (error) {
     if (!(error instanceof NotSimulatable)) throw error;
     const obstacles = [...forSimulation, ...unsupportedSteps(NODES, request.scenario?.steps ?? [])];
+    if (!hasRealTime) return runRealTest(request, context).catch((refusal: unknown) => failInBothModes(refusal, error));
     if (obstacles.length === 0) {
       return withNotes(await runRealTest(request, context), [
         `It ran in real time, without simulation, because ${error.message}.`,
@@ -101,6 +109,16 @@ async function runInBestMode(request: NodeRequest, context: TestContext): Promis
           : `To test it with real processes, remove ${obstacles.join('; and ')}.`,
     });
   }
+}
+
+/** The refusal of a real run says how to reach Linux, but the user may prefer to make the program simulatable. */
+function failInBothModes(refusal: unknown, { message }: NotSimulatable): never {
+  if (!(refusal instanceof FailureError)) throw refusal;
+  const { failure } = refusal;
+  return fail(failure.code, {
+    ...failure,
+    message: `the program cannot be simulated, because ${message}; ${failure.message}`,
+  });
 }
 
 function argumentsForSimulation(request: TestRequest): string[] {

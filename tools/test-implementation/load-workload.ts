@@ -33,5 +33,5 @@ export function builtInWorkload(name: string): Workload | undefined {
 
 /** The path of a module in a test file is relative to that file. */
 export function workloadBeside({ directory }: TestFile, workload: string): string {
-  return MODULE_PATH.test(workload) && !workload.startsWith('/') ? `${directory}/${workload}` : workload;
+  return MODULE_PATH.test(workload) && !/^(?:[a-z]:)?[\\/]/i.test(workload) ? `${directory}/${workload}` : workload;
 }

@@ -12,6 +12,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { TextFile, TextFiles } from '../../kernel/call-services.ts';
 import { attempt } from '../../kernel/failure.ts';
 import type { Programs } from '../../kernel/programs.ts';
+import type { ServerServices } from '../../kernel/server-services.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from './find-program.ts';
 import { findProjectRoot, isSourceName, listSources } from './source-tree.ts';
 import { resolveUserPath } from './user-path.ts';
@@ -69,6 +70,13 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
       if (root !== undefined) record('sources', root);
     }
   };
+  const watchTestFiles = <Reader extends Pick<ServerServices, 'readTestFile'>>(reader: Reader): Reader => ({
+    ...reader,
+    readTestFile: (source) => {
+      if ('file' in source) recordCommand([source.file]);
+      return reader.readTestFile(source);
+    },
+  });
   return {
     files: {
       list: (path) => {
@@ -84,20 +92,15 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
         return sources.files.unpack?.(path, options) ?? Promise.resolve(undefined);
       },
     },
-    watch: ({ servers, ...programs }) => ({
+    watch: ({ servers, simulationOnly, ...programs }) => ({
       ...programs,
       start: (command, ...rest) => {
         // The commands of a test file are relative to its directory, which is recorded with the file.
         if (rest[3]?.directory === undefined) recordCommand(command);
         return programs.start(command, ...rest);
       },
-      servers: servers && {
-        ...servers,
-        readTestFile: (source) => {
-          if ('file' in source) recordCommand([source.file]);
-          return servers.readTestFile(source);
-        },
-      },
+      servers: servers && watchTestFiles(servers),
+      simulationOnly: simulationOnly && watchTestFiles(simulationOnly),
       loadWorkload: (path) => {
         recordCommand([path]);
         return programs.loadWorkload(path);

@@ -5,6 +5,7 @@ import { formatList } from '../../kernel/format.ts';
 import { SIMULATED_TMPDIR } from '../../kernel/simulated-disk.ts';
 import type { SimulatorPool, SimulatorRequest } from '../../kernel/simulator-pool.ts';
 import { findModule, findSource, isDirectory, type ProgramScope } from '../files/find-program.ts';
+import { toDiskPath } from '../sandboxes/disk-path.ts';
 import type { Launch } from '../sandboxes/language.ts';
 import { type PreparedProgram, prepareProgram } from '../sandboxes/languages.ts';
 import { createThreadPool } from '../sandboxes/thread-pool.ts';
@@ -47,7 +48,7 @@ export async function openSimulator(
     ...pool,
     language: formatList([...new Set(programs.map(({ build }) => build.language))]),
     assumptions: [...new Set(programs.flatMap(({ build }) => build.assumptions))],
-    directory,
+    directory: toDiskPath(resolve(directory)),
     threads,
     isSourceOnly: commands.some(([path = '']) => isDirectory(path)),
   };

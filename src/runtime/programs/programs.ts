@@ -103,6 +103,7 @@ function createWindowsPrograms(scope: ProgramScope, calledMs: number): StartedPr
     after: timers.after,
     start: failOnWindows,
     openSimulator: simulators.open,
+    simulationOnly: createTestFiles(scope),
     loadWorkload: async (path) => loadModule(findModule('workload', path, scope)),
     close: () => {
       timers.cancelAll();

@@ -1,6 +1,7 @@
 /** Read-only access to the machine's files for simulated disks. Results are cached for the life of the thread. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { NotSimulatable } from '../../kernel/sandbox.ts';
+import { toHostPath } from './disk-path.ts';
 
 export interface HostEntry {
   /** A special file is a device, a pipe or a socket. */
@@ -31,7 +32,7 @@ export function hostEntry(path: string): HostEntry | undefined {
 
 function statEntry(path: string): HostEntry | undefined {
   try {
-    const status = statSync(path, { throwIfNoEntry: false });
+    const status = statSync(toHostPath(path), { throwIfNoEntry: false });
     if (status === undefined) return undefined;
     if (status.isFile()) return { kind: 'file', size: status.size };
     return { kind: status.isDirectory() ? 'directory' : 'special', size: 0 };
@@ -44,7 +45,7 @@ function statEntry(path: string): HostEntry | undefined {
 export function hostNames(path: string): readonly string[] {
   let names = listings.get(path);
   if (names === undefined) {
-    names = readOrRefuse(path, () => readdirSync(path));
+    names = readOrRefuse(path, () => readdirSync(toHostPath(path)));
     listings.set(path, names);
   }
   return names;
@@ -54,7 +55,7 @@ export function hostNames(path: string): readonly string[] {
 export function hostContent(path: string): Uint8Array {
   let bytes = contents.get(path);
   if (bytes === undefined) {
-    const buffer = readOrRefuse(path, () => readFileSync(path));
+    const buffer = readOrRefuse(path, () => readFileSync(toHostPath(path)));
     // Unlike that of a Buffer, the `slice` of a plain array copies.
     bytes = new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length);
     if (cachedBytes + bytes.length > CACHED_BYTES_MAX) {

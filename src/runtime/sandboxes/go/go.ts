@@ -1,6 +1,6 @@
 /** Simulates a Go program by building it for WebAssembly (`wasip1`) and running it under a virtual WASI host. */
 import { readFile } from 'node:fs/promises';
-import type { Sandbox } from '../../../kernel/sandbox.ts';
+import { NotSimulatable, type Sandbox } from '../../../kernel/sandbox.ts';
 import type { Build, Language } from '../language.ts';
 import { buildModule } from './build-module.ts';
 import { CoverageRecorder, type CoveredFile } from './coverage.ts';
@@ -46,6 +46,7 @@ export const go: Language<GoBuild> = {
   async prepare(launch) {
     const target = await findTarget(launch);
     if (target === undefined) return undefined;
+    if (process.platform === 'win32') throw new NotSimulatable('simulating Go needs POSIX paths, which Windows lacks');
     const { modulePath, covered, sourceDirectory } = await buildModule(target, launch);
     return {
       language: 'Go',

@@ -1,10 +1,11 @@
 /** The operations of `node:fs` on the simulated disk, with the arguments of their synchronous forms. */
 import fs from 'node:fs';
 import { constants as osConstants } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { posix, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { getSystemErrorMap } from 'node:util';
 import { DiskError, type FileStatus, type FileSystem, type OpenFlags } from '../../../../kernel/simulated-disk.ts';
+import { IS_WINDOWS, toDiskPath, toHostPath } from '../../disk-path.ts';
 import { refuse, running } from '../simulated-process.ts';
 import { writeBytes } from './stdio.ts';
 
@@ -58,9 +59,11 @@ function invalidArgument(name: string, value: unknown): never {
   throw Object.assign(new TypeError(message), { code: 'ERR_INVALID_ARG_TYPE' });
 }
 
+/** The path on the simulated disk. */
 function absolute(path: PathLike): string {
-  if (typeof path === 'string') return NORMALIZED_PATH.test(path) ? path : resolve(running().program.directory, path);
-  if (path instanceof URL) return fileURLToPath(path);
+  if (typeof path === 'string')
+    return !IS_WINDOWS && NORMALIZED_PATH.test(path) ? path : toDiskPath(resolve(running().program.directory, path));
+  if (path instanceof URL) return absolute(fileURLToPath(path));
   return Buffer.isBuffer(path) ? absolute(path.toString()) : invalidArgument('path', path);
 }
 
@@ -240,7 +243,9 @@ function mkdir(path: PathLike, options?: Options): string | undefined {
   const target = absolute(path);
   const isRecursive = options?.recursive === true;
   if (isRecursive && statusIfExists(target)?.isDirectory === true) return undefined;
-  const first = isRecursive && statusIfExists(dirname(target)) === undefined ? mkdir(dirname(target), options) : target;
+  const parent = posix.dirname(target);
+  const first =
+    isRecursive && statusIfExists(parent) === undefined ? mkdir(toHostPath(parent), options) : toHostPath(target);
   call('mkdir', target, (files) => files.makeDirectory(target));
   return isRecursive ? first : undefined;
 }
@@ -266,7 +271,9 @@ function readdir(path: PathLike, options?: Options): unknown[] {
   if (options?.withFileTypes !== true) return [...list(target)];
   const Dirent = fs.Dirent as unknown as new (name: string, type: number, path: string) => fs.Dirent;
   // The types are libuv's UV_DIRENT_DIR and UV_DIRENT_FILE.
-  return list(target).map((name) => new Dirent(name, status(join(target, name)).isDirectory ? 2 : 1, String(path)));
+  return list(target).map(
+    (name) => new Dirent(name, status(posix.join(target, name)).isDirectory ? 2 : 1, String(path)),
+  );
 }
 
 function unlink(path: PathLike): void {
@@ -276,7 +283,7 @@ function unlink(path: PathLike): void {
 
 function rmdir(path: PathLike, options?: Options): void {
   const target = absolute(path);
-  if (options?.recursive === true) for (const name of list(target)) rm(join(target, name), options);
+  if (options?.recursive === true) for (const name of list(target)) rm(toHostPath(posix.join(target, name)), options);
   call('rmdir', target, (files) => files.removeDirectory(target));
 }
 
@@ -335,7 +342,8 @@ export const ATOMIC_OPERATIONS = {
     const target = absolute(path);
     status(target, 'realpath');
     // Programs compare the real path of `process.argv[1]` with their module's, to find out whether they are the entry point.
-    return target === running().program.argv[1] ? fs.realpathSync(target) : target;
+    const real = toHostPath(target);
+    return target === absolute(running().program.argv[1] ?? '') ? fs.realpathSync(real) : real;
   },
 };
 

@@ -6,6 +6,7 @@ import readline from 'node:readline';
 import readlinePromises from 'node:readline/promises';
 import util from 'node:util';
 import { SIMULATED_TMPDIR } from '../../../../kernel/simulated-disk.ts';
+import { IS_WINDOWS } from '../../disk-path.ts';
 import { perProcess, running } from '../simulated-process.ts';
 import { virtualPerformance } from './clocks.ts';
 import { virtualConsole } from './console.ts';
@@ -69,7 +70,7 @@ const MODULES: Record<string, () => unknown> = {
   'readline/promises': virtualReadlinePromises,
   crypto: copied(createCrypto),
   path: virtualPath,
-  'path/posix': virtualPath,
+  'path/posix': IS_WINDOWS ? copied(() => path.posix) : virtualPath,
   util: copied(() => ({
     ...util,
     parseArgs: (config?: object) => util.parseArgs({ args: running().program.argv.slice(2), ...config }),
