@@ -163,3 +163,34 @@ test('no child process outlives its parent, even after SIGKILL', async () => {
   parent.kill('SIGKILL');
   await expect.poll(survivors).toBe('0');
 });
+
+describe('a command that never ran is no violation', () => {
+  const notStarted = (cause: string): object => ({
+    failure: { code: 'program/not_started', received: expect.stringContaining(cause) },
+  });
+
+  test.each([
+    ['#!/usr/bin/env absent-interpreter\n', 'absent-interpreter'],
+    ['#!/absent/interpreter\n', '/absent/interpreter'],
+    ['#!/bin/sh\r\n', '/bin/sh\\r'],
+    ['#!/usr/bin/env sh\r\n', 'exit code 127'],
+    ['#!/bin/sh\n/dev/null\n', 'exit code 126'],
+  ])('as a node: %j', async (text, cause) => {
+    expect(await tryProgram([script('unstartable', text)])).toMatchObject(notStarted(cause));
+  });
+
+  test.each(['server', 'client'])('as a %s', async (part) => {
+    const input = {
+      server: ['./store-server.mjs', '{port}', '{folder}'],
+      client: ['./store-client.mjs', '{address}'],
+      [part]: [script('unstartable', '#!/usr/bin/env absent-interpreter\n'), '{port}'],
+    };
+    expect(await tryProgram(undefined, { ...input, nodes: 1 })).toMatchObject(notStarted('absent-interpreter'));
+  });
+
+  test('but the same exit code after a response is one', async () => {
+    const reply = '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}';
+    const program = script('crashes', `#!/bin/sh\nread init\necho '${reply}'\nread request\nexit 127\n`);
+    expect(await tryProgram([program], { nodes: 1 })).toMatchObject({ value: { verdict: 'violated' } });
+  });
+});

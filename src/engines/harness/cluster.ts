@@ -1,5 +1,8 @@
 /** The system under test: either nodes that speak the Maelstrom protocol or the servers of a store. */
+
+import { type Failure, FailureError } from '../../kernel/failure.ts';
 import type { Programs } from '../../kernel/programs.ts';
+import { launchFailureOf } from './launch-failure.ts';
 import type { Body } from './message.ts';
 import type { NetworkFault } from './network.ts';
 
@@ -76,6 +79,7 @@ export class NodeNotReady extends Error {
 
 const LOG_LINES_MAX = 20_000;
 const LOG_LINE_LENGTH_MAX = 1_000;
+const LAUNCH_LINES_MAX = 3;
 const NODE_ERRORS_MAX = 100;
 /** An ANSI color escape sequence. */
 const ANSI_COLOR = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
@@ -84,6 +88,8 @@ const ANSI_COLOR = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 export class Journal {
   readonly nodeErrors: NodeError[] = [];
   readonly log: LogLine[] = [];
+  /** Set if a command never ran. The run then has no verdict. */
+  private launchFailure: Failure | undefined;
   private readonly clock: Pick<Programs, 'nowMs'>;
 
   constructor(clock: Pick<Programs, 'nowMs'>) {
@@ -98,6 +104,16 @@ export class Journal {
       node,
       text: text.replace(ANSI_COLOR, '').slice(0, LOG_LINE_LENGTH_MAX),
     });
+  }
+
+  /** Records the exit of a command that has never responded. */
+  recordEarlyExit(subject: string, node: number, reason: string): void {
+    const output = this.log.filter((line) => line.node === node).map(({ text }) => text);
+    this.launchFailure ??= launchFailureOf(subject, reason, output.slice(-LAUNCH_LINES_MAX));
+  }
+
+  requireLaunched(): void {
+    if (this.launchFailure !== undefined) throw new FailureError(this.launchFailure);
   }
 
   recordError(kind: NodeError['kind'], node: number, text: string): void {

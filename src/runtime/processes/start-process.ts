@@ -3,6 +3,8 @@ import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { constants } from 'node:os';
 import type { ProgramListener, RunningProgram } from '../../kernel/programs.ts';
+import { trySyscall } from '../files/file-failures.ts';
+import { readShebang } from '../files/shebang.ts';
 import { descendantsOf, oldestDescendant, sendSignal } from './servers/process-tree.ts';
 
 export interface ProcessSpec {
@@ -49,7 +51,7 @@ export function startProcess(
       child.signalCode ? 128 + constants.signals[child.signalCode] : pid && (child.exitCode ?? undefined),
     );
   };
-  child.on('error', ({ message }) => ended(`cannot be started: ${message}`));
+  child.on('error', (error) => ended(`cannot be started: ${describeSpawnError(error, file)}`));
   child.on('exit', () => {
     // Kill any child processes, which would otherwise keep the output pipes open.
     if (pid !== undefined) sendSignal(-pid, 'SIGKILL');
@@ -84,6 +86,12 @@ export function startProcess(
       else if (pid !== undefined && !hasEnded) sendSignal(oldestDescendant(pid, wrappers), name);
     },
   };
+}
+
+/** The kernel reports a missing interpreter as a missing script. */
+function describeSpawnError({ code, message }: NodeJS.ErrnoException, file: string): string {
+  const shebang = code === 'ENOENT' ? trySyscall(() => readShebang(file)) : undefined;
+  return typeof shebang === 'string' ? `${message}; its interpreter is ${JSON.stringify(shebang)}` : message;
 }
 
 const OUTPUT_GRACE_MS = 2_000;

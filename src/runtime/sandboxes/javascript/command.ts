@@ -1,7 +1,8 @@
 /** Recognizes the commands that run a JavaScript or TypeScript file. */
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { readShebang } from '../../files/shebang.ts';
 
 export interface ScriptCommand {
   /** As written in the command, so it may be relative and may lack an extension. */
@@ -51,7 +52,7 @@ function runnerArguments([program = '', ...rest]: readonly string[]): readonly s
 /** The words that a runner would receive if `path` were executed. */
 function scriptArguments(path: string, args: readonly string[]): readonly string[] | undefined {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return undefined;
-  const shebang = readShebang(path);
+  const shebang = interpreterOf(path);
   if (shebang === undefined) return SCRIPT_EXTENSION.test(path) ? [path, ...args] : undefined;
   const flags = runnerArguments(shebang);
   if (flags !== undefined) return [...flags, path, ...args];
@@ -60,18 +61,11 @@ function scriptArguments(path: string, args: readonly string[]): readonly string
 }
 
 /** The interpreter and its flags, without `env`. */
-function readShebang(path: string): readonly string[] | undefined {
-  const head = Buffer.alloc(256);
-  const descriptor = openSync(path, 'r');
-  try {
-    const line = /^#!(.*)/.exec(head.toString('utf8', 0, readSync(descriptor, head)))?.[1];
-    return line
-      ?.trim()
-      .replace(/^\S*\/env\s+(?:-S\s*)?/, '')
-      .split(/\s+/);
-  } finally {
-    closeSync(descriptor);
-  }
+function interpreterOf(path: string): readonly string[] | undefined {
+  return readShebang(path)
+    ?.trim()
+    .replace(/^\S*\/env\s+(?:-S\s*)?/, '')
+    .split(/\s+/);
 }
 
 /** Returns the words after the leading flags, and refuses a flag that would change the program's behavior. */

@@ -44,6 +44,8 @@ export class NodeGroup implements Cluster {
   private readonly members: DeployedCluster;
   private readonly started = new Set<number>();
   private readonly upgraded = new Set<number>();
+  /** The commands that have responded to `init`. */
+  private readonly responsive = new Set<readonly string[]>();
   /** For each program that was asked to shut down, the callback for its exit. */
   private readonly stopping = new Map<RunningProgram, () => void>();
   private lastRequest = 0;
@@ -111,8 +113,9 @@ export class NodeGroup implements Cluster {
     const end = new Promise<string>((resolve) => {
       ended = resolve;
     });
+    const command = this.commandOf(node);
     const program: RunningProgram = programs.start(
-      this.commandOf(node),
+      command,
       {
         line: (text) => this.running[node] === program && this.receive(node, text),
         log: (text) => this.journal.appendLog(node, text),
@@ -120,6 +123,7 @@ export class NodeGroup implements Cluster {
           ended(reason);
           if (this.running[node] !== program || this.isClosed) return;
           this.running[node] = undefined;
+          if (!this.responsive.has(command)) this.journal.recordEarlyExit(renderReceived(command[0]), node, reason);
           const onStopped = this.stopping.get(program);
           if (onStopped === undefined) this.journal.recordError('node-ended', node, reason);
           else onStopped();
@@ -133,7 +137,10 @@ export class NodeGroup implements Cluster {
     this.unready[node] = undefined;
     const init: Body = { type: 'init', ...initFields(this.members, node) };
     const response = new Promise<undefined>((resolve) => {
-      this.request('c0', node, init, () => resolve(undefined));
+      this.request('c0', node, init, () => {
+        this.responsive.add(command);
+        resolve(undefined);
+      });
     });
     this.unready[node] = [];
     let cancel = (): void => {};

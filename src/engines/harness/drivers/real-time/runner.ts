@@ -17,9 +17,12 @@ export async function runTest(driver: RealTimeDriver, plan: TestPlan, services: 
   const nemesis = driver.open(plan, services);
   const { cluster, clients } = nemesis.run;
   try {
-    return await record(nemesis, driver);
+    const result = await record(nemesis, driver);
+    cluster.journal.requireLaunched();
+    return result;
   } catch (error) {
     if (!(error instanceof NodeNotReady)) throw error;
+    cluster.journal.requireLaunched();
     const { nodeErrors, log } = cluster.journal;
     const nothing = { operations: [], faults: [], invalidResponses: [], finalReads: [], messages: 0, peerTraffic: 0 };
     return { ...nothing, ...(await nemesis.finish()), startMs: services.programs.nowMs(), nodeErrors, log };

@@ -60,6 +60,7 @@ export class ServerClients {
       ended: (reason) => {
         this.running.delete(name);
         if (this.running.size === 0) this.onIdle?.();
+        if (!this.hasOutcome) this.journal.recordEarlyExit('the client', node, reason);
         if (!this.isClosed && !this.hasEnded) this.journal.recordError('client-ended', node, reason);
         this.hasEnded = true;
       },

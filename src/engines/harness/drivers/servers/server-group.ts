@@ -29,6 +29,9 @@ export interface ServerGroupOptions extends Pick<NetworkOptions, 'latency' | 'rn
   readonly onStep?: (message: string) => void;
 }
 
+/** A server sends quorate no response, so only the time tells a failed launch from a crash. */
+const LAUNCH_MS = 5_000;
+
 interface ServerProcess {
   readonly program: RunningProgram;
   readonly ended: Promise<void>;
@@ -76,6 +79,7 @@ export class ServerGroup implements Cluster {
   private started: { readonly network: ServerNetwork; readonly commands: ServerCommands } | undefined;
   private blocked = { links: '', applied: Promise.resolve() };
   private probeRelay: Relay | undefined;
+  private readonly firstStartMs = new Map<Command, number>();
   private isClosed = false;
 
   constructor(options: ServerGroupOptions) {
@@ -182,11 +186,15 @@ export class ServerGroup implements Cluster {
     const ended = new Promise<void>((resolve) => {
       onEnd = resolve;
     });
+    const { programs } = this.options;
+    const launchedMs = this.firstStartMs.get(command) ?? programs.nowMs();
+    this.firstStartMs.set(command, launchedMs);
     const handleExit = (reason: string): void => {
       onEnd();
       if (this.isClosed || this.stopping.has(node)) return;
       if (this.processes[node]?.some((each) => each.program === program) !== true) return;
       this.kill(node);
+      if (programs.nowMs() - launchedMs < LAUNCH_MS) this.journal.recordEarlyExit('the server', node, reason);
       const hint = reason === 'exit code 0' ? ', though a server has to stay in the foreground' : '';
       if (!this.mayExit.has(node)) this.journal.recordError('node-ended', node, `${label}${reason}${hint}`);
     };
