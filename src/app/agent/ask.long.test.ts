@@ -135,7 +135,7 @@ describe('the model gets feedback', () => {
     ];
     const conversation = await session([{ calls }, ANSWER]);
     expect(lastMessage(conversation)).toMatch(
-      /input\/unknown_tool.*one of analyze_quorum, .*input\/invalid.*not_a_json_object/,
+      /input\/unknown_tool.*one of analyze_quorum, .*input\/invalid.*invalid JSON.*node_count/,
     );
   });
 

@@ -33,6 +33,7 @@ import {
   finalAnswerTool,
   validateAnswer,
 } from './final-answer.ts';
+import { rejectUnparsedInput } from './tool-input.ts';
 
 export interface AskLimits {
   /** Maximum number of model turns. */
@@ -248,6 +249,8 @@ async function makeCall(state: AgentState, use: ToolUse): Promise<ToolCall> {
 
 async function outcomeOf(state: AgentState, { name, input }: ToolUse): Promise<Result<ToolResult>> {
   const { tools, entries, signal, watch } = state;
+  const syntax = attempt(() => rejectUnparsedInput(input));
+  if (!syntax.ok) return syntax;
   if (name === FINAL_ANSWER) return validateAnswer(input, callsOf(entries), state);
   const tool = attempt(() => findTool(tools, name));
   if (!tool.ok) return tool;

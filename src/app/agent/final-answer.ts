@@ -38,7 +38,14 @@ export const defaultAnswerSchema = z.strictObject({
 export type AnswerSchema = z.ZodObject;
 
 export function finalAnswerTool(form: AnswerSchema): ToolSpecification {
-  const { $schema: _dialect, ...inputSchema } = z.toJSONSchema(form, { io: 'input' });
+  const { $schema: _dialect, ...inputSchema } = z.toJSONSchema(form, {
+    io: 'input',
+    // llama.cpp unrolls these bounds, and then rejects the grammar of all tools. `checkSchema` enforces them.
+    override: ({ jsonSchema }) => {
+      delete jsonSchema.maxLength;
+      delete jsonSchema.maxItems;
+    },
+  });
   return {
     name: FINAL_ANSWER,
     description: 'Gives your answer and ends the conversation. The user sees nothing else that you write.',

@@ -8,6 +8,7 @@ import type { Message, MessageDeltaUsage, RawMessageStreamEvent } from '@anthrop
 import { defined } from '../../kernel/defined.ts';
 import type { TurnListener } from './backend.ts';
 import type { ModelBlock, ModelTurn, TokenUsage } from './conversation.ts';
+import { parseToolInput } from './tool-input.ts';
 
 /** A partially received block. Call arguments accumulate as a string until they are complete. */
 interface Draft {
@@ -79,21 +80,7 @@ function finalizeBlock({ block, json }: Draft): ModelBlock {
   if (block.type === 'text') return { type: 'text', text: block.text };
   if (block.type !== 'tool_use') return block;
   const { type, id, name, input } = block;
-  return { type, id, name, input: json === '' ? input : parseInput(json) };
-}
-
-/**
- * The API accepts only objects as tool input in the history. Anything else is wrapped in an object that no tool
- * accepts, so that the model sees an error with its own text.
- */
-function parseInput(json: string): object {
-  try {
-    const value: unknown = JSON.parse(json);
-    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
-  } catch {
-    // The tool reports it to the model.
-  }
-  return { not_a_json_object: json };
+  return { type, id, name, input: json === '' ? input : parseToolInput(json) };
 }
 
 /** The counts are cumulative for the turn; an absent count keeps its previous value. A gateway may omit them all. */

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
 import { createMemoryRunStore } from '../../../runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../../../runtime/threads/in-process-executor.ts';
@@ -157,4 +157,13 @@ test('a missing answer counts against the model, but a connection failure does n
   };
   const disconnected = await createArm('model', services({ name: 'test', respond }));
   expect(await disconnected.answer(CASE, context)).toMatchObject({ isInfrastructure: true });
+});
+
+test('model-written code reads files in a linked directory, as on macOS', async () => {
+  const link = `${directory}-link`;
+  symlinkSync(directory, link);
+  onTestFinished(() => rmSync(link));
+  const paths = JSON.stringify(['numbers.txt', join(link, 'numbers.txt')]);
+  const code = `import fs from 'node:fs'; console.log(${paths}.map((path) => fs.readFileSync(path).length).join())`;
+  expect(await createCodeTool(link).call({ code }, {})).toMatchObject({ value: { output: '7,7\n' } });
 });

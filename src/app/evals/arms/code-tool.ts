@@ -6,6 +6,8 @@
  * read the environment. Node cannot block network access, so run evaluations only where that is acceptable.
  */
 import { spawn } from 'node:child_process';
+import { existsSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
 import { allowedNodeEnvironmentFlags, execPath } from 'node:process';
 import { attempt, fail, type Result } from '../../../kernel/failure.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
@@ -49,7 +51,11 @@ function codeOf(input: unknown): string {
 
 function run(code: string, directory: string, signal: AbortSignal): Promise<Result<ToolResult>> {
   const permission = allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission';
-  const flags = [permission, `--allow-fs-read=${directory}/*`, `--max-old-space-size=${MEMORY_MB}`, '--no-warnings'];
+  // The question names the directory as given, but a relative path starts at its real path.
+  const readable = [...new Set([directory, existsSync(directory) ? realpathSync(directory) : directory])].map(
+    (path) => `--allow-fs-read=${join(path, '*')}`,
+  );
+  const flags = [permission, ...readable, `--max-old-space-size=${MEMORY_MB}`, '--no-warnings'];
   return new Promise((resolve) => {
     const child = spawn(execPath, [...flags, '--input-type=module', '-'], {
       cwd: directory,
