@@ -12,8 +12,10 @@ import { dirname, join, resolve } from 'node:path';
 import type { TextFile, TextFiles } from '../../kernel/call-services.ts';
 import { attempt } from '../../kernel/failure.ts';
 import type { Programs } from '../../kernel/programs.ts';
+import type { ServerServices } from '../../kernel/server-services.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from './find-program.ts';
 import { findProjectRoot, isSourceName, listSources } from './source-tree.ts';
+import { resolveUserPath } from './user-path.ts';
 
 /**
  * `file` was read and `folder` was listed by the tool. `program` and `argument` come from a started or simulated command,
@@ -68,6 +70,13 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
       if (root !== undefined) record('sources', root);
     }
   };
+  const watchTestFiles = <Reader extends Pick<ServerServices, 'readTestFile'>>(reader: Reader): Reader => ({
+    ...reader,
+    readTestFile: (source) => {
+      if ('file' in source) recordCommand([source.file]);
+      return reader.readTestFile(source);
+    },
+  });
   return {
     files: {
       list: (path) => {
@@ -83,20 +92,15 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
         return sources.files.unpack?.(path, options) ?? Promise.resolve(undefined);
       },
     },
-    watch: ({ servers, ...programs }) => ({
+    watch: ({ servers, simulationOnly, ...programs }) => ({
       ...programs,
       start: (command, ...rest) => {
         // The commands of a test file are relative to its directory, which is recorded with the file.
         if (rest[3]?.directory === undefined) recordCommand(command);
         return programs.start(command, ...rest);
       },
-      servers: servers && {
-        ...servers,
-        readTestFile: (source) => {
-          if ('file' in source) recordCommand([source.file]);
-          return servers.readTestFile(source);
-        },
-      },
+      servers: servers && watchTestFiles(servers),
+      simulationOnly: simulationOnly && watchTestFiles(simulationOnly),
       loadWorkload: (path) => {
         recordCommand([path]);
         return programs.loadWorkload(path);
@@ -117,7 +121,7 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
 /** The project of a word that names a local program, source file or directory. */
 function projectOf(word: string, isProgram: boolean, base: string | undefined): string | undefined {
   if (base === undefined || word === '') return undefined;
-  const path = resolve(base, word);
+  const path = resolveUserPath(base, word);
   if (isDirectory(path)) return findProjectRoot(path, base);
   return isFile(path) && (isProgram || isSourceName(word)) ? findProjectRoot(dirname(path), base) : undefined;
 }
@@ -129,7 +133,7 @@ export function currentDigest(
   if (kind !== 'file' && kind !== 'folder') {
     if (directory === undefined) return NOT_ALLOWED;
     const digestOf = kind === 'sources' ? digestOfSources : digestOfBytes;
-    return digestOf(resolve(directory, path), { directory, isConfined });
+    return digestOf(resolveUserPath(directory, path), { directory, isConfined });
   }
   const digest = attempt(() =>
     kind === 'folder' ? sha256([JSON.stringify(files.list(path))]) : files.read(path, digestOfText),
