@@ -23,7 +23,9 @@ const project = join(home, `Ada's "mac" shop`);
 const run = (program: string, ...args: string[]): string => execFileSync(program, args, { encoding: 'utf8' });
 
 mountProject();
-const chroot = ['chroot', '--userspec=quorate', debian, 'env', '-i', 'PATH=/usr/local/bin:/usr/bin'];
+// As in a container, the recorder's own port is out of reach.
+const privateNetwork = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
+const chroot = [...privateNetwork, 'chroot', '--userspec=quorate', debian, 'env', '-i', 'PATH=/usr/local/bin:/usr/bin'];
 const env = {
   PATH: process.env.PATH ?? '',
   HOME: home,
@@ -108,12 +110,11 @@ async function checkPlugin(): Promise<string> {
     response_format: 'detailed',
   };
   await call(question);
-  const warm = userProcesses('postgres');
+  const storeFolders = (): string[] => readdirSync(join(debian, 'dev/shm'));
+  const warm = storeFolders();
+  assert.notDeepEqual(warm, []);
   assert.match(await call(question), /"verdict":"holds"/);
-  assert.ok(
-    userProcesses('postgres').some((each) => warm.includes(each)),
-    'the next call reuses PostgreSQL',
-  );
+  assert.deepEqual(storeFolders(), warm, 'the next call reuses the stores');
 
   (await startEndlessCall(client)).abort();
   await waitUntil('the canceled call has stopped', () => userProcesses('sleep').length === 0, 10);
@@ -145,9 +146,11 @@ async function startPlugin(): Promise<{ readonly client: Client; readonly pid: n
 
 /** The command that this scan records never ends. */
 async function startEndlessCall(client: Client): Promise<AbortController> {
-  writeFileSync(join(project, 'endless.sh'), '#!/bin/sh\nsleep 100000\n', { mode: 0o755 });
+  const environment = readFileSync(join(project, 'quorate.yaml'), 'utf8');
+  writeFileSync(join(project, 'endless.sh'), 'sleep 100000\n');
+  writeFileSync(join(project, 'endless.yaml'), `${environment}scan: { recording: sh endless.sh }\n`);
   const controller = new AbortController();
-  const call = { name: 'test_service', arguments: { scan: ['./endless.sh'] } };
+  const call = { name: 'test_service', arguments: { file: 'endless.yaml', scan: true } };
   client.callTool(call, { signal: controller.signal }).then(
     (result) => assert.fail(JSON.stringify(result)),
     () => {},

@@ -2,6 +2,7 @@
  * Forwards the tools that start programs to Linux. One connection serves all calls, so deployments stay warm. Each call
  * looks the target up, so a new container needs no restart of the server.
  */
+import { expandUserPath } from '../../runtime/files/user-path.ts';
 import { FailureError, type Result } from '../../kernel/failure.ts';
 import type { RunDescription, ToolResult } from '../../runtime/registry/define-tool.ts';
 import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
@@ -99,11 +100,12 @@ export class ForwardingExecutor implements ToolExecutor {
 
   private withLinuxPaths(args: unknown, { mount }: Target): object {
     const { programsFolder = '', fileRoots = [] } = this.options;
-    const translate = (name: string, value: unknown): unknown => {
-      if (Array.isArray(value)) return value.map((item) => translate(name, item));
-      if (typeof value !== 'string') return value;
-      if (FILE_PATHS.includes(name)) return linuxArgument(value, fileRoots[0] ?? programsFolder, mount);
-      return PROGRAM_PATHS.includes(name) ? linuxArgument(value, programsFolder, mount) : value;
+    const translate = (name: string, value: unknown, index = 0): unknown => {
+      if (Array.isArray(value)) return value.map((word, position) => translate(name, word, position));
+      if (typeof value !== 'string' || ![...PROGRAM_PATHS, ...FILE_PATHS].includes(name)) return value;
+      const base = (FILE_PATHS.includes(name) && fileRoots[0]) || programsFolder;
+      // The arguments of a command keep their quotes.
+      return linuxArgument(index === 0 ? expandUserPath(base, value) : value, base, mount);
     };
     return Object.fromEntries(Object.entries(args ?? {}).map(([name, value]) => [name, translate(name, value)]));
   }

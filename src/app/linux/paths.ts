@@ -41,10 +41,11 @@ export function linuxArgument(word: string, folder: string, mount?: Mount, path:
     const isPath = existsSync(nativePath.join(folder, word.split(path.sep)[0] ?? ''));
     return isPath ? word.replaceAll(path.sep, '/') : word;
   }
+  if (path.sep !== '/' && word.startsWith('/')) return word;
   const route = routeWithin(folder, word, path) ?? routeWithin(realPath(folder), realPath(word), path);
   if (route !== undefined) return `./${route}`;
   const isMounted = mount !== undefined && routeWithin(mount.host, realPath(word), path) !== undefined;
-  return isMounted || !word.startsWith('/') ? linuxPath(word, mount, path) : word;
+  return isMounted || path.sep !== '/' ? linuxPath(word, mount, path) : word;
 }
 
 /** Resolves links and the letter case, if the path exists. */

@@ -1,4 +1,5 @@
 /** Creates and removes the container of a project, and registers it as the project's Linux target. */
+import { homeDirectory } from '../../../runtime/files/user-account.ts';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
@@ -21,7 +22,7 @@ export function containerUp({ terminal, stateDirectory }: CliContext, flags: Con
   const plan = planContainer(root, folder, flags);
   const docker = findDocker(terminal.environment.PATH);
   run(docker, plan.build, `${RETRY} --base needs Debian 12, Ubuntu 22.04 or newer.`);
-  removeAll(docker, 'container', `name=${name}`);
+  removeAll(docker, 'container', `label=${name}`);
   const file = containerFile(root, stateDirectory);
   // Docker would create a missing mount point as root.
   for (const path of [...plan.volumeFolders, dirname(file)])
@@ -43,15 +44,17 @@ export function containerDown({ terminal, stateDirectory }: CliContext): void {
   // Forwarding ends even if Docker has been uninstalled.
   rmSync(containerFile(root, stateDirectory), { force: true });
   const docker = findDocker(terminal.environment.PATH);
-  const containers = removeAll(docker, 'container', `name=${name}`);
+  const containers = removeAll(docker, 'container', `label=${name}`);
   removeAll(docker, 'volume', `label=${name}`);
   removeAll(docker, 'image', `reference=${name}`);
   terminal.out.write(containers === 0 ? `${root} has no container.\n` : `Removed the container of ${root}.\n`);
 }
 
-/** `--since` and upgrade tests need the whole repository. */
+/** `--since` and upgrade tests need the whole repository. One of dotfiles must not put the home folder into the container. */
 function repositoryOf(folder: string): string {
-  return ancestorsOf(folder).find((each) => existsSync(join(each, '.git'))) ?? folder;
+  return (
+    ancestorsOf(folder).find((each) => each !== realPath(homeDirectory()) && existsSync(join(each, '.git'))) ?? folder
+  );
 }
 
 /** Returns the path of a client whose engine responds. */

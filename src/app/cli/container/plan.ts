@@ -67,7 +67,19 @@ export function planContainer(root: string, folder: string, { base, stores }: Co
       packageFolder(),
     ],
     run: [
-      ...['run', '--detach', '--init', '--restart', 'unless-stopped', '--name', name, '--user', 'quorate'],
+      ...[
+        'run',
+        '--detach',
+        '--init',
+        '--restart',
+        'unless-stopped',
+        '--name',
+        name,
+        '--label',
+        name,
+        '--user',
+        'quorate',
+      ],
       // Isolation needs pidfd_getfd. The stores use memory only if 2 GiB are free.
       ...['--cap-add', 'SYS_PTRACE', '--shm-size', '4g'],
       ...mount({ type: 'bind', source: root, target: linuxPath(root) }),
