@@ -35,19 +35,15 @@ function startBuild(root, log) {
   const isInstalled = existsSync(join(root, 'node_modules', 'esbuild'));
   const args = isInstalled ? ['run', 'build'] : ['ci', '--no-audit', '--no-fund', '--loglevel=error'];
   const output = openSync(log, 'w');
-  const isWindows = process.platform === 'win32';
-  const child = spawn(isWindows ? 'npm.cmd' : 'npm', args, {
+  const child = spawn(process.execPath, [join(root, '.claude-plugin', 'run-npm.mjs'), ...args], {
     cwd: root,
     detached: true,
-    shell: isWindows,
     stdio: ['ignore', output, output],
   });
   closeSync(output);
   return new Promise((resolve, reject) => {
     child.once('spawn', () => resolve(child.pid));
-    child.once('error', ({ message }) =>
-      reject(new Error(`cannot run npm (${message}); install Node.js with npm, then start again`)),
-    );
+    child.once('error', reject);
   });
 }
 
