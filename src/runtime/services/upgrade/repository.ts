@@ -44,12 +44,20 @@ export class Repository {
 
   static async containing(directory: string, revision: string, field = UPGRADE_FROM): Promise<Repository> {
     const root = await git(directory, ['rev-parse', '--show-toplevel']).catch((error: CommandError) =>
-      failOnRevision(
-        revision,
-        `there is no such folder, and git found no repository (${describeCommandError(error)})`,
-        field.withoutRepository,
-        field,
-      ),
+      // The name of the setting is the same in every locale.
+      error.stderr?.includes('safe.directory')
+        ? failOnRevision(
+            revision,
+            `git does not trust the repository, because another user owns it (${describeCommandError(error)})`,
+            'Run quorate as the owner of the project. If you trust that user, the git config command above allows it instead.',
+            field,
+          )
+        : failOnRevision(
+            revision,
+            `there is no such folder, and git found no repository (${describeCommandError(error)})`,
+            field.withoutRepository,
+            field,
+          ),
     );
     return new Repository(root, field);
   }

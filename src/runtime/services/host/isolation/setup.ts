@@ -84,6 +84,15 @@ async function buildSupervisor(folder: string): Promise<string> {
 }
 
 function failWithoutIsolation(error: CommandError): never {
+  // seccomp(2) returns EBUSY if an inherited filter has a listener. The supervisor runs in the C locale.
+  if (/seccomp user notification: .*busy/.test(error.stderr ?? ''))
+    fail('program/not_started', {
+      message: 'this system cannot isolate a service test, because another seccomp listener already supervises quorate',
+      received: describeCommandError(error),
+      expected: 'no other listener: Linux allows one per process',
+      nextStep:
+        'In WSL 2, mirrored networking installs one: set networkingMode=nat under [wsl2] in %UserProfile%\\.wslconfig, and run wsl --shutdown. Elsewhere, the operator can start quorate outside the sandbox that has the listener.',
+    });
   return fail('program/not_started', {
     message: 'this system cannot isolate a service test, so nothing was started',
     received: describeCommandError(error),

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { hasPasswdEntry } from '../../../files/user-account.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import { DiskServer } from '../disk-server.ts';
@@ -31,6 +32,7 @@ const INITDB = [
 ];
 const REMEDY =
   'It needs the locale C.UTF-8. As root, quorate runs it as the user nobody, who needs access to the installation and to TMPDIR.';
+const PASSWD_REMEDY = `It needs an entry in /etc/passwd for the current user. As root, or in the image, run: useradd --create-home --uid ${process.getuid?.()} quorate`;
 const SETTINGS = {
   listen_addresses: LOOPBACK,
   unix_socket_directories: '',
@@ -77,7 +79,8 @@ export class Cluster {
 
   initialize(): Promise<void> {
     return this.server.initialize(INITDB, async () => {
-      await this.context.launcher.prepare('initdb', withArguments(this.program('initdb'), INITDB), REMEDY);
+      const remedy = hasPasswdEntry() ? REMEDY : PASSWD_REMEDY;
+      await this.context.launcher.prepare('initdb', withArguments(this.program('initdb'), INITDB), remedy);
       renameSync(join(this.folder, PASSWORD_FILE), join(this.server.data, PASSWORD_FILE));
     });
   }
