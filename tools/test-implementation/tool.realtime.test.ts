@@ -175,6 +175,9 @@ describe('a command that never ran is no violation', () => {
     ['#!/bin/sh\r\n', '/bin/sh\\r'],
     ['#!/usr/bin/env sh\r\n', 'exit code 127'],
     ['#!/bin/sh\n/dev/null\n', 'exit code 126'],
+    ['#!/bin/sh\nnode absent.js\n', 'absent.js'],
+    ['#!/bin/sh\npython3 absent.py\n', 'absent.py'],
+    ['#!/usr/bin/env python3\nimport absent_package\n', 'absent_package'],
   ])('as a node: %j', async (text, cause) => {
     expect(await tryProgram([script('unstartable', text)])).toMatchObject(notStarted(cause));
   });

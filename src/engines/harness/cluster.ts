@@ -79,7 +79,7 @@ export class NodeNotReady extends Error {
 
 const LOG_LINES_MAX = 20_000;
 const LOG_LINE_LENGTH_MAX = 1_000;
-const LAUNCH_LINES_MAX = 3;
+const LAUNCH_LINES_MAX = 30;
 const NODE_ERRORS_MAX = 100;
 /** An ANSI color escape sequence. */
 const ANSI_COLOR = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');

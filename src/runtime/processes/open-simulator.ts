@@ -32,8 +32,19 @@ export async function openSimulator(
   const buildTimeoutMs = scope.timeLimitMs === undefined ? undefined : BUILD_TIMEOUT_MS;
   const launch = { directory, environment, isConfined, allowedDirectory: scope.directory, buildTimeoutMs };
   const programs: PreparedProgram[] = [];
-  for (const command of commands)
-    programs.push(await prepareProgram({ ...launch, command, scratchDirectory: createScratchDirectory() }));
+  for (const command of commands) {
+    let scratch: string | undefined;
+    const program = await prepareProgram({
+      ...launch,
+      command,
+      // JavaScript needs none, and on Windows no watchdog would remove it after a kill.
+      get scratchDirectory(): string {
+        scratch ??= createScratchDirectory();
+        return scratch;
+      },
+    });
+    programs.push(program);
+  }
   const { script = new URL(SOURCE_SCRIPT, import.meta.url).href, stepCpuMaxMs = STEP_CPU_MAX_MS } = simulator;
   const { threadsMax = Number.POSITIVE_INFINITY } = simulator;
   const threads = Math.max(1, Math.min(request.threads ?? availableParallelism(), threadsMax));

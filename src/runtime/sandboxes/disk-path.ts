@@ -2,10 +2,10 @@
  * Converts between the paths of this machine and those of a simulated disk, which are POSIX paths. On Windows, the
  * root of the disk is the current drive, and another drive or a share is a directory in it, as in `/D:/data`.
  */
-import { win32 } from 'node:path';
+import { sep, win32 } from 'node:path';
 import { SIMULATED_TMPDIR } from '../../kernel/simulated-disk.ts';
 
-export const IS_WINDOWS: boolean = process.platform === 'win32';
+export const IS_WINDOWS: boolean = sep === win32.sep;
 const CURRENT_DRIVE = IS_WINDOWS ? driveOf(process.cwd()) : undefined;
 
 /** `path` is absolute and normalized. */

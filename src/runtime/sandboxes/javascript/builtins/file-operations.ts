@@ -290,8 +290,8 @@ function rmdir(path: PathLike, options?: Options): void {
 function rm(path: PathLike, options?: Options): void {
   const target = absolute(path);
   const found = options?.force === true ? statusIfExists(target) : status(target, 'lstat');
-  if (found?.isDirectory === true && options?.recursive === true) rmdir(target, options);
-  else if (found !== undefined) unlink(target);
+  if (found?.isDirectory === true && options?.recursive === true) rmdir(path, options);
+  else if (found !== undefined) unlink(path);
 }
 
 function rename(from: PathLike, to: PathLike): void {
