@@ -298,7 +298,7 @@ describe('human-readable output', () => {
     expect(long.map((line) => line.trim().slice(0, 20))).toEqual(['Client->>Leader: a c', 'quorate call show_vo']);
   });
 
-  test.each(['help for %s uses the terminal width', 'solve'])(
+  test.each(['call', 'solve'])(
     'help for %s uses the width of the page',
     async (command) => {
       const { out } = await quorate([command, '--help'], { columns: 100 });

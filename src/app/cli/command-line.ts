@@ -34,10 +34,21 @@ import { addTlcCommand } from './commands/tlc.ts';
 import { addToolsCommand } from './commands/tools.ts';
 import type { CliContext } from './context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from './exit-code.ts';
-import { examples } from './help.ts';
+import { type Examples, examples } from './help.ts';
 import { pageFor } from './render/page.ts';
 import { addSynonymFlags } from './synonym-flags.ts';
 import { runningCommandOf } from './tool-binding.ts';
+
+const FIRST_EXAMPLES: Examples = [
+  ['quorate call analyze_quorum system=etcd node_count=5', 'quorums: compute which failures a cluster survives'],
+  ['quorate simulate raft --scenario leader-lost --runs 3', 'simulation: run a protocol under faults'],
+  [
+    'quorate call generate_retry_config operation="POST /payouts" targets=istio',
+    'retries: generate safe settings for a library or proxy',
+  ],
+  ['quorate logs examples/etcd', 'logs: diagnose a cluster incident'],
+  ['quorate test examples/raft/raft.mjs', 'tests: find a bug in a node; for a web service, start with quorate init'],
+];
 
 /**
  * Appends string defaults in the style of the other descriptions. The empty-list default of repeatable options is
@@ -70,7 +81,7 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   const { terminal, version } = cli;
   const program: Command = new Command('quorate')
     .description(
-      'A distributed-systems engineer: tests code for races and crashes, checks designs and diagnoses clusters.',
+      `A distributed-systems engineer: checks designs, diagnoses clusters, tests code.\n${examples(FIRST_EXAMPLES)}`,
     )
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
@@ -85,7 +96,17 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
       outputError: (text, write) => write(describeUsageError(text, program, cli.registry)),
     });
   const session = { ...cli, setExitCode, runningCommand: () => runningCommandOf(program) };
-  program.commandsGroup('Start:');
+  program.commandsGroup('Design and diagnose:');
+  addCallCommand(program, session);
+  addToolsCommand(program, cli);
+  addSimulateCommand(program, session);
+  addLogsCommand(program, session);
+  addSolveCommand(program, session);
+  addAuditCommand(program, session);
+  addSpecCommand(program, session);
+  addCheckModelCommand(program, session);
+  addAskCommand(program, session);
+  program.commandsGroup('Set up:');
   addExampleCommand(program, cli);
   addSetupCommand(program, cli);
   addDoctorCommand(program, session);
@@ -95,46 +116,16 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addScanCommand(program, session);
   addTestCommand(program, session);
   addCheckCommand(program, session);
-  addMaelstromCommand(program, session);
-  program.commandsGroup('Check a design:');
-  addSpecCommand(program, session);
-  addTlcCommand(program, session);
-  addCheckModelCommand(program, session);
-  addSimulateCommand(program, session);
-  program.commandsGroup('Operate:');
-  addAuditCommand(program, session);
-  addLogsCommand(program, session);
-  program.commandsGroup('Get advice:');
-  addSolveCommand(program, session);
-  addCallCommand(program, session);
-  addAskCommand(program, session);
-  program.commandsGroup('Reference:');
-  addToolsCommand(program, cli);
+  program.commandsGroup('Advanced:');
   addServeCommand(program, cli);
+  addMaelstromCommand(program, session);
+  addTlcCommand(program, session);
   addSweepCommand(program, session);
   addWorkerCommand(program, cli);
   addEvalCommand(program, session);
   addCompletionCommand(program, cli);
   program.helpCommand('help [command]', 'print the help for a command');
   addSynonymFlags(program);
-  return program.addHelpText(
-    'after',
-    examples([
-      ['quorate example vouchers', 'copy a web service with a race to ./vouchers'],
-      ['quorate test vouchers/quorate.yaml', 'find the race; in your own service, start with quorate init'],
-      ['quorate example raft', 'copy a Raft node with a bug to ./raft'],
-      ['quorate test raft/raft.mjs', 'find the bug in deterministic simulation'],
-      ['quorate solve consensus --nodes 5 --failures 2', 'recommend a protocol and settings, with failure scenarios'],
-      ['quorate ask "Do 4 Raft nodes survive 2 failures?"', 'ask a model that can call these tools'],
-      ['quorate call analyze_quorum node_count=5 node_availability=0.99', 'analyze a quorum system'],
-      ['quorate simulate raft --nodes 5 --runs 100', 'simulate a protocol under random faults'],
-      ['quorate check-model raft --nodes 3 --max-term 1', 'model-check a protocol within bounds'],
-      ['quorate check examples/histories/jepsen.edn', 'check a recorded history for linearizability'],
-      ['quorate spec examples/election/Election.tla', 'model-check a TLA+ specification'],
-      ['quorate logs examples/etcd', 'diagnose a cluster incident from its logs'],
-      ['quorate tools analyze_quorum', 'show the parameters and result fields of a tool'],
-      ['quorate serve', 'run the MCP server over stdio'],
-      ['quorate setup claude-code', 'configure an MCP host to start that server'],
-    ]),
-  );
+  // With their arguments, the commands would not fit 80 columns. The subcommands have already copied their settings.
+  return program.configureHelp({ ...program.configureHelp(), subcommandTerm: (command) => command.name() });
 }

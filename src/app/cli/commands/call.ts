@@ -46,7 +46,7 @@ const EXAMPLES: Examples = [
 
 export function addCallCommand(program: Command, cli: CommandContext): void {
   const call = addCommand(program, 'call', {
-    summary: 'call a tool',
+    summary: 'call any tool: quorums, retries, timeouts, recovery and more',
     description:
       'Calls a tool. The input is the JSON or YAML from --input, overridden by each key=value. ' +
       'Values are parsed as JSON unless the tool expects a string; keys may be paths. The name of a file may replace --input.\n\n' +

@@ -4,7 +4,7 @@ import { program } from '../commands/testdata/parsed-program.ts';
 import { complete } from './candidates.ts';
 
 test.each<[string, string[]]>([
-  ['check', ['check', 'check-model']],
+  ['check', ['check-model', 'check']],
   ['help so', ['solve']],
   ['__', []],
   ['solve con', ['consensus', 'conflict']],
