@@ -63,7 +63,7 @@ describe('requests, partitions and processes', () => {
     expect(report.verdict).toBe('holds');
     expect(report.steps?.[2]).toMatch(/ok, in a later step$/);
     expect(report.steps?.[8]).toMatch(/\d+ of 10 requests succeeded$/);
-    expect(report.summary).toContain('without step 8 (restart: no such node was down)');
+    expect(report.summary).toContain('skipped step 8 (restart: no such node was down)');
     expect(report.faults.map((fault) => fault.to_ms - fault.from_ms)).toEqual([100, 200]);
   });
 });
@@ -196,7 +196,7 @@ describe('steps that real nodes cannot perform', () => {
   test('are skipped and named if they are optional, which leaves no fault and no verdict', async () => {
     const report = await raft(steps.map((step) => ({ ...step, optional: step !== WRITE })));
     expect(report).toMatchObject({ verdict: 'unknown', faults: [] });
-    expect(report.summary).toMatch(/without step 1 \(elect: .*step 3 \(crash: .*step 4 \(timeout: /);
+    expect(report.summary).toMatch(/skipped step 1 \(elect: .*step 3 \(crash: .*step 4 \(timeout: /);
   });
 
   test('keep a program that cannot be simulated from running in real time', async () => {

@@ -59,11 +59,11 @@ export function stepsWithoutEffect(
       unused.push({ what: `${name} affected no message`, harmlessBecause: 'none was sent while it applied' });
   }
   if (skipped.length === 0) return unused;
-  const what = `The scenario continued without ${formatList(skipped)}`;
+  const what = `The scenario skipped ${formatList(skipped)}`;
   const faults = steps.filter(({ step }) => faultKindOf(step) !== undefined);
   if (faults.length > 0 && faults.every(({ impossible }) => impossible !== undefined)) {
     const remedy = 'run it in simulation, or add a fault that can happen in real time';
     return [...unused, { what: `${what}, so none of its faults happened`, remedy }];
   }
-  return [...unused, { what, harmlessBecause: 'an optional step need not happen' }];
+  return [...unused, { what, harmlessBecause: 'optional steps may be skipped' }];
 }

@@ -88,7 +88,7 @@ describe('leaders', () => {
       { do: 'write', node: 'D', outcome: 'ok' },
     ];
     const { summary } = await simulate(RAFT, { scenario: { nodes: 3, steps }, schedules: 10 });
-    expect(summary).toContain('ran to its end with 10 of 10 seeds');
+    expect(summary).toContain('10 of 10 runs completed the scenario');
   });
 
   test("elect agrees with the nodes' own logs", async () => {
@@ -124,7 +124,7 @@ describe('a step that cannot happen', () => {
   test('is only noted if it is optional', async () => {
     const { verdict, summary } = await run(...staleElection, { do: 'elect', node: 'n2', optional: true });
     expect(verdict).toBe('holds');
-    expect(summary).toContain('The scenario continued without step 5');
+    expect(summary).toContain('The scenario skipped step 5');
   });
 
   test.each([

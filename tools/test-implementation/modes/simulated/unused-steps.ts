@@ -54,8 +54,8 @@ export function unusedSteps(outcome: SimulationOutcome): UnusedInput[] {
     if (index === missed) return unused;
   }
   if (skipped.length === 0) return unused;
-  const what = `The scenario continued without ${formatList(skipped)}`;
-  return [...unused, { what, harmlessBecause: 'an optional step need not happen' }];
+  const what = `The scenario skipped ${formatList(skipped)}`;
+  return [...unused, { what, harmlessBecause: 'optional steps may be skipped' }];
 }
 
 function missedStep(opening: string, record: StepRecord, { run }: SimulationOutcome): UnusedInput {

@@ -104,7 +104,7 @@ function holdsSummary(outcome: SimulationOutcome): string {
   ];
   const opening = `No violation of ${formatList(properties, 'or')} was found`;
   if (faults === undefined)
-    return `${opening}: the scenario ran to its end with ${tally.complete} of ${count(tally.schedules, 'seed')}.`;
+    return `${opening}: ${tally.complete} of ${count(tally.schedules, 'run')} completed the scenario.`;
   const sizes = formatList(simulator.sizes.map(String), 'or');
   const elections = tally.elections === 0 ? '' : `, ${count(tally.elections, 'election')}`;
   return (
