@@ -8,7 +8,6 @@ import { SERVER_FAULTS } from '../../src/engines/harness/drivers/servers/fault-a
 import { SIMULATED_FAULTS } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import { type FaultTable, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { chooseTarget, describeFault, FAULT_KINDS, FAULTS } from '../../src/engines/harness/faults/kinds.ts';
-import { expectedOf } from '../../src/engines/protocols/settings.ts';
 import { SERVICE_FAULTS } from '../../src/engines/services/model/deviations.ts';
 import { TROUBLESHOOTING_PAGE } from '../../src/kernel/coded-verdict.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
@@ -16,6 +15,7 @@ import { REASON_CODES } from '../../src/kernel/reason-codes.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 import { table } from './markdown.ts';
 import { replaceBetweenMarkers } from './markers.ts';
+import { valuesOf } from './setting-values.ts';
 
 export function generateLimitsTable(read: ReadSource): GeneratedFile {
   const rows = Object.entries(SERVER_LIMITS).map(([name, { description, defaultValue }]) => [
@@ -44,7 +44,7 @@ export function generateSystemsTable(read: ReadSource): GeneratedFile {
     `\`${system.id}\``,
     `[${releaseOf(system)}](${system.facts[0]?.url})`,
     system.settings
-      .map((setting) => `\`${setting.name}\` ${expectedOf(setting)}; default ${String(setting.default)}`)
+      .map((setting) => `\`${setting.name}\`: ${valuesOf(setting)}; default ${String(setting.default)}`)
       .join('<br>'),
     simulatedAs(system),
   ]);

@@ -2,9 +2,10 @@
 import { EXPRESSION_OPERATORS } from '../../src/engines/model-checker/expressions/expression-operators.ts';
 import { MODELS } from '../../src/engines/model-checker/models/catalog.ts';
 import { PROTOCOLS } from '../../src/engines/protocols/catalog.ts';
-import { expectedOf, type Setting } from '../../src/engines/protocols/settings.ts';
+import type { Setting } from '../../src/engines/protocols/settings.ts';
 import type { GeneratedFile } from './generated-file.ts';
 import { table } from './markdown.ts';
+import { valuesOf } from './setting-values.ts';
 
 const FIGURE_8 = `quorate check-model raft --variant commits-earlier-terms --max-term 4 \\
   bounds.timeouts=5 bounds.late_steps=1 \\
@@ -31,7 +32,7 @@ export function generateModelReference(): GeneratedFile {
     ...MODELS.flatMap(({ name, title, description, settings }) => [
       `### \`${name}\`: ${title}`,
       description,
-      table(['Setting', 'Values', 'Default', 'Description'], settings.map(settingRow)),
+      settings.map(settingItem).join('\n'),
     ]),
     '## Custom properties',
     'A property is an expression over the state that `check_model` prints: `nodes`, `messages` and `environment` for a protocol, or the variables of a reference model. Expressions are limited to these operators and cannot run other code.',
@@ -44,8 +45,9 @@ function protocolRow({ name, description, variants }: (typeof PROTOCOLS)[number]
   return [`\`${name}\``, description, variants.map((variant) => `\`${variant.name}\``).join(', ')];
 }
 
-function settingRow(setting: Setting): string[] {
-  return [`\`${setting.name}\``, expectedOf(setting), `\`${setting.default}\``, setting.description];
+/** A description is a predicate, which completes the setting's name to a sentence. */
+function settingItem(setting: Setting): string {
+  return `- \`${setting.name}\` (${valuesOf(setting)}; default \`${setting.default}\`) ${setting.description}.`;
 }
 
 function operatorRow({ name, aliases, meaning, example }: (typeof EXPRESSION_OPERATORS)[number]): string[] {
