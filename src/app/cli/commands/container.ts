@@ -8,7 +8,7 @@ export function addContainerCommand(program: Command, cli: CliContext): void {
   const container = addCommand(program, 'container', {
     summary: 'run the tests in Docker, on macOS and Windows',
     description:
-      'Service tests need Linux. While a project has a container, the test commands and tools run in it.\n\n' +
+      'Service tests need Linux. While a project has a container, the test commands and tools run in it; sweeps and the library do not.\n\n' +
       'To use another Linux, install this version of quorate there, and set QUORATE_LINUX to the command that reaches it: ' +
       'wsl, limactl shell default, ssh HOST or docker exec -i NAME. That system must mount the project. ' +
       'If the path differs, set QUORATE_LINUX_MOUNT=HOST_FOLDER=LINUX_FOLDER. QUORATE_LINUX=off runs a command locally.',

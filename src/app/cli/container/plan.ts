@@ -25,7 +25,8 @@ export interface ContainerPlan {
 /** The stores of scripts/install-service-tools.sh. */
 const STORES = ['postgres', 'mysql', 'redis', 'rabbitmq', 'sqlite'];
 const HOME = '/home/quorate';
-const PIP_INSTALL = 'python3 -m venv .venv && .venv/bin/pip install';
+/** The volume may hold an environment for the Python of an earlier base image. */
+const PIP_INSTALL = 'rm -rf .venv/* && python3 -m venv .venv && .venv/bin/pip install';
 /** The install commands of each dependency folder, by the file that selects them. The first match wins. */
 const INSTALLERS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   node_modules: {
