@@ -15,10 +15,11 @@ export const lightValidator: Plugin = {
   name: 'light-validator',
   setup: (build) => {
     let replaced = false;
-    for (const side of ['server', 'client']) build.onLoad({ filter: moduleFilter(`@modelcontextprotocol/${side}/dist/shimsNode.mjs`) }, () => {
-      replaced = true;
-      return { contents: SHIM_SOURCE, loader: 'js', resolveDir: build.initialOptions.absWorkingDir ?? '.' };
-    });
+    for (const side of ['server', 'client'])
+      build.onLoad({ filter: moduleFilter(`@modelcontextprotocol/${side}/dist/shimsNode.mjs`) }, () => {
+        replaced = true;
+        return { contents: SHIM_SOURCE, loader: 'js', resolveDir: build.initialOptions.absWorkingDir ?? '.' };
+      });
     build.onEnd(() =>
       replaced ? {} : { errors: [{ text: 'the SDK no longer contains shimsNode.mjs: update light-validator.ts' }] },
     );

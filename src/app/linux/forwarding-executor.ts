@@ -2,8 +2,9 @@
  * Forwards the tools that start programs to Linux. One connection serves all calls, so deployments stay warm. Each call
  * looks the target up, so a new container needs no restart of the server.
  */
-import { expandUserPath } from '../../runtime/files/user-path.ts';
+
 import { FailureError, type Result } from '../../kernel/failure.ts';
+import { expandUserPath } from '../../runtime/files/user-path.ts';
 import type { RunDescription, ToolResult } from '../../runtime/registry/define-tool.ts';
 import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
 import type { Environment } from '../../runtime/store/state-directory.ts';

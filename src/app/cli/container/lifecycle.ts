@@ -1,11 +1,12 @@
 /** Creates and removes the container of a project, and registers it as the project's Linux target. */
-import { homeDirectory } from '../../../runtime/files/user-account.ts';
+
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import { joinShellWords } from '../../../kernel/shell-words.ts';
 import { findExecutable } from '../../../runtime/files/find-program.ts';
+import { homeDirectory } from '../../../runtime/files/user-account.ts';
 import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
 import { realPath } from '../../linux/paths.ts';
 import { ancestorsOf, containerFile, containerName, containerRoot } from '../../linux/target.ts';
