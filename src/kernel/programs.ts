@@ -27,8 +27,12 @@ export interface Programs {
     clockSpeed?: number,
     options?: LaunchOptions,
   ): RunningProgram;
+  /** Present if the platform, not a permission, is the reason why `servers` is absent. */
+  readonly failOnPlatform?: () => never;
   /** Absent if servers cannot be started. */
   readonly servers?: ServerServices | undefined;
+  /** Replaces `servers` on a system that can simulate programs, but cannot `start` them. */
+  readonly simulationOnly?: Pick<ServerServices, 'readTestFile'> | undefined;
   readonly testbeds?: TestbedServices | undefined;
   /** Present if another call is likely to follow. */
   readonly warm?: WarmStore | undefined;

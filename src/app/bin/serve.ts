@@ -2,12 +2,12 @@
  * Starts the MCP server in this process, over standard input and output or over HTTP.
  */
 
-import { homedir } from 'node:os';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { bibliography } from '../../catalog/knowledge/bibliography.ts';
 import { GLOSSARY } from '../../catalog/knowledge/knowledge.generated.ts';
 import { FailureError, fail } from '../../kernel/failure.ts';
 import { rootsOfDirectory } from '../../runtime/files/text-files.ts';
+import { homeDirectory } from '../../runtime/files/user-account.ts';
 import { removeSecrets } from '../../runtime/processes/program-environment.ts';
 import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
@@ -16,6 +16,8 @@ import { withDefaultFormat } from '../../runtime/threads/response-format.ts';
 import { createPooledExecutor } from '../../runtime/threads/worker-pool.ts';
 import { AGENT_TEXT } from '../agent/persona.generated.ts';
 import type { HttpOptions, ServeOptions } from '../cli/commands/serve-options.ts';
+import { ForwardingExecutor } from '../linux/forwarding-executor.ts';
+import type { PoolOptions } from '../linux/protocol.ts';
 import { INSTRUCTIONS } from '../mcp/instructions.ts';
 import { createLogger } from '../mcp/logger.ts';
 import { PROMPTS } from '../mcp/prompts.generated.ts';
@@ -27,21 +29,32 @@ import { extensionSettings, withSettingsAdvice } from '../setup/extension-settin
 import { listedTools } from './listed-tools.ts';
 import { type LimitOverrides, parseServerLimits } from './server-limits.ts';
 
-type BaseDependencies = Pick<ServerDependencies, 'registry' | 'executor' | 'runs' | 'version'>;
+type BaseDependencies = Pick<ServerDependencies, 'registry' | 'executor' | 'runs' | 'version' | 'usesClientRoots'>;
 
 /** Resolves when the server has stopped. Calls run in worker threads whose entry file is `program`. */
 export async function serveInProcess(
-  { http, tools, fileRoots, programsFolder: runFlag, stores, answers, limits = [], warnings = [] }: ServeOptions,
+  {
+    http,
+    tools,
+    fileRoots,
+    missingFolders,
+    programsFolder: runFlag,
+    stores,
+    answers,
+    limits = [],
+    warnings = [],
+  }: ServeOptions,
   program: string,
 ): Promise<void> {
   const state = stateDirectory(process.env);
   removeSecrets([http?.bearerToken]);
-  const settings = http === undefined ? extensionSettings(process.env, process.cwd(), homedir()) : undefined;
+  const settings =
+    http === undefined ? extensionSettings(process.env, process.cwd(), homeDirectory(), missingFolders) : undefined;
   const overrides = parseServerLimits([...(settings?.limits ?? []), ...limits], http !== undefined);
   const programsFolder = runFlag ?? settings?.runFolder;
   // HTTP callers may be remote, so the working directory is not exposed to them by default.
   const roots = fileRoots ?? (http === undefined ? rootsOfDirectory(process.cwd()) : []);
-  const executor = createPooledExecutor({
+  const executor = new ForwardingExecutor(listedTools, process.env, {
     ...overrides.pool,
     workerScript: program,
     stateDirectory: state,
@@ -51,12 +64,14 @@ export async function serveInProcess(
     warmTools: ['test_service'],
     longTools: listedTools.tools.filter(({ isLongRunning }) => isLongRunning === true).map(({ name }) => name),
   });
+  const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
   const listsTests = programsFolder !== undefined || settings?.alwaysListsTests === true;
   const base: BaseDependencies = {
     registry: listsTests ? listedTools : withoutPrograms(listedTools),
     executor: withDefaultFormat(answers ?? 'concise', withSettingsAdvice(settings, executor)),
-    runs: createFileRunStore({ directory: runDirectory(state), nowMs: Date.now }),
+    runs: { ...runs, describe: (id) => runs.describe(id).catch((error) => executor.describeRemoteRun(id, error)) },
     version: packageJson.version,
+    usesClientRoots: http === undefined && settings === undefined && fileRoots === undefined && roots.length === 0,
   };
   // Only the operator sees the HTTP log, so requests are logged by default.
   const environment = http === undefined ? process.env : { QUORATE_LOG: 'info', ...process.env };
@@ -64,6 +79,24 @@ export async function serveInProcess(
   for (const warning of [...warnings, ...(settings?.warnings ?? [])]) dependencies.logger.warn(warning);
   if (http === undefined) return serveOverStdio(dependencies, process);
   return serveHttpUntilSignal({ ...http, limits: overrides.http }, dependencies);
+}
+
+/** Serves another quorate, which has chosen the options of the pool and the working directory. */
+export function serveForwardedCalls(pool: PoolOptions, program: string): Promise<void> {
+  const state = stateDirectory(process.env);
+  const executor = createPooledExecutor({
+    ...pool,
+    workerScript: program,
+    stateDirectory: state,
+    programsFolder: process.cwd(),
+  });
+  const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
+  // No client waits for the running calls once the input has ended.
+  process.stdin.once('end', () => void executor.close());
+  return serveOverStdio(
+    dependenciesOf({ registry: listedTools, executor, runs, version: packageJson.version }),
+    process,
+  );
 }
 
 /** Builds the server dependencies, restricted to `tools` if given. */

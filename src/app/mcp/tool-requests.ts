@@ -21,6 +21,7 @@ import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import { NOT_STORED_PREFIX } from '../../runtime/registry/save-run.ts';
 import type { ListedTool, ToolListing } from '../../runtime/registry/tool-registry.ts';
 import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
+import { requestClientRoots } from './client-roots.ts';
 import { pageReceiver, showsPages, withViews } from './mcp-apps.ts';
 import type { ServerDependencies, ServerLogger } from './server-dependencies.ts';
 
@@ -29,6 +30,10 @@ import type { ServerDependencies, ServerLogger } from './server-dependencies.ts'
  * it.
  */
 export const CLIENT_HEADER = 'x-quorate-client';
+
+/** Keys of `_meta`. A quorate that forwards a call says whether its host shows pages, and receives a failure as data. */
+export const FORWARDED_KEY = 'quorate/forwarded';
+export const FAILURE_KEY = 'quorate/failure';
 
 /** The `tools/list` entries, in registry order. */
 export function describeTools(registry: ToolListing): Tool[] {
@@ -43,7 +48,11 @@ export function describeTools(registry: ToolListing): Tool[] {
   }));
 }
 
-export function serveTools(server: Server, tools: Tool[], { registry, executor, logger }: ServerDependencies): void {
+export function serveTools(
+  server: Server,
+  tools: Tool[],
+  { registry, executor, logger, usesClientRoots }: ServerDependencies,
+): void {
   server.setRequestHandler('tools/list', (_, context) => ({
     tools: showsPages(server, context) ? withViews(tools, registry) : tools,
   }));
@@ -52,14 +61,17 @@ export function serveTools(server: Server, tools: Tool[], { registry, executor, 
     if (!tool.ok) throw new ProtocolError(ProtocolErrorCode.InvalidParams, renderFailure(tool.failure));
     const startMs = performance.now();
     const client = context.http?.req?.headers.get(CLIENT_HEADER) ?? '';
-    const view = tool.value.showsPage === true && showsPages(server, context) ? pageReceiver() : undefined;
+    const forwarded = context.mcpReq._meta?.[FORWARDED_KEY] as { readonly showsPages?: boolean } | undefined;
+    const wantsPage = forwarded?.showsPages ?? showsPages(server, context);
+    const view = tool.value.showsPage === true && wantsPage ? pageReceiver() : undefined;
     const options = { client, signal: context.mcpReq.signal, ...progressOf(context, logger), showPage: view?.showPage };
-    const outcome = await executor.call(params.name, params.arguments ?? {}, options);
+    const roots = usesClientRoots === true && { fileRoots: await requestClientRoots(server, logger) };
+    const outcome = await executor.call(params.name, params.arguments ?? {}, { ...options, ...roots });
     const code = outcome.ok ? 'ok' : outcome.failure.code;
     logger.info({ tool: params.name, outcome: code, ms: Math.round(performance.now() - startMs) }, 'tool call');
     if (outcome.ok) warnIfNotStored(outcome.value, params.name, logger);
     const content: CallToolResult['content'] = [{ type: 'text', text: renderOutcome(outcome) }];
-    if (!outcome.ok) return { content, isError: true };
+    if (!outcome.ok) return { content, isError: true, ...(forwarded && { _meta: { [FAILURE_KEY]: outcome.failure } }) };
     return { content, structuredContent: { ...outcome.value }, ...view?.meta() };
   });
 }
