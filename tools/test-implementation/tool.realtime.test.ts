@@ -191,6 +191,13 @@ describe('a command that never ran is no violation', () => {
     expect(await tryProgram(undefined, { ...input, nodes: 1 })).toMatchObject(notStarted('absent-interpreter'));
   });
 
+  test('as a simulated Python node without its package', async () => {
+    const program = script('imports.py', '#!/usr/bin/env python3\nimport absent_package\n');
+    expect(await tryProgram([program], { mode: 'simulated' })).toMatchObject({
+      failure: { code: 'program/not_simulatable', message: expect.stringContaining('absent_package') },
+    });
+  });
+
   test('but the same exit code after a response is one', async () => {
     const reply = '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}';
     const program = script('crashes', `#!/bin/sh\nread init\necho '${reply}'\nread request\nexit 127\n`);

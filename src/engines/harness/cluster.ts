@@ -108,7 +108,7 @@ export class Journal {
 
   /** Records the exit of a command that has never responded. */
   recordEarlyExit(subject: string, node: number, reason: string): void {
-    const output = this.log.filter((line) => line.node === node).map(({ text }) => text);
+    const output = this.log.filter((line) => line.node === node && line.text.trim() !== '').map(({ text }) => text);
     this.launchFailure ??= launchFailureOf(subject, reason, output.slice(-LAUNCH_LINES_MAX));
   }
 

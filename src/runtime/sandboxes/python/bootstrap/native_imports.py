@@ -37,6 +37,8 @@ def refuse_if_caused(error):
             pending += [each.__cause__, each.__context__]
             if type(each).__name__.endswith("ExceptionGroup"):
                 pending += each.exceptions
+    if isinstance(error, ModuleNotFoundError):
+        channel.refuse(f"the module {error.name}, which is not installed")
 
 
 class HidingFinder:
