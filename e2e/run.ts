@@ -40,6 +40,7 @@ import { storeChecks } from './stores.ts';
 import { sweepChecks } from './sweep.ts';
 import { temporalChecks } from './temporal.ts';
 import { twoPhaseCommitChecks } from './two-phase-commit.ts';
+import { windowsChecks } from './windows.ts';
 
 /** Suites that need real servers or other toolchains, and so do not run in CI. */
 const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string, string>) => readonly Check[]>> = {
@@ -90,6 +91,7 @@ async function main(scratch: string): Promise<number> {
     ...claudeCodeChecks(context),
     ...hostChecks(context),
     ...packageChecks(context),
+    ...windowsChecks(context),
     ...historyPageChecks(context),
     ...diagramChecks(context),
     ...recordChecks(context),
