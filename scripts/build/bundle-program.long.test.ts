@@ -29,7 +29,13 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const quorate = (args: string[], input = ''): string =>
-  execFileSync(process.execPath, [program, ...args], { input, cwd: folder, env: environment, encoding: 'utf8' });
+  execFileSync(process.execPath, [program, ...args], {
+    input,
+    cwd: folder,
+    env: environment,
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
 
 test('lists the same tool schemas as the source', () => {
   const listed = JSON.parse(quorate(['tools', '--json'])) as {

@@ -298,15 +298,12 @@ describe('human-readable output', () => {
     expect(long.map((line) => line.trim().slice(0, 20))).toEqual(['Client->>Leader: a c', 'quorate call show_vo']);
   });
 
-  test.each(['call', 'solve'])(
-    'help for %s uses the width of the page',
-    async (command) => {
-      const { out } = await quorate([command, '--help'], { columns: 100 });
-      const [text = ''] = out.split('Examples:');
-      const longest = Math.max(...text.split('\n').map((line) => line.length));
-      expect([longest > 90, longest <= 100]).toEqual([true, true]);
-    },
-  );
+  test.each(['call', 'solve'])('help for %s uses the width of the page', async (command) => {
+    const { out } = await quorate([command, '--help'], { columns: 100 });
+    const [text = ''] = out.split('Examples:');
+    const longest = Math.max(...text.split('\n').map((line) => line.length));
+    expect([longest > 90, longest <= 100]).toEqual([true, true]);
+  });
 
   test('uses color only on a terminal, and respects NO_COLOR and FORCE_COLOR', async () => {
     const call = ['call', 'show_votes', 'node_count=5'];

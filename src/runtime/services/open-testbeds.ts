@@ -4,10 +4,10 @@ import { chmodSync, copyFileSync, existsSync, realpathSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { ownInputs } from '../files/own-inputs.ts';
 import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../kernel/testbed.ts';
 import type { LoadedFile } from '../../kernel/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../files/find-program.ts';
+import { ownInputs } from '../files/own-inputs.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
 import { failWithoutLinux } from '../needs-linux.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
@@ -16,12 +16,12 @@ import { setUpIsolation } from './host/isolation/setup.ts';
 import { envFilesIn, readSecrets } from './host/isolation/variables.ts';
 import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
 import { readProc } from './host/proc-files.ts';
+import { areSharedWith, signaturesOf } from './inputs/traced-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
 import { Recorder } from './recorder.ts';
 import { schemaFiles } from './schema-files.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
-import { areSharedWith, signaturesOf } from './inputs/traced-files.ts';
 import type { SharedMigrations } from './stores/store-sets.ts';
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {

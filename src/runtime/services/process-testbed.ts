@@ -1,10 +1,10 @@
 /** Implements `Testbed` with real processes. */
 
-import type { Inputs } from '../../kernel/project-state.ts';
 import type { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
 import { variableText } from '../../kernel/expand-variables.ts';
 import { APPLY_FILES, type Relation } from '../../kernel/migration.ts';
+import type { Inputs } from '../../kernel/project-state.ts';
 import { storeName } from '../../kernel/service-names.ts';
 import type {
   BrokerMessage,

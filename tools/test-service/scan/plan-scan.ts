@@ -3,7 +3,6 @@
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ClientRequest } from '../../../src/engines/services/model/service-plan.ts';
 import { digestOf, planCases } from '../../../src/engines/services/plans/cases.ts';
-import type { ChangeReview } from '../since/change-review.ts';
 import { planSavedCases, type SavedCases } from '../../../src/engines/services/plans/saved-cases.ts';
 import { Variants } from '../../../src/engines/services/plans/variants.ts';
 import { nameOperations } from '../../../src/engines/services/recording/operations.ts';
@@ -12,6 +11,7 @@ import { usageOf } from '../../../src/engines/services/recording/usage.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
+import type { ChangeReview } from '../since/change-review.ts';
 import { coverageOf, describeGaps, describeWrite } from './coverage.ts';
 import { type RecordingInput, readCatalog, replayRecording } from './replay-recording.ts';
 import type { ScanResult } from './report.ts';

@@ -25,10 +25,6 @@ import { describeUnused, violated, withNotes } from '../../../src/kernel/verdict
 import type { TestReport } from '../../testing/schema.ts';
 import { describeNote } from '../report/describe-violation.ts';
 import { singleStepNotes } from '../report/vacuity.ts';
-import { summarizeFindings } from './consequence.ts';
-import type { SavedFinding } from './save-finding.ts';
-import type { ScanCoverage, ScanDetails } from './schema.ts';
-import type { Selection } from './select-cases.ts';
 import {
   type ChangeResult,
   changeRemarks,
@@ -36,6 +32,10 @@ import {
   describeBound,
   notRunNames,
 } from '../since/describe-bound.ts';
+import { summarizeFindings } from './consequence.ts';
+import type { SavedFinding } from './save-finding.ts';
+import type { ScanCoverage, ScanDetails } from './schema.ts';
+import type { Selection } from './select-cases.ts';
 
 const ASSUMPTIONS = [
   'two requests race at a time, or three after a refusal that writes, in the likely schedules with one preemption',

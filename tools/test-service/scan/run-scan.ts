@@ -25,6 +25,7 @@ import { executorOptions, TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
 import { SavedSearch, type SearchInputs } from '../saved-search.ts';
 import type { ServiceRequest } from '../schema.ts';
 import { faultDeviations, parseShard } from '../service-test.ts';
+import { findBase, testFilesOf } from '../since/load-revision.ts';
 import { runInBackground, type ScanTask } from './background-scan.ts';
 import { loadOpenApi } from './coverage.ts';
 import { FILE_NAME, loadRecording, USAGE } from './load-recording.ts';
@@ -34,7 +35,6 @@ import { type ScanReport, withRemarks } from './report.ts';
 import type { Destination, SavedFinding } from './save-finding.ts';
 import { environmentAndSetup, fingerprintInput, TEST_KEYS } from './scan-input.ts';
 import { ScanSession } from './scan-session.ts';
-import { findBase, testFilesOf } from '../since/load-revision.ts';
 
 const SECONDS_DEFAULT = 240;
 const ARGUMENTS = [

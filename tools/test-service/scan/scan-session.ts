@@ -25,6 +25,8 @@ import { requireServers, type TestContext } from '../../testing/context.ts';
 import { describeTime, withCost } from '../report/cost.ts';
 import { onStop } from '../run-search.ts';
 import type { SavedSearch } from '../saved-search.ts';
+import { ChangeReview } from '../since/change-review.ts';
+import type { Revision } from '../since/load-revision.ts';
 import { type PlanSettings, planScan } from './plan-scan.ts';
 import { openForReplay, type RecordingInput } from './replay-recording.ts';
 import { reportScan, type ScanReport, type ScanResult, withRemarks } from './report.ts';
@@ -37,8 +39,6 @@ import {
   saveFinding,
 } from './save-finding.ts';
 import { type Selection, selectCases } from './select-cases.ts';
-import { ChangeReview } from '../since/change-review.ts';
-import type { Revision } from '../since/load-revision.ts';
 
 const RESTART_REASONS_MAX = 3;
 const SAVE_INTERVAL_MS = 20_000;

@@ -40,7 +40,8 @@ export function describeDifferences(
     (line.kind === 'rows' || !explained.includes(line)) &&
     explained.some(
       ({ kind, request, data }) =>
-        kind !== 'rows' && kind !== 'order' &&
+        kind !== 'rows' &&
+        kind !== 'order' &&
         request === line.request &&
         (kind === 'status' || data.some((each) => line.data.includes(each))),
     );

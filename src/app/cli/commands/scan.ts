@@ -66,7 +66,7 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     )
     .option('--verify <id>', 'search the cases of a saved finding again, instead of a scan')
     .option('--watch', WATCH)
-    .option('--reference', 'take no shortcut and prune nothing, which is much slower')
+    .option('--reference', 'run the same search without shortcuts, which is much slower')
     .option('--upgrade-from <version>', 'test a rolling upgrade from this git revision or folder')
     .option('--threads <n>', 'the number of copies of the service; default one per core')
     .option('--shard <i/n>', 'scan one share of the cases, e.g. 2/4')

@@ -81,7 +81,7 @@ function addServiceOptions(command: Command): void {
     .option('--shard <index/count>', 'search one part of the schedules, e.g. 2/8; all parts together cover the bound')
     .option('--restart', 'start over instead of resuming a stopped search')
     .option('--strict', 'also fail a service for anomalies that are probably harmless, and for a blocking migration')
-    .option('--reference', 'take no shortcut and prune nothing, which is much slower')
+    .option('--reference', 'run the same search without shortcuts, which is much slower')
     .option('--upgrade-from <version>', 'test a rolling upgrade from this git revision or folder')
     .option('--since <revision>', 'pass an upgrade if nothing that runs has changed since this git revision')
     .option('--update-serial', 'rewrite the serial results that a saved finding remembers')

@@ -1,10 +1,11 @@
 /** Gives a server a wall clock that can be offset while it runs. */
-import { failWithoutLinux } from '../../needs-linux.ts';
+
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import type { WallClock } from '../../../kernel/server-services.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../../native/compile-c.ts';
+import { failWithoutLinux } from '../../needs-linux.ts';
 import { SKEW_SOURCES } from './skew-sources.generated.ts';
 
 export async function openWallClock(folder: string, env: NodeJS.ProcessEnv): Promise<WallClock> {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createProject } from '../../sweeps/testdata/project.ts';
-import { areSharedWith, areUnchanged, FileTrace } from './traced-files.ts';
 import { outlineOf } from './python-outline.ts';
+import { areSharedWith, areUnchanged, FileTrace } from './traced-files.ts';
 
 test('a recording or a saved finding does not invalidate a migration that listed the project', () => {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-project-'));

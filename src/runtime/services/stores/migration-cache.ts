@@ -1,11 +1,12 @@
 /** Keeps the images of migrated stores between runs, within limits on their age and total size. */
-import type { Inputs } from '../../../kernel/project-state.ts';
+
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Inputs } from '../../../kernel/project-state.ts';
 import { publishFolder, writableCache } from '../../files/user-cache.ts';
-import { syncFolder } from './data-folder.ts';
 import { areUnchanged, withDigests } from '../inputs/traced-files.ts';
 import type { VariableDigests } from '../inputs/variables.ts';
+import { syncFolder } from './data-folder.ts';
 import type { Migrated } from './migration.ts';
 
 const AGE_MS_MAX = 12 * 3_600_000;

@@ -1,18 +1,18 @@
 /** Runs the migration of a test, and decides whether other testbeds and later runs may reuse its result. */
 
-import type { Inputs } from '../../../kernel/project-state.ts';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import type { Inputs } from '../../../kernel/project-state.ts';
+import { createSecretMask } from '../../../kernel/secret-mask.ts';
 import { MIGRATION_OWNER } from '../../../kernel/service-names.ts';
 import type { StoreSpec } from '../../../kernel/testbed.ts';
-import { createSecretMask } from '../../../kernel/secret-mask.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
 import { FunctionLog } from '../host/sources/function-log.ts';
-import { readSchemaFolder, schemaFiles } from '../schema-files.ts';
 import { FileTrace, LOG } from '../inputs/traced-files.ts';
+import { readSchemaFolder, schemaFiles } from '../schema-files.ts';
 import { type Database, readSchema, type Store } from './store.ts';
 
 /** Raise it when the content of an image changes. */

@@ -1,17 +1,18 @@
 /** Starts, migrates, resets and reads all stores of one testbed. */
-import type { Inputs } from '../../../kernel/project-state.ts';
+
 import { join, resolve } from 'node:path';
 import { invariant } from '../../../kernel/invariant.ts';
+import type { Inputs } from '../../../kernel/project-state.ts';
 import type { Views } from '../../../kernel/testbed.ts';
 import { readLayer } from '../host/files/layers.ts';
 import type { Variables } from '../host/launcher.ts';
+import { areUnchanged, signaturesOf } from '../inputs/traced-files.ts';
 import { mayReadChangedVariable, variableDigests } from '../inputs/variables.ts';
 import { schemaFiles } from '../schema-files.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
 import { explainFullDisk } from './disk-space.ts';
 import { migrate, migrationKey, schemasOf } from './migration.ts';
 import { type Image, loadImage, saveImage } from './migration-cache.ts';
-import { areUnchanged, signaturesOf } from '../inputs/traced-files.ts';
 import type { Database, Store, StoreContext } from './store.ts';
 
 /** A schema file that loads faster is not worth an entry in the cache. */

@@ -1,8 +1,9 @@
 /** The shared stores of a testbed, and those of each of its services. Names are qualified, as in `orders.postgres`. */
-import type { Inputs } from '../../../kernel/project-state.ts';
+
 import { randomUUID } from 'node:crypto';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Catalog, LockTrace, Relation } from '../../../kernel/migration.ts';
+import type { Inputs } from '../../../kernel/project-state.ts';
 import { parseStoreName, sqlName, storeName, viewName } from '../../../kernel/service-names.ts';
 import type { Observations, Row, Table, Views } from '../../../kernel/testbed.ts';
 import type { Variables } from '../host/launcher.ts';

@@ -3,11 +3,12 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { LoadedFile, OldVersion, VersionComparison } from '../../../kernel/versions.ts';
 import { MARKDOWN } from '../../files/code-fingerprint.ts';
+import { fileIdentity } from '../../files/file-identity.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
-import { UP_MIGRATION } from '../schema-files.ts';
 import { isByproduct } from '../inputs/traced-files.ts';
+import { UP_MIGRATION } from '../schema-files.ts';
 import { readSchema } from '../stores/store.ts';
 import { LOCK_FILE, MANIFEST, packageFolders } from './old-version.ts';
 import { Repository } from './repository.ts';
@@ -86,13 +87,11 @@ export async function findUnbuilt(
   const isOutput = (name: string): boolean =>
     [root, newRoot].every((each) => isFile(join(each, name))) &&
     (isPackaged(name) ? isGeneratedModule(name, newRoot, locked) : !sources.has(name) && !ENV_FILE.test(name));
-  const statOf = (folder: string, name: string): { ino: number; mtimeMs: number } =>
-    statSync(join(folder, name), { throwIfNoEntry: false }) ?? { ino: 0, mtimeMs: 0 };
   const shared = [...loads.oldService].find(
-    (name) => isOutput(name) && statOf(root, name).ino === statOf(newRoot, name).ino,
+    (name) => isOutput(name) && fileIdentity(join(root, name)) === fileIdentity(join(newRoot, name)),
   );
   if (shared !== undefined) return { reason: 'shared', output: shown(shared), source: shown(notServed[0]) };
-  const ageOf = (name: string): number => -statOf(newRoot, name).mtimeMs;
+  const ageOf = (name: string): number => -(statSync(join(newRoot, name), { throwIfNoEntry: false })?.mtimeMs ?? 0);
   const [output] = [...loads.newService].filter(isOutput).sort((a, b) => ageOf(a) - ageOf(b));
   const source = unread.find((name) => output === undefined || ageOf(name) < ageOf(output));
   if (source === undefined) return undefined;

@@ -3,6 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { OldVersion } from '../../../kernel/versions.ts';
+import { fileIdentity } from '../../files/file-identity.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';
 
@@ -53,7 +54,6 @@ export class VersionPair {
 /** True also if neither path is a file. */
 export function haveSameContent(path: string, other: string): boolean {
   if (!isFile(path) || !isFile(other)) return isFile(path) === isFile(other);
-  const [own, theirs] = [statSync(path), statSync(other)];
-  if (own.ino === theirs.ino && own.dev === theirs.dev) return true;
-  return own.size === theirs.size && readFileSync(path).equals(readFileSync(other));
+  if (fileIdentity(path) === fileIdentity(other)) return true;
+  return statSync(path).size === statSync(other).size && readFileSync(path).equals(readFileSync(other));
 }

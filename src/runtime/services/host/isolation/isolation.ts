@@ -1,5 +1,5 @@
 /** Runs each process of a testbed under the supervisor, and routes its system calls to the policies. */
-import { readSecrets } from './variables.ts';
+
 import { constants } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { expandVariables } from '../../../../kernel/expand-variables.ts';
@@ -18,7 +18,7 @@ import type { IsolationSetup } from './setup.ts';
 import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
 import { UnsharedFiles } from './unshared-files.ts';
 import { UsedFiles } from './used-files.ts';
-import { ENV_FILE, envFilesIn, readVariables } from './variables.ts';
+import { ENV_FILE, envFilesIn, readSecrets, readVariables } from './variables.ts';
 import type { VersionGuard } from './version-guard.ts';
 
 /** Without these, common tools would cause a refusal in every test. */
