@@ -10,6 +10,7 @@ import type { ScanProgress } from '../../../src/engines/services/scan/scan-recor
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
+import type { Dependencies, ProjectState } from '../../../src/kernel/project-state.ts';
 import type { IsolatedTestbeds, TestbedServices } from '../../../src/kernel/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
@@ -25,7 +26,7 @@ import { executorOptions, TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
 import { SavedSearch, type SearchInputs } from '../saved-search.ts';
 import type { ServiceRequest } from '../schema.ts';
 import { faultDeviations, parseShard } from '../service-test.ts';
-import { findBase, testFilesOf } from '../since/load-revision.ts';
+import { findBase, revisionOf } from '../since/load-revision.ts';
 import { runInBackground, type ScanTask } from './background-scan.ts';
 import { loadOpenApi } from './coverage.ts';
 import { FILE_NAME, loadRecording, USAGE } from './load-recording.ts';
@@ -73,7 +74,7 @@ export async function runScan(
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
   const requested = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
   const faults = requested.filter((kind) => !isTopologyFault(kind));
-  const { only, verify, since = '', strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
+  const { only, verify, since, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
   const plan = await loadEnvironment(
     { ...file, strict, finding: undefined },
@@ -82,7 +83,7 @@ export async function runScan(
     faults.length > 0,
   );
   const recording = await loadRecording(argument, file, plan, services);
-  const { base, notes } = await findBase(request.since, source, plan.testbed, services);
+  const { base, notes } = await findBase(since, source, plan.testbed, services);
   if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
   const operations = await loadOpenApi(file, source.directory, services);
   const selection = [only, shard, strict, request.reference && 'reference', base && { since }].filter(Boolean);
@@ -121,28 +122,14 @@ export async function runScan(
     const saved =
       slot && (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, inputsWithout));
     const execution = { ...executorOptions(own.programs, request.reference), idleDays: { ...saved?.resume?.idleDays } };
-    const revision = base && {
-      name: since,
-      base,
-      install: file.upgrade?.install,
-      services: lasting,
-      unrelated: file.scan?.unrelated ?? [],
-      ownFiles: [...testFilesOf(source), ...initial.outputs, settings.origin?.recording, file.scan?.recording].filter(
-        (each) => typeof each === 'string',
-      ),
-      settings: [settings.source.document, faults, strict, request.reference],
-    };
+    const revision = base && revisionOf(base, { ...settings, request, file }, lasting, initial.outputs);
     const testbeds = await lasting.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
     try {
       const session = new ScanSession({ ...settings, saved, execution, since: revision }, testbeds, own);
-      const watchFiles = (): (() => boolean) => {
-        const dependencies = initial.dependencies(testbeds.usedFiles(), saved?.dependencies);
-        return () => {
-          const all = dependencies && initial.dependencies(testbeds.usedFiles(), dependencies);
-          return all !== undefined && inputsWithout([]).findChanged(all) === undefined;
-        };
-      };
-      onOpen({ report: () => session.reportProgress(), watchFiles });
+      onOpen({
+        report: () => session.reportProgress(),
+        watchFiles: () => watchFiles(testbeds, initial, () => inputsWithout([]), saved?.dependencies),
+      });
       return withIsolation(await session.run({ recording, operations, uploads: plan.uploads }), testbeds);
     } catch (error) {
       throw explainError(error, testbeds);
@@ -155,6 +142,20 @@ export async function runScan(
   const ignoredFaults = [...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)];
   const shown = withRemarks(request.include.includes('history') ? report : withoutSteps(report), notes);
   return withNotes(shown, describeUnused(source, providedArguments, ignoredFaults, request.include));
+}
+
+/** A scan in the background keeps loading files, so the test covers those too. */
+function watchFiles(
+  testbeds: IsolatedTestbeds,
+  initial: ProjectState,
+  current: () => ProjectState,
+  earlier?: Dependencies,
+): () => boolean {
+  const known = initial.dependencies(testbeds.usedFiles(), earlier);
+  return () => {
+    const all = known && initial.dependencies(testbeds.usedFiles(), known);
+    return all !== undefined && current().findChanged(all) === undefined;
+  };
 }
 
 function withIsolation(report: ScanReport, testbeds: IsolatedTestbeds): ScanReport {

@@ -3,7 +3,10 @@ import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import type { BaseRevision, ChangeRequest } from '../../../src/kernel/code-change.ts';
 import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
 import { fileOf, type ResolvedFile } from '../file/load-environment.ts';
+import type { ServiceFile } from '../file/service-file-schema.ts';
+import type { Destination } from '../scan/save-finding.ts';
 import { environmentAndSetup } from '../scan/scan-input.ts';
+import type { ServiceRequest } from '../schema.ts';
 
 export interface Revision extends Omit<ChangeRequest, 'old'> {
   /** The value of `since`. */
@@ -34,6 +37,30 @@ export async function findBase(
   return { base, notes: [] };
 }
 
-export function testFilesOf({ environment, own }: ResolvedFile): string[] {
+interface ScanSettings extends Pick<Destination, 'source' | 'origin'> {
+  readonly request: ServiceRequest;
+  readonly file: ServiceFile;
+  readonly faults: readonly string[];
+}
+
+export function revisionOf(
+  base: BaseRevision,
+  { request, file, source, origin, faults }: ScanSettings,
+  services: TestbedServices,
+  outputs: readonly string[],
+): Revision {
+  const recordings = [origin?.recording, file.scan?.recording].filter((each) => typeof each === 'string');
+  return {
+    name: request.since ?? base.commit,
+    base,
+    services,
+    install: file.upgrade?.install,
+    unrelated: file.scan?.unrelated ?? [],
+    ownFiles: [...testFilesOf(source), ...recordings, ...outputs],
+    settings: [source.document, faults, request.strict ?? file.strict, request.reference],
+  };
+}
+
+function testFilesOf({ environment, own }: ResolvedFile): string[] {
   return [environment, fileOf(own)];
 }
