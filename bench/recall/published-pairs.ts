@@ -18,7 +18,8 @@ const pairOf = (route: string): string => `${route} and ${route}`;
 /** The other cases of the applications benchmark need a fault, or race between workers. */
 export const RACES: Readonly<Record<string, Race>> = {
   wagtail: {
-    finding: /error-\S+ in POST \/admin\/pages\/add/,
+    // Both releases also have a race in the search index.
+    finding: /error-(?!wagtailsearch)\S+ in POST \/admin\/pages\/add/,
     only: pairOf('POST /admin/pages/add/wagtailcore/page/:id/'),
     damage: ['500'],
   },
