@@ -14,6 +14,7 @@ export default {
         'bench/run.ts',
         'bench/outside-specifications.ts',
         'e2e/run.ts',
+        'e2e/linux/scenario.ts',
         'e2e/windows/mcp-host.ts',
         'scripts/{answer-tokens,build,codegen,count-reporter,compare-tlc-regression,compare-with-tlc,evaluate-harness,evaluate-logs}.ts',
         'scripts/{gate,install-broker-clients,mutate,smoke,smoke-portable}.ts',
