@@ -51,7 +51,7 @@ function mountProject(): void {
 async function startSshd(): Promise<string[]> {
   const [hostKey, userKey, knownHosts] = [join(debian, 'srv/host'), join(debian, 'srv/user'), join(home, 'hosts')];
   for (const key of [hostKey, userKey]) run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', key);
-  writeFileSync(knownHosts, `127.0.0.1 ${readFileSync(`${hostKey}.pub`)}`);
+  writeFileSync(knownHosts, `127.0.0.1 ${readFileSync(`${hostKey}.pub`, 'utf8')}`);
   writeFileSync(join(debian, 'home/quorate/.bashrc'), 'printf "Welcome to Debian"\n');
   const settings = [
     'ListenAddress=127.0.0.1',

@@ -25,7 +25,11 @@ export async function forwardCommand(
   try {
     const session = await Session.open(target, process.cwd(), jobOf(target, args, terminal), interruption);
     interruption.addEventListener('abort', () => session.interrupt());
-    return await relay(session, terminal).finally(() => session.close());
+    try {
+      return await relay(session, terminal);
+    } finally {
+      await session.close();
+    }
   } catch (error) {
     if (!interruption.aborted) throw error;
     terminal.err.write('Interrupted.\n');

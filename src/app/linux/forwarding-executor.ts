@@ -59,7 +59,9 @@ export class ForwardingExecutor implements ToolExecutor {
   async describeRemoteRun(id: string, localError: unknown): Promise<RunDescription> {
     const target = this.target();
     if (target === undefined) throw localError;
-    return (await this.connect(target)).describeRun(id).catch(() => Promise.reject(localError));
+    return (await this.connect(target)).describeRun(id).catch(() => {
+      throw localError;
+    });
   }
 
   async close(): Promise<void> {

@@ -78,7 +78,7 @@ export function addAskCommand(program: Command, cli: CommandContext): void {
     .option(
       '--files <folder>',
       'let the tools also read files in this folder; repeatable',
-      (folder: string, earlier: readonly string[] = []) => [...earlier, folder],
+      (folder: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), folder],
     )
     .option('--run <folder>', 'let the test tools start the programs in this folder; without it, the model lacks them')
     .option('--resume <file>', 'resume the conversation in a transcript')

@@ -86,7 +86,7 @@ function compareAccesses(
   after: readonly Access[],
   normalize: Normalize,
 ): Omit<AccessDifference, 'number'>[] {
-  const targetOf = (each: Access): string => `${each.job !== undefined} ${each.kind} ${dataOf(each)}`;
+  const targetOf = (each: Access): string => `${each.job !== undefined} ${each.kind} ${dataOf(each).join()}`;
   const nameOf = (each: Access): string => `${targetOf(each)} ${each.name}`;
   const textOf = (each: Access): string => `${nameOf(each)} ${normalize(each.values)}`;
   // Each statement gets the most similar one of the base that is still free.

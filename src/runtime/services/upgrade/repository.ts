@@ -127,8 +127,8 @@ export class Repository {
   /** A diff of two files, without context lines. Git exits with 1 if they differ. */
   diff(earlier: string, path: string): Promise<string> {
     const flags = [...PLAIN_DIFF, '--no-index', '--text', '--unified=0'];
-    return git(this.root, ['diff', ...flags, '--', earlier, path]).catch((error: { code: number; stdout: string }) =>
-      error.code === 1 ? error.stdout : Promise.reject(error),
+    return git(this.root, ['diff', ...flags, '--', earlier, path]).catch(
+      (error: Error & { code: number; stdout: string }) => (error.code === 1 ? error.stdout : Promise.reject(error)),
     );
   }
 
