@@ -29,7 +29,8 @@ export const RACES: Readonly<Record<string, Race>> = {
     damage: ['partner_stockrecord'],
   },
   vendure: {
-    finding: /race-.*addPaymentToOrder\) and .*addPaymentToOrder/,
+    // Both releases also lose an update of the stock.
+    finding: /race-(?!stock-level).*addPaymentToOrder\) and .*addPaymentToOrder/,
     only: pairOf('POST /shop-api (addPaymentToOrder)'),
     damage: ['promotion', 'coupon', 'payment'],
   },
