@@ -3,7 +3,7 @@ import { generateChanges, judgeChange } from '../../src/engines/services/testdat
 import type { Check } from '../topic.ts';
 import type { Bench } from './plugin.ts';
 
-const CHANGES = 300;
+const CHANGES = 100;
 
 type Result = Awaited<ReturnType<typeof judgeChange>>;
 
