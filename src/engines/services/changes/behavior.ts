@@ -1,4 +1,4 @@
-/** What one revision did in a replay, as plain JSON for a cache. It has the hashes of values, and never the values. */
+/** Summarizes the replay of one revision as plain JSON for a cache. Statements are masked, and values are hashed. */
 import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
 import type { Catalog, Constraint } from '../../../kernel/migration.ts';
 import type { Mask } from '../../../kernel/secret-mask.ts';
