@@ -1,10 +1,12 @@
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createProject } from '../../sweeps/testdata/project.ts';
 import { outlineOf } from './python-outline.ts';
-import { areSharedWith, areUnchanged, FileTrace } from './traced-files.ts';
+import { areSharedWith, areUnchanged, FileTrace, signaturesOf } from './traced-files.ts';
 
 test('a recording or a saved finding does not invalidate a migration that listed the project', () => {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-project-'));
@@ -16,6 +18,17 @@ test('a recording or a saved finding does not invalidate a migration that listed
   for (const name of ['quorate-recording.har', 'quorate-scenario-1a.yaml']) writeFileSync(join(directory, name), '');
   expect(areUnchanged(inputs)).toBe(true);
   writeFileSync(join(directory, '0002.sql'), '');
+  expect(areUnchanged(inputs)).toBe(false);
+});
+
+test.runIf(process.platform === 'linux')('the control socket of a server invalidates nothing', async () => {
+  const path = join(createProject(), 'ctl');
+  const inputs = signaturesOf([path]);
+  const server = createServer().listen(path);
+  await once(server, 'listening');
+  expect.soft(areUnchanged(inputs)).toBe(true);
+  await once(server.close(), 'close');
+  writeFileSync(path, '');
   expect(areUnchanged(inputs)).toBe(false);
 });
 

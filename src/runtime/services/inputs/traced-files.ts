@@ -187,7 +187,8 @@ function signatureOf(path: string): string {
         .sort()
         .join('/');
     const stats = statSync(path, { throwIfNoEntry: false });
-    if (stats === undefined) return 'missing';
+    // A socket has no content, and each start of its server replaces it.
+    if (stats === undefined || stats.isSocket()) return 'missing';
     return stats.isDirectory() && !path.endsWith('/.')
       ? 'folder'
       : `file ${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`;
