@@ -1,6 +1,6 @@
 /** Keeps the images of migrated stores between runs, within limits on their age and total size. */
 
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Inputs } from '../../../kernel/project-state.ts';
 import { publishFolder, writableCache } from '../../files/user-cache.ts';
@@ -11,6 +11,8 @@ import type { Migrated } from './migration.ts';
 
 const AGE_MS_MAX = 12 * 3_600_000;
 const BYTES_MAX = 2 * 1024 ** 3;
+/** A branch with a new migration must not evict the image of its base. */
+const ENTRIES_PER_KEY = 4;
 const MANIFEST = 'manifest.json';
 /** The GitHub Action does not upload the folder for images that contain a secret. */
 const FOLDERS = { shared: 'migrations', secret: 'private-migrations' };
@@ -33,27 +35,30 @@ interface Manifest extends Omit<Image, 'folder'> {
   readonly inputs: Inputs;
 }
 
-/** Copies the image to the empty `folder`, because another run may evict the entry. */
-export function loadImage(key: string, folder: string): Image | undefined {
-  const entry = entriesOf(key).find(existsSync);
-  if (entry === undefined) return undefined;
-  try {
-    const { bytes, ...image } = readManifest(entry);
-    if (isExpired(image.wallMs) || !areUnchanged(image.inputs)) return undefined;
-    syncFolder(join(entry, 'image'), folder);
-    return readManifest(entry).wallMs === image.wallMs && sizeOf(folder) === bytes ? { ...image, folder } : undefined;
-  } catch {
-    // The entry is damaged.
-    return undefined;
-  }
+/** Copies an image with unchanged inputs to `folder`, because another run may evict the entry. */
+export function loadImage(key: string, folder: string, isUsable: (image: Image) => boolean): Image | undefined {
+  for (const entry of entriesOf(key))
+    try {
+      const { bytes, ...manifest } = readManifest(entry);
+      const image = { ...manifest, folder };
+      if (isExpired(image.wallMs) || !areUnchanged(image.inputs) || !isUsable(image)) continue;
+      syncFolder(join(entry, 'image'), folder);
+      if (sizeOf(folder) !== bytes) return undefined;
+      utimesSync(entry, new Date(), new Date());
+      return image;
+    } catch {
+      // The entry is damaged, and the next migration supersedes it.
+      return undefined;
+    }
+  return undefined;
 }
 
 export function saveImage(key: string, { folder, ...image }: Image, { inputs, hasSecret }: Migrated): void {
   const [root, bytes] = [writableCache(process.env), sizeOf(folder)];
   if (root === undefined || bytes > BYTES_MAX / 2) return;
   const cache = join(root, hasSecret ? FOLDERS.secret : FOLDERS.shared);
-  publishFolder(join(cache, key), (draft) => {
-    for (const entry of entriesOf(key)) rmSync(entry, { recursive: true, force: true });
+  publishFolder(join(cache, `${image.wallMs}-${key}`), (draft) => {
+    for (const entry of entriesOf(key).slice(ENTRIES_PER_KEY - 1)) rmSync(entry, { recursive: true, force: true });
     evict(cache, BYTES_MAX - bytes);
     syncFolder(folder, join(draft, 'image'));
     const manifest: Manifest = { ...image, bytes, inputs: withDigests(inputs) };
@@ -61,9 +66,18 @@ export function saveImage(key: string, { folder, ...image }: Image, { inputs, ha
   });
 }
 
+/** The most recently used entry is first. */
 function entriesOf(key: string): string[] {
   const root = writableCache(process.env);
-  return root === undefined ? [] : Object.values(FOLDERS).map((name) => join(root, name, key));
+  const caches = root === undefined ? [] : Object.values(FOLDERS).map((name) => join(root, name));
+  return caches
+    .filter(existsSync)
+    .flatMap((cache) => readdirSync(cache).flatMap((name) => (name.endsWith(key) ? join(cache, name) : [])))
+    .sort((a, b) => modifiedMs(b) - modifiedMs(a));
+}
+
+function modifiedMs(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 }
 
 /** Removes expired entries, and the oldest ones beyond `bytesMax`. */
@@ -73,7 +87,7 @@ function evict(cache: string, bytesMax: number): void {
       return { name, ...readManifest(join(cache, name)) };
     } catch {
       // A draft has no manifest yet.
-      return { name, bytes: 0, wallMs: statSync(join(cache, name), { throwIfNoEntry: false })?.mtimeMs ?? 0 };
+      return { name, bytes: 0, wallMs: modifiedMs(join(cache, name)) };
     }
   });
   let total = 0;

@@ -49,6 +49,9 @@ test('testbeds and runs share a migration and its time of day until one of its i
   project.write('../package/1', 'b');
   utimesSync(path, atimeMs / 1_000, mtimeMs / 1_000);
   expect(await run()).toMatchObject([{ value: 'b' }]);
+  project.write('../package/1', 'a');
+  expect(await run()).toEqual([first]);
+  project.write('../package/1', 'b');
   project.write('../package/2', 'c');
   expect(await run()).toMatchObject([{ value: 'bc' }]);
   project.write('optional', 'd');
@@ -68,7 +71,7 @@ test('a fresh checkout in another CI run keeps the migration, and data with a se
   expect(await run()).toEqual(first);
   vi.stubEnv('ADMIN_TOKEN', 'c9Xk2Lq7Zr4Tv8Bm');
   expect(await run()).toMatchObject([{ value: 'c9Xk2Lq7Zr4Tv8Bm' }]);
-  expect(counts()).toEqual([0, 1]);
+  expect(counts()).toEqual([1, 1]);
 });
 
 test('an edit of a Python function keeps the migration, unless that ran the function or read its text', async () => {
@@ -118,12 +121,12 @@ test('the cache rejects damaged entries, and removes expired ones', () => {
   const cache = join(project.root, 'quorate/migrations');
   const image = { folder: project.directory, wallMs: Date.now() };
   const migrated = { inputs: [], hasSecret: false };
-  const load = (key: string) => loadImage(key, join(project.root, key));
+  const load = (key: string) => loadImage(key, join(project.root, key), () => true);
   for (const key of ['intact', 'damaged']) saveImage(key, image, migrated);
-  rmSync(join(cache, 'damaged/image/file'));
+  rmSync(join(cache, `${image.wallMs}-damaged/image/file`));
   expect([load('intact')?.wallMs, load('damaged')]).toEqual([image.wallMs, undefined]);
   vi.spyOn(Date, 'now').mockReturnValue(image.wallMs + 13 * 3_600_000);
   expect(load('intact')).toBeUndefined();
   saveImage('new', { ...image, wallMs: Date.now() }, migrated);
-  expect(readdirSync(cache).filter((name) => name !== 'new')).toEqual([]);
+  expect(readdirSync(cache).filter((name) => !name.endsWith('new'))).toEqual([]);
 });

@@ -95,8 +95,8 @@ export class StoreSet {
   loadCachedImage(): Image | undefined {
     const { launcher } = this.context;
     const key = migrationKey(launcher, this.all);
-    const image = key === undefined ? undefined : loadImage(key, launcher.host.dataFolder('image'));
-    return image && this.hasVariablesOf(image) ? image : undefined;
+    if (key === undefined) return undefined;
+    return loadImage(key, launcher.host.dataFolder('image'), (image) => this.hasVariablesOf(image));
   }
 
   async open(shared: SharedMigration, connect: Connect): Promise<void> {
