@@ -13,6 +13,7 @@ test.each<[string, Exchange[], Exchange[], string?]>([
   ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
   ['cold', [READ, WRITE], [READ]],
   ['cold', [READ, WRITE], [WRITE]],
+  ['cold', [{ ...READ, name: 'rollback', reads: [], writes: ['orders'] }, INSERT], [INSERT]],
   ['process A sent "insert" only in a second run', [INSERT], [INSERT, INSERT]],
   ['did not send "declare"', [READ, WRITE], [READ], 'select from QUEUES'],
   ['did not send "declare"', [{ ...READ, reads: ['queues'] }, WRITE], [READ]],
@@ -30,6 +31,11 @@ test.each<[string, Exchange[], Exchange[], string?]>([
 
 test('a write that was never repeated makes the processes unfit', () => {
   expect(new ProcessMemory(() => new Housekeeping()).obstacleOf([READ, INSERT], planWith())).toContain('"insert"');
+});
+
+test('the steps of a killed process do not call for a repetition', () => {
+  const memory = new ProcessMemory(() => new Housekeeping());
+  expect(['A', 'B'].map((killed) => memory.hasNewStep([READ, INSERT], planWith(), [killed]))).toEqual([false, true]);
 });
 
 /** `A(` is a request, `A)` its response, and `A` an insert into an embedded store. */

@@ -82,8 +82,11 @@ export class ProcessMemory {
     this.housekeeping = housekeeping;
   }
 
-  hasNewStep(work: readonly Exchange[], plan: ServicePlan): boolean {
-    return this.stepsOf(work, plan).some(({ branch }) => !this.examined.has(branch));
+  /** A repetition would kill the `killed` processes again, so it cannot show what they remember. */
+  hasNewStep(work: readonly Exchange[], plan: ServicePlan, killed: readonly string[]): boolean {
+    return this.stepsOf(work, plan).some(
+      (step) => !this.examined.has(step.branch) && !killed.includes(processOf(step)),
+    );
   }
 
   /**
@@ -150,7 +153,9 @@ export class ProcessMemory {
       if (blame === 'chance' && step.route === '') continue;
       const isSole = second.exchanges.every(({ target }) => target !== step.exchange.target);
       this.firstUse.add(step.id);
-      if (!step.isWrite) this.cachedReads.set(step.id, { ...step, isSole });
+      // A rollback names the tables of its locks, but has no result to keep.
+      const exchange = step.exchange.isRead && step.exchange.reads ? { ...step.exchange, writes: [] } : step.exchange;
+      if (!step.isWrite) this.cachedReads.set(step.id, { ...step, exchange, isSole });
     }
     // The branches leave out the first-use steps, which have just changed.
     const steps = this.stepsOf(first.exchanges, plan, overlaps);

@@ -139,10 +139,11 @@ export class ProcessReuse {
     const { memory } = this.context;
     const { journal } = this.deployment;
     const runs = [first];
+    const killed = schedule.deviations.flatMap(({ kind, actor }) => (kind === 'kill' ? actor : []));
     const isReusable = ({ result, exchanges }: Observed<Result>): boolean =>
       endOf(result) !== undefined && !this.whyNoReuse() && !memory.memoryOf(exchanges, plan);
     for (let last = first; runs.length < RUNS_MAX && isReusable(last); ) {
-      if (!this.isCold(last, request) && !memory.hasNewStep(last.exchanges, plan)) break;
+      if (!this.isCold(last, request) && !memory.hasNewStep(last.exchanges, plan, killed)) break;
       if (!(await this.restore(request))) break;
       const hasRestarted = journal.starts > 0;
       const again = await this.observe(work);
