@@ -44,3 +44,22 @@ test('findings of one cause merge across shards, with the hashes of all their sy
   ]);
   expect(merged.not_replayed).toHaveLength(1);
 });
+
+test('the comparison with a revision has the findings of any shard, and the functions that none ran', () => {
+  const differences = [{ kind: 'lock' as const, data: ['seats'], text: 'POST /a no longer locks seats' }];
+  const shard = (ids: string[], notRun: string[]) => ({
+    ...shardWith(),
+    since: {
+      revision: 'main',
+      differences,
+      existing: ids.map((id) => ({ id, text: id })),
+      not_compared: [],
+      not_run: notRun,
+    },
+  });
+  expect(mergeShards([shard(['a'], ['f', 'g']), shard(['a', 'b'], ['g'])]).since).toMatchObject({
+    differences,
+    existing: [{ id: 'a' }, { id: 'b' }],
+    not_run: ['g'],
+  });
+});

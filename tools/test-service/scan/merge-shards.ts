@@ -3,6 +3,8 @@ import { groupBy } from '../../../src/kernel/group-by.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { ScanDetails, ScanFinding } from './schema.ts';
 
+type Comparison = NonNullable<ScanDetails['since']>;
+
 interface Member {
   readonly finding: ScanFinding;
   readonly prefix: string;
@@ -13,12 +15,14 @@ interface Member {
 export function mergeShards(shards: readonly ScanDetails[]): ScanDetails {
   const union = (listOf: (shard: ScanDetails) => readonly string[]): string[] => [...new Set(shards.flatMap(listOf))];
   const coverage = shards.find((shard) => shard.coverage !== undefined)?.coverage;
+  const since = mergeComparisons(shards.flatMap((shard) => shard.since ?? []));
   const broad = groupBy(
     shards.flatMap(({ broad_ids: ids }) => ids),
     ({ id }) => id,
   );
   return {
     findings: mergeFindings(shards),
+    ...(since && { since }),
     accepted: union(({ accepted }) => accepted),
     broad_ids: [...broad].map(([id, group]) => {
       const covered = new Map(
@@ -33,6 +37,25 @@ export function mergeShards(shards: readonly ScanDetails[]): ScanDetails {
     not_replayed: union((shard) => shard.not_replayed),
     undecided: union(({ undecided }) => undecided),
     ignored: union(({ ignored }) => ignored),
+  };
+}
+
+/** Each shard compares the whole replay, but its cases run only a part of the code. */
+function mergeComparisons(all: readonly Comparison[]): Comparison | undefined {
+  const replayed = all.filter(({ differences }) => differences !== undefined);
+  const first = replayed[0] ?? all[0];
+  if (first === undefined) return undefined;
+  const union = (key: 'existing' | 'not_compared'): Comparison['existing'] => [
+    ...new Map(all.flatMap((each) => each[key]).map((finding) => [finding.id, finding])).values(),
+  ];
+  const intersection = (key: 'not_run' | 'not_loaded'): string[] =>
+    first[key]?.filter((name) => replayed.every((each) => each[key]?.includes(name))) ?? [];
+  return {
+    ...first,
+    existing: union('existing'),
+    not_compared: union('not_compared'),
+    not_run: intersection('not_run'),
+    not_loaded: intersection('not_loaded'),
   };
 }
 
