@@ -220,7 +220,9 @@ export class ScanSession {
     const { settings, testbeds, context, result, review } = this;
     const opener = review ?? testbeds;
     context.progress(0, 1_000, this.status);
-    const executor = await openForReplay(settings.plan, opener, settings.execution);
+    const recording = input.recording instanceof Recording ? input.recording : undefined;
+    const first = { open: () => review?.open(recording) ?? testbeds.open() };
+    const executor = await openForReplay(settings.plan, first, settings.execution);
     this.memory = executor.context.memory;
     const executors: Promise<Executor | undefined>[] = [Promise.resolve(executor)];
     const openTestbedsFor = (cases: number): void => {
@@ -228,8 +230,8 @@ export class ScanSession {
         executors.push(openAdditional(async () => executor.openAnother(await opener.open())));
     };
     // The other testbeds start during the replay. A recording has about one case per request, or more.
-    if (input.recording instanceof Recording && (settings.only ?? settings.savedCases ?? settings.since) === undefined)
-      openTestbedsFor(input.recording.entries.length);
+    if (recording && !review?.isBaseBusy && (settings.only ?? settings.savedCases) === undefined)
+      openTestbedsFor(recording.entries.length);
     const { plan, cases } = await this.plan(input, executor);
     this.cases = cases;
     context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);

@@ -1,8 +1,9 @@
-/** Runs the base revision. It starts only for an answer that the cache lacks. */
+/** Runs the base revision. It starts only if the cache lacks an answer that the scan is likely to need. */
 import { type Behavior, behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
 import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { Symptom } from '../../../src/engines/services/findings/cause.ts';
+import type { ServiceSchedule } from '../../../src/engines/services/model/schedule.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
 import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
@@ -61,13 +62,31 @@ export class Base {
     });
   }
 
+  /** Returns whether the cache has the replay. */
+  async readCache(recording: Recording): Promise<boolean> {
+    const { base, settings } = this.context.revision;
+    if (this.cache === undefined && this.old !== undefined) {
+      this.cache = base.cacheEntry(fingerprintInput(settings, recording), this.old);
+      this.results = await this.cache.read();
+    }
+    return this.results !== undefined;
+  }
+
+  hasSearched(subject: ScanCase): boolean {
+    return this.results?.cases[keyOf(subject)] !== undefined;
+  }
+
+  /** Starts the revision in the background, because a question is likely to follow. */
+  prestart(): void {
+    void this.enqueue(() => this.open());
+  }
+
   replay(recording: Recording, mask: Mask): Promise<Behavior | undefined> {
-    const { revision, plan } = this.context;
+    const { plan } = this.context;
     return this.enqueue(async () => {
-      this.cache = this.old && revision.base.cacheEntry(fingerprintInput(revision.settings, recording), this.old);
-      this.results = await this.cache?.read();
+      await this.readCache(recording);
       if (this.results !== undefined) return this.results.behavior;
-      const executor = await this.open(true);
+      const executor = await this.open();
       const input = { recording, uploads: plan.uploads, operations: undefined };
       const { replays } = await replayRecording(input, this.context.testbeds, executor, () => {});
       const behavior = behaviorOf(replays, await readCatalog(executor), mask);
@@ -77,16 +96,20 @@ export class Base {
   }
 
   /** Undefined if the revision does not run, or the budget has ended. */
-  async occurs(subject: ScanCase, symptom: Symptom, options: SearchContext): Promise<boolean | undefined> {
-    const { name, first, second, prelude } = subject;
-    const key = fingerprint([name, [first, second ?? first, ...prelude].map(({ number }) => number)]);
+  async occurs(
+    subject: ScanCase,
+    symptom: Symptom,
+    options: SearchContext,
+    schedule?: ServiceSchedule,
+  ): Promise<boolean | undefined> {
+    const key = keyOf(subject);
     const known = (): boolean | undefined => occursIn(this.results?.cases[key], symptom);
     return (
       known() ??
       this.enqueue(async () => {
         const { results } = this;
         if (results === undefined || known() !== undefined || !options.hasBudget()) return known();
-        const executor = await this.open(false);
+        const executor = await this.open();
         // A request of a new route would fail the setup of every later case.
         const steps = options.steps.filter(({ number }) =>
           results.behavior.requests.some((each) => each.number === number),
@@ -94,7 +117,7 @@ export class Base {
         const plan = { ...options.plan, testbed: executor.testbed.spec };
         const search = this.searches.get(key) ?? new BaseSearch(subject, { ...options, plan, steps });
         this.searches.set(key, search);
-        const result = await search.lookFor(executor, symptom);
+        const result = await search.lookFor(executor, symptom, schedule);
         // A case may be undecided by chance, so the next call tries it again.
         const cases = { ...results.cases, ...(result.end !== 'undecided' && { [key]: result }) };
         await this.save({ ...results, cases });
@@ -117,7 +140,7 @@ export class Base {
     return result;
   }
 
-  private async open(tracesSources: boolean): Promise<Executor> {
+  private async open(): Promise<Executor> {
     if (this.executor !== undefined) return this.executor;
     const { old } = this;
     const { revision, plan, execution, testbeds: current } = this.context;
@@ -130,7 +153,7 @@ export class Base {
     if (this.isClosed) testbeds.close();
     const open = async (): Promise<Testbed> => {
       const testbed = await testbeds.open();
-      testbed.traceSources(tracesSources);
+      testbed.traceSources(this.results === undefined);
       return testbed;
     };
     this.executor = await openForReplay({ ...plan, testbed: spec }, { open }, { ...execution, idleDays: {} });
@@ -155,4 +178,8 @@ export class Base {
     this.problem = createSecretMask(this.testbeds?.secrets() ?? [])(text);
     this.testbeds?.close();
   }
+}
+
+function keyOf({ name, first, second = first, prelude }: ScanCase): string {
+  return fingerprint([name, [first, second, ...prelude].map(({ number }) => number)]);
 }

@@ -1,6 +1,6 @@
 /** The part of a scan that `since` adds: it compares two replays, bounds the cases, and asks the base about violations. */
 import { type Behavior, behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
-import { boundOfChange, isRequired, TIER } from '../../../src/engines/services/changes/change-bound.ts';
+import { boundOfChange, hasUntakenBranch, TIER } from '../../../src/engines/services/changes/change-bound.ts';
 import { ChangedCode } from '../../../src/engines/services/changes/changed-code.ts';
 import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
@@ -34,14 +34,14 @@ export class ChangeReview {
   readonly base: Base;
   /** Present once both revisions have been replayed. */
   result: ChangeResult | undefined;
+  /** The base starts and replays beside the work tree, which takes a core. */
+  isBaseBusy = false;
   private readonly context: Context;
   private readonly coverage = new CodeCoverage();
   private change: CodeChange | undefined;
   private startup: readonly FunctionRange[] = [];
   private baseBehavior: Promise<Behavior | undefined> | undefined;
   private code: ChangedCode | undefined;
-  /** The pairs that are in the plan only because of a branch that no run had taken. */
-  private conditional: readonly ScanCase[] = [];
 
   constructor(context: Context) {
     this.context = context;
@@ -49,7 +49,7 @@ export class ChangeReview {
   }
 
   /** Opens a testbed that traces the changed files. The first one also traces the source lines of the replay. */
-  async open(): Promise<Testbed> {
+  async open(recording?: Recording): Promise<Testbed> {
     const { testbeds, revision } = this.context;
     const isFirst = this.change === undefined;
     const [testbed, change] = await Promise.all([
@@ -57,8 +57,12 @@ export class ChangeReview {
       this.change ?? this.base.prepare().then((old) => revision.base.readChange({ ...revision, old })),
     ]);
     this.change = change;
+    if (recording !== undefined && !(await this.base.readCache(recording))) {
+      this.isBaseBusy = true;
+      this.base.prestart();
+    }
     testbed.traceSources(isFirst);
-    if (isFirst || this.needsCoverage()) testbed.changeTracer?.start(change, this.coverage);
+    if (this.needsCoverage()) testbed.changeTracer?.start(change, this.coverage);
     return testbed;
   }
 
@@ -82,7 +86,6 @@ export class ChangeReview {
     const isUntouched = base === undefined && usage.used.length + usage.unloaded.length === 0;
     const bound = boundOfChange(isUntouched ? [] : all, comparison, code, hasAllPairs);
     this.code = code;
-    this.conditional = hasAllPairs ? [] : bound.cases.filter(({ tier }) => tier === TIER.pairs);
     this.result = {
       ...bound,
       ...usage,
@@ -91,6 +94,8 @@ export class ChangeReview {
       differences: describeDifferences(comparison?.differences ?? [], names, revision.name),
       baseProblem: isUntouched ? undefined : this.base.problem,
     };
+    const differing = bound.cases.filter(({ tier }) => tier === TIER.differing);
+    if (differing.length > 0 && !differing.some((each) => this.base.hasSearched(each))) this.base.prestart();
     return bound.cases;
   }
 
@@ -99,7 +104,7 @@ export class ChangeReview {
       isRequired: async (subject, executor) => {
         await this.readCoverage(executor);
         const { result } = this;
-        if (!result || !this.conditional.includes(subject) || this.isStillRequired(subject)) return true;
+        if (!result?.conditional.includes(subject) || this.isStillRequired(subject)) return true;
         this.result = {
           ...result,
           cases: result.cases.filter((each) => each !== subject),
@@ -107,7 +112,7 @@ export class ChangeReview {
         };
         return false;
       },
-      occursInBase: (subject, symptom) => this.base.occurs(subject, symptom, options),
+      occursInBase: (subject, symptom, schedule) => this.base.occurs(subject, symptom, options, schedule),
       describeExisting: (run, { checks }) => describeViolation(maskDeep(run, this.context.mask), checks),
     };
   }
@@ -125,12 +130,12 @@ export class ChangeReview {
   }
 
   private needsCoverage(): boolean {
-    return (
-      Boolean(this.result?.unloaded.length || this.code?.notRun().length) || this.conditional.some(this.isStillRequired)
-    );
+    const { result, code } = this;
+    if (result === undefined || code === undefined) return true;
+    return result.unloaded.length + code.notRun().length > 0 || result.conditional.some(this.isStillRequired);
   }
 
-  private readonly isStillRequired = (subject: ScanCase): boolean => !this.code || isRequired(subject, this.code);
+  private readonly isStillRequired = (subject: ScanCase): boolean => !this.code || hasUntakenBranch(subject, this.code);
 
   private async readUsage(): Promise<FileUsage> {
     invariant(this.change !== undefined, 'the change is read before the first start');

@@ -156,6 +156,36 @@ describe('a scan since a revision', () => {
     expect([differences, findings[0].requests]).toEqual([[], ['POST /sell and POST /like']]);
   });
 
+  test('searches the pairs of a changed request that writes only in a race', async () => {
+    const { resultOf, edit } = open({
+      'likes.cjs': `exports.like = async function like(sql) {
+  const [{ n }] = await sql('select n from counters');
+  const next = 'n + 10';
+  if (n === 0) await sql('update counters set n = ' + next);
+};`,
+      'requests.yaml': JSON.stringify([
+        { post: '/sell', headers },
+        { post: '/like', headers, status: 200 },
+      ]),
+    });
+    edit('likes.cjs', "'n + 10'", 'n + 10');
+    const { verdict, scan } = await resultOf(since);
+    expect([verdict, scan.since.differences]).toEqual(['violated', []]);
+  });
+
+  test('drops the pairs once a case has taken the changed branch', async () => {
+    const { resultOf, edit } = open({
+      'likes.cjs': `exports.like = async function like(sql) {
+  await sql('select n from counters');
+  const rows = await sql('update likes set total = total + 1 returning total');
+  if (rows.some(({ total }) => total > 1))
+    console.log('again');
+};`,
+    });
+    edit('likes.cjs', 'again', 'once more');
+    expect((await resultOf(since)).scan.remarks.join()).toContain('With seconds, the scan adds 1 case');
+  });
+
   test('reports a removed constraint', async () => {
     const { resultOf, edit } = open();
     edit('schema.sql', ' primary key', '');

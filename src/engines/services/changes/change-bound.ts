@@ -1,6 +1,6 @@
 /** Selects and orders the cases that a scan of a change searches. */
 import { PASS, type ScanCase } from '../plans/cases.ts';
-import type { Step } from '../recording/step.ts';
+import { isGet, type Step } from '../recording/step.ts';
 import { type Access, ANY_DATA, type Behavior } from './behavior.ts';
 import type { ChangedCode } from './changed-code.ts';
 import type { BehaviorDifference } from './compare-behavior.ts';
@@ -24,6 +24,8 @@ type Footprint = Pick<Access, 'reads' | 'writes'>;
 
 export interface ChangeBound {
   readonly cases: readonly ScanCase[];
+  /** The pairs among them that count only because of a branch that no run has taken. */
+  readonly conditional: readonly ScanCase[];
   /** The number of further cases that `hasAllPairs` would add. */
   readonly omitted: number;
 }
@@ -35,26 +37,34 @@ export function boundOfChange(
   code: Code,
   hasAllPairs: boolean,
 ): ChangeBound {
-  const runsChange = (subject: ScanCase): boolean => stepsOf(subject).some((step) => code.isRunBy(step));
   const isShared = code.sharedFile !== undefined;
   const tierOf = (subject: ScanCase): number | undefined => {
     if (comparison && meetsOnDifference(subject, comparison)) return TIER.differing;
-    if (runsChange(subject)) return isOwn(subject) ? TIER.own : TIER.pairs;
+    if (isOwn(subject) && [subject.first, subject.second ?? subject.first].some((step) => code.isRunBy(step)))
+      return TIER.own;
     if (isShared || comparison === undefined) return isOwn(subject) ? TIER.shared : TIER.pairs;
-    return undefined;
+    return stepsOf(subject).some((step) => code.isRunBy(step)) ? TIER.pairs : undefined;
   };
   const candidates = all.flatMap((subject) => {
     const tier = tierOf(subject);
     // Only a kill reveals a removed transaction.
     return tier === undefined ? [] : { ...subject, tier, pass: subject.kind === 'crash' ? PASS.likely : subject.pass };
   });
-  const cases = candidates.filter((each) => hasAllPairs || isRequired(each, code));
-  return { cases, omitted: candidates.length - cases.length };
+  const own = candidates.filter((each) => isOwn(each) && each.tier !== TIER.pairs);
+  // A request that wrote nothing in the replay has no own case, although it may write in a race.
+  const needsPairs = (step: Step): boolean =>
+    code.isRunBy(step) && (isGet(step) ? own.length === 0 : own.every(({ first }) => first.number !== step.number));
+  const optional = candidates.filter(
+    (each) => !hasAllPairs && each.tier === TIER.pairs && !stepsOf(each).some(needsPairs),
+  );
+  const conditional = optional.filter((each) => hasUntakenBranch(each, code));
+  const cases = candidates.filter((each) => !optional.includes(each) || conditional.includes(each));
+  return { cases, conditional, omitted: candidates.length - cases.length };
 }
 
-/** The answer for a pair changes once a run has taken the changed branches of its requests. */
-export function isRequired(subject: ScanCase, code: Code): boolean {
-  return subject.tier !== TIER.pairs || stepsOf(subject).some((step) => code.hasUntakenBranch(step));
+/** The answer changes once a run has taken the changed branches of its requests. */
+export function hasUntakenBranch(subject: ScanCase, code: Code): boolean {
+  return stepsOf(subject).some((step) => code.hasUntakenBranch(step));
 }
 
 /** A case of a single operation. */

@@ -29,7 +29,9 @@ export class ChangedCode {
       new Set(steps.flatMap(({ calls = [] }) => calls));
     this.observation = observation;
     this.ofRequests = callsIn(replays[0]);
-    const warm = callsIn(replays.slice(1).at(-1));
+    // A later repetition may be a control on fresh processes.
+    const repetitions = replays.slice(1).map((steps) => callsIn(steps));
+    const warm = new Set([...(repetitions[0] ?? [])].filter((call) => repetitions.every((each) => each.has(call))));
     this.sharedFile = [...used, ...unloaded].find((path) => !coverage.functions.has(path));
     for (const { path, edits } of files.filter((each) => coverage.functions.has(each.path)))
       for (const edit of edits) {
@@ -73,7 +75,9 @@ export class ChangedCode {
 
 /** A line that is not indented further than the header may have other code, or may have been another function. */
 function contains({ from, to, indent, ownsLines }: FunctionRange, { line, text, isRemoved }: LineEdit): boolean {
-  return from <= line && line <= to && ((ownsLines && !isRemoved) || text.search(/\S/) > indent);
+  // A removed line followed `line`, so it came after a closing bracket there.
+  const last = isRemoved && !ownsLines ? to - 1 : to;
+  return from <= line && line <= last && ((ownsLines && !isRemoved) || text.search(/\S/) > indent);
 }
 
 function touches(range: FunctionRange, edit: LineEdit): boolean {

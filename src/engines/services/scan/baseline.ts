@@ -2,6 +2,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import type { Executor } from '../execution/executor.ts';
 import type { Symptom } from '../findings/cause.ts';
+import type { ServiceSchedule } from '../model/schedule.ts';
 import type { ScanCase } from '../plans/cases.ts';
 import { Scan, type ScanOptions } from './scan.ts';
 import { baselineOf, type Finding, type ScanProgress } from './scan-record.ts';
@@ -20,6 +21,7 @@ export class BaseSearch {
   private readonly scan: Scan<true>;
   private readonly symptoms = new Set<string>();
   private wanted = '';
+  private preferred: string | undefined;
 
   /** `options` are those of the scan, with the plan of the revision. */
   constructor(subject: ScanCase, options: Pick<ScanOptions<never>, 'plan' | 'steps' | 'faults' | 'hasBudget'>) {
@@ -30,6 +32,7 @@ export class BaseSearch {
       isBaseline: true,
       resume: undefined,
       hasBudget: () => options.hasBudget() && !this.symptoms.has(this.wanted),
+      isPreferred: (schedule) => statementKeyOf(schedule) === this.preferred,
       describe: () => true,
       onEvent: (event) => {
         if (event.type === 'violation') this.symptoms.add(fingerprint(event.cause.symptom));
@@ -37,13 +40,20 @@ export class BaseSearch {
     });
   }
 
-  async lookFor(executor: Executor, symptom: Symptom): Promise<BaseResult> {
+  /** An existing bug mostly shows in the same `schedule` as in the work tree. */
+  async lookFor(executor: Executor, symptom: Symptom, schedule?: ServiceSchedule): Promise<BaseResult> {
+    this.preferred = schedule && statementKeyOf(schedule);
     this.wanted = fingerprint(symptom);
     await this.scan.work(executor);
     const { finished, undecided } = this.scan.progress;
     const end = undecided.length > 0 ? 'undecided' : 'finished';
     return { symptoms: [...this.symptoms], ...(finished.length > 0 && { end }) };
   }
+}
+
+/** Identifies a schedule in two revisions, whose other statements may differ. */
+function statementKeyOf({ order, deviations }: ServiceSchedule): string {
+  return JSON.stringify([order, deviations.map(({ kind, actor, at, occurrence }) => [kind, actor, at, occurrence])]);
 }
 
 /** Undefined if the search has not gone far enough. */

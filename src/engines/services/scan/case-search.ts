@@ -39,7 +39,8 @@ export class Undecided extends Error {
 /** The requests of the case cannot race from its state. The message is a clause, or empty if that is to be expected. */
 export class Inapplicable extends Error {}
 
-export interface CaseContext extends Pick<RaceOptions, 'faults' | 'sharedVariation' | 'excuses' | 'onViolation'> {
+export interface CaseContext
+  extends Pick<RaceOptions, 'faults' | 'sharedVariation' | 'excuses' | 'onViolation' | 'isPreferred'> {
   /** Present in the second search of a case. */
   readonly repetition: Repetition | undefined;
   readonly steps: readonly Step[];
@@ -237,6 +238,7 @@ export class CaseSearch {
         (this.racesJobs || !involvesJob(schedule, plan)) &&
         !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
+      isPreferred: context.isPreferred,
       excuses: context.excuses,
       onViolation: context.onViolation,
       postpone: () => {

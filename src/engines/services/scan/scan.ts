@@ -42,12 +42,13 @@ export interface Evidence {
 export interface ChangeOracle {
   /** Is asked before each visit to a case. */
   isRequired(subject: ScanCase, executor: Executor): Promise<boolean>;
-  /** Undefined if the base revision cannot answer. */
-  occursInBase(subject: ScanCase, symptom: Symptom): Promise<boolean | undefined>;
+  /** Undefined if the base revision cannot answer. `schedule` has shown the symptom in the work tree. */
+  occursInBase(subject: ScanCase, symptom: Symptom, schedule?: ServiceSchedule): Promise<boolean | undefined>;
   describeExisting(run: ServiceRun, plan: ServicePlan): string;
 }
 
-export interface ScanOptions<Details> extends Pick<CaseContext, 'plan' | 'steps' | 'faults' | 'hasBudget'> {
+export interface ScanOptions<Details>
+  extends Pick<CaseContext, 'plan' | 'steps' | 'faults' | 'hasBudget' | 'isPreferred'> {
   readonly cases: readonly ScanCase[];
   readonly accepted: readonly string[];
   /** The scan only collects the symptoms of a base revision, and confirms none. */
@@ -110,10 +111,10 @@ export class Scan<Details> {
     for (const { symptom, index } of this.progress.baseline ?? []) await this.askBase(symptom, index);
   }
 
-  private async askBase(symptom: Symptom, index: number): Promise<void> {
+  private async askBase(symptom: Symptom, index: number, schedule?: ServiceSchedule): Promise<void> {
     const { progress, options } = this;
     if (baselineOf(progress, symptom)?.occurs !== undefined) return;
-    const occurs = await options.change?.occursInBase(itemAt(options.cases, index), symptom);
+    const occurs = await options.change?.occursInBase(itemAt(options.cases, index), symptom, schedule);
     const entry = baselineOf(progress, symptom);
     if (entry !== undefined) entry.occurs ??= occurs;
     else if (occurs !== undefined) progress.baseline?.push({ symptom, index, occurs });
@@ -181,7 +182,7 @@ export class Scan<Details> {
       isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
       onViolation: async (run, plan) => {
         const cause = options.change && causeOf(run, plan, subject.operations);
-        if (cause && !this.isTolerated(cause, run, plan)) await this.askBase(cause.symptom, index);
+        if (cause && !this.isTolerated(cause, run, plan)) await this.askBase(cause.symptom, index, run.schedule);
       },
       isKnown: (run, plan) => {
         const cause = causeOf(run, plan, subject.operations);

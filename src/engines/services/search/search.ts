@@ -31,6 +31,8 @@ export interface SearchOptions extends Pick<RunnerOptions, 'merging' | 'isFirstU
   readonly onEvent: (event: SearchEvent, record: SearchRecord) => void;
   /** Selects the schedules to run. */
   readonly isWanted?: (schedule: ServiceSchedule) => boolean;
+  /** Such a schedule precedes the others of its generation. */
+  readonly isPreferred?: ((schedule: ServiceSchedule) => boolean) | undefined;
   /** Makes the search continue after a finding. A known violation is not confirmed. */
   readonly isKnown?: (run: ServiceRun) => boolean;
   /** Precedes `isKnown`, both before and after the confirmation. */
@@ -84,6 +86,8 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
       this.removeEquivalent();
       if (frontier.count(record.lastStage) === 0) this.emit({ type: 'exhausted', cost: 1 });
       const queue = frontier.generation(options.depth === 'quick' ? STAGE.likely : STAGE.beyond).reverse();
+      const { isPreferred } = options;
+      if (isPreferred) queue.sort((a, b) => Number(isPreferred(a.schedule)) - Number(isPreferred(b.schedule)));
       if (!mayStart(queue.at(-1))) break;
       const work = async (executor: Executor | undefined): Promise<undefined> => {
         while (executor !== undefined) {

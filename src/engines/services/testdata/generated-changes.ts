@@ -74,8 +74,8 @@ export async function judgeChange({ before, after, number }: ReturnType<typeof g
     change: {
       isRequired: async () => true,
       describeExisting: () => '',
-      occursInBase: async (subject, symptom) =>
-        occursIn(await new BaseSearch(subject, { ...old.options, steps: current.options.steps }).lookFor(old.executor, symptom), symptom),
+      occursInBase: async (subject, symptom, schedule) =>
+        occursIn(await new BaseSearch(subject, { ...old.options, steps: current.options.steps }).lookFor(old.executor, symptom, schedule), symptom),
     },
   });
   await scan.work(current.executor);

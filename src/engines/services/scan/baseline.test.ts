@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { Symptom } from '../findings/cause.ts';
+import type { ServiceSchedule } from '../model/schedule.ts';
+import type { Routine } from '../testdata/memory-testbed.ts';
+import { prepareScan } from '../testdata/scan-in-memory.ts';
+import { BaseSearch, occursIn } from './baseline.ts';
+import { Scan } from './scan.ts';
+
+/** Only the last key can lose an update. */
+function* update(): Routine {
+  for (const key of ['a', 'b']) yield ['set', key, (yield ['get', key]) || 1];
+  yield ['set', 'c', 1 + (yield ['get', 'c'])];
+}
+
+test('the base first tries the schedule that has failed in the work tree', async () => {
+  const { options, executor, ledger } = await prepareScan([update]);
+  const questions: [Symptom, ServiceSchedule | undefined][] = [];
+  await new Scan({
+    ...options,
+    change: {
+      isRequired: async () => true,
+      describeExisting: () => '',
+      occursInBase: async (_, symptom, schedule) => questions.push([symptom, schedule]) > 0,
+    },
+  }).work(executor);
+  const [symptom, failing] = questions.at(-1)!;
+  const countSchedules = async (schedule?: ServiceSchedule) => {
+    ledger.events.length = 0;
+    const result = await new BaseSearch(options.cases[0]!, options).lookFor(executor, symptom, schedule);
+    expect(occursIn(result, symptom)).toBe(true);
+    return ledger.events.filter(({ type, purpose }) => type === 'run' && purpose === 'schedule').length;
+  };
+  expect(await countSchedules()).toBeGreaterThan(1);
+  expect(await countSchedules(failing)).toBe(1);
+});
