@@ -43,6 +43,7 @@ test.each([
   ],
   ['n = 2', 'n = 2; commit; begin', 'now commits seats'],
   ['n = 2', 'n = n + 2', 'writes seats with `n +`'],
+  ['n = 2', 'm = 2', 'writes seats with `update seats set m = ?` instead of `update seats set n = ?`'],
   ['n = 2', 'n = 4', 'writes seats with other values'],
   [/2(.*)3/g, '3$12', 'uses seats in another order'],
 ])('replacing %s by "%s" is reported', (text, replacement, expected) => {

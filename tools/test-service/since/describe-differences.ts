@@ -121,7 +121,7 @@ function lineOfAccess({ kind, before, after }: AccessDifference, request: string
   };
 }
 
-/** Quotes the words between the common start and the common end of two statements. */
+/** Quotes the words between the common start and the common end of two statements. A short, rewritten one is quoted whole. */
 function describeEdit(before: string, after: string): string {
   const [old, current] = [before.split(/\s+/), after.split(/\s+/)];
   while (old.length > 0 && old[0] === current[0]) for (const words of [old, current]) words.shift();
@@ -129,5 +129,7 @@ function describeEdit(before: string, after: string): string {
   const quote = (words: readonly string[], text = words.join(' ')): string =>
     `\`${text.length > EXCERPT_LENGTH_MAX ? `${text.slice(0, EXCERPT_LENGTH_MAX)}…` : text}\``;
   if (current.length === 0) return old.length === 0 ? 'with other white space' : `without ${quote(old)}`;
+  if (old.length > 0 && Math.max(before.length, after.length) <= EXCERPT_LENGTH_MAX)
+    return `with ${quote([after])} instead of ${quote([before])}`;
   return `with ${quote(current)}${old.length === 0 ? '' : ` instead of ${quote(old)}`}`;
 }
