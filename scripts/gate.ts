@@ -12,7 +12,7 @@ import { readHistory } from './gate/history.ts';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
-  options: { seconds: { type: 'string', default: '100' }, bail: { type: 'string', default: '0' } },
+  options: { seconds: { type: 'string', default: '60' }, bail: { type: 'string', default: '0' } },
 });
 const [part] = positionals;
 const seconds = Number(flags.seconds);
