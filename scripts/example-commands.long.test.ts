@@ -24,7 +24,7 @@ const NOT_RUN = {
   'needs an API key, or the results of a model':
     /quorate ask (?!--backend scripted)|--spend-usd|eval (?:compare|grade)/,
   'needs another server or program':
-    /--queue|--store|example stores |doctor --server|kubectl|completion (?:zsh|fish)|redis-cli|setup .*--write/,
+    /quorate container |--queue|--store|example stores |doctor --server|kubectl|completion (?:zsh|fish)|redis-cli|setup .*--write/,
   'needs packages, and runs in the docs test': /example (?:hashicorp-raft|payments|checkout|saga) /,
   "needs the user's service and recording": /^quorate (?:scan |sweep test_service scan=|test quorate-findings )/,
   "needs the user's repository": /--upgrade-from origin/,
@@ -44,6 +44,9 @@ const FULL_SIZE_SOURCES =
 
 /** No error, and a violated invariant. */
 const TLC_VERDICT_CODES = [0, 12];
+
+/** At full size, the help of `eval run` answers all questions, including the slow ones. */
+const TIMEOUT_MS = 60_000 * (IS_FULL_SIZE ? 60 : 10);
 
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-commands-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -106,13 +109,13 @@ const sources = [
     .map((name) => ({ name, commands: commandsOf(readFileSync(ROOT + name, 'utf8')), files: 'examples' })),
 ].filter(({ commands }) => commands.length > 0);
 
-function run(command: string, cwd: string): Promise<{ exitCode: number; output: string }> {
+function run(command: string, cwd: string, signal: AbortSignal): Promise<{ exitCode: number; output: string }> {
   const PATH = `${join(scratch, 'bin')}:${process.env.PATH}`;
   // The home is empty, but Go keeps its cache, which takes long to fill.
   const GOCACHE = process.env.GOCACHE ?? join(process.env.HOME ?? '', '.cache/go-build');
   const env = { PATH, GOCACHE, HOME: cwd, QUORATE_STATE_DIR: join(scratch, 'state') };
   return new Promise((resolve) => {
-    const child = exec(command, { cwd, env, shell: 'bash', maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+    const child = exec(command, { cwd, env, signal, shell: 'bash', maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
       resolve({ exitCode: error === null ? 0 : (error.code ?? -1), output: stdout + stderr }),
     );
     child.stdin?.end();
@@ -130,7 +133,7 @@ test('finds the commands', () => {
   expect(sources.flatMap(({ commands }) => commands).length).toBeGreaterThan(80);
 });
 
-test.each(sources)('$name', async ({ name, commands, files }) => {
+test.for(sources)('$name', { timeout: TIMEOUT_MS }, async ({ name, commands, files }, { signal }) => {
   const folder = mkdtempSync(join(scratch, 'run-'));
   if (files !== undefined) cpSync(ROOT + files, join(folder, files), { recursive: true });
   for (const command of commands) {
@@ -143,7 +146,7 @@ test.each(sources)('$name', async ({ name, commands, files }) => {
       continue;
     }
     if (!/--save|quorate example| > /.test(command)) hasRun.add(command);
-    const { exitCode, output } = await run(IS_FULL_SIZE ? command : withSmallSample(command), folder);
+    const { exitCode, output } = await run(IS_FULL_SIZE ? command : withSmallSample(command), folder, signal);
     // Real processes on a busy machine may do too little for a verdict.
     const allowed = command.startsWith('quorate tlc')
       ? TLC_VERDICT_CODES
