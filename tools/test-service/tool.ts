@@ -39,8 +39,10 @@ export const testService = defineTool({
     },
   ],
   run: handleTestService,
-  brief: ({ scan, trial, verified, ...result }) =>
-    scan || trial || verified
-      ? { reason_codes: result.reason_codes, scan, trial, verified }
-      : briefTestResult(result as Parameters<typeof briefTestResult>[0]),
+  brief: (result) => {
+    const { reason_codes, scan, trial, verified, conflict, steps, rows, exception } = result;
+    return scan || trial || verified
+      ? { reason_codes, scan, trial, verified, conflict, steps, rows, exception }
+      : briefTestResult(result as Parameters<typeof briefTestResult>[0]);
+  },
 });

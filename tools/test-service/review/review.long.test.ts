@@ -80,6 +80,10 @@ test('a finding is verified with the secrets of its recording, and each returned
     const result = await resultOf(input);
     expect([result.verdict, JSON.stringify(result).includes(TOKEN)]).toEqual(['violated', false]);
   }
+  expect(await resultOf({ verify: id, response_format: 'brief' })).toMatchObject({
+    conflict: { statements: [{ source: 'likes.cjs:2' }, { source: 'likes.cjs:3' }] },
+    steps: expect.arrayContaining([expect.stringContaining('update likes')]),
+  });
   edit('likes.cjs', 'total + 1', '1');
   expect((await resultOf({ verify: id })).summary).toMatch(/is not fixed.*total/);
   reset();
@@ -100,7 +104,10 @@ exports.dislike = (sql) => add(sql, -2, '' /* dislike */);`;
   const [{ id, requests }, other] = (await resultOf({ scan: 'requests.yaml', threads: 1 })).scan.findings;
   expect([requests.length, other]).toEqual([3, undefined]);
   edit('likes.cjs', "'' /* like */", `'${LOCK}'`);
-  expect((await resultOf({ verify: id })).summary).toMatch(/is not fixed.*dislike/);
+  expect(await resultOf({ verify: id })).toMatchObject({
+    summary: expect.stringMatching(/is not fixed.*dislike/),
+    conflict: { write: { source: expect.stringMatching(/^likes\.cjs:\d+$/) } },
+  });
   edit('likes.cjs', "'' /* dislike */", `'${LOCK}'`);
   expect((await resultOf({ verify: id })).verdict).toBe('holds');
 });

@@ -5,6 +5,7 @@ import { RESPONSES } from '../../../src/engines/services/model/outcome.ts';
 import { FINDINGS_FOLDER, type ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { routeOf } from '../../../src/engines/services/recording/step.ts';
 import { type CodedVerdict, holdsOrUnknown } from '../../../src/kernel/coded-verdict.ts';
+import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
@@ -25,7 +26,11 @@ import { runResolvedTest } from '../service-test.ts';
 const REASON_LENGTH_MAX = 280;
 const IDS_MAX = 20;
 
+/** The run that shows that a finding is not fixed. */
+type Counterexample = Pick<TestReport, 'conflict' | 'steps' | 'rows' | 'exception'>;
+
 export type VerifyReport = CodedVerdict &
+  Counterexample &
   Pick<TestReport, 'evidence' | 'assumptions' | 'references' | 'next_steps'> & {
     readonly verified: { readonly test_files: string[]; readonly other_findings: OtherFinding[] };
   };
@@ -35,6 +40,11 @@ interface SavedTest {
   readonly path: string;
   readonly source: ResolvedFile;
   readonly finding: ServiceFile['finding'];
+}
+
+interface SearchResult {
+  readonly result: CodedVerdict;
+  readonly failure: (Counterexample & { readonly text: string }) | undefined;
 }
 
 /** Without an id, all saved findings are verified, up to the first that is not fixed, and a new one fails too. */
@@ -71,8 +81,12 @@ export async function verify(
       schedules += result.exercised.schedules ?? 0;
       for (const other of others.found) found.set(other.id, other);
       if (failure !== undefined) {
-        const summary = `${id ?? test.id} is not fixed. ${oneLine(failure, REASON_LENGTH_MAX)}`;
-        return report(violated({ basis: 'sampled', exercised: { schedules }, summary }));
+        const { text, conflict, steps, rows, exception } = failure;
+        const summary = `${id ?? test.id} is not fixed. ${oneLine(text, REASON_LENGTH_MAX)}`;
+        return {
+          ...report(violated({ basis: 'sampled', exercised: { schedules }, summary })),
+          ...defined({ conflict, steps, rows, exception }),
+        };
       }
       if (result.verdict === 'unknown') return report(pickVerdict(result));
     }
@@ -112,7 +126,7 @@ async function* search(
   others: OtherFindings,
   { threads, seconds, reference, scan: given }: ServiceRequest,
   caller: TestContext,
-): AsyncGenerator<{ readonly result: CodedVerdict; readonly failure: string | undefined }> {
+): AsyncGenerator<SearchResult> {
   const context = { ...caller, providedArguments: [] };
   const settings = { threads, seconds, reference };
   const { cases: names, recorded, recording, operations } = finding ?? {};
@@ -122,7 +136,8 @@ async function* search(
   const prefix = names === undefined ? '' : `${names[0]}: `;
   yield {
     result: test as CodedVerdict,
-    failure: test.verdict === 'violated' ? prefix + (test.findings[0]?.text ?? test.summary) : undefined,
+    failure:
+      test.verdict === 'violated' ? { ...test, text: prefix + (test.findings[0]?.text ?? test.summary) } : undefined,
   };
   if (names === undefined) return;
   const servers = requireServers(context.programs);
@@ -133,7 +148,7 @@ async function* search(
     runScan(each, request, context, { savedCases: { names, recorded }, others }),
   );
   const [failed] = result.scan.findings;
-  yield { result, failure: failed && `${consequenceOf(failed)}.` };
+  yield { result, failure: failed && { ...failed, steps: undefined, text: `${consequenceOf(failed)}.` } };
 }
 
 function routesOf({ actions }: ServicePlan): Record<string, string[]> {

@@ -33,8 +33,7 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     input.response_format !== undefined;
   if (tool.name === 'test_service' && result.scan !== undefined)
     return out.write(isFull ? renderResult(result, page) : renderScan(result, page));
-  if (result.verified !== undefined)
-    return out.write(renderResult({ summary: result.summary, verdict: result.verdict }, page));
+  if (result.verified !== undefined) return out.write(renderServiceViolation(result, isFull ? ['steps'] : [], page));
   const selected = isFull
     ? detailsOf(tool, result)
     : await withReplayStep({ ...overviewOf(tool, input, result), next_calls: result.next_calls }, result, cli);
