@@ -14,6 +14,8 @@ const FULL_SIZE_ONLY = testFiles('.full.long');
  * The slowest files start first, so that none of them runs alone at the end; a fresh clone has no recorded durations.
  */
 const SLOWEST = [
+  'src/app/evals/answer-keys.long.test.ts',
+  'src/app/evals/large-sizes.full.long.test.ts',
   'scripts/example-commands.long.test.ts',
   'scripts/docs/transcripts.long.test.ts',
   'scripts/docs/service-transcripts.long.test.ts',
@@ -21,7 +23,6 @@ const SLOWEST = [
   'src/runtime/services/stores/broker-contract.long.test.ts',
   'src/runtime/sweeps/queue.long.test.ts',
   'src/app/mcp/built-package.long.test.ts',
-  'src/app/evals/answer-keys.long.test.ts',
   'src/engines/recovery/checks.long.test.ts',
 ];
 

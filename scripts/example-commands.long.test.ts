@@ -26,14 +26,16 @@ const NOT_RUN = {
   'needs another server or program':
     /quorate container |--queue|--store|example stores |doctor --server|kubectl|completion (?:zsh|fish)|redis-cli|setup .*--write/,
   'needs packages, and runs in the docs test': /example (?:hashicorp-raft|payments|checkout|saga) /,
+  'needs the files that the transcript of its page writes': /--scenario stale-read\.yaml/,
   "needs the user's service and recording": /^quorate (?:scan |sweep test_service scan=|test quorate-findings )/,
   "needs the user's repository": /--upgrade-from origin/,
+  'runs in large-sizes.full.long.test.ts, which also checks the answers': /eval run --large/,
   'does not end': /serve .*--http/,
 };
 /** These commands run only with `FULL_TESTS=1`, and are otherwise parsed. */
 const FULL_SIZE_ONLY = {
   'takes from several seconds to minutes':
-    /^quorate eval(?: run --large.*| quorum .*)?$|eval (?:export|generate)|--seeds 50|--max-term 4|--mode real|maelstrom test/,
+    /^quorate eval(?: quorum .*)?$|eval (?:export|generate)|--seeds 50|--max-term 4|--mode real|maelstrom test/,
   'repeats the search of an example':
     /^quorate test \S+(?:raft\.mjs(?! --save)|broadcast\.py)|--scenario failing\.yaml$|client\.py \{address\}'$/,
 };
@@ -45,8 +47,8 @@ const FULL_SIZE_SOURCES =
 /** No error, and a violated invariant. */
 const TLC_VERDICT_CODES = [0, 12];
 
-/** At full size, the help of `eval run` answers all questions, including the slow ones. */
-const TIMEOUT_MS = 60_000 * (IS_FULL_SIZE ? 60 : 10);
+/** At full size, the help of `eval run` answers over 200 questions. */
+const TIMEOUT_MS = 60_000 * (IS_FULL_SIZE ? 30 : 10);
 
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-commands-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));

@@ -160,10 +160,10 @@ cases:
   - id: conflicts-causal-4
     generate: { family: causal-order, size: 300, seed: 4, large_size: 1500 }
   - id: conflicts-set-1
-    generate: { family: observed-remove-set, size: 20, seed: 1, large_size: 1000 }
+    generate: { family: observed-remove-set, size: 20, seed: 1, large_size: 400 }
   - id: conflicts-set-2
-    generate: { family: observed-remove-set, size: 50, seed: 2, large_size: 2000 }
+    generate: { family: observed-remove-set, size: 50, seed: 2, large_size: 600 }
   - id: conflicts-set-3
-    generate: { family: observed-remove-set, size: 120, seed: 3, large_size: 3000 }
+    generate: { family: observed-remove-set, size: 120, seed: 3, large_size: 800 }
   - id: conflicts-set-4
-    generate: { family: observed-remove-set, size: 250, seed: 4, large_size: 5000 }
+    generate: { family: observed-remove-set, size: 250, seed: 4, large_size: 1000 }

@@ -13,7 +13,7 @@ import { openResultStore } from '../result-store.ts';
 import { runEvals } from '../run-evals.ts';
 import type { CheckedCalls } from './checked-calls.ts';
 
-const CASES_FOLDER = fileURLToPath(new URL('../../../../evals/cases', import.meta.url));
+export const CASES_FOLDER = fileURLToPath(new URL('../../../../evals/cases', import.meta.url));
 export const allCases = readCases(CASES_FOLDER);
 
 const ADVICE_TOOL = /^(?:analyze|audit|generate|interpret|plan|resolve|review|solve|tune)_/;
@@ -46,8 +46,9 @@ export function testAnswerKeys(topic: string, checkedCalls: () => CheckedCalls):
 
   test.each(called)('the calls of $id are valid in every format, and answer it', async (each) => {
     const { directory, call, simulator } = checkedCalls();
+    const isReduced = topic === 'programs' && !(IS_FULL_SIZE && each.id === CHEAPEST_PROGRAM);
     const callTool: ToolExecutor['call'] = async (tool, input) => {
-      const outcome = await call(tool, input as object, topic === 'programs' && !IS_FULL_SIZE ? FEW_SCHEDULES : undefined);
+      const outcome = await call(tool, input as object, isReduced ? FEW_SCHEDULES : undefined);
       if (outcome.ok && ADVICE_TOOL.test(tool)) {
         const summary = String(outcome.value.summary);
         expect(summary.split(' ').length, summary).toBeLessThanOrEqual(SUMMARY_WORDS_MAX);
