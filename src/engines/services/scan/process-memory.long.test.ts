@@ -105,8 +105,21 @@ describe('a process writes once, and only after a conflict', () => {
 
 const key = fc.constantFrom('a', 'b', 'c');
 const statement = fc.record({ guard: key, isSet: fc.boolean(), target: key, isOnce: fc.boolean() });
+const push = (target: string, guard: string, isSet: boolean, isOnce = false) => ({ guard, isSet, target, isOnce });
 
-test('reused processes change the verdict of no pair', { timeout: 300_000 }, async () => {
+/** Each has two writes with the same text, of which a process sends one only once. */
+const COUNTEREXAMPLES = [
+  // The memory of one process hides that of another in a repetition.
+  [[push('c', 'b', false), push('c', 'b', true, true)], [push('b', 'c', false, true)]],
+  // The memory of one process prevents the repetition that would show that of another.
+  [
+    [push('a', 'b', true)],
+    [push('b', 'a', false), push('a', 'a', false, true)],
+    [push('c', 'b', true), push('c', 'a', false, true)],
+  ],
+].map((routes) => ({ routes, only: '' }));
+
+test('reused processes change the verdict of no pair', async () => {
   const services = fc.sample(
     fc.record({
       routes: fc.array(fc.array(statement, { minLength: 1, maxLength: 2 }), { minLength: 2, maxLength: 3 }),
@@ -115,7 +128,7 @@ test('reused processes change the verdict of no pair', { timeout: 300_000 }, asy
     { seed: 1, numRuns: process.env.FULL_TESTS === '1' ? 1_500 : 200 },
   );
   const verdicts = new Set<boolean>();
-  for (const { routes, only } of services) {
+  for (const { routes, only } of [...COUNTEREXAMPLES, ...services]) {
     const handlers = routes.map(
       (statements, route): Program =>
         function* ({ memory }) {

@@ -41,6 +41,8 @@ export interface Discrepancy {
   readonly processes: readonly string[];
   /** Whether another run differs from the first in the same way. */
   readonly isIn: (run: Trace) => boolean;
+  /** Whether another run lacks any essential write of the first. */
+  readonly lacksWrite: (run: Trace) => boolean;
 }
 
 /** A restart of the `sender` or of `all` processes removes the discrepancy, or it is no result of their memory. */
@@ -131,15 +133,19 @@ export class ProcessMemory {
   discrepancyOf(first: Trace, second: Trace, plan: ServicePlan): Discrepancy | undefined {
     const { overlaps, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
     const step = skipped ?? added ?? lacking.find(({ route }) => route === '');
+    const writes = before.filter((each) => each.isWrite && isEssential(each, before, plan));
+    const lacksWrite = ({ exchanges }: Trace): boolean =>
+      onlyIn(writes, this.stepsOf(exchanges, plan, overlaps)).length > 0;
     if (step === undefined)
       return first.end === second.end
         ? undefined
-        : { processes: [...plan.processes.keys()], isIn: ({ end }) => end !== first.end };
+        : { processes: [...plan.processes.keys()], isIn: ({ end }) => end !== first.end, lacksWrite };
     const same = [step, ...before].filter(({ exchange }) => labelOf(exchange) === labelOf(step.exchange));
     return {
       processes: same.map(processOf),
       isIn: ({ exchanges }) =>
         this.stepsOf(exchanges, plan, overlaps).some(({ slot }) => slot === step.slot) === (step === added),
+      lacksWrite,
     };
   }
 
@@ -191,7 +197,7 @@ export class ProcessMemory {
 
   /** A clause, if a process is unfit for another run once this work is undone. */
   obstacleOf(work: readonly Exchange[], plan: ServicePlan): string | undefined {
-    const [unknown] = this.unexaminedWritesOf(work, plan);
+    const [unknown] = this.unexaminedWritesOf(work, plan, 'id');
     return (
       this.memoryOf(work, plan) ?? (unknown && `process ${processOf(unknown)} may remember ${quote(unknown.exchange)}`)
     );
@@ -203,7 +209,9 @@ export class ProcessMemory {
     if (memories.some(({ isInSender }) => !isInSender)) return [...plan.processes.keys()];
     // Two copies of a worker share the numbers of their steps.
     const copies = work.filter((each) => memories.some(({ exchange }) => labelOf(exchange) === labelOf(each)));
-    return [...copies.map((exchange) => ({ exchange })), ...this.unexaminedWritesOf(work, plan)].map(processOf);
+    // A run with a remembered step is not repeated, so its new branches stay unexamined.
+    const unexamined = this.unexaminedWritesOf(work, plan, memories.length > 0 ? 'branch' : 'id');
+    return [...copies.map((exchange) => ({ exchange })), ...unexamined].map(processOf);
   }
 
   /** A clause, if a process keeps a result that another run would not get. `work` limits the answer to its routes. */
@@ -229,9 +237,9 @@ export class ProcessMemory {
     });
   }
 
-  private unexaminedWritesOf(work: readonly Exchange[], plan: ServicePlan): Step[] {
+  private unexaminedWritesOf(work: readonly Exchange[], plan: ServicePlan, key: 'id' | 'branch'): Step[] {
     const steps = this.stepsOf(work, plan);
-    return steps.filter((step) => step.isWrite && !this.examined.has(step.id) && isEssential(step, steps, plan));
+    return steps.filter((step) => step.isWrite && !this.examined.has(step[key]) && isEssential(step, steps, plan));
   }
 
   private differenceOf(first: Trace, second: Trace, plan: ServicePlan): Difference {

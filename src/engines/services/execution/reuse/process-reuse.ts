@@ -170,7 +170,7 @@ export class ProcessReuse {
   /** Tells process memory from timing and chance: used processes keep showing it, and fresh ones do not. */
   private async control<Result>(
     work: Work<Result>,
-    { processes, isIn }: Discrepancy,
+    { processes, isIn, lacksWrite }: Discrepancy,
   ): Promise<{ readonly blame: Blame; readonly latest?: Observed<Result> | undefined }> {
     const request = { ...work.request, purpose: 'repetition' } as const;
     let latest: Observed<Result> | undefined;
@@ -186,7 +186,8 @@ export class ProcessReuse {
         this.undone = [];
         await this.prepare({ ...request, isFirstUse: blame === 'all' }, processes);
         latest = await this.observe(work);
-        if (isIn(latest)) break;
+        // The memory of the sender may have hidden that of another process.
+        if (isIn(latest) || (blame === 'sender' && lacksWrite(latest))) break;
         if (runs === CONTROL_RUNS) return { blame, latest };
       }
     return { blame: 'chance', latest };
