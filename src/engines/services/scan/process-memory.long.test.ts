@@ -1,6 +1,7 @@
 /** Compares searches that reuse their processes with searches that deploy the service again for each schedule. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { IS_FULL_SIZE } from '../../../../scripts/testdata/test-size.ts';
 import type { Program, Routine } from '../testdata/memory-testbed.ts';
 import { prepareScan } from '../testdata/scan-in-memory.ts';
 import { search } from '../testdata/search-in-memory.ts';
@@ -91,7 +92,7 @@ describe('a process writes once, and only after a conflict', () => {
       hasBug: async (actions: Program[], testbed: object) =>
         (await (await prepareScan(actions, { testbed }))()).symptoms.length > 0,
     },
-  ])('reused processes do not change the verdict of $name', { timeout: 60_000 }, async ({ hasBug }) => {
+  ])('reused processes do not change the verdict of $name', async ({ hasBug }) => {
     const verdicts = new Set<boolean>();
     for (const [reads = [], writes = []] of orders) {
       const actions = [auditWith(reads), transferWith(writes)];
@@ -117,18 +118,30 @@ const COUNTEREXAMPLES = [
     [push('b', 'a', false), push('a', 'a', false, true)],
     [push('c', 'b', true), push('c', 'a', false, true)],
   ],
+  // The other write replaces the omitted one, so a repetition differs only in its order.
+  [
+    [push('b', 'c', false, true), push('a', 'a', false, true)],
+    [push('c', 'b', true, true), push('c', 'c', false)],
+    [push('c', 'c', false), push('b', 'c', false, true)],
+  ],
 ].map((routes) => ({ routes, only: '' }));
 
-test('reused processes change the verdict of no pair', async () => {
-  const services = fc.sample(
+const SERVICES = [
+  ...COUNTEREXAMPLES,
+  ...fc.sample(
     fc.record({
       routes: fc.array(fc.array(statement, { minLength: 1, maxLength: 2 }), { minLength: 2, maxLength: 3 }),
       only: fc.constantFrom('', 'and'),
     }),
-    { seed: 1, numRuns: process.env.FULL_TESTS === '1' ? 1_500 : 200 },
-  );
+    { seed: 1, numRuns: IS_FULL_SIZE ? 1_500 : 200 },
+  ),
+];
+/** All services in one test would approach its timeout. */
+const PARTS = IS_FULL_SIZE ? [0, 1, 2, 3, 4] : [0];
+
+test.each(PARTS)('reused processes change the verdict of no pair, part %i', async (part) => {
   const verdicts = new Set<boolean>();
-  for (const { routes, only } of [...COUNTEREXAMPLES, ...services]) {
+  for (const { routes, only } of SERVICES.filter((_, index) => index % PARTS.length === part)) {
     const handlers = routes.map(
       (statements, route): Program =>
         function* ({ memory }) {

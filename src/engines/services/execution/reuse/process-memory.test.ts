@@ -10,6 +10,8 @@ const response = (status: number) => statement('A', 'to /', '', { role: 'respons
 
 test.each<[string, Exchange[], Exchange[], string?]>([
   ['warm', [READ, WRITE], [WRITE, READ]],
+  ['warm', [INSERT, { ...READ, task: 9 }], [READ, { ...INSERT, task: 9 }]],
+  ['did not send "insert"', [INSERT, READ], [READ, INSERT]],
   ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
   ['cold', [READ, WRITE], [READ]],
   ['cold', [READ, WRITE], [WRITE]],

@@ -30,6 +30,8 @@ interface Step {
   readonly branch: string;
 }
 
+type Places = ReadonlyMap<string, { readonly task: number; readonly index: number }>;
+
 export interface Trace {
   readonly exchanges: readonly Exchange[];
   /** Equal for two runs with the same result. */
@@ -134,8 +136,9 @@ export class ProcessMemory {
     const { overlaps, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
     const step = skipped ?? added ?? lacking.find(({ route }) => route === '');
     const writes = before.filter((each) => each.isWrite && isEssential(each, before, plan));
-    const lacksWrite = ({ exchanges }: Trace): boolean =>
-      onlyIn(writes, this.stepsOf(exchanges, plan, overlaps)).length > 0;
+    const lacks = ({ exchanges }: Trace, steps: readonly Step[]): boolean =>
+      missingFrom(this.stepsOf(exchanges, plan, overlaps), before, overlaps).some((each) => steps.includes(each));
+    const lacksWrite = (run: Trace): boolean => lacks(run, writes);
     if (step === undefined)
       return first.end === second.end
         ? undefined
@@ -143,8 +146,10 @@ export class ProcessMemory {
     const same = [step, ...before].filter(({ exchange }) => labelOf(exchange) === labelOf(step.exchange));
     return {
       processes: same.map(processOf),
-      isIn: ({ exchanges }) =>
-        this.stepsOf(exchanges, plan, overlaps).some(({ slot }) => slot === step.slot) === (step === added),
+      isIn: (run) =>
+        step === added
+          ? this.stepsOf(run.exchanges, plan, overlaps).some(({ slot }) => slot === step.slot)
+          : lacks(run, [step]),
       lacksWrite,
     };
   }
@@ -248,11 +253,12 @@ export class ProcessMemory {
     const after = this.stepsOf(second.exchanges, plan, overlaps);
     for (const { exchange } of after) if (exchange.isLocal) this.recurring.add(labelOf(exchange));
     // Overlapping threads also race between their steps, so a familiar read or a denied lock may be missing by chance.
-    const lacking = onlyIn(before, after).filter(
+    const lacking = missingFrom(after, before, overlaps).filter(
       ({ isWrite, exchange }) => isWrite || !overlaps || !this.recurring.has(labelOf(exchange)),
     );
     const skipped = lacking.find((step) => isEssential(step, before, plan));
-    const added = onlyIn(after, before).find((step) => isEssential(step, after, plan));
+    const slots = new Set(before.map(({ slot }) => slot));
+    const added = after.find((step) => !slots.has(step.slot) && isEssential(step, after, plan));
     return { overlaps, before, lacking, skipped, added };
   }
 
@@ -312,9 +318,28 @@ function routeKeyOf({ name }: Exchange): string {
   return maskValues(name.replace(/\?.*/s, ''));
 }
 
-function onlyIn(steps: readonly Step[], others: readonly Step[]): Step[] {
-  const slots = new Set(others.map(({ slot }) => slot));
-  return steps.filter(({ slot }) => !slots.has(slot));
+/**
+ * The `steps` that a repetition lacks. A later write with the same text can take the slot of an omitted one. It then follows
+ * a read that the omitted write preceded. Only the order within a task counts, because that of concurrent steps varies.
+ */
+function missingFrom(repetition: readonly Step[], steps: readonly Step[], overlaps: boolean): Step[] {
+  const [before, after] = [placesOf(steps), placesOf(repetition)];
+  const reads = steps.filter(({ isWrite, exchange }) => !isWrite && exchange.role !== 'response');
+  const isReplaced = ({ isWrite, exchange, slot }: Step): boolean =>
+    isWrite &&
+    !(overlaps && exchange.isLocal) &&
+    reads.some((read) => precedes(before, slot, read.slot) && precedes(after, read.slot, slot));
+  return steps.filter((step) => !after.has(step.slot) || isReplaced(step));
+}
+
+/** The first occurrence of each slot. */
+function placesOf(steps: readonly Step[]): Places {
+  return new Map(steps.map(({ slot, exchange: { task } }, index) => [slot, { task, index }] as const).toReversed());
+}
+
+function precedes(places: Places, first: string, second: string): boolean {
+  const [a, b] = [places.get(first), places.get(second)];
+  return a !== undefined && b !== undefined && a.task === b.task && a.index < b.index;
 }
 
 /** A process may declare a queue or renew a session at its first request. No oracle and no other step reads that. */
