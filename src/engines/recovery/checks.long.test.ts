@@ -137,7 +137,7 @@ function shellQuote(text: string): string {
 /** A crashed service correctly passes a check that it is stopped. */
 const isStoppedCheck = ({ expect: expected }: Check): boolean => ['LoadState=loaded', 'exited'].includes(expected);
 
-test.each(Object.entries(OUTAGES))('%s: no check passes when %s', { timeout: 180_000 }, (outage) => {
+test.each(Object.entries(OUTAGES))('%s: no check passes when %s', (outage) => {
   const checks = checksFor(outage);
   const outputs = outputsIn(outage, checks);
   expect(outputs.length).toBe(checks.length);

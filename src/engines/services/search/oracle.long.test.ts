@@ -130,8 +130,12 @@ test('copies of an action reach every interleaving up to their names', async () 
   expect(new Set([...traces].map(renamed))).toEqual(new Set([...bruteForce(actors, 2)].map(renamed)));
 });
 
-test('random programs with locks and workers reach the interleavings of their bound', async () => {
-  for (let seed = 0; seed < (IS_FULL_SIZE ? 1_000 : 60); seed++) {
+/** All seeds in one test would approach its timeout. */
+const SEEDS_PER_TEST = IS_FULL_SIZE ? 100 : 60;
+const FIRST_SEEDS = Array.from({ length: IS_FULL_SIZE ? 10 : 1 }, (_, index) => index * SEEDS_PER_TEST);
+
+test.each(FIRST_SEEDS)('random programs from seed %i reach the interleavings of their bound', async (first) => {
+  for (let seed = first; seed < first + SEEDS_PER_TEST; seed++) {
     const actors = randomActors(seed);
     const bound = actors.length === 2 ? 2 : 1;
     const [traces, expected] = [await searched(actors, bound), bruteForce(actors, bound)];
