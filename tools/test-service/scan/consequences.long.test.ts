@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
 import { createPrng } from '../../../src/kernel/prng.ts';
 import { callerIn, projectWith, scanIn } from '../testdata/project.ts';
@@ -117,25 +117,30 @@ test('a job that is too late for a race withholds holds', async () => {
   expect([verdict, scan.undecided.length]).toEqual(['unknown', 1]);
 });
 
-test.each([
+/** All seeds in one test would approach its timeout. */
+const [FIRST_SEEDS, SEEDS_PER_TEST] = IS_FULL_SIZE ? [[1, 11], 10] : [[1], 3];
+
+describe.each([
   ['label', [...post('/labels', '/prices?id=1'), view(1)], ['error', 'stale-cache'], REDIS, { faults: [] }],
   ['counter', [...post('/prices?id=1'), view(1)], ['race'], {}, { only: 'POST /prices and GET /prices' }],
   ['meter', [view(1), ...post('/labels')], ['partial-write'], {}, { only: 'POST /labels with a kill' }],
   ['fee', [view(1), ...post('/fees')], ['partial-write', 'partial-write'], {}, {}],
-])('neither page views nor an error status removes a finding of %s', async (service, base, kinds, keys, input) => {
-  const findingsOf = async (recording: object[], STATUS: number) =>
-    (await scanIn(projectOf(service, recording, keys, { STATUS: `${STATUS}` }), input)).scan.findings;
-  const findings = await findingsOf(base, 500);
-  expect(findings.map(({ kind }) => kind)).toEqual(kinds);
-  // Two findings may merge, and an earlier view reverses the name of a pair.
-  const failuresOf = (all: typeof findings) =>
-    all.flatMap(({ kind, requests }) => requests.map((name) => `${kind}: ${name.split(' and ').sort().join()}`));
-  for (let seed = 1; seed <= (IS_FULL_SIZE ? 20 : 3); seed++) {
-    const prng = createPrng(seed);
-    const recording: object[] = [...base];
-    for (let count = 3 + prng.nextInt(4); count > 0; count--)
-      recording.splice(prng.nextInt(recording.length + 1), 0, view(1 + prng.nextInt(9)));
-    const found = await findingsOf(recording, [400, 403, 422][prng.nextInt(3)]!);
-    expect(failuresOf(found), JSON.stringify(recording)).toEqual(expect.arrayContaining(failuresOf(findings)));
-  }
+])('neither page views nor an error status removes a finding of %s', (service, base, kinds, keys, input) => {
+  test.each(FIRST_SEEDS)('from seed %i', async (first) => {
+    const findingsOf = async (recording: object[], STATUS: number) =>
+      (await scanIn(projectOf(service, recording, keys, { STATUS: `${STATUS}` }), input)).scan.findings;
+    const findings = await findingsOf(base, 500);
+    expect(findings.map(({ kind }) => kind)).toEqual(kinds);
+    // Two findings may merge, and an earlier view reverses the name of a pair.
+    const failuresOf = (all: typeof findings) =>
+      all.flatMap(({ kind, requests }) => requests.map((name) => `${kind}: ${name.split(' and ').sort().join()}`));
+    for (let seed = first; seed < first + SEEDS_PER_TEST; seed++) {
+      const prng = createPrng(seed);
+      const recording: object[] = [...base];
+      for (let count = 3 + prng.nextInt(4); count > 0; count--)
+        recording.splice(prng.nextInt(recording.length + 1), 0, view(1 + prng.nextInt(9)));
+      const found = await findingsOf(recording, [400, 403, 422][prng.nextInt(3)]!);
+      expect(failuresOf(found), JSON.stringify(recording)).toEqual(expect.arrayContaining(failuresOf(findings)));
+    }
+  });
 });
