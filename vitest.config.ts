@@ -16,6 +16,7 @@ const FULL_SIZE_ONLY = testFiles('.full.long');
 const SLOWEST = [
   'src/app/evals/answer-keys.long.test.ts',
   'src/app/evals/large-sizes.full.long.test.ts',
+  'src/engines/services/execution/reference.long.test.ts',
   'src/engines/services/search/oracle.long.test.ts',
   'tools/test-service/scan/consequences.long.test.ts',
   'scripts/example-commands.long.test.ts',

@@ -81,7 +81,7 @@ export class Executor {
     return executor;
   }
 
-  /** The result lacks the scope if the run needs the work that this omits. */
+  /** The result lacks the scope if the run needs the work that this omits. The caller must then repeat it without one. */
   async run(plan: ServicePlan, wanted: ServiceSchedule, options: ExecuteOptions): Promise<Executed> {
     const { deployment, context, reuse } = this;
     const schedule: ServiceSchedule = context.options.isReference ? { ...wanted, isExact: true } : wanted;
@@ -97,8 +97,7 @@ export class Executor {
       endOf: ({ violation, pending, escapes }) =>
         pending || findEscapeObstacle(escapes) ? undefined : `${violation?.check}`,
     });
-    if (executed.result.scope !== scope && !findEscapeObstacle(executed.result.escapes))
-      return this.run(plan, wanted, { ...options, scope: undefined });
+    if (executed.result.scope !== scope) return executed;
     if (learnsPaths)
       for (const path of pathsOf(exchangesOf(executed.result.events), plan.workers)) context.timerlessPaths.add(path);
     if (!executed.isFresh && reuse.whyNoReuse()) return this.run(plan, wanted, options);

@@ -2,14 +2,20 @@
 import { describe, expect, test } from 'vitest';
 import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import type { DeviationKind } from '../model/schedule.ts';
-import { generateServices, ownPoll, type StatementKind, type WorkerKind } from '../testdata/generated-services.ts';
+import {
+  generateServices,
+  ownPoll,
+  type StatementKind,
+  serviceOf,
+  type WorkerKind,
+} from '../testdata/generated-services.ts';
 import type { State } from '../testdata/memory-testbed.ts';
 import { resultOf } from '../testdata/programs.ts';
 import { sqlCheck } from '../testdata/runs.ts';
 import { prepareScan } from '../testdata/scan-in-memory.ts';
 import { search } from '../testdata/search-in-memory.ts';
 
-type Service = ReturnType<typeof generateServices>[number];
+type Service = ReturnType<typeof serviceOf>;
 
 const isBroken = ({ data, responses }: State) =>
   data.broken === 1 || (responses.length === 2 && data.a === 1 && data.b === 1);
@@ -74,4 +80,20 @@ describe.each<[string, readonly (keyof typeof SEARCHES)[], StatementKind[], Work
     }
     expect(results.size).toBeGreaterThan(1);
   });
+});
+
+test.each<[string, keyof typeof SEARCHES, string, WorkerKind?]>([
+  [
+    'a confirmation keeps a deviation that only fresh processes reach',
+    'a scan of single requests',
+    'add a a; quotaWithNonce a a | quotaWithNonce b a; increment b a; add a a',
+  ],
+  [
+    'a run that has exceeded its scope waits for its timers',
+    'a scan with polls in the web process',
+    'debounce b b | debounce a a',
+    'pair',
+  ],
+])('%s', async (_, name, text, worker) => {
+  expect(await SEARCHES[name](serviceOf(text, worker), false)).toBe('POST /p0,POST /p1');
 });

@@ -194,18 +194,26 @@ export function generateServices(kinds: readonly StatementKind[], worker: Worker
   const key = fc.constantFrom('a', 'a', 'b');
   const statement = fc.tuple(fc.constantFrom<StatementKind>('add', worker && !kinds.includes('increment') ? 'add' : 'increment', ...kinds), key, key);
   const route = fc.array(statement, { minLength: 1, maxLength: 3 });
-  return fc.sample(fc.tuple(route, route), { seed: 1, numRuns: count, unbiased: true }).map((routes) => ({
-    text: routes.map((each) => each.map((words) => words.join(' ')).join('; ')).join(' | '),
+  return fc
+    .sample(fc.tuple(route, route), { seed: 1, numRuns: count, unbiased: true })
+    .map((routes) => serviceOf(routes.map((each) => each.map((words) => words.join(' ')).join('; ')).join(' | '), worker));
+}
+
+/** `text` lists the statements of each route, as in `add a a; guard b a | increment a b`. */
+export function serviceOf(text: string, worker?: WorkerKind) {
+  return {
+    text,
     workers: worker ? { worker: WORKERS[worker], ...COMPANIONS[worker] } : {},
-    handlers: routes.map(
-      (statements, number): Program =>
+    handlers: text.split(' | ').map(
+      (route, number): Program =>
         function* (process) {
-          for (const [index, [kind, from, to]] of statements.entries()) {
+          for (const [index, statement] of route.split('; ').entries()) {
+            const [kind, from, to] = statement.split(' ') as [StatementKind, string, string];
             const status = yield* (STATEMENTS[kind] as Statement)(process, from, to, `r${number}${index}`);
             if (status) return status;
           }
           return 200;
         },
     ),
-  }));
+  };
 }

@@ -303,7 +303,10 @@ export class Runner {
       emit({ type: 'obstacle', reason: obstacle, run });
       throw new (executor.testbed.dismissObstacles?.() ? Obstructed : Inconclusive)(obstacle.code, obstacle.message);
     }
-    if (run.scope !== scope) this.exceeded.add(JSON.stringify(scope));
+    if (run.scope !== scope) {
+      this.exceeded.add(JSON.stringify(scope));
+      return this.execute(executor, wanted, options);
+    }
     if (restartReason) emit({ type: 'restart', reason: restartReason });
     return executed;
   }
@@ -323,9 +326,8 @@ export class Runner {
   }
 
   private async removeShortcuts(executor: Executor, suspect: JudgedRun): Promise<Experiment> {
-    const { schedule, missed } = suspect;
-    const deviations = schedule.deviations.filter((each) => !missed.includes(each) || isReached(suspect, each));
-    const exact = { ...schedule, deviations, isExact: true } as const;
+    const { schedule } = suspect;
+    const exact = exactScheduleOf(suspect);
     const mayBeRepaired = await this.mayBeRepaired(executor, suspect);
     let waitedMs = waitedMsOf(suspect);
     // Jumps on used processes find most repairs, without a restart.
@@ -340,13 +342,13 @@ export class Runner {
       scope: suspect.scope,
       ...(mayBeRepaired && { established: differencesOf(suspect.violation) }),
       ...this.pacingOf(executor, suspect),
-      ...(((mayBeRepaired && executor.maySkipJobs(suspect)) || deviations.length === 0) && A_DAY),
+      ...(((mayBeRepaired && executor.maySkipJobs(suspect)) || exact.deviations.length === 0) && A_DAY),
     };
-    const runExactly = async (): Promise<JudgedRun> => {
-      const run = await this.attemptFresh(executor, exact, { ...options, isConfirming: true });
+    const runExactly = async (failed: JudgedRun): Promise<JudgedRun> => {
+      const run = await this.attemptFresh(executor, exactScheduleOf(failed), { ...options, isConfirming: true });
       if (run.violation === undefined) return run;
       return {
-        ...withPlainestClock(run, suspect),
+        ...withPlainestClock(run, failed),
         ...(mayBeRepaired && { waitedMs: Math.max(waitedMs, waitedMsOf(run)) }),
       };
     };
@@ -355,12 +357,12 @@ export class Runner {
       const run = await this.attempt(executor, exact, options);
       if (isPassed(run)) return { run, cause: 'clock' };
     }
-    const run = await runExactly();
+    const run = await runExactly(suspect);
     if ((run.violation ?? run.pending) !== undefined || (await this.isExplained(executor, suspect))) return { run };
     const again = await this.attempt(executor, schedule, { ...options, isFirstUse: true });
     if (again.violation === undefined) return { run: again, cause: suspect.isFresh ? 'chance' : 'reuse' };
-    // A bug that depends on chance can also pass once.
-    const last = hasJumped(again) ? await runExactly() : again;
+    // A bug that depends on chance can also pass once. Fresh processes may reach a point that the suspect missed.
+    const last = hasJumped(again) ? await runExactly(again) : again;
     if (last.violation !== undefined) return { run: last };
     return hasDiverged(last)
       ? { run: { ...last, replacement: { ...exact, deviations: [] } } }
@@ -430,8 +432,11 @@ function keyOf({ actor, name }: Exchange): string {
   return `${actor} ${name}`;
 }
 
-function isReached({ events }: ServiceRun, deviation: Deviation): boolean {
-  return events.some((event) => event.kind === 'deviation' && event.deviation === deviation);
+/** Keeps only the deviations that the run has reached. */
+function exactScheduleOf({ schedule, missed, events }: ServiceRun): ServiceSchedule {
+  const isReached = (deviation: Deviation): boolean =>
+    !missed.includes(deviation) || events.some((event) => event.kind === 'deviation' && event.deviation === deviation);
+  return { ...schedule, deviations: schedule.deviations.filter(isReached), isExact: true };
 }
 
 /** A saved scenario names the exact clock only if it counts its statements differently under jumps. */
