@@ -20,7 +20,7 @@ const RESTART_SECONDS = 3;
 const NO_PERSISTENCE = { appendonly: 'no', save: '' };
 
 export function drillsOf(set: RecordingSet): Drill[] {
-  const [drills, firstSeed] = set === 'set1' ? [firstSet(), 1] : [secondSet(), 101];
+  const [drills, firstSeed] = set === 'set1' ? [firstSet(), 1] : [secondSet(), 201];
   return drills.map((drill, index) => ({ ...drill, seed: firstSeed + index }));
 }
 
@@ -65,25 +65,25 @@ function firstSet(): Unseeded[] {
 }
 
 function secondSet(): Unseeded[] {
-  const etcd = cluster('etcd', 5, 15, { 'election-timeout': 3_500, 'heartbeat-interval': 250, 'pre-vote': false });
-  const zookeeper = cluster('zookeeper', 5, 12, { tickTime: 1_500, initLimit: 8, syncLimit: 5 });
-  const mongodb = cluster('mongodb', 5, 12, { electionTimeoutMillis: 6_000, write_concern: 'majority' });
-  const valkey = cluster('valkey', 5, 14, { 'down-after-milliseconds': 6_000, 'failover-timeout': 12_000 });
+  const etcd = cluster('etcd', 5, 15, { 'election-timeout': 3_000, 'heartbeat-interval': 150, 'pre-vote': false });
+  const zookeeper = cluster('zookeeper', 5, 12, { tickTime: 2_000, initLimit: 6, syncLimit: 3 });
+  const mongodb = cluster('mongodb', 5, 12, { electionTimeoutMillis: 7_000, write_concern: 'majority' });
+  const valkey = cluster('valkey', 5, 14, { 'down-after-milliseconds': 5_000, 'failover-timeout': 11_000 });
   const patroni = cluster('patroni', 3, 22, {
-    ttl: 26,
-    loop_wait: 4,
-    retry_timeout: 7,
+    ttl: 24,
+    loop_wait: 3,
+    retry_timeout: 8,
     synchronous_mode: 'on',
     synchronous_mode_strict: false,
   });
-  const kafka = cluster('kafka', 4, 10, {
+  const kafka = cluster('kafka', 4, 16, {
     acks: 'all',
     'min.insync.replicas': 2,
-    'broker.session.timeout.ms': 8_000,
-    'broker.heartbeat.interval.ms': 1_500,
-    'replica.lag.time.max.ms': 11_000,
+    'broker.session.timeout.ms': 7_000,
+    'broker.heartbeat.interval.ms': 1_400,
+    'replica.lag.time.max.ms': 10_000,
   });
-  const fenced = { 'min-replicas-to-write': 2, 'min-replicas-max-lag': 4 };
+  const fenced = { 'min-replicas-to-write': 2, 'min-replicas-max-lag': 3 };
   return [
     inOneRun('faults', kafka, [...commonFaults(19), leader('coordinator_lost', 19)]),
     inOneRun('faults', mongodb, commonFaults(25)),
@@ -95,7 +95,7 @@ function secondSet(): Unseeded[] {
     inOneRun('acks1', kafka, [leader('partition', 19)], { acks: 1 }),
     inOneRun('min-replicas', valkey, [leader('partition', 15)], fenced),
     ...[kafka, patroni, mongodb, zookeeper, valkey, etcd].map((each) => inOneRun('healthy', each, [])),
-    ...inSeparateRuns('empty', valkey, [leader('empty_restart', 3)], NO_PERSISTENCE),
+    ...inSeparateRuns('empty', valkey, [leader('empty_restart', 2)], NO_PERSISTENCE),
   ];
 }
 
