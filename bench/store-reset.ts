@@ -1,5 +1,5 @@
 /** Measures whether the cost of a reset between two schedules follows the writes, and not the size of the seed. */
-import type { Testbed } from '../src/kernel/testbed.ts';
+import type { Testbed } from '../src/kernel/services/testbed.ts';
 import { CLIENTS, directUrl, StoreProject } from '../src/runtime/services/stores/testdata/store-project.ts';
 import { median, type Row, type Topic } from './topic.ts';
 

@@ -9,9 +9,9 @@ import { SIMULATED_FAULTS } from '../../src/engines/harness/drivers/simulated/fa
 import { type FaultTable, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { chooseTarget, describeFault, FAULT_KINDS, FAULTS } from '../../src/engines/harness/faults/kinds.ts';
 import { SERVICE_FAULTS } from '../../src/engines/services/model/deviations.ts';
-import { TROUBLESHOOTING_PAGE } from '../../src/kernel/coded-verdict.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
-import { REASON_CODES } from '../../src/kernel/reason-codes.ts';
+import { TROUBLESHOOTING_PAGE } from '../../src/kernel/services/coded-verdict.ts';
+import { REASON_CODES } from '../../src/kernel/services/reason-codes.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 import { table } from './markdown.ts';
 import { replaceBetweenMarkers } from './markers.ts';

@@ -1,7 +1,7 @@
 import type { Relay } from './relay.ts';
 import type { LaunchOptions, ServerServices } from './server-services.ts';
+import type { TestbedServices } from './services/testbed.ts';
 import type { SimulatorPool, SimulatorRequest } from './simulator-pool.ts';
-import type { TestbedServices } from './testbed.ts';
 import type { UserModule } from './user-module.ts';
 
 /** Process management for the programs that the operator allows, and the clock that they run on. */

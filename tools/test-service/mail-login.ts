@@ -1,6 +1,7 @@
 /** Repeats a test or scan without the offer of AUTH, if its mail client has turned out to have no credentials. */
-import { MailAuthDeclined } from '../../src/kernel/mail-auth-declined.ts';
+
 import type { TestFile } from '../../src/kernel/server-services.ts';
+import { MailAuthDeclined } from '../../src/kernel/services/mail-auth-declined.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 
 /** Some clients fail if a server offers AUTH and they have no credentials, and others if they have some and it does not. */

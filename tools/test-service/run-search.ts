@@ -6,7 +6,7 @@ import type { ServicePlan } from '../../src/engines/services/model/service-plan.
 import type { SearchRecord } from '../../src/engines/services/search/search-record.ts';
 import { searchService, type TestOptions } from '../../src/engines/services/search/search-service.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
-import type { IsolatedTestbeds } from '../../src/kernel/testbed.ts';
+import type { IsolatedTestbeds } from '../../src/kernel/services/testbed.ts';
 import type { TestContext } from '../testing/context.ts';
 import type { TestRequest } from '../testing/schema.ts';
 import { maskSecrets } from './isolation.ts';

@@ -5,7 +5,7 @@
 import type { SearchCheckpoint } from '../../src/engines/services/search/search-record.ts';
 import type { CheckpointSlot } from '../../src/kernel/call-services.ts';
 import { FailureError } from '../../src/kernel/failure.ts';
-import type { Dependencies, ProjectState } from '../../src/kernel/project-state.ts';
+import type { Dependencies, ProjectState } from '../../src/kernel/services/project-state.ts';
 
 export interface SearchInputs extends ProjectState {
   readonly file: string;

@@ -9,7 +9,7 @@ import { type ServicePlan, uploadsOf } from '../../src/engines/services/model/se
 import { storeViews } from '../../src/engines/services/model/store-views.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
 import type { Programs, WarmEntry, WarmStore } from '../../src/kernel/programs.ts';
-import type { IsolatedTestbeds, Testbed } from '../../src/kernel/testbed.ts';
+import type { IsolatedTestbeds, Testbed } from '../../src/kernel/services/testbed.ts';
 import { executorOptions, sleeperOf, type Warmth } from './run-search.ts';
 
 /** One testbed searches, and the other confirms. */

@@ -6,8 +6,8 @@ import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults/kinds
 import type { Latency } from '../../src/engines/harness/network.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
 import { workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
-import { TROUBLESHOOTING_PAGE } from '../../src/kernel/coded-verdict.ts';
 import { DISK_MODELS } from '../../src/kernel/disk-model/file-history.ts';
+import { TROUBLESHOOTING_PAGE } from '../../src/kernel/services/coded-verdict.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,

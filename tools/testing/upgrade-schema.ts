@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { UNSAFE_UPGRADE } from '../../src/engines/services/findings/upgrade-symptom.ts';
 import { BLOCKED } from '../../src/engines/services/oracles/lock-reports.ts';
 import { DIRECTIONS } from '../../src/engines/services/plans/rollouts.ts';
-import { LOCK_MODES } from '../../src/kernel/migration.ts';
+import { LOCK_MODES } from '../../src/kernel/services/migration.ts';
 import { VERDICT_STATUSES } from '../../src/kernel/verdict.ts';
 import { findingSchema } from './finding-schema.ts';
 

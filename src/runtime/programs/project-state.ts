@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { fingerprint } from '../../kernel/canonical-json.ts';
-import type { ProjectState } from '../../kernel/project-state.ts';
+import type { ProjectState } from '../../kernel/services/project-state.ts';
 import { codeFingerprint } from '../files/code-fingerprint.ts';
 import { isDirectory, isFile } from '../files/find-program.ts';
 import { isOutputName } from '../files/output-names.ts';

@@ -1,6 +1,6 @@
 /** Masks the secrets of a pasted configuration before a tool reads it, so that no result, error or run repeats one. */
-import { SecretDetector } from '../../kernel/secret-detector.ts';
-import { SECRET_MASK } from '../../kernel/secret-mask.ts';
+import { SecretDetector } from '../../kernel/services/secret-detector.ts';
+import { SECRET_MASK } from '../../kernel/services/secret-mask.ts';
 import { isSection } from '../schemas/flatten-settings.ts';
 
 const detector = new SecretDetector([

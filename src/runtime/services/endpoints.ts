@@ -1,9 +1,9 @@
 /** The addresses of each process of a testbed: its own port, its proxies, and the fixed addresses that lead to them. */
 import { connect } from 'node:net';
-import { urlVariableOf } from '../../kernel/expand-variables.ts';
 import { fail } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
-import { parseReplicaName, storeName } from '../../kernel/service-names.ts';
+import { urlVariableOf } from '../../kernel/services/expand-variables.ts';
+import { parseReplicaName, storeName } from '../../kernel/services/service-names.ts';
 import { freePort } from '../processes/relay.ts';
 import type { Launcher, Variables } from './host/launcher.ts';
 import { LOOPBACK } from './proxy/link.ts';

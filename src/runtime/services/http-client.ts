@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { request } from 'node:http';
 import { connect, type Socket } from 'node:net';
-import type { HttpRequest, HttpResponse } from '../../kernel/testbed.ts';
+import type { HttpRequest, HttpResponse } from '../../kernel/services/testbed.ts';
 import { LOOPBACK } from './proxy/link.ts';
 
 /** A browser needs all of a large script, but checks and reports read only the start of a body. */

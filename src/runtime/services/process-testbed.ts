@@ -2,10 +2,11 @@
 
 import type { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
-import { variableText } from '../../kernel/expand-variables.ts';
-import { APPLY_FILES, type Relation } from '../../kernel/migration.ts';
-import type { Inputs } from '../../kernel/project-state.ts';
-import { storeName } from '../../kernel/service-names.ts';
+import { variableText } from '../../kernel/services/expand-variables.ts';
+import { APPLY_FILES, type Relation } from '../../kernel/services/migration.ts';
+import type { Inputs } from '../../kernel/services/project-state.ts';
+import { storeName } from '../../kernel/services/service-names.ts';
+import type { RoundTrip } from '../../kernel/services/statement.ts';
 import type {
   BrokerMessage,
   CallRow,
@@ -14,13 +15,12 @@ import type {
   HttpResponse,
   Observations,
   Revert,
-  RoundTrip,
   Row,
   ServiceCommand,
   Testbed,
   TestbedSpec,
-} from '../../kernel/testbed.ts';
-import type { TestbedReuse } from '../../kernel/testbed-reuse.ts';
+} from '../../kernel/services/testbed.ts';
+import type { TestbedReuse } from '../../kernel/services/testbed-reuse.ts';
 import type { ProcessSpec } from '../processes/start-process.ts';
 import { FunctionTracer } from './changes/function-tracer.ts';
 import { Endpoints } from './endpoints.ts';

@@ -5,7 +5,7 @@ import { parse as parseEnv } from 'dotenv';
 import { parse as parseYaml } from 'yaml';
 import * as z from 'zod';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import type { Container, Guess, Project } from '../../kernel/project.ts';
+import type { Container, Guess, Project } from '../../kernel/services/project.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from '../files/find-program.ts';
 import { decodeText } from '../files/text-decoder.ts';
 import { resolveUserPath } from '../files/user-path.ts';

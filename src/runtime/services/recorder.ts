@@ -1,6 +1,6 @@
 /** Runs a client command in real time, and passes its HTTP requests to a handler. */
-import { urlVariableOf } from '../../kernel/expand-variables.ts';
-import type { CommandRecording, RequestHandler, ServiceCommand, TestbedSpec } from '../../kernel/testbed.ts';
+import { urlVariableOf } from '../../kernel/services/expand-variables.ts';
+import type { CommandRecording, RequestHandler, ServiceCommand, TestbedSpec } from '../../kernel/services/testbed.ts';
 import { Activity } from './host/activity.ts';
 import { Isolation } from './host/isolation/isolation.ts';
 import type { IsolationSetup } from './host/isolation/setup.ts';

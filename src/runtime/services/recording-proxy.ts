@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo, Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { fail } from '../../kernel/failure.ts';
-import type { HttpRequest, RequestHandler, TestbedSpec } from '../../kernel/testbed.ts';
+import type { HttpRequest, RequestHandler, TestbedSpec } from '../../kernel/services/testbed.ts';
 import { LOOPBACK } from './proxy/link.ts';
 import { fixedPortOf, sharedOriginOf } from './shared-origin.ts';
 

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import * as z from 'zod';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { jsonOrText } from '../../kernel/json-or-text.ts';
-import type { MigrationTool } from '../../kernel/versions.ts';
+import { jsonOrText } from '../../kernel/services/json-or-text.ts';
+import type { MigrationTool } from '../../kernel/services/versions.ts';
 import { isDirectory, isFile } from '../files/find-program.ts';
 
 /** Flyway's undo migrations have names such as `U1__name.sql`. */

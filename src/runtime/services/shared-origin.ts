@@ -2,7 +2,7 @@
  * Presents one origin to all replicas, as a load balancer does. An application may name a cookie after its host, or store
  * its URL, and then a session or a recording is valid only under that origin.
  */
-import type { HttpRequest, HttpResponse, TestbedSpec } from '../../kernel/testbed.ts';
+import type { HttpRequest, HttpResponse, TestbedSpec } from '../../kernel/services/testbed.ts';
 import { LOOPBACK } from './proxy/link.ts';
 
 /** Below the ports that `freePort` and the kernel assign. Nothing binds it. */

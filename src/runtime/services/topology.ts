@@ -1,6 +1,6 @@
 /** Implements `TestbedTopology` with one server per store. */
 import { basename } from 'node:path';
-import type { TestbedTopology } from '../../kernel/testbed.ts';
+import type { TestbedTopology } from '../../kernel/services/testbed.ts';
 import type { Activity } from './host/activity.ts';
 import { readProc, readProcLink } from './host/proc-files.ts';
 import type { Proxies } from './proxy/proxies.ts';

@@ -1,5 +1,5 @@
 /** Combines the shards of a service search. Together they cover its bound only if they divided the same plan. */
-import type { CodedRequirement } from '../../kernel/coded-verdict.ts';
+import type { CodedRequirement } from '../../kernel/services/coded-verdict.ts';
 import type { JobOutcome } from './job-outcome.ts';
 
 export function shardRequirements(outcomes: readonly JobOutcome[]): CodedRequirement[] {

@@ -3,9 +3,9 @@
  * on which worker ran a job, or when.
  */
 import { fingerprint } from '../../kernel/canonical-json.ts';
-import { type CodedRequirement, type CodedUnusedInput, holdsOrUnknown } from '../../kernel/coded-verdict.ts';
 import { defined } from '../../kernel/defined.ts';
 import { plural } from '../../kernel/format.ts';
+import { type CodedRequirement, type CodedUnusedInput, holdsOrUnknown } from '../../kernel/services/coded-verdict.ts';
 import {
   describeUnused,
   holdsIfExercised,

@@ -2,7 +2,7 @@
 
 import type { Action, Check, ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
-import type { TestbedServices } from '../../../src/kernel/testbed.ts';
+import type { TestbedServices } from '../../../src/kernel/services/testbed.ts';
 import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../src/runtime/services/stores/catalog.ts';
 import { isolationOf } from '../isolation.ts';
 import { actionsOf, requestOf } from './load-actions.ts';

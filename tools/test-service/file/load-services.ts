@@ -1,8 +1,8 @@
 /** Reads the processes of a test file: the replicas of its services, and its workers. */
 import { type Action, WEBHOOK_REPLICA } from '../../../src/engines/services/model/service-plan.ts';
-import { replicaName, storeName, viewName } from '../../../src/kernel/service-names.ts';
-import type { WebhookEndpoint } from '../../../src/kernel/stubs.ts';
-import type { ServiceCommand, ServiceSpec, TestbedSpec } from '../../../src/kernel/testbed.ts';
+import { replicaName, storeName, viewName } from '../../../src/kernel/services/service-names.ts';
+import type { WebhookEndpoint } from '../../../src/kernel/services/stubs.ts';
+import type { ServiceCommand, ServiceSpec, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
 import { DEFAULT_SQL_STORE } from '../../../src/runtime/services/stores/catalog.ts';
 import { numbered } from './load-actions.ts';
 import { reject } from './reject-field.ts';

@@ -7,8 +7,8 @@ import {
   type StubOptions,
   type WebhookEndpoint,
   webhookSecretVariable,
-} from '../../../src/kernel/stubs.ts';
-import type { StubSpec, TestbedSpec } from '../../../src/kernel/testbed.ts';
+} from '../../../src/kernel/services/stubs.ts';
+import type { StubSpec, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
 import { isLocalhost, matchesAddress } from '../../../src/runtime/services/host/isolation/addresses.ts';
 import { reject } from './reject-field.ts';
 import { type FileRequest, type ServiceFile, serverNames } from './service-file-schema.ts';

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { ClientRequest, FormPart, Uploads } from '../../../src/engines/services/model/service-plan.ts';
 import { uploadsOf } from '../../../src/engines/services/model/service-plan.ts';
-import type { TestbedServices } from '../../../src/kernel/testbed.ts';
+import type { TestbedServices } from '../../../src/kernel/services/testbed.ts';
 
 const details = {
   filename: z.string().optional().describe('Default the name of the file.'),

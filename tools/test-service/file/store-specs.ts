@@ -1,5 +1,5 @@
 /** Reads the keys of a test file that name stores. */
-import type { ServiceCommand, StoreSpec, StoreTraits, TestbedSpec } from '../../../src/kernel/testbed.ts';
+import type { ServiceCommand, StoreSpec, StoreTraits, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
 import { formatAddress, isUnixSocket, parseAddress } from '../../../src/runtime/services/host/isolation/addresses.ts';
 import {
   DEFAULT_SQL_STORE,

@@ -3,7 +3,7 @@
 import { textOf } from '../../../src/engines/services/execution/clients/save.ts';
 import { visibleText } from '../../../src/engines/services/model/html.ts';
 import { isObject } from '../../../src/engines/services/model/success.ts';
-import type { Row } from '../../../src/kernel/testbed.ts';
+import type { Row } from '../../../src/kernel/services/testbed.ts';
 
 const LINK = /https?:\/\/[^\s"'<>]*[^\s"'<>.,;:!?)\]]/g;
 const LOCAL_ORIGIN = /^https?:\/\/(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?(?![\w.-])/;

@@ -6,7 +6,13 @@ import { Player } from '../../../src/engines/services/recording/replay.ts';
 import { routeOf, type Step } from '../../../src/engines/services/recording/step.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import type { Programs } from '../../../src/kernel/programs.ts';
-import type { HttpRequest, HttpResponse, IsolatedTestbeds, Testbed, TestbedSpec } from '../../../src/kernel/testbed.ts';
+import type {
+  HttpRequest,
+  HttpResponse,
+  IsolatedTestbeds,
+  Testbed,
+  TestbedSpec,
+} from '../../../src/kernel/services/testbed.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import { requireServers } from '../../testing/context.ts';
 import { withEnvironment } from '../file/load-environment.ts';

@@ -15,7 +15,7 @@ import {
 import { isWebhook } from '../../../src/engines/services/model/service-plan.ts';
 import { linesIn, parseLine } from '../../../src/engines/services/model/source-lines.ts';
 import { formatList } from '../../../src/kernel/format.ts';
-import { parseReplicaName } from '../../../src/kernel/service-names.ts';
+import { parseReplicaName } from '../../../src/kernel/services/service-names.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { SequenceDiagram, SequenceStep } from '../../../src/render/diagrams/sequence-diagram.ts';
 

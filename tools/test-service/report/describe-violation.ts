@@ -11,7 +11,7 @@ import type {
 } from '../../../src/engines/services/model/violation.ts';
 import type { NoteReason } from '../../../src/engines/services/oracles/notes.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
-import { variableText } from '../../../src/kernel/expand-variables.ts';
+import { variableText } from '../../../src/kernel/services/expand-variables.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 
 const DIFFERENCES_MAX = 10;

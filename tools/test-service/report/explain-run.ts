@@ -7,7 +7,7 @@ import type { Check } from '../../../src/engines/services/model/service-plan.ts'
 import { distinctiveLines } from '../../../src/engines/services/model/source-lines.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
 import { plural } from '../../../src/kernel/format.ts';
-import type { Row } from '../../../src/kernel/testbed.ts';
+import type { Row } from '../../../src/kernel/services/testbed.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { PageStep } from '../../../src/render/diagrams/sequence-page.ts';
 import type { TestReport } from '../../testing/schema.ts';

@@ -1,6 +1,6 @@
 /** Finds the exception that a process logged in a run in which it failed. */
 import { exchangesOf, type ServiceRun } from '../../../src/engines/services/model/schedule.ts';
-import { ERROR_LINES } from '../../../src/kernel/output-excerpt.ts';
+import { ERROR_LINES } from '../../../src/kernel/services/output-excerpt.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 
 const LENGTH_MAX = 180;

@@ -14,7 +14,7 @@ import {
   sqlCheck,
   statement,
 } from '../../../src/engines/services/testdata/runs.ts';
-import type { Row } from '../../../src/kernel/testbed.ts';
+import type { Row } from '../../../src/kernel/services/testbed.ts';
 import { describeUnused } from '../../../src/kernel/verdict.ts';
 import { serviceRequirements, unusedServiceInput } from './requirements.ts';
 import { coverageNotes } from './vacuity.ts';

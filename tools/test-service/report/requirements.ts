@@ -5,9 +5,9 @@ import { storeViews } from '../../../src/engines/services/model/store-views.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
 import { interleavingRequirements, lastResponse, useProxies } from '../../../src/engines/services/search/incomplete.ts';
 import type { Comparisons, SearchRecord } from '../../../src/engines/services/search/search-record.ts';
-import type { CodedRequirement, CodedUnusedInput } from '../../../src/kernel/coded-verdict.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
-import { parseStoreName, sqlName } from '../../../src/kernel/service-names.ts';
+import type { CodedRequirement, CodedUnusedInput } from '../../../src/kernel/services/coded-verdict.ts';
+import { parseStoreName, sqlName } from '../../../src/kernel/services/service-names.ts';
 import { STANDBY_REMEDY, standbyWorkers, vacuityRequirements } from './vacuity.ts';
 
 const FIELDS_MAX = 12;

@@ -2,7 +2,7 @@
 
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import type { Coverage } from '../../../src/engines/services/oracles/coverage.ts';
-import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
+import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
 
 export function topologyRequirements({ testbed, checks }: ServicePlan, coverage: Coverage): CodedRequirement[] {
   return [

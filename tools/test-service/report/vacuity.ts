@@ -3,9 +3,9 @@
 import { type Check, programOf, type ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { literalsOf, readsView, tablesOf } from '../../../src/engines/services/oracles/check-inputs.ts';
 import { ANY_TABLE, type Coverage } from '../../../src/engines/services/oracles/coverage.ts';
-import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
+import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
 
 const CALLS_MAX = 6;
 export const STANDBY_REMEDY = 'to test races between the copies of a worker, give each a message or a partition';

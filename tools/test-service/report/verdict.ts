@@ -11,14 +11,14 @@ import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/ser
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
 import { incompleteCode } from '../../../src/engines/services/search/incomplete.ts';
 import type { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
+import { formatList, plural } from '../../../src/kernel/format.ts';
 import {
   type CodedRequirement,
   type CodedVerdict,
   holdsOrUnknown,
   unknownBecause,
-} from '../../../src/kernel/coded-verdict.ts';
-import { formatList, plural } from '../../../src/kernel/format.ts';
-import type { Escape } from '../../../src/kernel/testbed.ts';
+} from '../../../src/kernel/services/coded-verdict.ts';
+import type { Escape } from '../../../src/kernel/services/testbed.ts';
 import { violated, withNotes } from '../../../src/kernel/verdict.ts';
 import { describeCause, describeIncomplete } from './describe-run.ts';
 import { describeNote, rowsOf, titleOf } from './describe-violation.ts';

@@ -8,7 +8,7 @@ import { identityOf, routeOf, variablesOf } from '../../../src/engines/services/
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
+import { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import type { TestContext } from '../../testing/context.ts';
 import type { ResolvedFile } from '../file/load-environment.ts';

@@ -4,11 +4,11 @@ import { type OtherFinding, OtherFindings } from '../../../src/engines/services/
 import { RESPONSES } from '../../../src/engines/services/model/outcome.ts';
 import { FINDINGS_FOLDER, type ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { routeOf } from '../../../src/engines/services/recording/step.ts';
-import { type CodedVerdict, holdsOrUnknown } from '../../../src/kernel/coded-verdict.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
+import { type CodedVerdict, holdsOrUnknown } from '../../../src/kernel/services/coded-verdict.ts';
 import { violated, withNotes } from '../../../src/kernel/verdict.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';

@@ -10,9 +10,9 @@ import type { Difference, Violation } from '../../../src/engines/services/model/
 import { isRelativeTime, MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
 import { asTimeMs } from '../../../src/engines/services/oracles/values.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
-import { variableText } from '../../../src/kernel/expand-variables.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
+import { variableText } from '../../../src/kernel/services/expand-variables.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeDifference, rowsOf } from '../report/describe-violation.ts';
 import type { ScanFinding } from './schema.ts';

@@ -10,7 +10,7 @@ import type { Player } from '../../../src/engines/services/recording/replay.ts';
 import { isGet, isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
-import type { TestbedServices } from '../../../src/kernel/testbed.ts';
+import type { TestbedServices } from '../../../src/kernel/services/testbed.ts';
 import { type ServiceFile, serverNames } from '../file/service-file-schema.ts';
 import type { ScanCoverage } from './schema.ts';
 

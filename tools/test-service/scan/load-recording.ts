@@ -4,7 +4,7 @@ import type { ClientRequest, ServicePlan, Uploads } from '../../../src/engines/s
 import { HarReader } from '../../../src/engines/services/recording/har.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import type { ServiceCommand, TestbedServices } from '../../../src/kernel/testbed.ts';
+import type { ServiceCommand, TestbedServices } from '../../../src/kernel/services/testbed.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import { requestOf } from '../file/load-actions.ts';
 import { loadUploads } from '../file/load-uploads.ts';

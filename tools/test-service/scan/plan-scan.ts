@@ -9,8 +9,8 @@ import { nameOperations } from '../../../src/engines/services/recording/operatio
 import { OpaqueValues } from '../../../src/engines/services/recording/secrets.ts';
 import { usageOf } from '../../../src/engines/services/recording/usage.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
-import type { SecretDetector } from '../../../src/kernel/secret-detector.ts';
-import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
+import type { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
+import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/services/testbed.ts';
 import type { ChangeReview } from '../since/change-review.ts';
 import { coverageOf, describeGaps, describeWrite } from './coverage.ts';
 import { type RecordingInput, readCatalog, replayRecording } from './replay-recording.ts';

@@ -6,7 +6,7 @@ import type { Player } from '../../../src/engines/services/recording/replay.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { plural } from '../../../src/kernel/format.ts';
-import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/testbed.ts';
+import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/services/testbed.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 
 const OUTPUT_LENGTH_MAX = 300;

@@ -6,9 +6,9 @@ import { identityOf, routeOf } from '../../../src/engines/services/recording/ste
 import { defined } from '../../../src/kernel/defined.ts';
 import { FailureError } from '../../../src/kernel/failure.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
-import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
 import type { ServerServices } from '../../../src/kernel/server-services.ts';
-import type { TestbedServices } from '../../../src/kernel/testbed.ts';
+import { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
+import type { TestbedServices } from '../../../src/kernel/services/testbed.ts';
 import type { ResolvedFile } from '../file/load-environment.ts';
 import { type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
 import { loadRecording } from './load-recording.ts';

@@ -7,8 +7,8 @@ import type { Operation } from '../../../src/engines/services/recording/openapi.
 import type { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { Player, type Replay } from '../../../src/engines/services/recording/replay.ts';
 import { isWriting } from '../../../src/engines/services/recording/step.ts';
-import type { Catalog } from '../../../src/kernel/migration.ts';
-import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/testbed.ts';
+import type { Catalog } from '../../../src/kernel/services/migration.ts';
+import type { IsolatedTestbeds, ServiceCommand } from '../../../src/kernel/services/testbed.ts';
 import type { OperationSource } from './coverage.ts';
 import { recordCommand } from './record-command.ts';
 

@@ -10,17 +10,17 @@ import { REPEATS_MAX } from '../../../src/engines/services/scan/case-search.ts';
 import type { Finding, Occurrence, ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { emptyProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
+import { formatList, plural } from '../../../src/kernel/format.ts';
+import { groupBy } from '../../../src/kernel/group-by.ts';
 import {
   type CodedRequirement,
   type CodedUnusedInput,
   type CodedVerdict,
   holdsOrUnknown,
   unknownBecause,
-} from '../../../src/kernel/coded-verdict.ts';
-import { formatList, plural } from '../../../src/kernel/format.ts';
-import { groupBy } from '../../../src/kernel/group-by.ts';
-import type { Reason } from '../../../src/kernel/reason-codes.ts';
-import type { Escape } from '../../../src/kernel/testbed.ts';
+} from '../../../src/kernel/services/coded-verdict.ts';
+import type { Reason } from '../../../src/kernel/services/reason-codes.ts';
+import type { Escape } from '../../../src/kernel/services/testbed.ts';
 import { describeUnused, violated, withNotes } from '../../../src/kernel/verdict.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeNote } from '../report/describe-violation.ts';

@@ -10,8 +10,8 @@ import type { ScanProgress } from '../../../src/engines/services/scan/scan-recor
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import type { Dependencies, ProjectState } from '../../../src/kernel/project-state.ts';
-import type { IsolatedTestbeds, TestbedServices } from '../../../src/kernel/testbed.ts';
+import type { Dependencies, ProjectState } from '../../../src/kernel/services/project-state.ts';
+import type { IsolatedTestbeds, TestbedServices } from '../../../src/kernel/services/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import type { TestContext } from '../../testing/context.ts';

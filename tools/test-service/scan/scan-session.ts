@@ -16,10 +16,10 @@ import { type Evidence, Scan, type ScanOptions } from '../../../src/engines/serv
 import { addUndecided, type ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
-import type { Reason } from '../../../src/kernel/reason-codes.ts';
-import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
-import { createSecretMask, maskDeep } from '../../../src/kernel/secret-mask.ts';
-import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/testbed.ts';
+import type { Reason } from '../../../src/kernel/services/reason-codes.ts';
+import { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
+import { createSecretMask, maskDeep } from '../../../src/kernel/services/secret-mask.ts';
+import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/services/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
 import { describeTime, withCost } from '../report/cost.ts';

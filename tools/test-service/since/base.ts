@@ -11,12 +11,12 @@ import type { Recording } from '../../../src/engines/services/recording/recordin
 import { type BaseResult, BaseSearch, occursIn } from '../../../src/engines/services/scan/baseline.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
-import type { CacheEntry } from '../../../src/kernel/code-change.ts';
 import { FailureError } from '../../../src/kernel/failure.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import { createSecretMask, type Mask } from '../../../src/kernel/secret-mask.ts';
-import { Inconclusive, type IsolatedTestbeds, type Testbed } from '../../../src/kernel/testbed.ts';
-import type { OldVersion } from '../../../src/kernel/versions.ts';
+import type { CacheEntry } from '../../../src/kernel/services/code-change.ts';
+import { createSecretMask, type Mask } from '../../../src/kernel/services/secret-mask.ts';
+import { Inconclusive, type IsolatedTestbeds, type Testbed } from '../../../src/kernel/services/testbed.ts';
+import type { OldVersion } from '../../../src/kernel/services/versions.ts';
 import { openForReplay, readCatalog, replayRecording } from '../scan/replay-recording.ts';
 import { fingerprintInput } from '../scan/scan-input.ts';
 import type { Revision } from './load-revision.ts';

@@ -8,11 +8,16 @@ import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
 import type { Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
 import type { ChangeOracle } from '../../../src/engines/services/scan/scan.ts';
-import { type CodeChange, CodeCoverage, type FileUsage, type FunctionRange } from '../../../src/kernel/code-change.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import type { Catalog } from '../../../src/kernel/migration.ts';
-import { type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
-import type { Testbed } from '../../../src/kernel/testbed.ts';
+import {
+  type CodeChange,
+  CodeCoverage,
+  type FileUsage,
+  type FunctionRange,
+} from '../../../src/kernel/services/code-change.ts';
+import type { Catalog } from '../../../src/kernel/services/migration.ts';
+import { type Mask, maskDeep } from '../../../src/kernel/services/secret-mask.ts';
+import type { Testbed } from '../../../src/kernel/services/testbed.ts';
 import { describeViolation } from '../report/verdict.ts';
 import { Base, type BaseContext, type SearchContext } from './base.ts';
 import type { ChangeResult } from './describe-bound.ts';

@@ -1,8 +1,8 @@
 /** States what a scan of a change has covered, and what withholds `holds`. */
 import { type ChangeBound, TIER } from '../../../src/engines/services/changes/change-bound.ts';
-import type { FileUsage, FunctionRange } from '../../../src/kernel/code-change.ts';
-import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
+import type { FileUsage, FunctionRange } from '../../../src/kernel/services/code-change.ts';
+import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
 import type { ScanDifference } from '../scan/schema.ts';
 import { buildRequirement } from '../upgrade/requirements.ts';
 import { shortList } from './describe-differences.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
 import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
-import { createSecretMask } from '../../../src/kernel/secret-mask.ts';
+import { createSecretMask } from '../../../src/kernel/services/secret-mask.ts';
 import { describeDifferences } from './describe-differences.ts';
 
 const SALE =

@@ -1,7 +1,7 @@
 /** Finds the base revision of a scan with `since`. */
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
-import type { BaseRevision, ChangeRequest } from '../../../src/kernel/code-change.ts';
-import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
+import type { BaseRevision, ChangeRequest } from '../../../src/kernel/services/code-change.ts';
+import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
 import { fileOf, type ResolvedFile } from '../file/load-environment.ts';
 import type { ServiceFile } from '../file/service-file-schema.ts';
 import type { Destination } from '../scan/save-finding.ts';

@@ -6,9 +6,9 @@ import { problemOf, runTrial, type Trial } from '../../../src/engines/services/d
 import { describeUnconsumed } from '../../../src/engines/services/recording/queues.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import type { Project } from '../../../src/kernel/project.ts';
 import type { TestFile } from '../../../src/kernel/server-services.ts';
-import type { IsolatedTestbeds, TestbedServices } from '../../../src/kernel/testbed.ts';
+import type { Project } from '../../../src/kernel/services/project.ts';
+import type { IsolatedTestbeds, TestbedServices } from '../../../src/kernel/services/testbed.ts';
 import { unknown, type Verdict } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import { STORE_NAMES } from '../../../src/runtime/services/stores/catalog.ts';

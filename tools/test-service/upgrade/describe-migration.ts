@@ -4,12 +4,12 @@ import type { Tightening } from '../../../src/engines/services/model/migration-e
 import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts';
 import type { LockReport } from '../../../src/engines/services/oracles/lock-reports.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
-import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
-import type { Operation } from '../../../src/kernel/migration.ts';
-import { parseStoreName } from '../../../src/kernel/service-names.ts';
+import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
+import type { Operation } from '../../../src/kernel/services/migration.ts';
+import { parseStoreName } from '../../../src/kernel/services/service-names.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { MigrationDetails } from '../../testing/upgrade-schema.ts';
 import { type Blocking, listedTables, type MigrationReview, nameOf, type Risk } from './review-migration.ts';

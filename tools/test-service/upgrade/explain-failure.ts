@@ -6,7 +6,7 @@ import type { RolloutRun } from '../../../src/engines/services/model/rollout-run
 import { type Exchange, exchangesOf, type ServiceEvent } from '../../../src/engines/services/model/schedule.ts';
 import { incompatibilitiesOf } from '../../../src/engines/services/model/violation.ts';
 import { touches, writesOf } from '../../../src/engines/services/upgrade/races.ts';
-import { MIGRATION } from '../../../src/kernel/service-names.ts';
+import { MIGRATION } from '../../../src/kernel/services/service-names.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeEvent, type Step, stepsOf } from '../report/describe-run.ts';
 import type { Explanation } from '../report/explain-run.ts';

@@ -3,9 +3,9 @@
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import type { Order, UpgradePlan, UpgradeSettings } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import { APPLY_FILES } from '../../../src/kernel/migration.ts';
-import type { ServiceCommand, StoreSpec, TestbedServices, TestbedSpec } from '../../../src/kernel/testbed.ts';
-import type { OldVersion, SchemaChange } from '../../../src/kernel/versions.ts';
+import { APPLY_FILES } from '../../../src/kernel/services/migration.ts';
+import type { ServiceCommand, StoreSpec, TestbedServices, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
+import type { OldVersion, SchemaChange } from '../../../src/kernel/services/versions.ts';
 import type { TestRequest } from '../../testing/schema.ts';
 import type { ResolvedFile } from '../file/load-environment.ts';
 import { loadPlan } from '../file/load-plan.ts';

@@ -1,6 +1,6 @@
 /** Refuses a folder of SQL files whose tool could not deploy it, and describes how the other folders are applied. */
 import { fail } from '../../../src/kernel/failure.ts';
-import type { SchemaChange } from '../../../src/kernel/versions.ts';
+import type { SchemaChange } from '../../../src/kernel/services/versions.ts';
 import { listOf } from './describe-migration.ts';
 
 export function requireDeployable({ tool, lacking, edited, ignored, duplicate }: SchemaChange, from: string): void {

@@ -6,10 +6,10 @@ import { httpStatusOf, isServerError } from '../../../src/engines/services/oracl
 import { touches } from '../../../src/engines/services/upgrade/races.ts';
 import { boundariesOf, servingVersions } from '../../../src/engines/services/upgrade/references.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
-import type { CodedRequirement } from '../../../src/kernel/coded-verdict.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
-import type { VersionComparison } from '../../../src/kernel/versions.ts';
+import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
+import type { VersionComparison } from '../../../src/kernel/services/versions.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeSubject } from './describe-upgrade.ts';
 import { isUsed, listedTables } from './review-migration.ts';

@@ -15,11 +15,11 @@ import { type Reference, runReference } from '../../../src/engines/services/upgr
 import { type UpgradeCheckpoint, UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import { SecretDetector } from '../../../src/kernel/secret-detector.ts';
-import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/secret-mask.ts';
-import { Inconclusive, type IsolatedTestbeds, type TestbedServices } from '../../../src/kernel/testbed.ts';
+import { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
+import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/services/secret-mask.ts';
+import { Inconclusive, type IsolatedTestbeds, type TestbedServices } from '../../../src/kernel/services/testbed.ts';
+import type { OldVersion, VersionComparison } from '../../../src/kernel/services/versions.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
-import type { OldVersion, VersionComparison } from '../../../src/kernel/versions.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
 import type { TestReport } from '../../testing/schema.ts';

@@ -6,7 +6,7 @@ import {
   type IsolatedTestbeds,
   type TestbedServices,
   type TestbedSpec,
-} from '../../../src/kernel/testbed.ts';
+} from '../../../src/kernel/services/testbed.ts';
 import { rethrowWithField } from '../file/refused-command.ts';
 import type { ServiceFile } from '../file/service-file-schema.ts';
 import { explainError } from '../isolation.ts';

@@ -9,17 +9,17 @@ import {
   type Trial,
   type UpgradeRecord,
 } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import { plural } from '../../../src/kernel/format.ts';
 import {
   type CodedRequirement,
   type CodedVerdict,
   holdsOrUnknown,
   unknownBecause,
-} from '../../../src/kernel/coded-verdict.ts';
-import { plural } from '../../../src/kernel/format.ts';
-import type { Reason } from '../../../src/kernel/reason-codes.ts';
-import type { Escape } from '../../../src/kernel/testbed.ts';
+} from '../../../src/kernel/services/coded-verdict.ts';
+import type { Reason } from '../../../src/kernel/services/reason-codes.ts';
+import type { Escape } from '../../../src/kernel/services/testbed.ts';
+import type { VersionComparison } from '../../../src/kernel/services/versions.ts';
 import { type VerdictStatus, violated, withNotes } from '../../../src/kernel/verdict.ts';
-import type { VersionComparison } from '../../../src/kernel/versions.ts';
 import { describeIncomplete } from '../report/describe-run.ts';
 import {
   describeRisks,

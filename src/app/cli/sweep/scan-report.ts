@@ -4,9 +4,9 @@ import { mergeShards } from '../../../../tools/test-service/scan/merge-shards.ts
 import { describeGaps, unusedTargets } from '../../../../tools/test-service/scan/report.ts';
 import { type ScanDetails, scanSchema } from '../../../../tools/test-service/scan/schema.ts';
 import { describeUnconsumed } from '../../../engines/services/recording/queues.ts';
-import { type CodedVerdict, holdsOrUnknown } from '../../../kernel/coded-verdict.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { plural } from '../../../kernel/format.ts';
+import { type CodedVerdict, holdsOrUnknown } from '../../../kernel/services/coded-verdict.ts';
 import { describeUnused, violated, withNotes } from '../../../kernel/verdict.ts';
 import type { JobOutcome } from '../../../runtime/sweeps/job-outcome.ts';
 import type { Sweep } from '../../../runtime/sweeps/plan-sweep.ts';

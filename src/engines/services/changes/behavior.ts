@@ -1,7 +1,7 @@
 /** Summarizes the replay of one revision as plain JSON for a cache. Statements are masked, and values are hashed. */
 import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
-import type { Catalog, Constraint } from '../../../kernel/migration.ts';
-import type { Mask } from '../../../kernel/secret-mask.ts';
+import type { Catalog, Constraint } from '../../../kernel/services/migration.ts';
+import type { Mask } from '../../../kernel/services/secret-mask.ts';
 import { isOpaque, unqualified } from '../model/conflicts.ts';
 import { statementName } from '../model/masks.ts';
 import type { Item } from '../model/outcome.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CodeCoverage, type FunctionRange, type LineEdit } from '../../../kernel/code-change.ts';
+import { CodeCoverage, type FunctionRange, type LineEdit } from '../../../kernel/services/code-change.ts';
 import type { Step } from '../recording/step.ts';
 import { ChangedCode } from './changed-code.ts';
 

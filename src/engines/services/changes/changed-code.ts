@@ -2,7 +2,13 @@
  * Decides which requests run changed code. A change belongs to particular requests only if a hook has seen them run its
  * function on warm processes. Any other change, such as an import or a setting, may affect every request.
  */
-import type { ChangedFile, CodeCoverage, FileUsage, FunctionRange, LineEdit } from '../../../kernel/code-change.ts';
+import type {
+  ChangedFile,
+  CodeCoverage,
+  FileUsage,
+  FunctionRange,
+  LineEdit,
+} from '../../../kernel/services/code-change.ts';
 import type { Step } from '../recording/step.ts';
 
 export interface CodeObservation {

@@ -1,5 +1,5 @@
 /** Guesses the commands of a project from the conventions of its framework. Each list has the likeliest guess first. */
-import type { Guess, Project } from '../../../kernel/project.ts';
+import type { Guess, Project } from '../../../kernel/services/project.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 
 const START_SCRIPTS = ['start', 'start:prod', 'serve', 'dev', 'start:dev'];

@@ -1,8 +1,8 @@
 /** Derives changes of a test file from a trial: from what the processes did, and then from the draft's other guesses. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { Guess, Project, StoreKind } from '../../../kernel/project.ts';
-import { MIGRATION_OWNER } from '../../../kernel/service-names.ts';
-import type { Escape } from '../../../kernel/testbed.ts';
+import type { Guess, Project, StoreKind } from '../../../kernel/services/project.ts';
+import { MIGRATION_OWNER } from '../../../kernel/services/service-names.ts';
+import type { Escape } from '../../../kernel/services/testbed.ts';
 import { guessMigrationFolders, guessMigrations, guessServices } from './commands.ts';
 import { guessStores, guessVariables, RESERVED_STUBS, settingNames } from './environment.ts';
 import { missingSettings } from './missing-settings.ts';

@@ -1,7 +1,7 @@
 /** Renders the draft of a service's test file, with the source of each guess as a comment. */
 import { stringify } from 'yaml';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import type { Project, StoreKind } from '../../../kernel/project.ts';
+import type { Project, StoreKind } from '../../../kernel/services/project.ts';
 import { guessMigrations, guessServices, guessWorkers } from './commands.ts';
 import {
   guessAddresses,

@@ -1,5 +1,5 @@
 /** Guesses the stores of a project, and maps its variables to those that a service test sets. */
-import type { Guess, Project, StoreKind } from '../../../kernel/project.ts';
+import type { Guess, Project, StoreKind } from '../../../kernel/services/project.ts';
 
 /** Client libraries whose names do not match the address pattern of their store. */
 const CLIENTS: Partial<Record<string, RegExp>> = {

@@ -1,5 +1,5 @@
 /** Finds values for the unset variables that the error of a service names. */
-import type { Project } from '../../../kernel/project.ts';
+import type { Project } from '../../../kernel/services/project.ts';
 import { PLACEHOLDER_SECRET, settingNames } from './environment.ts';
 
 const SECRET_VARIABLE = /_(?:SECRET|KEY|TOKEN|SALT)$/;

@@ -2,7 +2,13 @@
 import { FailureError } from '../../../kernel/failure.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { invariant, itemAt } from '../../../kernel/invariant.ts';
-import { type Escape, Inconclusive, type IsolatedTestbeds, type Testbed, type Usage } from '../../../kernel/testbed.ts';
+import {
+  type Escape,
+  Inconclusive,
+  type IsolatedTestbeds,
+  type Testbed,
+  type Usage,
+} from '../../../kernel/services/testbed.ts';
 import {
   awaitStartup,
   type BootOptions,

@@ -5,7 +5,7 @@
 
 import { FailureError } from '../../../kernel/failure.ts';
 import { invariant, itemAt } from '../../../kernel/invariant.ts';
-import { Inconclusive, type Testbed, type Testbeds } from '../../../kernel/testbed.ts';
+import { Inconclusive, type Testbed, type Testbeds } from '../../../kernel/services/testbed.ts';
 import { affects } from '../model/conflicts.ts';
 import {
   backgroundWorkOf,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import type { Exchange, ServiceEvent } from '../model/schedule.ts';
 import { deviation, runWith, sqlCheck, statement } from '../testdata/runs.ts';
 import { checkedResources, findConflict } from './conflict.ts';

@@ -1,5 +1,5 @@
 /** Tells the harm of a race from its side effects, such as a history row or the counter of a queue. */
-import type { ResponseRow } from '../../../kernel/testbed.ts';
+import type { ResponseRow } from '../../../kernel/services/testbed.ts';
 import { maskValues } from '../model/masks.ts';
 import { type Item, subjectOf } from '../model/outcome.ts';
 import { effectsOf, type ServiceRun, workOf } from '../model/schedule.ts';

@@ -1,5 +1,5 @@
 /** Finds tables in a catalog, and follows them and their columns through a migration. */
-import type { Catalog, Column, Relation } from '../../../kernel/migration.ts';
+import type { Catalog, Column, Relation } from '../../../kernel/services/migration.ts';
 
 /** A table before and after the migration. */
 export interface TablePair {

@@ -1,5 +1,5 @@
 /** Decides from the tables and keys of two statements whether their order can matter. */
-import type { Statement } from '../../../kernel/testbed.ts';
+import type { Statement } from '../../../kernel/services/statement.ts';
 import type { Exchange } from './schedule.ts';
 
 type Access = Pick<Statement, 'reads' | 'writes'>;

@@ -1,6 +1,6 @@
 /** Reads the form fields and the visible text of an HTML response. */
 import { DomUtils, Parser, parseDocument } from 'htmlparser2';
-import type { HttpResponse } from '../../../kernel/testbed.ts';
+import type { HttpResponse } from '../../../kernel/services/testbed.ts';
 
 const FIELD_TAGS = ['input', 'textarea', 'select', 'button', 'meta'];
 const HIDDEN_TAGS = ['script', 'style'];

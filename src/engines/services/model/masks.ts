@@ -1,6 +1,6 @@
 /** Removes the parts of statements and data that differ between two runs of one schedule. */
-import type { Statement } from '../../../kernel/testbed.ts';
-import { memoizeByText } from '../../../kernel/text-cache.ts';
+import type { Statement } from '../../../kernel/services/statement.ts';
+import { memoizeByText } from '../../../kernel/services/text-cache.ts';
 
 const WORD = /[\w-]+/g;
 const TIME = /\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|\b\d{9,}(?:\.\d+)?/g;

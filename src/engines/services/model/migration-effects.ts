@@ -1,6 +1,6 @@
 /** The changes of one migration to the catalog and the rows. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { Catalog, Column, Constraint, LockTrace } from '../../../kernel/migration.ts';
+import type { Catalog, Column, Constraint, LockTrace } from '../../../kernel/services/migration.ts';
 
 /** A table, or one of its columns or unique constraints. */
 export interface SchemaObject {

@@ -1,7 +1,7 @@
 /** The observable result of a run, for a test without checks: its changes, its outside calls and its responses. */
 
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { Row, Table, TableChanges } from '../../../kernel/testbed.ts';
+import type { Row, Table, TableChanges } from '../../../kernel/services/testbed.ts';
 import { maskValues } from './masks.ts';
 import type { Entry } from './store-views.ts';
 import { isObject } from './success.ts';

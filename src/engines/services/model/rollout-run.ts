@@ -1,7 +1,7 @@
 /** The record of one rollout. */
 
 import { invariant } from '../../../kernel/invariant.ts';
-import type { ResponseRow, Row } from '../../../kernel/testbed.ts';
+import type { ResponseRow, Row } from '../../../kernel/services/testbed.ts';
 import type { FilledTable } from './generated-rows.ts';
 import type { MigrationEffects } from './migration-effects.ts';
 import type { Abort, CheckResult } from './rollout.ts';

@@ -4,10 +4,11 @@
  * so a schedule survives unrelated changes to the service.
  */
 
-import type { ReasonCode } from '../../../kernel/reason-codes.ts';
-import { SECRET_MASK } from '../../../kernel/secret-mask.ts';
-import { replicaName } from '../../../kernel/service-names.ts';
-import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError } from '../../../kernel/testbed.ts';
+import type { ReasonCode } from '../../../kernel/services/reason-codes.ts';
+import { SECRET_MASK } from '../../../kernel/services/secret-mask.ts';
+import { replicaName } from '../../../kernel/services/service-names.ts';
+import type { Reply, Statement } from '../../../kernel/services/statement.ts';
+import type { CallRow, ResponseRow, Row, Testbed, UnheldError } from '../../../kernel/services/testbed.ts';
 import type { AttemptRow } from './client-views.ts';
 import type { Outcome } from './outcome.ts';
 import type { Rollout } from './rollout.ts';

@@ -1,7 +1,7 @@
 /** The description of a service test, after the defaults of its test file have been applied. */
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
-import { parseReplicaName } from '../../../kernel/service-names.ts';
-import type { BrokerMessage, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
+import { parseReplicaName } from '../../../kernel/services/service-names.ts';
+import type { BrokerMessage, ServiceCommand, TestbedSpec } from '../../../kernel/services/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
 
 /** The replica that receives the webhooks, unless the actions share one. */

@@ -1,6 +1,6 @@
 /** Relates statements to the lines of the application that sent them. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { SourceLocation, Statement } from '../../../kernel/testbed.ts';
+import type { SourceLocation, Statement } from '../../../kernel/services/statement.ts';
 
 type Traced = Pick<Statement, 'source' | 'callers'>;
 

@@ -1,6 +1,6 @@
 /** Describes the stores of a test without naming any. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { TestbedData, TestbedSpec, ViewSpec } from '../../../kernel/testbed.ts';
+import type { TestbedData, TestbedSpec, ViewSpec } from '../../../kernel/services/testbed.ts';
 
 export function storeViews({ stores }: TestbedSpec): [name: string, view: ViewSpec][] {
   return Object.values(stores).flatMap(({ views }) => Object.entries(views));

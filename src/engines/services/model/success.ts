@@ -1,7 +1,7 @@
 /** Decides whether an HTTP response is a success. A GraphQL server reports failures with status 200. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { HttpResponse, Row } from '../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
+import type { HttpResponse, Row } from '../../../kernel/services/testbed.ts';
 import type { HttpAction } from './service-plan.ts';
 
 const RESULT_FIELDS = ['data', 'errors', 'extensions'];

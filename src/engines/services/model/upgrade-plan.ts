@@ -1,9 +1,9 @@
 /** The plan of an upgrade test: each process in two versions, and the requests as one sequence. */
 
-import { APPLY_FILES } from '../../../kernel/migration.ts';
-import { MIGRATION, parseReplicaName, replicaName } from '../../../kernel/service-names.ts';
-import type { ServiceSpec, TestbedSpec } from '../../../kernel/testbed.ts';
-import type { OldVersion } from '../../../kernel/versions.ts';
+import { APPLY_FILES } from '../../../kernel/services/migration.ts';
+import { MIGRATION, parseReplicaName, replicaName } from '../../../kernel/services/service-names.ts';
+import type { ServiceSpec, TestbedSpec } from '../../../kernel/services/testbed.ts';
+import type { OldVersion } from '../../../kernel/services/versions.ts';
 import type { ClientRequest, ServicePlan } from './service-plan.ts';
 
 /** A version is also the name of the actor that serves its requests. */

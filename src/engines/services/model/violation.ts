@@ -1,7 +1,7 @@
 /** A violation as data. Only reports turn it into sentences. */
 
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import type { AttemptRow } from './client-views.ts';
 import type { Item } from './outcome.ts';
 import type { Incompatibility } from './rollout.ts';

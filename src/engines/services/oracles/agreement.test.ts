@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { TestbedSpec } from '../../../kernel/testbed.ts';
+import type { TestbedSpec } from '../../../kernel/services/testbed.ts';
 import type { RolloutRun } from '../model/rollout-run.ts';
 import { runWith } from '../testdata/runs.ts';
 import { Agreement } from './agreement.ts';

@@ -1,7 +1,7 @@
 /** Reads the committed data of all stores, and compares two such samples. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Row, TableChanges, TestbedData } from '../../../kernel/testbed.ts';
+import type { Row, TableChanges, TestbedData } from '../../../kernel/services/testbed.ts';
 import { isDurable } from '../model/conflicts.ts';
 import { type DataSample, type Exchange, exchangesOf, type RowChanges, type ServiceEvent } from '../model/schedule.ts';
 import { readEntries } from '../model/store-views.ts';

@@ -1,6 +1,6 @@
 /** Checks that each outside call of a request takes effect as often after a fault as without one. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { CallRow } from '../../../kernel/testbed.ts';
+import type { CallRow } from '../../../kernel/services/testbed.ts';
 import { maskValues } from '../model/masks.ts';
 import type { Exchange, ServiceRun } from '../model/schedule.ts';
 import type { Action, Check } from '../model/service-plan.ts';

@@ -1,8 +1,8 @@
 /** Explains what a service test refused or could not control, and decides which verdicts remain trustworthy. */
 
-import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
-import type { Reason } from '../../../kernel/reason-codes.ts';
-import type { Escape } from '../../../kernel/testbed.ts';
+import type { CodedRequirement } from '../../../kernel/services/coded-verdict.ts';
+import type { Reason } from '../../../kernel/services/reason-codes.ts';
+import type { Escape } from '../../../kernel/services/testbed.ts';
 
 const TARGETS_MAX = 5;
 

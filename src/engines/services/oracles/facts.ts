@@ -2,7 +2,7 @@
 
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import { visibleText } from '../model/html.ts';
 import { maskValues } from '../model/masks.ts';
 import type { Fact, Subject } from '../model/rollout.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Testbed } from '../../../kernel/testbed.ts';
+import type { Testbed } from '../../../kernel/services/testbed.ts';
 import { withLazyTables } from './lazy-tables.ts';
 
 test('a check gets the rows of the tables that it reads, and no other table is loaded', async () => {

@@ -1,5 +1,5 @@
 /** Gives a synchronous check all tables, but loads only those that it reads, because a seed may be large. */
-import type { Row, TestbedData } from '../../../kernel/testbed.ts';
+import type { Row, TestbedData } from '../../../kernel/services/testbed.ts';
 
 /** Calls `read` again whenever it has used a table that was not loaded, and discards that call's result or error. */
 export async function withLazyTables<Result>(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LockMode, ObservedStatement } from '../../../kernel/migration.ts';
+import type { LockMode, ObservedStatement } from '../../../kernel/services/migration.ts';
 import { statement } from '../testdata/runs.ts';
 import { isPlainSchemaChange } from '../upgrade/races.ts';
 import { lockReportsOf } from './lock-reports.ts';

@@ -1,6 +1,6 @@
 /** Derives from the statements of a migration which locks they take, for how long, and what they do under them. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import { LOCK_MODES, type LockMode, type ObservedStatement } from '../../../kernel/migration.ts';
+import { LOCK_MODES, type LockMode, type ObservedStatement } from '../../../kernel/services/migration.ts';
 import { ORDINARY_ROWS } from '../model/generated-rows.ts';
 
 export const BLOCKED = ['schema changes', 'writes', 'reads and writes'] as const;

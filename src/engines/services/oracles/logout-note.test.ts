@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import type { Outcome } from '../model/outcome.ts';
 import type { Step } from '../recording/step.ts';
 import { usageOf } from '../recording/usage.ts';

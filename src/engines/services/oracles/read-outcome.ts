@@ -1,6 +1,6 @@
 /** Derives the outcome of a run from its events, and from the data before and after it. */
 
-import type { ResponseRow, TestbedData } from '../../../kernel/testbed.ts';
+import type { ResponseRow, TestbedData } from '../../../kernel/services/testbed.ts';
 import { visibleText } from '../model/html.ts';
 import { maskValues } from '../model/masks.ts';
 import type { Answer, Delta, Item, Outcome, StoredData } from '../model/outcome.ts';

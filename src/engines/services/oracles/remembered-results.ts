@@ -3,8 +3,8 @@
  * itself, and pass a fix that breaks the feature.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { variableText } from '../../../kernel/expand-variables.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
+import { variableText } from '../../../kernel/services/expand-variables.ts';
 import { maskTimesAndTokens } from '../model/masks.ts';
 import { type Outcome, RESPONSES, subjectOf } from '../model/outcome.ts';
 import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { Column } from '../../../kernel/migration.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Column } from '../../../kernel/services/migration.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import type { SentRequest } from '../model/rollout-run.ts';
 import { statement } from '../testdata/runs.ts';
 import { compareRows, type StoredState } from './row-changes.ts';

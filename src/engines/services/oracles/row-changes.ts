@@ -1,9 +1,9 @@
 /** Compares the rows before and after a migration by their keys. Both states are from one run, so no value is random. */
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { Catalog } from '../../../kernel/migration.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
+import type { Catalog } from '../../../kernel/services/migration.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import { labelOfId, pairTables, type TablePair } from '../model/catalog-identity.ts';
 import { mayAccess } from '../model/conflicts.ts';
 import type { Overwrite, RowChanges, SchemaObject } from '../model/migration-effects.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert';
 import { expect, test } from 'vitest';
-import type { Row, Testbed } from '../../../kernel/testbed.ts';
+import type { Row, Testbed } from '../../../kernel/services/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
 import type { Check } from '../model/service-plan.ts';
 import { attempt, planWith, sqlCheck, statement } from '../testdata/runs.ts';

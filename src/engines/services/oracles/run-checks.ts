@@ -1,6 +1,6 @@
 /** Evaluates the checks of a test file. A check that cannot run is an error in the input, never a violation. */
 import { fail } from '../../../kernel/failure.ts';
-import type { Observations, Row, ServiceCommand, TestbedData } from '../../../kernel/testbed.ts';
+import type { Observations, Row, ServiceCommand, TestbedData } from '../../../kernel/services/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
 import type { ServiceRun } from '../model/schedule.ts';
 import type { Check } from '../model/service-plan.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { fingerprint, type Json } from '../../../kernel/canonical-json.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import { type Delta, type Item, type Outcome, RESPONSES, type StoredData } from '../model/outcome.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
 import { attempt, planWith, runWith } from '../testdata/runs.ts';

@@ -5,7 +5,7 @@
 
 import { canonicalJson, fingerprint, type Json } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import { type Delta, type Item, subjectOf } from '../model/outcome.ts';
 import type { Difference, FieldDifference } from '../model/violation.ts';
 

@@ -3,7 +3,7 @@
  * The order of other times is incidental, because any two overlapping requests interleave theirs.
  */
 
-import { variableText } from '../../../kernel/expand-variables.ts';
+import { variableText } from '../../../kernel/services/expand-variables.ts';
 import { mayAccess } from '../model/conflicts.ts';
 import type { Delta, Item, Outcome, TimeOrder } from '../model/outcome.ts';
 import type { Exchange } from '../model/schedule.ts';

@@ -1,6 +1,7 @@
 /** Finds references to variables that nothing defines. They are sent as text, since `$` is also common in data. */
-import { expandVariables, urlVariableOf } from '../../../kernel/expand-variables.ts';
+
 import { formatList } from '../../../kernel/format.ts';
+import { expandVariables, urlVariableOf } from '../../../kernel/services/expand-variables.ts';
 import type { ClientRequest, ServicePlan } from '../model/service-plan.ts';
 
 /** A sentence with the remedy, if the requests have such a reference. */

@@ -1,8 +1,8 @@
 /** Splits the fields of an item into values, so that one random word does not hide the rest of its text. */
 
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import { type Item, RESPONSES } from '../model/outcome.ts';
 import { isObject } from '../model/success.ts';
 import { eraseIds } from './state-difference.ts';

@@ -4,7 +4,7 @@
  */
 
 import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
-import { variableText } from '../../../kernel/expand-variables.ts';
+import { variableText } from '../../../kernel/services/expand-variables.ts';
 import { affects, isDurable, isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { maskValues } from '../model/masks.ts';

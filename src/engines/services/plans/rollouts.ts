@@ -1,7 +1,7 @@
 /** The planner of an upgrade. A rollout sends the whole traffic, and deploys versions between its requests. */
 
 import { itemAt } from '../../../kernel/invariant.ts';
-import { MIGRATION, parseReplicaName } from '../../../kernel/service-names.ts';
+import { MIGRATION, parseReplicaName } from '../../../kernel/services/service-names.ts';
 import type { Rollout, RolloutStep } from '../model/rollout.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
 import { type Order, type UpgradePlan, VERSIONS, type Version } from '../model/upgrade-plan.ts';

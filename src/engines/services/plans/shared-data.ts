@@ -1,6 +1,6 @@
 /** Finds what two requests have in common. A conflict names only a table, so it cannot tell one record from another. */
 
-import { variableText } from '../../../kernel/expand-variables.ts';
+import { variableText } from '../../../kernel/services/expand-variables.ts';
 import { resourcesOf } from '../model/conflicts.ts';
 import { subjectOf } from '../model/outcome.ts';
 import { flatten } from '../oracles/state-difference.ts';

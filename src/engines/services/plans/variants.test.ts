@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Relation } from '../../../kernel/migration.ts';
-import { SecretDetector } from '../../../kernel/secret-detector.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Relation } from '../../../kernel/services/migration.ts';
+import { SecretDetector } from '../../../kernel/services/secret-detector.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import type { HttpAction } from '../model/service-plan.ts';
 import { OpaqueValues } from '../recording/secrets.ts';
 import { Variants } from './variants.ts';

@@ -3,8 +3,8 @@
  * before a missing lock matters, and an update that overwrites its own copy loses nothing.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { variableText } from '../../../kernel/expand-variables.ts';
-import type { Catalog, Relation } from '../../../kernel/migration.ts';
+import { variableText } from '../../../kernel/services/expand-variables.ts';
+import type { Catalog, Relation } from '../../../kernel/services/migration.ts';
 import type { ClientRequest } from '../model/service-plan.ts';
 import { isObject } from '../model/success.ts';
 import type { FieldDifference } from '../model/violation.ts';

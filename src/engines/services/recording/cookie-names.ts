@@ -1,5 +1,5 @@
 /** Follows a cookie whose name has a hash or a port of the origin, and so differs between the recording and the replay. */
-import type { HttpResponse } from '../../../kernel/testbed.ts';
+import type { HttpResponse } from '../../../kernel/services/testbed.ts';
 import { cookieHeader, parseCookies } from '../execution/clients/cookies.ts';
 import type { HttpAction } from '../model/service-plan.ts';
 

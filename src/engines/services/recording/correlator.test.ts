@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { HttpRequest, HttpResponse } from '../../../kernel/testbed.ts';
+import type { HttpRequest, HttpResponse } from '../../../kernel/services/testbed.ts';
 import { buildRequest } from '../execution/clients/build-request.ts';
 import { Correlator } from './correlator.ts';
 import { toAction } from './request-fields.ts';

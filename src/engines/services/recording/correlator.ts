@@ -3,8 +3,8 @@
  * by its value alone. A short id also needs a fitting name, since user 1, order 1 and a quantity of 1 are unrelated.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { variableText } from '../../../kernel/expand-variables.ts';
-import type { HttpResponse } from '../../../kernel/testbed.ts';
+import { variableText } from '../../../kernel/services/expand-variables.ts';
+import type { HttpResponse } from '../../../kernel/services/testbed.ts';
 import { decodeCookie, parseCookies } from '../execution/clients/cookies.ts';
 import { readFromCalls, readFromResponse } from '../execution/clients/save.ts';
 import { Counter } from '../model/counter.ts';

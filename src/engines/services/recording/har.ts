@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
+import type { HttpRequest, HttpResponse, Row } from '../../../kernel/services/testbed.ts';
 import type { Uploads } from '../model/service-plan.ts';
 import { isObject } from '../model/success.ts';
 import { type RecordedExchange, Recording, whyHarmless } from './recording.ts';

@@ -1,7 +1,7 @@
 /** Lists the writing operations of an OpenAPI 3 or Swagger 2 document. */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import { isObject } from '../model/success.ts';
 
 const WRITING_METHODS = ['post', 'put', 'patch', 'delete'];

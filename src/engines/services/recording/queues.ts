@@ -1,6 +1,6 @@
 /** Finds the queues that get jobs, but have no consumer. */
 import { formatList } from '../../../kernel/format.ts';
-import type { TestbedData } from '../../../kernel/testbed.ts';
+import type { TestbedData } from '../../../kernel/services/testbed.ts';
 import { resourcesOf } from '../model/conflicts.ts';
 import type { Exchange } from '../model/schedule.ts';
 import { storeViews } from '../model/store-views.ts';

@@ -1,6 +1,6 @@
 /** Selects the recorded requests that a scan can replay, and accounts for the others. */
 
-import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
+import type { HttpRequest, HttpResponse, Row } from '../../../kernel/services/testbed.ts';
 import { cookieHeader, parseCookies } from '../execution/clients/cookies.ts';
 import { Counter } from '../model/counter.ts';
 import { METHODS, type Uploads } from '../model/service-plan.ts';

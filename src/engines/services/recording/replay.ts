@@ -1,8 +1,8 @@
 /** Sends the requests of a recording in order, and records what each one reads and writes. */
 
-import { expandVariables, variableText } from '../../../kernel/expand-variables.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { HttpRequest, HttpResponse, Row } from '../../../kernel/testbed.ts';
+import { expandVariables, variableText } from '../../../kernel/services/expand-variables.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
+import type { HttpRequest, HttpResponse, Row } from '../../../kernel/services/testbed.ts';
 import { buildRequest, type Session } from '../execution/clients/build-request.ts';
 import { withMaxAge } from '../execution/clients/cookies.ts';
 import { runBackgroundWork, runClient } from '../execution/deployment/boot.ts';

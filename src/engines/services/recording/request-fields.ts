@@ -1,7 +1,7 @@
 /** Parses a recorded request into an action, and rewrites the values in its path, headers and body. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { HttpRequest } from '../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
+import type { HttpRequest } from '../../../kernel/services/testbed.ts';
 import { parseCookies } from '../execution/clients/cookies.ts';
 import { mapPartTexts } from '../execution/clients/multipart.ts';
 import type { ClientRequest, HttpAction, Uploads } from '../model/service-plan.ts';

@@ -1,7 +1,7 @@
 /** Lists the values of a response that a later request may send back, each with the `save` source that extracts it. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { HttpResponse } from '../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
+import type { HttpResponse } from '../../../kernel/services/testbed.ts';
 import { readFromResponse } from '../execution/clients/save.ts';
 import { maskValues } from '../model/masks.ts';
 import type { SaveSource } from '../model/service-plan.ts';

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import { isCardNumber, type SecretDetector } from '../../../kernel/secret-detector.ts';
+import { isCardNumber, type SecretDetector } from '../../../kernel/services/secret-detector.ts';
 import type { ClientRequest } from '../model/service-plan.ts';
 import { type Field, fieldsOf, rewriteTexts } from './request-fields.ts';
 

@@ -1,8 +1,8 @@
 /** A request of the recording after its replay, with the tables, keys and stubs that it accessed. */
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
-import type { FunctionRange } from '../../../kernel/code-change.ts';
-import { expandVariables } from '../../../kernel/expand-variables.ts';
+import type { FunctionRange } from '../../../kernel/services/code-change.ts';
+import { expandVariables } from '../../../kernel/services/expand-variables.ts';
 import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
 import type { Delta } from '../model/outcome.ts';

@@ -1,5 +1,5 @@
 /** Derives the pattern that extracts a token from the adjacent text in a page or a stub call. */
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import { readFromCalls, textOf } from '../execution/clients/save.ts';
 import { maskValues } from '../model/masks.ts';
 import type { SaveSource } from '../model/service-plan.ts';

@@ -2,7 +2,7 @@
 import { getMultipartBoundary, type MultipartPart, parseMultipart } from '@remix-run/multipart-parser';
 import { defined } from '../../../kernel/defined.ts';
 import { murmurHash3 } from '../../../kernel/fingerprint.ts';
-import type { HttpRequest } from '../../../kernel/testbed.ts';
+import type { HttpRequest } from '../../../kernel/services/testbed.ts';
 import { FINDINGS_FOLDER, type FormPart, type HttpAction, type Uploads } from '../model/service-plan.ts';
 
 /** A longer text would fill the saved test. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Row } from '../../../kernel/testbed.ts';
+import type { Row } from '../../../kernel/services/testbed.ts';
 import { statement } from '../testdata/runs.ts';
 import type { Step } from './step.ts';
 import { usageOf } from './usage.ts';

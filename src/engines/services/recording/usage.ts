@@ -1,7 +1,7 @@
 /** Tells bookkeeping from other data by how the recording uses it. */
 
-import { variableText } from '../../../kernel/expand-variables.ts';
-import { sessionIdsOf } from '../../../kernel/session-ids.ts';
+import { variableText } from '../../../kernel/services/expand-variables.ts';
+import { sessionIdsOf } from '../../../kernel/services/session-ids.ts';
 import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
 import { type Item, subjectOf, subjectsOf } from '../model/outcome.ts';

@@ -1,6 +1,6 @@
 /** Derives values from the type of a column. Each is a text, which every store converts to that type. */
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Column } from '../../../kernel/migration.ts';
+import type { Column } from '../../../kernel/services/migration.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
 import { tokenize } from '../model/sql-tokens.ts';
 

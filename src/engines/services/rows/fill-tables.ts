@@ -1,7 +1,7 @@
 /** Fills tables from their catalog, the parents first. */
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Catalog, Column, Constraint, Relation } from '../../../kernel/migration.ts';
-import type { Testbed } from '../../../kernel/testbed.ts';
+import type { Catalog, Column, Constraint, Relation } from '../../../kernel/services/migration.ts';
+import type { Testbed } from '../../../kernel/services/testbed.ts';
 import { parentOf, rootOf } from '../model/catalog-identity.ts';
 import type { FilledTable, RowRequest } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';

@@ -3,8 +3,8 @@
  * random walk changes one column of the violated constraint, as WalkSAT does with a clause.
  */
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Column, Relation } from '../../../kernel/migration.ts';
 import { createPrng } from '../../../kernel/prng.ts';
+import type { Column, Relation } from '../../../kernel/services/migration.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';
 import { columnsIn, quoteLiteral } from '../model/sql-tokens.ts';

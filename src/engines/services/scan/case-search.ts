@@ -1,7 +1,7 @@
 /** Prepares the search of one case, runs it in visits, and decides whether it covered the case. */
 
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
+import type { Reason, ReasonCode } from '../../../kernel/services/reason-codes.ts';
 import type { AttemptOptions } from '../execution/confirmation/runner.ts';
 import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';

@@ -7,7 +7,7 @@ import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import { Obstructed } from '../../../kernel/testbed.ts';
+import { Obstructed } from '../../../kernel/services/testbed.ts';
 import { cookieHeader, parseCookies } from '../execution/clients/cookies.ts';
 import { PreludeError } from '../execution/deployment/service-deployment.ts';
 import type { Executor } from '../execution/executor.ts';

@@ -2,7 +2,7 @@
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
+import type { Reason, ReasonCode } from '../../../kernel/services/reason-codes.ts';
 import type { IdleDays } from '../execution/deployment/deployment.ts';
 import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
 import type { Violation } from '../model/violation.ts';

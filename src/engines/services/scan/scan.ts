@@ -5,8 +5,8 @@
 
 import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Reason } from '../../../kernel/reason-codes.ts';
-import { Obstructed } from '../../../kernel/testbed.ts';
+import type { Reason } from '../../../kernel/services/reason-codes.ts';
+import { Obstructed } from '../../../kernel/services/testbed.ts';
 import { PreludeError } from '../execution/deployment/service-deployment.ts';
 import type { Executor } from '../execution/executor.ts';
 import { type Cause, causeOf, type Symptom } from '../findings/cause.ts';

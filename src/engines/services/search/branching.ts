@@ -5,7 +5,7 @@
  */
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
-import { intern } from '../../../kernel/text-cache.ts';
+import { intern } from '../../../kernel/services/text-cache.ts';
 import { type Housekeeping, POLL_WAIT_MS } from '../execution/time/housekeeping.ts';
 import { affects, isDurable } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';

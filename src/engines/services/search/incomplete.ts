@@ -1,7 +1,7 @@
 /** The reasons why a search did not cover its plan, for a test and for a case of a scan. */
 
-import type { CodedRequirement } from '../../../kernel/coded-verdict.ts';
-import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
+import type { CodedRequirement } from '../../../kernel/services/coded-verdict.ts';
+import type { Reason, ReasonCode } from '../../../kernel/services/reason-codes.ts';
 import { TLS_REMEDY } from '../execution/deployment/boot.ts';
 import { exchangesOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';

@@ -1,6 +1,6 @@
 /** Folds the events of a search into its findings so far, and what its runs exercised. */
 
-import type { Reason } from '../../../kernel/reason-codes.ts';
+import type { Reason } from '../../../kernel/services/reason-codes.ts';
 import { Counter } from '../model/counter.ts';
 import { type DeviationKind, hasDiverged, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';

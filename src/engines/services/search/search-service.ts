@@ -1,6 +1,6 @@
 /** Runs the search of a test on its testbeds, up to the first finding. */
 
-import { Inconclusive, type Testbeds } from '../../../kernel/testbed.ts';
+import { Inconclusive, type Testbeds } from '../../../kernel/services/testbed.ts';
 import { Spare } from '../execution/confirmation/spare.ts';
 import type { ExecutorOptions } from '../execution/deployment/deployment.ts';
 import { Executor, openAdditional } from '../execution/executor.ts';

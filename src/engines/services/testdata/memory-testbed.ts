@@ -1,6 +1,7 @@
 /** A testbed in memory. Programs are generators, and use a store `db` of numbers, locks and queues, and a stub `api`. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { CallRow, Fate, OnReply, RoundTrip, Row, Testbed, TestbedSpec } from '../../../kernel/testbed.ts';
+import type { Fate, OnReply, RoundTrip } from '../../../kernel/services/statement.ts';
+import type { CallRow, Row, Testbed, TestbedSpec } from '../../../kernel/services/testbed.ts';
 
 /** `pop` waits for a job, and `take` returns 0 without one. `claim` increments a key if it is 0, and commits implicitly. */
 export type Operation =

@@ -1,6 +1,6 @@
 /** Runs a search on a `MemoryTestbed`. */
 import { Ledger } from '../execution/ledger.ts';
-import type { Testbed, Testbeds } from '../../../kernel/testbed.ts';
+import type { Testbed, Testbeds } from '../../../kernel/services/testbed.ts';
 import { searchService, type TestOptions } from '../search/search-service.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 import type { ServicePlan } from '../model/service-plan.ts';

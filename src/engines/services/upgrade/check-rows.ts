@@ -5,8 +5,8 @@
 
 import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import { APPLY_FILES, type LockTrace } from '../../../kernel/migration.ts';
-import { MIGRATION } from '../../../kernel/service-names.ts';
+import { APPLY_FILES, type LockTrace } from '../../../kernel/services/migration.ts';
+import { MIGRATION } from '../../../kernel/services/service-names.ts';
 import { parentsOf, resolveTable } from '../model/catalog-identity.ts';
 import { type EdgeRow, type FilledTable, ORDINARY_ROWS, type RowRequest } from '../model/generated-rows.ts';
 import {

@@ -2,7 +2,7 @@
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import { Inconclusive } from '../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../kernel/services/testbed.ts';
 import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
 import { covers } from '../findings/finding-id.ts';

@@ -1,5 +1,5 @@
 /** Relates the statements of a migration to the tables of the old catalog. */
-import { MIGRATION } from '../../../kernel/service-names.ts';
+import { MIGRATION } from '../../../kernel/services/service-names.ts';
 import { pairTables, resolveTable, rootOf, type TablePair } from '../model/catalog-identity.ts';
 import { unqualified } from '../model/conflicts.ts';
 import { includesObject, type MigrationEffects, type SchemaObject } from '../model/migration-effects.ts';

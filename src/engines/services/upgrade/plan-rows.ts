@@ -1,6 +1,6 @@
 /** Chooses the tables and the edge rows for a migration, and the constraints that rows must satisfy for it to succeed. */
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Relation } from '../../../kernel/migration.ts';
+import type { Relation } from '../../../kernel/services/migration.ts';
 import { parentsOf, rootOf, type TablePair } from '../model/catalog-identity.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
 import { includesObject, type Tightening } from '../model/migration-effects.ts';

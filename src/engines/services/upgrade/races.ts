@@ -1,7 +1,7 @@
 /** Selects the requests that race with the migration, and the preemptions of each race. */
 
-import type { LockTrace } from '../../../kernel/migration.ts';
-import { MIGRATION } from '../../../kernel/service-names.ts';
+import type { LockTrace } from '../../../kernel/services/migration.ts';
+import { MIGRATION } from '../../../kernel/services/service-names.ts';
 import { isOpaque, resourcesOf, unqualified } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { type Exchange, labelOf, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';

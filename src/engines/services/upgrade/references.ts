@@ -1,8 +1,8 @@
 /** Runs each version alone on its own schema, and derives from those runs what the mixed runs need. */
 
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { Catalog } from '../../../kernel/migration.ts';
-import { Inconclusive } from '../../../kernel/testbed.ts';
+import type { Catalog } from '../../../kernel/services/migration.ts';
+import { Inconclusive } from '../../../kernel/services/testbed.ts';
 import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
 import { asRollout, type RolloutRun } from '../model/rollout-run.ts';

@@ -1,7 +1,7 @@
 /** The results of an upgrade test, from which its verdict and its report derive. */
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
-import { MIGRATION } from '../../../kernel/service-names.ts';
+import { MIGRATION } from '../../../kernel/services/service-names.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
 import type { MigrationEffects } from '../model/migration-effects.ts';
 import type { RolloutRun } from '../model/rollout-run.ts';

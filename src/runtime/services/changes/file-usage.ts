@@ -1,8 +1,8 @@
 /** Sorts the changed files by what the traced processes have done with them. */
 import { realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
-import type { FileUsage } from '../../../kernel/code-change.ts';
-import type { OldVersion } from '../../../kernel/versions.ts';
+import type { FileUsage } from '../../../kernel/services/code-change.ts';
+import type { OldVersion } from '../../../kernel/services/versions.ts';
 import { MARKDOWN } from '../../files/code-fingerprint.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';

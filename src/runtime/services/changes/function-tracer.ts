@@ -1,7 +1,7 @@
 /** Implements `ChangeTracer`. Each call of `takeCalls` ends one epoch of the function log. */
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { ChangeTracer, CodeChange, CodeCoverage, FunctionRange } from '../../../kernel/code-change.ts';
+import type { ChangeTracer, CodeChange, CodeCoverage, FunctionRange } from '../../../kernel/services/code-change.ts';
 import { isFile } from '../../files/find-program.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Launcher } from '../host/launcher.ts';

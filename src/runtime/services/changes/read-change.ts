@@ -2,8 +2,8 @@
 import { realpathSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { extname, join, relative, resolve } from 'node:path';
-import type { ChangedFile, ChangeRequest, CodeChange, LineEdit } from '../../../kernel/code-change.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
+import type { ChangedFile, ChangeRequest, CodeChange, LineEdit } from '../../../kernel/services/code-change.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { isByproduct, PACKAGES } from '../inputs/traced-files.ts';

@@ -1,8 +1,8 @@
 /** Decides when a testbed is idle, from its threads and from the events on quorate's own sockets. */
 import type { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
-import type { Reason, ReasonCode } from '../../../kernel/reason-codes.ts';
-import { Inconclusive } from '../../../kernel/testbed.ts';
+import type { Reason, ReasonCode } from '../../../kernel/services/reason-codes.ts';
+import { Inconclusive } from '../../../kernel/services/testbed.ts';
 import { sendSignal } from '../../processes/servers/process-tree.ts';
 import { sleepSync } from './proc-files.ts';
 import { type Owners, ThreadMonitor } from './thread-monitor.ts';

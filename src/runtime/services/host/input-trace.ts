@@ -1,5 +1,5 @@
 /** Records the files that the actors of a testbed use between `begin` and `end`. */
-import type { Inputs } from '../../../kernel/project-state.ts';
+import type { Inputs } from '../../../kernel/services/project-state.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import { areUnchanged, FileTrace } from '../inputs/traced-files.ts';
 import { ToolchainFiles } from './files/toolchain-files.ts';

@@ -1,11 +1,11 @@
 /** Starts the processes of a testbed: the user's commands within the operator's scope, and the installed stores. */
 import { relative, resolve } from 'node:path';
-import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { attempt, type Failure, FailureError, fail, renderReceived } from '../../../kernel/failure.ts';
-import { excerptOf } from '../../../kernel/output-excerpt.ts';
 import type { ProgramListener, RunningProgram } from '../../../kernel/programs.ts';
+import { expandVariables } from '../../../kernel/services/expand-variables.ts';
+import { excerptOf } from '../../../kernel/services/output-excerpt.ts';
+import type { Exit, ServiceCommand, TestbedSpec, Unsupported } from '../../../kernel/services/testbed.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
-import type { Exit, ServiceCommand, TestbedSpec, Unsupported } from '../../../kernel/testbed.ts';
 import type { ProgramScope } from '../../files/find-program.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';

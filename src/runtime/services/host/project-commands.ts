@@ -5,7 +5,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import type { ServiceCommand } from '../../../kernel/testbed.ts';
+import type { ServiceCommand } from '../../../kernel/services/testbed.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from '../../files/find-program.ts';
 import { readText } from './isolation/paths.ts';
 

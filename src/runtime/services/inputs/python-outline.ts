@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { Outline } from '../../../kernel/project-state.ts';
+import type { Outline } from '../../../kernel/services/project-state.ts';
 import { isFile } from '../../files/find-program.ts';
 import type { LoggedFunction } from '../host/sources/function-log.ts';
 

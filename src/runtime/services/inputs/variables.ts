@@ -4,9 +4,9 @@
  */
 import { createHash, scryptSync } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import type { Inputs } from '../../../kernel/project-state.ts';
-import { SecretDetector } from '../../../kernel/secret-detector.ts';
-import type { TestbedSpec } from '../../../kernel/testbed.ts';
+import type { Inputs } from '../../../kernel/services/project-state.ts';
+import { SecretDetector } from '../../../kernel/services/secret-detector.ts';
+import type { TestbedSpec } from '../../../kernel/services/testbed.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { CONTENT_BYTES_MAX, PACKAGES } from './traced-files.ts';

@@ -6,8 +6,9 @@ import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import { invariant } from '../../../kernel/invariant.ts';
-import { parseStoreName } from '../../../kernel/service-names.ts';
-import type { Fate, OnReply, Reply, RoundTrip, Statement, UnheldError } from '../../../kernel/testbed.ts';
+import { parseStoreName } from '../../../kernel/services/service-names.ts';
+import type { Fate, OnReply, Reply, RoundTrip, Statement } from '../../../kernel/services/statement.ts';
+import type { UnheldError } from '../../../kernel/services/testbed.ts';
 import type { Activity } from '../host/activity.ts';
 import type {
   DeferredCommit,

@@ -1,7 +1,7 @@
 /** Renders values from the wire for a trace or a view. */
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
 
 export const BINARY = '<binary>';
 const LENGTH_MAX = 300;

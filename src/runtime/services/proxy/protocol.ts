@@ -1,6 +1,7 @@
 /** The interface between a link and the codec of a store's wire protocol. */
 import type { Duplex } from 'node:stream';
-import type { Reply, Statement, UnheldError } from '../../../kernel/testbed.ts';
+import type { Reply, Statement } from '../../../kernel/services/statement.ts';
+import type { UnheldError } from '../../../kernel/services/testbed.ts';
 
 export interface Request {
   readonly bytes: Buffer;

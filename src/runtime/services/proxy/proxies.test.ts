@@ -4,7 +4,7 @@ import { request } from 'node:http';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import type { Fate, Reply } from '../../../kernel/testbed.ts';
+import type { Fate, Reply } from '../../../kernel/services/statement.ts';
 import { Activity } from '../host/activity.ts';
 import { Stub } from '../stubs/stub.ts';
 import { LOOPBACK } from './link.ts';

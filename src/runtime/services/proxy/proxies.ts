@@ -1,7 +1,8 @@
 /** The listening sockets of a testbed. Each actor has its own port per store and stub, so the port identifies the sender. */
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import type { RoundTrip, UnheldError } from '../../../kernel/testbed.ts';
+import type { RoundTrip } from '../../../kernel/services/statement.ts';
+import type { UnheldError } from '../../../kernel/services/testbed.ts';
 import type { Activity } from '../host/activity.ts';
 import type { StubEndpoint } from '../stubs/held-call.ts';
 import type { Stub } from '../stubs/stub.ts';

@@ -3,7 +3,8 @@ import { type IncomingMessage, type Server, type ServerResponse, request as send
 import type { Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { invariant } from '../../../kernel/invariant.ts';
-import type { Fate, HttpRequest, OnReply, RoundTrip } from '../../../kernel/testbed.ts';
+import type { Fate, OnReply, RoundTrip } from '../../../kernel/services/statement.ts';
+import type { HttpRequest } from '../../../kernel/services/testbed.ts';
 import type { Activity } from '../host/activity.ts';
 import { BAD_GATEWAY, describeCall, replyOf, UNAVAILABLE } from '../stubs/held-call.ts';
 import { createCallServer, decodeBody } from '../stubs/stub-server.ts';

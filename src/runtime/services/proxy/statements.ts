@@ -1,5 +1,5 @@
 /** Combines the statements of a pipeline or a transaction. */
-import type { Statement } from '../../../kernel/testbed.ts';
+import type { Statement } from '../../../kernel/services/statement.ts';
 
 /** Both lists are absent if the access is unknown. */
 export type Access = Pick<Statement, 'reads' | 'writes'>;

@@ -1,7 +1,8 @@
 /** Checks the fates and the reset of each broker with real consumers, which forward a message at least once. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { IS_FULL_SIZE } from '../../../../scripts/testdata/test-size.ts';
-import type { Fate, Testbed } from '../../../kernel/testbed.ts';
+import type { Fate } from '../../../kernel/services/statement.ts';
+import type { Testbed } from '../../../kernel/services/testbed.ts';
 import { installClients, LANGUAGES } from './testdata/broker-clients.ts';
 import { StoreProject } from './testdata/store-project.ts';
 

@@ -1,5 +1,5 @@
 /** The stores of service tests, by their key in the test file. A server and its codec load only when a test uses them. */
-import type { StoreTraits } from '../../../kernel/testbed.ts';
+import type { StoreTraits } from '../../../kernel/services/testbed.ts';
 import type { StoreAddress } from '../host/isolation/advice.ts';
 import type { Store, StoreContext } from './store.ts';
 

@@ -1,5 +1,5 @@
 /** Derives the values that a column accepts from its type, as PostgreSQL and MariaDB print it. */
-import type { Domain } from '../../../kernel/migration.ts';
+import type { Domain } from '../../../kernel/services/migration.ts';
 
 const INTEGER = /^(tiny|small|medium|big)?int(?:eger)?\b/;
 const INTEGER_BITS: Readonly<Record<string, number>> = { tiny: 8, small: 16, medium: 24, '': 32, big: 64 };

@@ -1,7 +1,8 @@
 /** Checks the reset and the fates for every store of the catalog. The oracle is what a real client reads. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { IS_FULL_SIZE } from '../../../../scripts/testdata/test-size.ts';
-import type { Fate, Reply, Row, Testbed } from '../../../kernel/testbed.ts';
+import type { Fate, Reply } from '../../../kernel/services/statement.ts';
+import type { Row, Testbed } from '../../../kernel/services/testbed.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
 import { CONTRACTS } from './testdata/contracts.ts';
 import { CLIENTS, type Client, environmentsOf, StoreProject } from './testdata/store-project.ts';

@@ -1,6 +1,6 @@
 /** Copies the data folder of a server. Each copy gets a fixed modification time, which any later write replaces. */
 import { chownSync, constants, copyFileSync, lstatSync, mkdirSync, readdirSync, rmSync, utimesSync } from 'node:fs';
-import { Inconclusive } from '../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../kernel/services/testbed.ts';
 
 const COPY_SECONDS = 1;
 

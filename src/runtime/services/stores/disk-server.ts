@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprint } from '../../../kernel/canonical-json.ts';
-import type { Exit } from '../../../kernel/testbed.ts';
+import type { Exit } from '../../../kernel/services/testbed.ts';
 import { publishFolder, writableCache } from '../../files/user-cache.ts';
 import { sendSignal } from '../../processes/servers/process-tree.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Inputs } from '../../../kernel/project-state.ts';
+import type { Inputs } from '../../../kernel/services/project-state.ts';
 import { publishFolder, writableCache } from '../../files/user-cache.ts';
 import { areUnchanged, withDigests } from '../inputs/traced-files.ts';
 import type { VariableDigests } from '../inputs/variables.ts';

@@ -1,5 +1,5 @@
 /** Compares two versions of a table. */
-import type { Row, TableChanges } from '../../../kernel/testbed.ts';
+import type { Row, TableChanges } from '../../../kernel/services/testbed.ts';
 
 /** The arguments are multisets of rows in JSON. */
 export function rowDifference(

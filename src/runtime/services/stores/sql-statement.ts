@@ -1,6 +1,6 @@
 /** Classifies the SQL of a round trip. SQL that no rule recognizes is held, which costs schedules but hides no bug. */
-import type { Statement } from '../../../kernel/testbed.ts';
-import { TextCache } from '../../../kernel/text-cache.ts';
+import type { Statement } from '../../../kernel/services/statement.ts';
+import { TextCache } from '../../../kernel/services/text-cache.ts';
 import type { Request } from '../proxy/protocol.ts';
 import { type Access, joinAccess, NO_ACCESS } from '../proxy/statements.ts';
 

@@ -2,8 +2,8 @@
 
 import { join, resolve } from 'node:path';
 import { invariant } from '../../../kernel/invariant.ts';
-import type { Inputs } from '../../../kernel/project-state.ts';
-import type { Views } from '../../../kernel/testbed.ts';
+import type { Inputs } from '../../../kernel/services/project-state.ts';
+import type { Views } from '../../../kernel/services/testbed.ts';
 import { readLayer } from '../host/files/layers.ts';
 import type { Variables } from '../host/launcher.ts';
 import { areUnchanged, signaturesOf } from '../inputs/traced-files.ts';

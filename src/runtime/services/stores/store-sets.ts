@@ -2,10 +2,10 @@
 
 import { randomUUID } from 'node:crypto';
 import { invariant } from '../../../kernel/invariant.ts';
-import type { Catalog, LockTrace, Relation } from '../../../kernel/migration.ts';
-import type { Inputs } from '../../../kernel/project-state.ts';
-import { parseStoreName, sqlName, storeName, viewName } from '../../../kernel/service-names.ts';
-import type { Observations, Row, Table, Views } from '../../../kernel/testbed.ts';
+import type { Catalog, LockTrace, Relation } from '../../../kernel/services/migration.ts';
+import type { Inputs } from '../../../kernel/services/project-state.ts';
+import { parseStoreName, sqlName, storeName, viewName } from '../../../kernel/services/service-names.ts';
+import type { Observations, Row, Table, Views } from '../../../kernel/services/testbed.ts';
 import type { Variables } from '../host/launcher.ts';
 import type { Database, ForeignTable, Store, StoreContext } from './store.ts';
 import { type SharedMigration, StoreSet } from './store-set.ts';

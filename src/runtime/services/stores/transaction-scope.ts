@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { MigrationTool } from '../../../kernel/versions.ts';
+import type { MigrationTool } from '../../../kernel/services/versions.ts';
 import { isFile } from '../../files/find-program.ts';
 import { compareNumerically } from '../schema-files.ts';
 

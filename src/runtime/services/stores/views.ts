@@ -1,5 +1,5 @@
 /** The columns of the views that SQL checks can read, with PostgreSQL's types. */
-import type { TestbedSpec, ViewSpec } from '../../../kernel/testbed.ts';
+import type { TestbedSpec, ViewSpec } from '../../../kernel/services/testbed.ts';
 
 const BUILT_IN_VIEWS = {
   calls: {

@@ -1,5 +1,6 @@
 /** Holds a call to a stub as a round trip, even after its sender has closed the connection, and applies its fate. */
-import type { Fate, HttpRequest, OnReply, Reply, RoundTrip, Statement } from '../../../kernel/testbed.ts';
+import type { Fate, OnReply, Reply, RoundTrip, Statement } from '../../../kernel/services/statement.ts';
+import type { HttpRequest } from '../../../kernel/services/testbed.ts';
 import type { Activity } from '../host/activity.ts';
 import { errorResponse, type StubAnswer, type StubResponse } from './messages.ts';
 import { STRIPE_FAILURES } from './stripe/failures.ts';

@@ -1,7 +1,8 @@
 /** Parses the requests of stubs, and renders their responses. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { CannedResponse, HttpRequest, Reply } from '../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
+import type { Reply } from '../../../kernel/services/statement.ts';
+import type { CannedResponse, HttpRequest } from '../../../kernel/services/testbed.ts';
 import type { StubRequest } from './stub-module.ts';
 
 export interface StubResponse {

@@ -1,6 +1,6 @@
 /** Runs the project's mock server. It starts at its first call, and a reset ends it, because its state is in its memory. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Exit, type HttpRequest, Inconclusive, type ServiceCommand } from '../../../kernel/testbed.ts';
+import { type Exit, type HttpRequest, Inconclusive, type ServiceCommand } from '../../../kernel/services/testbed.ts';
 import { freePort } from '../../processes/relay.ts';
 import type { Activity } from '../host/activity.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';

@@ -1,6 +1,6 @@
 /** Signs a webhook as Stripe does, as the Standard Webhooks specification does, or with a plain HMAC of its body. */
 import { createHmac } from 'node:crypto';
-import type { WebhookEndpoint } from '../../../kernel/stubs.ts';
+import type { WebhookEndpoint } from '../../../kernel/services/stubs.ts';
 
 /** The format is valid in all three schemes. */
 export const TEST_SECRET = `whsec_${btoa('quorate webhook test key')}`;

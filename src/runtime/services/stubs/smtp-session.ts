@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import PostalMime from 'postal-mime';
-import { MailAuthDeclined } from '../../../kernel/mail-auth-declined.ts';
+import { MailAuthDeclined } from '../../../kernel/services/mail-auth-declined.ts';
 import { holdCall, type StubEndpoint } from './held-call.ts';
 import { awaitChunks } from './stub-server.ts';
 

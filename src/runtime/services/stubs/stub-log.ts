@@ -1,6 +1,6 @@
 /** Records the calls and events of all stubs. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { CallRow, Revert, Row } from '../../../kernel/testbed.ts';
+import type { CallRow, Revert, Row } from '../../../kernel/services/testbed.ts';
 import type { StubResponse } from './messages.ts';
 
 /** The response that a repeated idempotency key gets. */

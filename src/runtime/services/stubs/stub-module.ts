@@ -3,7 +3,7 @@
  * inputs of the setup. A second instance gets every input too, which exposes a handler that is not deterministic.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { type CallRow, type CannedResponse, Inconclusive, Unsupported } from '../../../kernel/testbed.ts';
+import { type CallRow, type CannedResponse, Inconclusive, Unsupported } from '../../../kernel/services/testbed.ts';
 
 type Fields = Readonly<Record<string, string>>;
 

@@ -2,7 +2,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Readable } from 'node:stream';
 import { brotliDecompressSync, inflateRawSync, unzipSync } from 'node:zlib';
-import type { HttpRequest } from '../../../kernel/testbed.ts';
+import type { HttpRequest } from '../../../kernel/services/testbed.ts';
 import type { Activity } from '../host/activity.ts';
 import { holdCall, type StubEndpoint } from './held-call.ts';
 import type { StubResponse } from './messages.ts';

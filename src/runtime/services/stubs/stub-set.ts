@@ -1,11 +1,11 @@
 /** The stubs of a testbed: their ports, fixed hosts and variables, and their reset between schedules. */
 import { createServer, type Socket } from 'node:net';
 import { resolve } from 'node:path';
-import { urlVariableOf } from '../../../kernel/expand-variables.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { invariant } from '../../../kernel/invariant.ts';
-import type { Webhook } from '../../../kernel/stubs.ts';
-import type { HttpRequest, HttpResponse, Revert, Views } from '../../../kernel/testbed.ts';
+import { urlVariableOf } from '../../../kernel/services/expand-variables.ts';
+import type { Webhook } from '../../../kernel/services/stubs.ts';
+import type { HttpRequest, HttpResponse, Revert, Views } from '../../../kernel/services/testbed.ts';
 import { findModule } from '../../files/find-program.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Variables } from '../host/launcher.ts';

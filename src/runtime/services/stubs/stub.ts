@@ -1,9 +1,9 @@
 /** Answers the calls to one stub from its routes, its modules or its mock server, and replays a repeated `Idempotency-Key`. */
 import { isDeepStrictEqual } from 'node:util';
-import { expandVariables } from '../../../kernel/expand-variables.ts';
-import { jsonOrText } from '../../../kernel/json-or-text.ts';
-import type { StubOptions, Webhook } from '../../../kernel/stubs.ts';
-import { type HttpRequest, type StubSpec, Unsupported } from '../../../kernel/testbed.ts';
+import { expandVariables } from '../../../kernel/services/expand-variables.ts';
+import { jsonOrText } from '../../../kernel/services/json-or-text.ts';
+import type { StubOptions, Webhook } from '../../../kernel/services/stubs.ts';
+import { type HttpRequest, type StubSpec, Unsupported } from '../../../kernel/services/testbed.ts';
 import { errorResponse, parametersOf, parseRequest, render, type StubAnswer, type StubResponse } from './messages.ts';
 import type { MockServer } from './mock-server.ts';
 import { signatureHeaders } from './signatures.ts';

@@ -1,7 +1,7 @@
 /** Terminates TLS for the stubs, and detects a client that rejects their certificate. */
 import type { Socket } from 'node:net';
 import { createSecureContext, rootCertificates, type SecureContext, TLSSocket } from 'node:tls';
-import { Unsupported } from '../../../kernel/testbed.ts';
+import { Unsupported } from '../../../kernel/services/testbed.ts';
 import type { Launcher } from '../host/launcher.ts';
 import { BUNDLE_NAMES, TrustStore } from './trust-store.ts';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { Inconclusive } from '../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../kernel/services/testbed.ts';
 import { Stub } from './stub.ts';
 import { StubLog } from './stub-log.ts';
 import { StubModule } from './stub-module.ts';

@@ -3,7 +3,7 @@ import { validateHeaderName, validateHeaderValue } from 'node:http';
 import * as z from 'zod';
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { renderReceived } from '../../../kernel/failure.ts';
-import { Inconclusive } from '../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../kernel/services/testbed.ts';
 import { loadUserModule } from '../../sandboxes/javascript/user-module.ts';
 import { guardStubBuiltin } from '../host/isolation/module-guard.ts';
 import type { StubContext, StubHandler } from './stub-module.ts';

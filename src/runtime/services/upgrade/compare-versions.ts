@@ -1,7 +1,7 @@
 /** Compares the files that the processes of an upgrade have loaded with the files that have changed. */
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import type { LoadedFile, OldVersion, VersionComparison } from '../../../kernel/versions.ts';
+import type { LoadedFile, OldVersion, VersionComparison } from '../../../kernel/services/versions.ts';
 import { MARKDOWN } from '../../files/code-fingerprint.ts';
 import { fileIdentity } from '../../files/file-identity.ts';
 import { isFile } from '../../files/find-program.ts';

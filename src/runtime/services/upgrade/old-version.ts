@@ -15,8 +15,8 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
-import type { Exit, OldVersionRequest, ServiceCommand } from '../../../kernel/testbed.ts';
-import type { OldVersion, SchemaChange } from '../../../kernel/versions.ts';
+import type { Exit, OldVersionRequest, ServiceCommand } from '../../../kernel/services/testbed.ts';
+import type { OldVersion, SchemaChange } from '../../../kernel/services/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../../files/find-program.ts';
 import { writableCache } from '../../files/user-cache.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';

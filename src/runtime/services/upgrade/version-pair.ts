@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { OldVersion } from '../../../kernel/versions.ts';
+import type { OldVersion } from '../../../kernel/services/versions.ts';
 import { fileIdentity } from '../../files/file-identity.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';

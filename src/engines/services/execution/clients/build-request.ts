@@ -1,8 +1,8 @@
 /** Fills the variables and cookies of a client's session into a request of the test file. */
 import type { Json } from '../../../../kernel/canonical-json.ts';
-import { expandVariables, variableText } from '../../../../kernel/expand-variables.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
-import type { BrokerMessage, HttpRequest } from '../../../../kernel/testbed.ts';
+import { expandVariables, variableText } from '../../../../kernel/services/expand-variables.ts';
+import type { BrokerMessage, HttpRequest } from '../../../../kernel/services/testbed.ts';
 import type { HttpAction, PublishAction, Uploads } from '../../model/service-plan.ts';
 import { type CookieJar, cookieHeader, cookiesFor } from './cookies.ts';
 import { describeMultipart, encodeMultipart, MULTIPART_TYPE, mapPartTexts } from './multipart.ts';

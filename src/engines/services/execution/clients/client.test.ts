@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { HttpRequest, HttpResponse, Testbed } from '../../../../kernel/testbed.ts';
+import type { HttpRequest, HttpResponse, Testbed } from '../../../../kernel/services/testbed.ts';
 import type { ClientRequest } from '../../model/service-plan.ts';
 import { action, planWith } from '../../testdata/runs.ts';
 import { Client } from './client.ts';

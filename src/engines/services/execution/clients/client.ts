@@ -2,10 +2,11 @@
 
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
 import { invariant, itemAt } from '../../../../kernel/invariant.ts';
-import { jsonOrText } from '../../../../kernel/json-or-text.ts';
-import { replicaName } from '../../../../kernel/service-names.ts';
+import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
+import { replicaName } from '../../../../kernel/services/service-names.ts';
+import type { RoundTrip } from '../../../../kernel/services/statement.ts';
+import type { CallRow, HttpResponse, ResponseRow, Testbed } from '../../../../kernel/services/testbed.ts';
 import { joinShellWords } from '../../../../kernel/shell-words.ts';
-import type { CallRow, HttpResponse, ResponseRow, RoundTrip, Testbed } from '../../../../kernel/testbed.ts';
 import type { AttemptRow } from '../../model/client-views.ts';
 import { readableBody } from '../../model/html.ts';
 import type { Message } from '../../model/schedule.ts';

@@ -2,7 +2,7 @@
  * Decides which process works for an actor. With several services, an actor is a request's whole path: the statements of
  * a callee belong to the caller's actor, so a call costs the search no context switch.
  */
-import { replicaName } from '../../../../kernel/service-names.ts';
+import { replicaName } from '../../../../kernel/services/service-names.ts';
 import type { Exchange, Message } from '../../model/schedule.ts';
 import { isHttpAction, type ServicePlan } from '../../model/service-plan.ts';
 

@@ -1,8 +1,8 @@
 /** Extracts the variables of `save` from a response, the cookie jar or a stub call. */
 import type { Json } from '../../../../kernel/canonical-json.ts';
-import { variableText } from '../../../../kernel/expand-variables.ts';
-import { jsonOrText } from '../../../../kernel/json-or-text.ts';
-import type { HttpResponse, Row } from '../../../../kernel/testbed.ts';
+import { variableText } from '../../../../kernel/services/expand-variables.ts';
+import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
+import type { HttpResponse, Row } from '../../../../kernel/services/testbed.ts';
 import { formValue } from '../../model/html.ts';
 import type { SaveSource } from '../../model/service-plan.ts';
 import { fillText, type Session } from './build-request.ts';

@@ -2,8 +2,8 @@
  * Delivers the stubs' webhooks. Each delivery is an actor of its own, named after its event. By default they arrive in the
  * order of their emission, after the next response of any actor.
  */
-import { type Webhook, webhookSecretVariable } from '../../../../kernel/stubs.ts';
-import type { HttpResponse } from '../../../../kernel/testbed.ts';
+import { type Webhook, webhookSecretVariable } from '../../../../kernel/services/stubs.ts';
+import type { HttpResponse } from '../../../../kernel/services/testbed.ts';
 import { Counter } from '../../model/counter.ts';
 import { readableBody } from '../../model/html.ts';
 import { WEBHOOK_REPLICA, webhookActor } from '../../model/service-plan.ts';

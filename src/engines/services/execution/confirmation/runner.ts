@@ -3,8 +3,8 @@
  * shortcuts that could have caused it. A shortcut that has falsified a result is withdrawn from the plan.
  */
 
-import type { Reason } from '../../../../kernel/reason-codes.ts';
-import { Inconclusive, Obstructed } from '../../../../kernel/testbed.ts';
+import type { Reason } from '../../../../kernel/services/reason-codes.ts';
+import { Inconclusive, Obstructed } from '../../../../kernel/services/testbed.ts';
 import { affects } from '../../model/conflicts.ts';
 import { Counter } from '../../model/counter.ts';
 import { maskTimesAndTokens } from '../../model/masks.ts';

@@ -2,9 +2,9 @@
 
 import { FailureError, fail } from '../../../../kernel/failure.ts';
 import { itemAt } from '../../../../kernel/invariant.ts';
-import { excerptOf } from '../../../../kernel/output-excerpt.ts';
-import { parseReplicaName } from '../../../../kernel/service-names.ts';
-import type { Testbed } from '../../../../kernel/testbed.ts';
+import { excerptOf } from '../../../../kernel/services/output-excerpt.ts';
+import { parseReplicaName } from '../../../../kernel/services/service-names.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import { type Exchange, exchangesOf } from '../../model/schedule.ts';
 import type { ClientRequest, ServicePlan } from '../../model/service-plan.ts';
 import { addressVariables, storeViews } from '../../model/store-views.ts';

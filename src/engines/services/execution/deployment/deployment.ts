@@ -1,6 +1,6 @@
 /** The processes and snapshots of one testbed, as the executor uses them, and the state that all executors of a call share. */
 
-import type { Testbed } from '../../../../kernel/testbed.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import type { ServiceRun, ServiceSchedule } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { Turns } from '../confirmation/turns.ts';

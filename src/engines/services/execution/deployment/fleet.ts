@@ -1,7 +1,7 @@
 /** The running processes of both versions on one testbed. */
 
 import { FailureError } from '../../../../kernel/failure.ts';
-import { replicaName } from '../../../../kernel/service-names.ts';
+import { replicaName } from '../../../../kernel/services/service-names.ts';
 import { Counter } from '../../model/counter.ts';
 import type { Abort } from '../../model/rollout.ts';
 import type { ServiceEvent } from '../../model/schedule.ts';

@@ -1,6 +1,6 @@
 /** Starts the processes of a testbed for a later call, and restarts those that an edit has made stale. */
 
-import type { Testbed } from '../../../../kernel/testbed.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import { type Exchange, effectsOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { Journal } from '../ledger.ts';

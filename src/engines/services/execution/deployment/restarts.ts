@@ -1,5 +1,5 @@
 /** Restarts the processes that end during a schedule, with backoff, as a production supervisor does. */
-import type { Exit } from '../../../../kernel/testbed.ts';
+import type { Exit } from '../../../../kernel/services/testbed.ts';
 import type { Scheduler } from '../scheduling/scheduler.ts';
 import { MINUTE_MS } from '../time/progress.ts';
 import type { Supervisor } from './supervisor.ts';

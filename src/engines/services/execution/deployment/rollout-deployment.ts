@@ -1,7 +1,7 @@
 /** The processes of two versions, with a snapshot after the prefix of a rollout. */
 
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Row, Testbed } from '../../../../kernel/testbed.ts';
+import type { Row, Testbed } from '../../../../kernel/services/testbed.ts';
 import { maskTimesAndTokens } from '../../model/masks.ts';
 import type { StoredData } from '../../model/outcome.ts';
 import type { Abort } from '../../model/rollout.ts';

@@ -1,7 +1,7 @@
 /** The processes of one version, with a snapshot after each part of the setup. */
 
 import { FailureError, fail } from '../../../../kernel/failure.ts';
-import type { Revert, Testbed } from '../../../../kernel/testbed.ts';
+import type { Revert, Testbed } from '../../../../kernel/services/testbed.ts';
 import { isOutage } from '../../model/deviations.ts';
 import type { StoredData } from '../../model/outcome.ts';
 import { type Exchange, exchangesOf, type ServiceRun } from '../../model/schedule.ts';

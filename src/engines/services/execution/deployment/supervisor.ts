@@ -1,6 +1,6 @@
 /** Starts the replicas and workers of a testbed, and tracks which of them are listening or have exited. */
 
-import type { Exit, Testbed } from '../../../../kernel/testbed.ts';
+import type { Exit, Testbed } from '../../../../kernel/services/testbed.ts';
 import type { Exchange } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { Journal } from '../ledger.ts';

@@ -3,8 +3,8 @@
  * the task of the message that woke its process. A timer or a second connection starts a new task. On a shared process,
  * a wrong guess changes only the name in the report and the count of preemptions.
  */
-import { parseReplicaName } from '../../../../kernel/service-names.ts';
-import type { RoundTrip } from '../../../../kernel/testbed.ts';
+import { parseReplicaName } from '../../../../kernel/services/service-names.ts';
+import type { RoundTrip } from '../../../../kernel/services/statement.ts';
 import type { Exchange } from '../../model/schedule.ts';
 
 export class Attribution {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Escape } from '../../../../kernel/testbed.ts';
+import type { Escape } from '../../../../kernel/services/testbed.ts';
 import type { Deviation } from '../../model/schedule.ts';
 import { escapeRequirements } from '../../oracles/escapes.ts';
 import { MemoryTestbed, type Program, type Step } from '../../testdata/memory-testbed.ts';

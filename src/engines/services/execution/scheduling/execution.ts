@@ -3,7 +3,7 @@
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
 import { formatList } from '../../../../kernel/format.ts';
 import { itemAt } from '../../../../kernel/invariant.ts';
-import { intern, memoizeByText } from '../../../../kernel/text-cache.ts';
+import { intern, memoizeByText } from '../../../../kernel/services/text-cache.ts';
 import type { StoredData } from '../../model/outcome.ts';
 import {
   type Deviation,

@@ -1,6 +1,6 @@
 /** Applies the deviations of a schedule, and keeps the state of those that last: holds, pauses and outages. */
 
-import type { Fate } from '../../../../kernel/testbed.ts';
+import type { Fate } from '../../../../kernel/services/statement.ts';
 import { isWebhookRequest } from '../../model/deviations.ts';
 import { type Choice, type Deviation, type Exchange, isFault, isTopologyFault } from '../../model/schedule.ts';
 import type { Restarts } from '../deployment/restarts.ts';

@@ -1,7 +1,7 @@
 /** Observes a migration while no other process runs. */
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Catalog, LockTrace } from '../../../../kernel/migration.ts';
-import type { Row, Testbed } from '../../../../kernel/testbed.ts';
+import type { Catalog, LockTrace } from '../../../../kernel/services/migration.ts';
+import type { Row, Testbed } from '../../../../kernel/services/testbed.ts';
 import { pairTables, rootOf } from '../../model/catalog-identity.ts';
 import type { MigrationEffects } from '../../model/migration-effects.ts';
 import type { SentRequest } from '../../model/rollout-run.ts';

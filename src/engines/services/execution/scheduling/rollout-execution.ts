@@ -1,11 +1,11 @@
 /** Executes the steps of one rollout. Unlike the client of an action, its traffic continues after a failed request. */
 
-import { expandVariables } from '../../../../kernel/expand-variables.ts';
 import { FailureError, fail } from '../../../../kernel/failure.ts';
 import { itemAt } from '../../../../kernel/invariant.ts';
-import { APPLY_FILES } from '../../../../kernel/migration.ts';
-import { MIGRATION, parseReplicaName, replicaName } from '../../../../kernel/service-names.ts';
-import type { Testbed } from '../../../../kernel/testbed.ts';
+import { expandVariables } from '../../../../kernel/services/expand-variables.ts';
+import { APPLY_FILES } from '../../../../kernel/services/migration.ts';
+import { MIGRATION, parseReplicaName, replicaName } from '../../../../kernel/services/service-names.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import type { AttemptRow } from '../../model/client-views.ts';
 import type { FilledTable } from '../../model/generated-rows.ts';
 import type { MigrationEffects } from '../../model/migration-effects.ts';

@@ -1,7 +1,8 @@
 /** Lists the points at which the actors wait, releases them one at a time, and records what happens. */
 
-import { parseReplicaName } from '../../../../kernel/service-names.ts';
-import type { Fate, OnReply, ResponseRow, RoundTrip, Testbed } from '../../../../kernel/testbed.ts';
+import { parseReplicaName } from '../../../../kernel/services/service-names.ts';
+import type { Fate, OnReply, RoundTrip } from '../../../../kernel/services/statement.ts';
+import type { ResponseRow, Testbed } from '../../../../kernel/services/testbed.ts';
 import { statementName } from '../../model/masks.ts';
 import {
   type Choice,

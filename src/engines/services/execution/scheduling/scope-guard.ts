@@ -1,6 +1,6 @@
 /** Checks that a run needs none of the background work that its scope omits. */
 
-import type { RoundTrip } from '../../../../kernel/testbed.ts';
+import type { RoundTrip } from '../../../../kernel/services/statement.ts';
 import { exchangesOf, omitsFuture, type Scope } from '../../model/schedule.ts';
 import type { End } from '../time/completion.ts';
 import { deferredWorkOf } from '../time/deferred-work.ts';

@@ -1,5 +1,5 @@
 /** Injects replica lag, SIGTERM and failovers, and ends them on time. */
-import type { TestbedTopology } from '../../../../kernel/testbed.ts';
+import type { TestbedTopology } from '../../../../kernel/services/testbed.ts';
 import { exchangesOf, type TopologyFault } from '../../model/schedule.ts';
 import { TOPOLOGY_MS } from '../../model/service-plan.ts';
 import type { Restarts } from '../deployment/restarts.ts';

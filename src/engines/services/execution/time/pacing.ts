@@ -2,7 +2,7 @@
  * The exact clock, which stops at each deadline. A periodic timer is followed for a limited number of periods without
  * progress. After those, the clock stops at whole seconds and minutes, so that cron jobs on its thread still run on time.
  */
-import type { Deadline } from '../../../../kernel/testbed.ts';
+import type { Deadline } from '../../../../kernel/services/testbed.ts';
 import { Counter } from '../../model/counter.ts';
 import { MINUTE_MS } from './progress.ts';
 

@@ -1,6 +1,6 @@
 /** A stub can make a client wait for a date, which may be far beyond the quiet period that ends a run. */
 import { expect, test } from 'vitest';
-import type { Testbed } from '../../../../kernel/testbed.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import type { State } from '../../testdata/memory-testbed.ts';
 import { every, increment, resultOf, steps } from '../../testdata/programs.ts';
 import { action } from '../../testdata/runs.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Row } from '../../../../kernel/testbed.ts';
+import type { Row } from '../../../../kernel/services/testbed.ts';
 import type { ServiceRun } from '../../model/schedule.ts';
 import { deviation, planWith, runWith, statement } from '../../testdata/runs.ts';
 import { hasRecordedFailure } from './failure.ts';

@@ -1,7 +1,7 @@
 /** Lists the columns and rows that each transaction of a run changed. The rules for jobs read only this history (ADR 25). */
 
 import type { Json } from '../../../../kernel/canonical-json.ts';
-import type { Row } from '../../../../kernel/testbed.ts';
+import type { Row } from '../../../../kernel/services/testbed.ts';
 import { type Item, subjectOf } from '../../model/outcome.ts';
 import type { Exchange, ServiceSchedule } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';

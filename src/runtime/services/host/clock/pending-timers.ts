@@ -1,7 +1,7 @@
 /** Lists the timers of the actors and the stores in one form, each with the way to fire it. */
 
-import { parseStoreName } from '../../../../kernel/service-names.ts';
-import type { Deadline } from '../../../../kernel/testbed.ts';
+import { parseStoreName } from '../../../../kernel/services/service-names.ts';
+import type { Deadline } from '../../../../kernel/services/testbed.ts';
 import type { Link } from '../../proxy/link.ts';
 import type { Proxies } from '../../proxy/proxies.ts';
 import type { Store } from '../../stores/store.ts';

@@ -1,7 +1,7 @@
 /** Implements the time operations of a testbed. ADR 18 explains how the two clocks move. */
 import { setTimeout } from 'node:timers/promises';
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Deadline, Revert } from '../../../../kernel/testbed.ts';
+import type { Deadline, Revert } from '../../../../kernel/services/testbed.ts';
 import { GoStalls } from './go-stalls.ts';
 import { BRIEF_MS } from './page-layout.ts';
 import { PendingTimers, type TimeContext, type Timer } from './pending-timers.ts';

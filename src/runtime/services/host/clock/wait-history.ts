@@ -2,7 +2,7 @@
  * Detects a scheduler that remembers the time of day of its next run, as APScheduler and Celery beat do. After the
  * clock is set back, it would skip its jobs. It then waits longer than ever before.
  */
-import type { Deadline } from '../../../../kernel/testbed.ts';
+import type { Deadline } from '../../../../kernel/services/testbed.ts';
 
 const TOLERANCE_MS = 500;
 /** Every schedule lasts longer. A shorter setback follows a restart, and only delays a job by the time of the startup. */

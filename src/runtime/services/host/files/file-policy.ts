@@ -1,7 +1,7 @@
 /** Routes the file calls of a testbed to its private view, apart from the paths that the test may really change. */
 import { constants, existsSync, mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import type { Escape, FileCaches } from '../../../../kernel/testbed.ts';
+import type { Escape, FileCaches } from '../../../../kernel/services/testbed.ts';
 import { wildcardPattern } from '../isolation/paths.ts';
 import type { IsolationSetup } from '../isolation/setup.ts';
 import type { Caller, Decision, Launch, SystemCall } from '../isolation/supervisor-channel.ts';

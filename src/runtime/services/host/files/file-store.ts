@@ -2,7 +2,7 @@
 
 import { constants, copyFileSync, linkSync, lstatSync, renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Revert } from '../../../../kernel/testbed.ts';
+import type { Revert } from '../../../../kernel/services/testbed.ts';
 import { isFile } from '../../../files/find-program.ts';
 import type { Launch } from '../isolation/supervisor-channel.ts';
 import type { ThreadMonitor } from '../thread-monitor.ts';

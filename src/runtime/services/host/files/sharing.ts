@@ -1,6 +1,6 @@
 /** Finds the files that two actors use in one schedule while one of them writes. No schedule orders these accesses. */
 import { basename, dirname } from 'node:path';
-import { sessionIdsOf } from '../../../../kernel/session-ids.ts';
+import { sessionIdsOf } from '../../../../kernel/services/session-ids.ts';
 
 /** `examine` is a call such as stat, and `list` reads a folder. */
 export type Access = 'examine' | 'list' | 'read' | 'append' | 'write';

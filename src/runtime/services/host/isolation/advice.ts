@@ -1,6 +1,6 @@
 /** Finds the variable that holds a refused address, and the lines of the test file that would replace or allow it. */
 import { dirname } from 'node:path';
-import type { Escape, StoreTraits, TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { Escape, StoreTraits, TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import { type Address, formatAddress, isLocalhost, isUnixSocket, matchesAddress, parseAddress } from './addresses.ts';
 import type { Variable } from './variables.ts';
 

@@ -2,8 +2,8 @@
 
 import { constants } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { expandVariables } from '../../../../kernel/expand-variables.ts';
-import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
+import { expandVariables } from '../../../../kernel/services/expand-variables.ts';
+import type { Escape, TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Activity } from '../activity.ts';
 import { isWithin } from '../files/entries.ts';

@@ -3,7 +3,7 @@ import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIPv4 } from 'node:net';
 import { hostname } from 'node:os';
-import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { Escape, TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import type { Activity } from '../activity.ts';
 import { isWithin } from '../files/entries.ts';
 import { openFilesOf } from '../proc-files.ts';

@@ -1,5 +1,5 @@
 /** Records unsupported calls, and separates the obstacles of the startup, which affect every run, from those of one run. */
-import type { Escape, Unsupported } from '../../../../kernel/testbed.ts';
+import type { Escape, Unsupported } from '../../../../kernel/services/testbed.ts';
 import type { Activity } from '../activity.ts';
 
 export class Obstacles {

@@ -3,7 +3,7 @@ import { lookup } from 'node:dns/promises';
 import { chmodSync, copyFileSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../../kernel/failure.ts';
-import type { Redirect, TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { Redirect, TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import { type CommandError, compileC, describeCommandError, runCommand } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';
 import { type NodeCompileCache, openNodeCompileCache } from '../node-compile-cache.ts';

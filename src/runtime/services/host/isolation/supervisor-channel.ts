@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
-import type { Escape } from '../../../../kernel/testbed.ts';
+import type { Escape } from '../../../../kernel/services/testbed.ts';
 
 export interface SystemCall {
   readonly operation:

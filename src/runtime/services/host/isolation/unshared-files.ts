@@ -4,8 +4,8 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import type { Escape } from '../../../../kernel/testbed.ts';
-import type { OldVersion } from '../../../../kernel/versions.ts';
+import type { Escape } from '../../../../kernel/services/testbed.ts';
+import type { OldVersion } from '../../../../kernel/services/versions.ts';
 import { isWithin } from '../files/entries.ts';
 import type { FileView } from '../files/file-view.ts';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import { STORES } from '../../stores/catalog.ts';
 import { parseAddress } from './addresses.ts';
 import { adviseOn } from './advice.ts';

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parse as parseEnv } from 'dotenv';
-import { SecretDetector } from '../../../../kernel/secret-detector.ts';
-import type { TestbedSpec } from '../../../../kernel/testbed.ts';
+import { SecretDetector } from '../../../../kernel/services/secret-detector.ts';
+import type { TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import { readText } from './paths.ts';
 
 /** The supervisor reports every read of a file whose name has `.env`. */

@@ -1,9 +1,9 @@
 /** Records the files that the processes of an upgrade load, and refuses a verdict if an old process loads new code. */
 import { realpathSync } from 'node:fs';
 import { relative } from 'node:path';
-import { MIGRATION, parseReplicaName } from '../../../../kernel/service-names.ts';
-import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
-import type { LoadedFile } from '../../../../kernel/versions.ts';
+import { MIGRATION, parseReplicaName } from '../../../../kernel/services/service-names.ts';
+import type { Escape, TestbedSpec } from '../../../../kernel/services/testbed.ts';
+import type { LoadedFile } from '../../../../kernel/services/versions.ts';
 import { isFile } from '../../../files/find-program.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import { VersionPair } from '../../upgrade/version-pair.ts';

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { jsonOrText } from '../../../../kernel/json-or-text.ts';
+import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Host } from '../launcher.ts';
 import { withHooks, writeHooks } from './install-hooks.ts';

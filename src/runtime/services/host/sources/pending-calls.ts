@@ -1,5 +1,5 @@
 /** Matches the driver calls that one actor has logged with the statements that arrive at its proxies. */
-import type { SourceLocation, Statement } from '../../../../kernel/testbed.ts';
+import type { SourceLocation, Statement } from '../../../../kernel/services/statement.ts';
 
 /** Calls such as `BEGIN` never become a held statement. */
 const CALLS_MAX = 500;

@@ -5,8 +5,8 @@
 import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import * as z from 'zod';
-import { jsonOrText } from '../../../../kernel/json-or-text.ts';
-import type { RoundTrip, SourceLocation } from '../../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
+import type { RoundTrip, SourceLocation } from '../../../../kernel/services/statement.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Launcher } from '../launcher.ts';
 import { withHooks, writeHooks } from './install-hooks.ts';

@@ -3,7 +3,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { assert, onTestFinished } from 'vitest';
-import type { RoundTrip, Testbed, TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { RoundTrip } from '../../../../kernel/services/statement.ts';
+import type { Testbed, TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import { createPrograms } from '../../../programs/programs.ts';
 import { STORES, type StoreName } from '../../stores/catalog.ts';
 

@@ -1,7 +1,7 @@
 /** One TCP connection to the broker. It repeats a request while the broker is not ready, which takes real time. */
 import type { Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import { splitFrames } from './bytes.ts';
 import { type Codec, errorsOf, type Header, type Struct } from './codec.ts';
 

@@ -1,5 +1,5 @@
 /** The scheduling points of Kafka: a produce, a fetch response with records, and a commit of new offsets. */
-import type { Statement } from '../../../../kernel/testbed.ts';
+import type { Statement } from '../../../../kernel/services/statement.ts';
 import { printable } from '../../proxy/printable.ts';
 import type { Protocol, Request, ServerMessage } from '../../proxy/protocol.ts';
 import { firstFrame } from './bytes.ts';

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
 import { deserialize, serialize } from 'node:v8';
-import { type BrokerMessage, Inconclusive, type Row } from '../../../../kernel/testbed.ts';
+import { type BrokerMessage, Inconclusive, type Row } from '../../../../kernel/services/testbed.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { CreateProtocol } from '../../proxy/protocol.ts';

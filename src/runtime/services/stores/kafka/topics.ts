@@ -1,6 +1,6 @@
 /** A copy of the broker's partitions, with the deliveries and committed offsets that the proxies have seen. */
 import { setTimeout } from 'node:timers/promises';
-import type { Row } from '../../../../kernel/testbed.ts';
+import type { Row } from '../../../../kernel/services/testbed.ts';
 import { bodyText, bodyValue } from '../../proxy/printable.ts';
 import { errorOf, type KafkaClient, RETRY_MS } from './client.ts';
 import type { Struct } from './codec.ts';

@@ -1,6 +1,6 @@
 /** Reads the columns and constraints of the application's tables and views. */
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Catalog, Column, Constraint, Relation } from '../../../../kernel/migration.ts';
+import type { Catalog, Column, Constraint, Relation } from '../../../../kernel/services/migration.ts';
 import { type Dialect, domainOf } from '../column-domain.ts';
 import { isApplication, labelOf, NAME, quote, type Run } from './schema.ts';
 

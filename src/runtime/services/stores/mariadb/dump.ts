@@ -2,7 +2,7 @@
  * Adapts SQL scripts for MySQL 8, such as the output of mysqldump, to an empty MariaDB server. The rules see no strings,
  * quoted names or comments, so data stays unchanged. Every statement keeps its line number.
  */
-import { Unsupported } from '../../../../kernel/testbed.ts';
+import { Unsupported } from '../../../../kernel/services/testbed.ts';
 import { NAME } from './schema.ts';
 
 const MYSQL_DEFAULT = 'utf8mb4_0900_ai_ci';

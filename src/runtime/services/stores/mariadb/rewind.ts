@@ -4,7 +4,7 @@
  */
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
-import type { Revert, TableChanges } from '../../../../kernel/testbed.ts';
+import type { Revert, TableChanges } from '../../../../kernel/services/testbed.ts';
 import { rowDifference } from '../row-difference.ts';
 import { isVerificationDue, OBSTACLES } from '../store.ts';
 import { type BinlogEvent, readBinlog } from './binlog.ts';

@@ -1,6 +1,6 @@
 /** Describes the tables of all databases of the application. */
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Row, Table } from '../../../../kernel/testbed.ts';
+import type { Row, Table } from '../../../../kernel/services/testbed.ts';
 
 export type Run = <Result = Row>(sql: string) => Promise<Result[]>;
 

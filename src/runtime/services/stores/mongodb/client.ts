@@ -1,7 +1,7 @@
 /** quorate's own connection to MongoDB. The official driver would add monitoring traffic and timers. */
 import { connect, type Socket } from 'node:net';
 import { type Document, Long } from 'bson';
-import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import { decode, encodeCommand } from './wire.ts';
 

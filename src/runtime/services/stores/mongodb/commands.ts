@@ -1,7 +1,7 @@
 /** Classifies MongoDB's commands, and summarizes their replies. An unknown command is held, and may access anything. */
 import { crc32 } from 'node:zlib';
 import type { Document } from 'bson';
-import type { Statement } from '../../../../kernel/testbed.ts';
+import type { Statement } from '../../../../kernel/services/statement.ts';
 import type { Result } from '../../proxy/protocol.ts';
 import { ROWS_SHOWN, walkTree } from '../sql-statement.ts';
 

@@ -4,7 +4,7 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import type { Document } from 'bson';
-import { Unsupported } from '../../../../kernel/testbed.ts';
+import { Unsupported } from '../../../../kernel/services/testbed.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import type { StoreContext, StoreTimer } from '../store.ts';
 import type { MongoClient } from './client.ts';

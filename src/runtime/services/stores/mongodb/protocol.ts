@@ -1,7 +1,7 @@
 /** The codec of a connection to MongoDB. A transaction belongs to a session, so it may move between connections. */
 import type { Duplex } from 'node:stream';
 import { type Document, Long, UUID } from 'bson';
-import type { Statement } from '../../../../kernel/testbed.ts';
+import type { Statement } from '../../../../kernel/services/statement.ts';
 import type { DeferredCommit, Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { NO_ACCESS } from '../../proxy/statements.ts';
 import {

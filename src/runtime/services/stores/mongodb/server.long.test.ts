@@ -2,7 +2,8 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Collection, MongoClient } from 'mongodb';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import type { Fate, Reply, Testbed } from '../../../../kernel/testbed.ts';
+import type { Fate, Reply } from '../../../../kernel/services/statement.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import { proxiedUrl, StoreProject } from '../testdata/store-project.ts';
 
 let testbed: Testbed;

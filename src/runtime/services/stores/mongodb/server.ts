@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { deserialize, serialize } from 'node:v8';
-import type { Revert, Row } from '../../../../kernel/testbed.ts';
+import type { Revert, Row } from '../../../../kernel/services/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';

@@ -2,7 +2,7 @@
 import { connect, type Socket } from 'node:net';
 import { DatabaseError, parse, serialize } from 'pg-protocol';
 import type { BackendMessage, DataRowMessage } from 'pg-protocol/dist/messages.js';
-import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 
 /** The defaults that a migration sets must not apply to quorate, nor may its queries cause serialization failures. */

@@ -1,5 +1,5 @@
 /** Reads the columns and constraints of the application's tables and views. */
-import type { Catalog, Relation } from '../../../../kernel/migration.ts';
+import type { Catalog, Relation } from '../../../../kernel/services/migration.ts';
 import { type Dialect, domainOf } from '../column-domain.ts';
 import type { Cluster } from './cluster.ts';
 import { APPLICATION_RELATIONS } from './sql.ts';

@@ -2,7 +2,7 @@
  * Adapts the output of pg_dump and pg_dumpall to an empty cluster, which lacks the roles, databases, tablespaces and
  * locales of the original, and may be older. Other scripts only get their missing roles. Every statement keeps its line number.
  */
-import { Unsupported } from '../../../../kernel/testbed.ts';
+import { Unsupported } from '../../../../kernel/services/testbed.ts';
 import { collapse } from '../sql-statement.ts';
 import { DATABASE } from './cluster.ts';
 import { ADMIN, USER } from './roles.ts';

@@ -1,5 +1,5 @@
 /** Lets one check join the databases of several services. Their tables are views of JSON that each query brings along. */
-import type { Row, Views } from '../../../../kernel/testbed.ts';
+import type { Row, Views } from '../../../../kernel/services/testbed.ts';
 import type { ExportedTable, ForeignTable } from '../store.ts';
 import { type Cluster, DATABASE } from './cluster.ts';
 import { createView, identifier } from './sql.ts';

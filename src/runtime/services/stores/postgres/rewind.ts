@@ -9,7 +9,7 @@
 import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Revert } from '../../../../kernel/testbed.ts';
+import type { Revert } from '../../../../kernel/services/testbed.ts';
 import { isUnchangedCopy } from '../data-folder.ts';
 import { isVerificationDue, OBSTACLES } from '../store.ts';
 import type { Cluster } from './cluster.ts';

@@ -1,5 +1,5 @@
 /** The SQL with which quorate saves, restores and reads the application's data in PostgreSQL. */
-import type { Table } from '../../../../kernel/testbed.ts';
+import type { Table } from '../../../../kernel/services/testbed.ts';
 import type { ViewColumns } from '../views.ts';
 
 /** The views read settings of the session, so a check writes nothing that the application could see. */

@@ -1,5 +1,5 @@
 /** Reads the application's tables, or their changes since the migration. Only changed pages are read for the latter. */
-import type { Row, Table, TableChanges } from '../../../../kernel/testbed.ts';
+import type { Row, Table, TableChanges } from '../../../../kernel/services/testbed.ts';
 import { rowDifference } from '../row-difference.ts';
 import { type Cluster, DATABASE } from './cluster.ts';
 import type { Rewinder } from './rewind.ts';

@@ -4,7 +4,7 @@
  */
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import type { MessageLog } from './message-log.ts';
 
 /** The records differ between RabbitMQ versions, so `Find` searches the traced arguments by record name. */

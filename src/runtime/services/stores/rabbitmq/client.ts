@@ -1,5 +1,5 @@
 /** Sends quorate's own commands to the broker. */
-import type { BrokerMessage } from '../../../../kernel/testbed.ts';
+import type { BrokerMessage } from '../../../../kernel/services/testbed.ts';
 import { type Command, encodeMethod, encodePublish, FRAME_BYTES_MAX, PROTOCOL_HEADER } from './commands.ts';
 import { type Broker, Connection } from './connection.ts';
 

@@ -2,7 +2,7 @@
  * The rows of `quorate.messages`: one per message and queue. AMQP gives a message no identity, so an event belongs to
  * the oldest message of its queue with the same body.
  */
-import type { Row } from '../../../../kernel/testbed.ts';
+import type { Row } from '../../../../kernel/services/testbed.ts';
 import { bodyValue } from '../../proxy/printable.ts';
 import type { Command } from './commands.ts';
 import type { Topology } from './topology.ts';

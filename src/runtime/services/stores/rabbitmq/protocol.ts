@@ -2,7 +2,7 @@
  * The scheduling points of AMQP 0-9-1: a publish with its confirm, a delivery, an acknowledgment, and each method that
  * changes the topology or the consumers.
  */
-import type { Statement } from '../../../../kernel/testbed.ts';
+import type { Statement } from '../../../../kernel/services/statement.ts';
 import { printable } from '../../proxy/printable.ts';
 import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { FULL_QUEUE } from './channel.ts';

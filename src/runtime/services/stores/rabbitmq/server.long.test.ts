@@ -2,7 +2,7 @@
 import { execSync } from 'node:child_process';
 import { type ChannelModel, type ConfirmChannel, connect, type Message } from 'amqplib';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import type { Testbed } from '../../../../kernel/testbed.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import { directUrl, proxiedUrl, StoreProject } from '../testdata/store-project.ts';
 
 const TO_DEAD = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'dead' };

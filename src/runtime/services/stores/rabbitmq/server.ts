@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { pipeline } from 'node:stream';
 import { deserialize, serialize } from 'node:v8';
 import { invariant } from '../../../../kernel/invariant.ts';
-import { type BrokerMessage, Inconclusive, type Row } from '../../../../kernel/testbed.ts';
+import { type BrokerMessage, Inconclusive, type Row } from '../../../../kernel/services/testbed.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { CreateProtocol } from '../../proxy/protocol.ts';

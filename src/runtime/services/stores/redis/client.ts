@@ -1,7 +1,7 @@
 /** quorate's own connection to its Redis server. Strings are in Latin-1, which preserves any bytes. */
 import { connect, type Socket } from 'node:net';
 import { type RespValue, readResp, writeCommand } from '../../../../kernel/resp.ts';
-import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 
 export type Command = readonly string[];

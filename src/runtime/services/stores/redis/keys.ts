@@ -1,8 +1,8 @@
 /** Reads the keys of all databases, in batches. */
 import type { Json } from '../../../../kernel/canonical-json.ts';
-import { jsonOrText } from '../../../../kernel/json-or-text.ts';
 import type { RespValue } from '../../../../kernel/resp.ts';
-import type { Row } from '../../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
+import type { Row } from '../../../../kernel/services/testbed.ts';
 import { type RedisClient, stringsOf } from './client.ts';
 
 /** Takes a database, a cursor and a format. Returns the next cursor, and the name, type, TTL and value of each key. */

@@ -2,7 +2,8 @@
 import { connect } from 'node:net';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { writeCommand } from '../../../../kernel/resp.ts';
-import type { Reply, Testbed } from '../../../../kernel/testbed.ts';
+import type { Reply } from '../../../../kernel/services/statement.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import { directUrl, proxiedUrl, StoreProject } from '../testdata/store-project.ts';
 

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { type RespValue, readResp, writeCommand } from '../../../../kernel/resp.ts';
-import type { Statement } from '../../../../kernel/testbed.ts';
+import type { Statement } from '../../../../kernel/services/statement.ts';
 import { BINARY, printable } from '../../proxy/printable.ts';
 import type { Protocol, Request, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { joinAccess, NO_ACCESS } from '../../proxy/statements.ts';

@@ -1,7 +1,7 @@
 /** Returns the server to a saved state. Client-side caching names the changed keys, and is invisible to other clients. */
 
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Revert } from '../../../../kernel/testbed.ts';
+import type { Revert } from '../../../../kernel/services/testbed.ts';
 import { OBSTACLES } from '../store.ts';
 import { type Command, type RedisClient, stringsOf } from './client.ts';
 import { countKeys, type SavedKey, saveKeys } from './keys.ts';

@@ -1,7 +1,7 @@
 /** A private Redis or Valkey server without persistence. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { deserialize, serialize } from 'node:v8';
-import type { Revert, Row } from '../../../../kernel/testbed.ts';
+import type { Revert, Row } from '../../../../kernel/services/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';

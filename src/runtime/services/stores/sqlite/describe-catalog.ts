@@ -1,7 +1,7 @@
 /** Reads the columns and constraints of the tables and views. SQLite keeps expressions only in the text of their statement. */
 import type { Database } from 'node-sqlite3-wasm';
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Catalog, Constraint, Relation } from '../../../../kernel/migration.ts';
+import type { Catalog, Constraint, Relation } from '../../../../kernel/services/migration.ts';
 
 const RELATIONS = `select name, t.type, sql from pragma_table_list t join sqlite_schema using (name)
   where schema = 'main' and t.type in ('table', 'view') and name not glob 'sqlite_*' order by name`;

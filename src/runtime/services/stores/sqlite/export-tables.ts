@@ -1,7 +1,7 @@
 /** Describes the tables of a service with PostgreSQL's types, for checks that join several databases. */
 import type { Database } from 'node-sqlite3-wasm';
 import { groupBy } from '../../../../kernel/group-by.ts';
-import type { Row } from '../../../../kernel/testbed.ts';
+import type { Row } from '../../../../kernel/services/testbed.ts';
 import type { ExportedTable } from '../store.ts';
 import type { Version } from './tables.ts';
 

@@ -6,7 +6,8 @@
  * `try-commit` is a commit that a reader could make fail.
  */
 import { Transform } from 'node:stream';
-import type { Row, Statement, TableChanges } from '../../../../kernel/testbed.ts';
+import type { Statement } from '../../../../kernel/services/statement.ts';
+import type { Row, TableChanges } from '../../../../kernel/services/testbed.ts';
 import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { collapse, ROWS_SHOWN } from '../sql-statement.ts';
 import { usesWal } from './database-file.ts';

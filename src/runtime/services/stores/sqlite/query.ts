@@ -1,8 +1,8 @@
 /** Runs a SQL check on a scratch copy of the database, with the views in the attached schema `quorate`. */
 import { createContext, Script } from 'node:vm';
 import type { Database } from 'node-sqlite3-wasm';
-import { jsonOrText } from '../../../../kernel/json-or-text.ts';
-import type { Observations, Row, TestbedSpec } from '../../../../kernel/testbed.ts';
+import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
+import type { Observations, Row, TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { toRow } from './tables.ts';
 

@@ -4,7 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import type { Fate, Testbed } from '../../../../kernel/testbed.ts';
+import type { Fate } from '../../../../kernel/services/statement.ts';
+import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import { NO_OBSERVATIONS, StoreProject } from '../testdata/store-project.ts';
 
 const PYTHON = execFileSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).trim();

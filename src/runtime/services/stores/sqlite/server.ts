@@ -3,10 +3,10 @@
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../../kernel/failure.ts';
-import type { Relation } from '../../../../kernel/migration.ts';
-import type { Revert } from '../../../../kernel/testbed.ts';
-import { Inconclusive, type Observations, type Row } from '../../../../kernel/testbed.ts';
-import type { MigrationTool } from '../../../../kernel/versions.ts';
+import type { Relation } from '../../../../kernel/services/migration.ts';
+import type { Revert } from '../../../../kernel/services/testbed.ts';
+import { Inconclusive, type Observations, type Row } from '../../../../kernel/services/testbed.ts';
+import type { MigrationTool } from '../../../../kernel/services/versions.ts';
 import { isAllowed, isFile } from '../../../files/find-program.ts';
 import { compileC } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';

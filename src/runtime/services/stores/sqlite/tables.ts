@@ -1,7 +1,7 @@
 /** Reads the tables of a database with SQLite in WebAssembly, which needs no installation and no recent Node.js. */
 import { writeFileSync } from 'node:fs';
 import sqlite, { type Database } from 'node-sqlite3-wasm';
-import type { Row, Table, TableChanges } from '../../../../kernel/testbed.ts';
+import type { Row, Table, TableChanges } from '../../../../kernel/services/testbed.ts';
 import { rowDifference } from '../row-difference.ts';
 import { layoutOf, withoutWal } from './database-file.ts';
 

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { Redis } from 'ioredis';
 import { createConnection } from 'mysql2/promise';
 import pg from 'pg';
-import type { Exit, StoreSpec, Testbed, Testbeds } from '../../../../kernel/testbed.ts';
+import type { Exit, StoreSpec, Testbed, Testbeds } from '../../../../kernel/services/testbed.ts';
 import { createPrograms } from '../../../programs/programs.ts';
 import { STORES, type StoreName } from '../catalog.ts';
 import { connectKafka } from '../kafka/testdata/contract.ts';

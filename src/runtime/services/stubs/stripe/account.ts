@@ -1,7 +1,7 @@
 /** The objects and events of a Stripe account. docs/services/stripe.md lists the sources. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Json } from '../../../../kernel/canonical-json.ts';
-import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import type { StubContext } from '../stub-module.ts';
 import {
   DEFAULTS,

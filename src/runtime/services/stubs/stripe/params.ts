@@ -1,6 +1,6 @@
 /** Reads the parameters of Stripe's API, and reports invalid or unsupported ones. */
 import type { Json } from '../../../../kernel/canonical-json.ts';
-import { type CannedResponse, Unsupported } from '../../../../kernel/testbed.ts';
+import { type CannedResponse, Unsupported } from '../../../../kernel/services/testbed.ts';
 
 export type Fields = Record<string, Json>;
 

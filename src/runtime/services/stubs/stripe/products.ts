@@ -1,5 +1,5 @@
 /** Stripe's products and prices, and the billing periods of a recurring price. */
-import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import type { Account, Endpoints } from './account.ts';
 import { nulls, type Objects, type Plan, type Price } from './objects.ts';
 import {

@@ -2,7 +2,7 @@
  * The step `renew`, which waits on the virtual clock for the next billing date of a subscription. Billing runs only during
  * this step. A timer would renew forever, and the search could not choose the outcome of its payment.
  */
-import type { CannedResponse } from '../../../../kernel/testbed.ts';
+import type { CannedResponse } from '../../../../kernel/services/testbed.ts';
 import type { Account } from './account.ts';
 import { collectAutomatically, invoicesOf, issueInvoice, savedMethod } from './invoices.ts';
 import type { Invoice, Subscription } from './objects.ts';

@@ -1,5 +1,5 @@
 /** Completes the objects that a test file lists, and adds them to the account without events. */
-import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import type { Account } from './account.ts';
 import { DEFAULTS, ID_PREFIXES, type Kind } from './objects.ts';
 import { ApiError, type Fields, fieldsOf, textOf } from './params.ts';

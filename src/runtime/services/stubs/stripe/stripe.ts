@@ -1,7 +1,7 @@
 /** The built-in Stripe stub: routes each call to its endpoint. */
 import qs from 'qs';
 import type { Json } from '../../../../kernel/canonical-json.ts';
-import type { CannedResponse } from '../../../../kernel/testbed.ts';
+import type { CannedResponse } from '../../../../kernel/services/testbed.ts';
 import type { StubHandler, StubRequest } from '../stub-module.ts';
 import { Account, type Endpoints, type PinnedVersions } from './account.ts';
 import { CHARGE_ENDPOINTS } from './charges.ts';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { invariant } from '../../../../../kernel/invariant.ts';
-import type { Exit, IsolationSpec, ServiceCommand, Testbed } from '../../../../../kernel/testbed.ts';
+import type { Exit, IsolationSpec, ServiceCommand, Testbed } from '../../../../../kernel/services/testbed.ts';
 import { createPrograms } from '../../../../programs/programs.ts';
 
 interface Project {

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
-import type { ObservedStatement } from '../../../../../kernel/migration.ts';
+import type { ObservedStatement } from '../../../../../kernel/services/migration.ts';
 import { openTestbed, outputOf, runToExit } from '../../../host/testdata/open-testbed.ts';
 
 const SCHEMA = 'create table t (id int primary key, n int); create table u (id int); insert into t values (1, 1)';

@@ -1,6 +1,11 @@
 /** Observes the table locks, scans and rewrites of each statement of a migration, whichever tool sends it. */
 import type { Duplex } from 'node:stream';
-import { LOCK_MODES, type LockMode, type LockTrace, type ObservedStatement } from '../../../../../kernel/migration.ts';
+import {
+  LOCK_MODES,
+  type LockMode,
+  type LockTrace,
+  type ObservedStatement,
+} from '../../../../../kernel/services/migration.ts';
 import { collapse } from '../../sql-statement.ts';
 import type { LockObserver } from '../../store.ts';
 import type { Cluster } from '../cluster.ts';

@@ -1,5 +1,5 @@
 /** Splits the SQL of a migration into statements, and decides where a probe can stand beside each. */
-import type { Operation } from '../../../../../kernel/migration.ts';
+import type { Operation } from '../../../../../kernel/services/migration.ts';
 import { walkTree } from '../../sql-statement.ts';
 import { commandsOf, type RawStatement } from '../analyze-sql.ts';
 

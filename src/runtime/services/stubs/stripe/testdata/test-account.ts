@@ -1,6 +1,7 @@
 /** Connects the official SDK to a Stripe stub without a socket. Each call is held and released as in a service test. */
 import Stripe from 'stripe';
-import type { Fate, HttpRequest, RoundTrip } from '../../../../../kernel/testbed.ts';
+import type { Fate, RoundTrip } from '../../../../../kernel/services/statement.ts';
+import type { HttpRequest } from '../../../../../kernel/services/testbed.ts';
 import type { Activity } from '../../../host/activity.ts';
 import { holdCall, type StubEndpoint } from '../../held-call.ts';
 import type { StubResponse } from '../../messages.ts';

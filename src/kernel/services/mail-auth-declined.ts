@@ -1,5 +1,5 @@
 /** A mail client closed its connection when an SMTP stub offered AUTH. The test can start again without that offer. */
-import { FailureError } from './failure.ts';
+import { FailureError } from '../failure.ts';
 
 export class MailAuthDeclined extends FailureError {
   readonly stub: string;

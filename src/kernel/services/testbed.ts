@@ -4,15 +4,16 @@
  * round trip or advances the clock.
  */
 
-import type { Json } from './canonical-json.ts';
+import type { Json } from '../canonical-json.ts';
+import type { UserModule } from '../user-module.ts';
 import type { BaseRevision, ChangeTracer } from './code-change.ts';
 import type { MigrationProbes } from './migration.ts';
 import type { Project } from './project.ts';
 import type { ProjectState } from './project-state.ts';
 import type { ReasonCode } from './reason-codes.ts';
+import type { RoundTrip } from './statement.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
 import type { TestbedReuse } from './testbed-reuse.ts';
-import type { UserModule } from './user-module.ts';
 import type { LoadedFile, OldVersion, SchemaChange, VersionComparison } from './versions.ts';
 
 /** A list of words, or a line that a shell runs if it has shell syntax. */
@@ -131,103 +132,7 @@ export interface CannedResponse {
   readonly idempotent?: boolean | undefined;
 }
 
-/**
- * `defer-commit` needs `canDeferCommit`: the statement executes, and unless it fails, its commit is held next.
- * `error-after-effect` needs `isStubCall`: the call executes, and the caller gets a gateway error.
- * `saved-error` needs `canSaveError`: the call executes, and it and every retry with its idempotency key get a 500.
- * `hold-response` is for a call to a stub: it executes, and its response is held next.
- * `splitAfter` is one of the `splitPoints`: that many statements execute, and unless one fails, the others are held next.
- */
-export type Fate =
-  | { readonly splitAfter: number }
-  | 'deliver'
-  | 'lose-request'
-  | 'lose-response'
-  | 'error'
-  | 'defer-commit'
-  | 'error-after-effect'
-  | 'saved-error'
-  | 'hold-response';
-
-export interface Statement {
-  /** The SQL text, the commands with their first keys, or the HTTP method and path. */
-  readonly template: string;
-  /** The statement with its arguments. */
-  readonly text: string;
-  /** The SQL with its line breaks. Present if it may have a line comment, whose end `text` does not show. */
-  readonly multiline?: string;
-  readonly isRead: boolean;
-  /** An HTTP call, to a stub or to another service. */
-  readonly isStubCall?: true;
-  /** The client of an action calls the stub, as a customer who pays does. */
-  readonly isFromClient?: true;
-  /** The step runs inside one process, so it has no network faults. Only a commit reveals what a transaction changed. */
-  readonly isLocal?: true;
-  /** Whether the proxy can answer with an error instead of executing it. */
-  readonly canFail: boolean;
-  /** Tables, keys, channels, advisory locks or a stub's name. Without `reads` and `writes`, it may access anything. */
-  readonly reads?: readonly string[];
-  /** Row locks count as writes. The end of a transaction has the writes of the whole transaction. */
-  readonly writes?: readonly string[];
-  readonly isCommit?: true;
-  /** The statement may write, and would commit implicitly. A call to a stub commits by releasing its idempotency key. */
-  readonly canDeferCommit?: true;
-  readonly canSaveError?: true;
-  /** The round trip has several SQL statements that can affect other sessions. */
-  readonly isBatch?: true;
-  /** The numbers of statements after which a batch can be held. Absent if it cannot be split. */
-  readonly splitPoints?: readonly number[];
-  /** The stored functions and procedures that the statement calls, and that may write. */
-  readonly routines?: readonly string[];
-  readonly isSubscription?: true;
-  /** Present if the connection leads to a read-only server. */
-  readonly standby?: 'replica' | 'old primary';
-  /** The line of the application that sent the statement, if sources are traced and it is certain. */
-  readonly source?: SourceLocation;
-  /** The application's callers of that line, the innermost first. */
-  readonly callers?: readonly SourceLocation[];
-}
-
-export interface Reply {
-  readonly text: string;
-  /** A checksum of the whole result, which `text` may abbreviate. Absent if the proxy does not see the result. */
-  readonly digest?: number;
-  /** The whole result as text. Absent if it is large, or if the proxy does not decode it. */
-  readonly content?: string | undefined;
-  /** The tables that the foreign keys of the written tables refer to. Absent if a write may lock rows of any table. */
-  readonly parents?: readonly string[] | undefined;
-  /** The statement would leave no trace if its connection closed now. */
-  readonly isTransient: boolean;
-  readonly isError: boolean;
-  readonly isDeadlock: boolean;
-  /** False only if the statement certainly changed nothing. */
-  readonly hasEffect: boolean;
-  readonly isInTransaction: boolean;
-  /** The outcomes that a stub offered besides its default. `release` can select one. */
-  readonly outcomes?: readonly string[];
-  readonly sendsWebhook?: true;
-  /** Replaces the `writes` of a statement for which only the execution reveals them. */
-  readonly writes?: readonly string[];
-}
-
 export type Revert = () => void;
-
-export type OnReply = (reply: Reply) => void;
-
-/** A request, or an unsolicited message of a server, that a proxy holds. */
-export interface RoundTrip extends Statement {
-  readonly actor: string;
-  /** The name of a store or a stub. */
-  readonly target: string;
-  /** Identifies the connection within the testbed. */
-  readonly connection: number;
-  /**
-   * `onReply` is called before the actor can see the end of the reply, or the loss of its connection. `caller` is the
-   * actor that a stub records, because several actions may share the sender's process. `callee` is the replica that
-   * receives a call to a service.
-   */
-  release(fate: Fate, onReply: OnReply, caller?: string, callee?: string, outcome?: string): void;
-}
 
 /** The end of a timed wait in an actor, or a timeout of a store. */
 export interface Deadline {
@@ -245,12 +150,6 @@ export interface UnheldError {
   readonly target: string;
   readonly text: string;
   readonly reply: string;
-}
-
-/** `file` is relative if it is in the folder of the test. */
-export interface SourceLocation {
-  readonly file: string;
-  readonly line: number;
 }
 
 export interface HttpRequest {

@@ -1,5 +1,5 @@
 /** The types of stubs that do more than return canned responses. `quorate/test` documents those of a stub module. */
-import type { Json } from './canonical-json.ts';
+import type { Json } from '../canonical-json.ts';
 import { urlVariableOf } from './expand-variables.ts';
 
 export interface StubOptions {

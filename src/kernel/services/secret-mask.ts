@@ -1,5 +1,5 @@
 /** Replaces secrets in text, also where they were encoded or truncated. The cost is linear in the length of the text. */
-import { groupBy } from './group-by.ts';
+import { groupBy } from '../group-by.ts';
 
 export const SECRET_MASK = '***';
 /** A shorter value would match unrelated text. */

@@ -1,5 +1,5 @@
 /** Constructs the verdicts of service tests and scans, in which every reason for `unknown` has a code. */
-import type { Reason, ReasonCode } from './reason-codes.ts';
+
 import {
   type Evidence,
   holdsIfExercised,
@@ -8,7 +8,8 @@ import {
   unknown,
   type Verdict,
   withNotes,
-} from './verdict.ts';
+} from '../verdict.ts';
+import type { Reason, ReasonCode } from './reason-codes.ts';
 
 export const TROUBLESHOOTING_PAGE = 'docs/services/troubleshooting.md';
 
