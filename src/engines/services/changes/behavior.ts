@@ -1,5 +1,5 @@
 /** Summarizes the replay of one revision as plain JSON for a cache. Statements are masked, and values are hashed. */
-import { canonicalJson, fingerprint } from '../../../kernel/canonical-json.ts';
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Catalog, Constraint } from '../../../kernel/services/migration.ts';
 import type { Mask } from '../../../kernel/services/secret-mask.ts';
 import { isOpaque, unqualified } from '../model/conflicts.ts';
@@ -9,19 +9,11 @@ import type { Exchange } from '../model/schedule.ts';
 import { distinctiveLines } from '../model/source-lines.ts';
 import { endsTransaction, isLock, LOCKING_CLAUSE } from '../plans/locks.ts';
 import type { Step } from '../recording/step.ts';
+import { hashOf, TIME, type Values, valueReaderOf } from './replay-values.ts';
 
 /** The data of a statement that may access anything. */
 export const ANY_DATA = '*';
-/** Precedes the hash of a word that may be an id, a token or a port. */
-export const ID_MARK = '#';
-const TIME = /\b\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|(?<![\w+/-])\d{9,}(?:\.\d+)?(?![\w+/-])/g;
-const WORD = /([\w+/-]+=*)/;
-const MAY_BE_ID = /^(?=.{4})(?:.*\d|.+[A-Z])|^.{20}/;
 const TRANSACTION_MODE = /isolation level \w+(?: (?:read|\w*committed))?|immediate|exclusive/i;
-const HASH_LENGTH = 8;
-
-/** The hash of each possible id of a text, and of each part between them. */
-export type Values = readonly string[];
 
 export interface Access {
   /** A statement with a locking clause is a `lock` and a `read`. */
@@ -75,13 +67,9 @@ export function behaviorOf(
     // A read that a process caches moves between the requests, depending on the process that each one reaches.
     const isCached = ({ isRead, name }: Exchange): boolean =>
       isRead && copies.some(({ work }) => work.every((each) => each.name !== name));
-    const repeated = copies.map((each) => new Set(mask(textsOf(each).join(' ')).split(WORD)));
-    const mayBeId = (word: string): boolean => MAY_BE_ID.test(word) || repeated.some((words) => !words.has(word));
-    const valuesOf = (text: string): Values => hashValues(mask(text.replace(TIME, '')), mayBeId);
+    const { valuesOf, varies } = valueReaderOf(copies, mask);
     const rowsOf = (sign: string, items: readonly Item[]): RequestBehavior['rows'] =>
       items.map(({ resource, row }) => ({ data: dataOf(resource), values: [sign, ...valuesOf(canonicalJson(row))] }));
-    const shapes = copies.map(({ work }) => new Set(work.map(shapeOf)));
-    const varies = (exchange: Exchange): boolean => shapes.some((each) => !each.has(shapeOf(exchange)));
     const accesses = accessesOf(
       { ...step, work: step.work.filter((each) => !isCached(each)) },
       { mask, dataOf, valuesOf, lineOf, varies },
@@ -127,34 +115,6 @@ function accessesOf({ work, jobs }: Step, { mask, dataOf, valuesOf, lineOf, vari
       { ...common, kind: 'read', ...read, reads: [...new Set([...reads, ...writes])].sort(), writes: [] },
     ];
   });
-}
-
-function shapeOf({ text }: Exchange): string {
-  return text
-    .replace(TIME, '')
-    .split(WORD)
-    .filter((part) => !MAY_BE_ID.test(part))
-    .join('');
-}
-
-function textsOf({ work, delta }: Step): string[] {
-  const rows = [...delta.added, ...delta.removed].map(({ row }) => canonicalJson(row));
-  return [...work.map(({ text }) => text), ...rows].map((text) => text.replace(TIME, ''));
-}
-
-function hashValues(text: string, mayBeId: (word: string) => boolean): Values {
-  const values: string[] = [];
-  let plain = '';
-  for (const [index, part] of text.split(WORD).entries())
-    if (index % 2 === 1 && mayBeId(part)) {
-      values.push(hashOf(plain), ID_MARK + hashOf(part));
-      plain = '';
-    } else plain += part;
-  return [...values, hashOf(plain)];
-}
-
-function hashOf(text: string): string {
-  return fingerprint(text).slice(0, HASH_LENGTH);
 }
 
 function textOf(constraint: Constraint): string {

@@ -1,7 +1,8 @@
 /** Lists the differences between the replays of two revisions. */
 import { groupBy } from '../../../kernel/group-by.ts';
 import { subtract } from '../oracles/state-difference.ts';
-import { type Access, ANY_DATA, type Behavior, ID_MARK, type RequestBehavior, type Values } from './behavior.ts';
+import { type Access, ANY_DATA, type Behavior, type RequestBehavior } from './behavior.ts';
+import { ID_MARK, type Values } from './replay-values.ts';
 
 /** `before` or `after` is absent for something that only one revision has. */
 interface Sides<Value> {
