@@ -3,7 +3,7 @@
 /** The command `[APPLY_FILES, schema, ...files]` applies files of a schema with the store's own client, as their tool would. */
 export const APPLY_FILES = 'apply-sql';
 
-/** The tables and views, by the name that checks and reports use. A function, a sequence or an extension is a view without columns. */
+/** The tables and views, by the name that checks and reports use. Any other object is a view without columns. */
 export type Catalog = ReadonlyMap<string, Relation>;
 
 /** Every field named `sql`, and every expression, is in the dialect of the store. */
@@ -14,6 +14,8 @@ export interface Relation {
   /** The names of the columns of the primary key. */
   readonly key: readonly string[];
   readonly constraints: readonly Constraint[];
+  /** Everything that belongs to the object. Two deployments of one schema have equal lists. */
+  readonly definitions: readonly Definition[];
   /** Survives a rename, and differs after a drop. Only PostgreSQL has one, the OID. */
   readonly id?: string | undefined;
   readonly service?: string | undefined;
@@ -29,6 +31,44 @@ export interface Relation {
   readonly body?: string;
   /** The `sql` of the shorter signatures that a function serves through its default arguments. */
   readonly aliases?: readonly string[];
+}
+
+/** A part of an object, as the server prints it. */
+export interface Definition {
+  /**
+   * - `body`: the object itself, such as the query of a view, the source of a function or the storage of a table.
+   * - `unique`: also a primary key and a unique index.
+   * - `default`: also an identity and a generated value.
+   * - `trigger`: also ON UPDATE of a column.
+   * - `label`: a value of an enumerated type, or a field of a composite one.
+   * - `option`: a setting that is absent by default, such as `security_invoker`.
+   */
+  readonly kind:
+    | 'body'
+    | 'column'
+    | 'not null'
+    | 'default'
+    | 'sequence'
+    | 'unique'
+    | 'check'
+    | 'foreign key'
+    | 'exclusion'
+    | 'index'
+    | 'trigger'
+    | 'rule'
+    | 'policy'
+    | 'row security'
+    | 'grant'
+    | 'label'
+    | 'option'
+    | 'comment';
+  /** A part without a name gets one such as `default(price)`, which need not be unique. */
+  readonly name: string;
+  /** Omits the part's own name. A trigger includes the body of its function, and a disabled part says so. */
+  readonly text: string;
+  /** The columns without which the part cannot exist. An index has them in its order. */
+  readonly columns?: readonly string[];
+  readonly isDisabled?: boolean;
 }
 
 export interface Column {

@@ -1,8 +1,8 @@
 /** Compares the catalogs before and after a migration. A rename counts as a removal, as it does for the old code. */
 import type { Catalog, Column, Constraint, Domain, Relation } from '../../../kernel/services/migration.ts';
+import { columnAt, columnsIn, isKeyword, tokenize } from '../../../kernel/services/sql/tokens.ts';
 import { findBeside, pairTables, parentOf, type TablePair } from '../model/catalog-identity.ts';
 import type { CatalogChanges, SchemaObject, Tightening } from '../model/migration-effects.ts';
-import { columnAt, columnsIn, isKeyword, tokenize } from '../model/sql-tokens.ts';
 
 export function compareCatalogs(before: Catalog, after: Catalog): CatalogChanges {
   const all = pairTables(before, after);

@@ -9,7 +9,7 @@ import { compareRows, type StoredState } from './row-changes.ts';
 function state(rows: Row[], key = ['id']): StoredState {
   const columns = Object.keys(rows[0] ?? {}).map((name) => ({ name }) as Column);
   return {
-    catalog: new Map([['t', { sql: 't', isView: false, columns, key, constraints: [] }]]),
+    catalog: new Map([['t', { sql: 't', isView: false, columns, key, constraints: [], definitions: [] }]]),
     rows: new Map([['t', rows]]),
   };
 }

@@ -9,6 +9,7 @@ import { Variants } from './variants.ts';
 const USERS: Relation = {
   sql: 'users',
   isView: false,
+  definitions: [],
   columns: ['id', 'name', 'team', 'bio'].map((name) => ({
     name,
     sql: name,

@@ -1,8 +1,8 @@
 /** Derives values from the type of a column. Each is a text, which every store converts to that type. */
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Column } from '../../../kernel/services/migration.ts';
+import { tokenize } from '../../../kernel/services/sql/tokens.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
-import { tokenize } from '../model/sql-tokens.ts';
 
 /** Seeds and migrations usually insert lower ids. */
 const FIRST_NUMBER = 1_001;

@@ -1,11 +1,11 @@
 /** Fills tables from their catalog, the parents first. */
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Catalog, Column, Constraint, Relation } from '../../../kernel/services/migration.ts';
+import { columnsIn, literalsByColumn, tokenize } from '../../../kernel/services/sql/tokens.ts';
 import type { Testbed } from '../../../kernel/services/testbed.ts';
 import { parentOf, rootOf } from '../model/catalog-identity.ts';
 import type { FilledTable, RowRequest } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';
-import { columnsIn, literalsByColumn, tokenize } from '../model/sql-tokens.ts';
 import { type Series, seriesFromLiterals, seriesOf } from './column-values.ts';
 import { type ColumnSource, TableWriter, type TextRow } from './table-writer.ts';
 

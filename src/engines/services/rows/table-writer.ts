@@ -5,9 +5,9 @@
 import { itemAt } from '../../../kernel/invariant.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import type { Column, Relation } from '../../../kernel/services/migration.ts';
+import { columnsIn, quoteLiteral } from '../../../kernel/services/sql/tokens.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';
-import { columnsIn, quoteLiteral } from '../model/sql-tokens.ts';
 
 const ATTEMPTS_MAX = { first: 400, ordinary: 40, edge: 6 };
 /** After this many refused ordinary rows, the constraints probably permit no more. */

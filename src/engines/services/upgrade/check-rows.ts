@@ -7,6 +7,7 @@ import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { APPLY_FILES, type LockTrace } from '../../../kernel/services/migration.ts';
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
+import { isKeyword } from '../../../kernel/services/sql/tokens.ts';
 import { parentsOf, resolveTable } from '../model/catalog-identity.ts';
 import { type EdgeRow, type FilledTable, ORDINARY_ROWS, type RowRequest } from '../model/generated-rows.ts';
 import {
@@ -18,7 +19,6 @@ import {
 } from '../model/migration-effects.ts';
 import type { Rollout } from '../model/rollout.ts';
 import type { RolloutRun } from '../model/rollout-run.ts';
-import { isKeyword } from '../model/sql-tokens.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { withGrowingWork } from '../oracles/lock-reports.ts';
 import { REPEATED_MIGRATION } from '../plans/rollouts.ts';

@@ -1,11 +1,11 @@
 /** Relates the statements of a migration to the tables of the old catalog. */
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
+import { isIdentifier, isKeyword, tokenize } from '../../../kernel/services/sql/tokens.ts';
 import { pairTables, resolveTable, rootOf, type TablePair } from '../model/catalog-identity.ts';
 import { unqualified } from '../model/conflicts.ts';
 import { includesObject, type MigrationEffects, type SchemaObject } from '../model/migration-effects.ts';
 import type { RolloutRun } from '../model/rollout-run.ts';
 import { type Exchange, exchangesOf } from '../model/schedule.ts';
-import { isIdentifier, isKeyword, tokenize } from '../model/sql-tokens.ts';
 import {
   type DataChange,
   dataChangesOf,

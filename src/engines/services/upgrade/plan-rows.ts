@@ -1,10 +1,10 @@
 /** Chooses the tables and the edge rows for a migration, and the constraints that rows must satisfy for it to succeed. */
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Relation } from '../../../kernel/services/migration.ts';
+import { columnAt, columnsIn, isKeyword, literalsByColumn, quoteLiteral } from '../../../kernel/services/sql/tokens.ts';
 import { parentsOf, rootOf, type TablePair } from '../model/catalog-identity.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
 import { includesObject, type Tightening } from '../model/migration-effects.ts';
-import { columnAt, columnsIn, isKeyword, literalsByColumn, quoteLiteral } from '../model/sql-tokens.ts';
 import { queryOf } from '../oracles/catalog-changes.ts';
 import { edgeValues } from '../rows/column-values.ts';
 import type { MigrationScope } from './migration-scope.ts';

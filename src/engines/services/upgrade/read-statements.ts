@@ -1,6 +1,6 @@
 /** Reads from the SQL of a migration which statements run, and which of them can delete or overwrite existing values. */
 import type { Catalog } from '../../../kernel/services/migration.ts';
-import { isIdentifier, isKeyword, type Token, tokenize } from '../model/sql-tokens.ts';
+import { isIdentifier, isKeyword, type Token, tokenize } from '../../../kernel/services/sql/tokens.ts';
 
 /** After these words, UPDATE, DELETE and TRUNCATE name an event, a privilege or a lock. */
 const NO_COMMAND = ['on', 'for', 'before', 'after', 'of', 'or', 'grant', 'revoke', ',', '.'];

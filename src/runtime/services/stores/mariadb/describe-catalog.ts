@@ -1,7 +1,10 @@
 /** Reads the columns and constraints of the application's tables and views. */
+
 import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Catalog, Column, Constraint, Relation } from '../../../../kernel/services/migration.ts';
+import { otherObject } from '../catalog-parts.ts';
 import { type Dialect, domainOf } from '../column-domain.ts';
+import { readDefinitions } from './definitions.ts';
 import { isApplication, labelOf, NAME, quote, type Run } from './schema.ts';
 
 const DIALECT: Dialect = {
@@ -20,8 +23,6 @@ const KEYS = `
   from information_schema.key_column_usage where ${isApplication('table_schema')} order by ordinal_position`;
 const CHECKS = `select constraint_schema as db, table_name as owner, constraint_name as name, check_clause as expression
   from information_schema.check_constraints where ${isApplication('constraint_schema')}`;
-const TRIGGERS = `select event_object_schema as db, event_object_table as owner
-  from information_schema.triggers where ${isApplication('event_object_schema')}`;
 const ROUTINES = `select routine_schema as db, concat(routine_name, '()') as owner, routine_definition as body
   from information_schema.routines where ${isApplication('routine_schema')} order by db, owner`;
 
@@ -36,16 +37,21 @@ export async function describeCatalog(run: Run): Promise<Catalog> {
     groupBy(await run<Row>(sql), ({ db, owner }) => labelOf(`${db}.${owner}`));
   const [keys, checks] = [await byTable<KeyRow>(KEYS), await byTable<Owned<'name' | 'expression'>>(CHECKS)];
   const catalog = new Map<string, Relation>();
-  const triggers = await byTable(TRIGGERS);
-  for (const { db, owner, body } of await run<Owned<'body'>>(ROUTINES))
-    catalog.set(labelOf(`${db}.${owner}`), { sql: owner, body, isView: true, columns: [], key: [], constraints: [] });
-  for (const [label, columns] of await byTable<ColumnRow>(COLUMNS)) {
+  const [parts, routines] = [await readDefinitions(run), await byTable<Owned<'body'>>(ROUTINES)];
+  const tables = await byTable<ColumnRow>(COLUMNS);
+  for (const [label, definitions] of parts) {
+    const body = routines.get(label)?.[0]?.body;
+    if (!tables.has(label)) catalog.set(label, { ...otherObject(label, definitions), ...(body && { body }) });
+  }
+  for (const [label, columns] of tables) {
+    const definitions = parts.get(label) ?? [];
     const { db = '', owner = '', isView } = columns[0] ?? {};
     const own = keys.get(label) ?? [];
     catalog.set(label, {
       sql: qualify(db, owner),
       isView: Boolean(isView),
-      hasTriggers: triggers.has(label) || columns.some(({ extra }) => /on update/i.test(extra)),
+      hasTriggers: definitions.some(({ kind }) => kind === 'trigger'),
+      definitions,
       columns: columns.map(columnOf),
       key: own.flatMap(({ id, name }) => (id === 'PRIMARY' ? name : [])),
       constraints: [

@@ -1,7 +1,10 @@
-/** Reads the columns and constraints of the application's tables and views. */
-import type { Catalog, Relation } from '../../../../kernel/services/migration.ts';
+/** Reads the application's tables, views and other objects. */
+
+import type { Catalog, Definition, Relation } from '../../../../kernel/services/migration.ts';
+import { otherObject } from '../catalog-parts.ts';
 import { type Dialect, domainOf } from '../column-domain.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster, DATABASE } from './cluster.ts';
+import { DEFINITIONS, namesOf, OTHER_OBJECTS } from './definitions.ts';
 import { APPLICATION_RELATIONS } from './sql.ts';
 import { labelOf } from './tables.ts';
 
@@ -10,11 +13,6 @@ const DIALECT: Dialect = {
   asNumber: (text) => `${text}::numeric`,
   matches: '~',
 };
-
-function namesOf(table: string, numbers: string, name = 'quote_ident(attname)'): string {
-  return `array(select ${name} from unnest(${numbers}) with ordinality u (number, position)
-    join pg_attribute on attrelid = ${table} and attnum = number order by position)`;
-}
 
 /** A column of a domain is described by the base type and the constraints of that domain. */
 const COLUMNS = `
@@ -46,7 +44,7 @@ const PARTITIONING = `
   from pg_partition_tree(c.oid) join pg_class p on p.oid = relid where c.relkind = 'p'`;
 
 const DESCRIBE = `
-  select json_build_object('id', c.oid, 'sql', c.oid::regclass::text, 'isView', relkind not in ('r', 'p'),
+  select json_build_object('oid', c.oid, 'id', c.oid, 'sql', c.oid::regclass::text, 'isView', relkind not in ('r', 'p'),
     'root', nullif(pg_partition_root(c.oid)::oid, c.oid), 'partitioning', (${PARTITIONING}),
     'hasTriggers', relhasrules or exists (select from pg_trigger where tgrelid = c.oid and not tgisinternal),
     'key', ${namesOf('c.oid', "(select conkey from pg_constraint where conrelid = c.oid and contype = 'p')", 'attname')},
@@ -58,35 +56,37 @@ function signatureOf(count: string): string {
     array_to_string((proargtypes::regtype[])[0:${count} - 1], ','))`;
 }
 
-/** The old code may call these too. A sequence of a column and the function of a trigger have no other caller. */
-const CALLABLES = `
-  select jsonb_build_object('id', c.oid, 'sql', c.oid::regclass::text) from ${APPLICATION_RELATIONS} and relkind = 'S'
+/** The sequence of a column is a part of its table. */
+const OBJECTS = `
+  select jsonb_build_object('oid', c.oid, 'id', c.oid, 'sql', c.oid::regclass::text)
+  from ${APPLICATION_RELATIONS} and relkind = 'S'
     and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and refclassid = classid)
-  union select jsonb_build_object('sql', 'extension.' || extname) from pg_extension where oid >= 16384
-  union select jsonb_build_object('sql', ${signatureOf('pronargs')}, 'body', prosrc,
+  union ${OTHER_OBJECTS}
+  union select jsonb_build_object('oid', oid, 'sql', 'schema.public') from pg_namespace
+  where nspname = 'public' and current_database() = '${DATABASE}'
+  union select jsonb_build_object('oid', p.oid, 'sql', ${signatureOf('pronargs')}, 'body', prosrc,
     'aliases', array(select ${signatureOf('pronargs - n')} from generate_series(1, pronargdefaults) n)) from pg_proc p
-  where p.oid >= 16384 and pronamespace::regnamespace::text <> 'quorate' and prorettype <> 'trigger'::regtype
-    and not exists (select from pg_depend where classid = 'pg_proc'::regclass and objid = p.oid and deptype in ('e', 'i'))
-  order by 1`;
+  where p.oid >= 16384 and pronamespace::regnamespace::text <> 'quorate'
+    and not exists (select from pg_depend where classid = 'pg_proc'::regclass and objid = p.oid and deptype in ('e', 'i'))`;
+
+type ObjectRow = Pick<Relation, 'id' | 'sql' | 'body' | 'aliases'> & { readonly oid: string };
 
 export async function describeCatalog(cluster: Cluster): Promise<Catalog> {
   const catalog = new Map<string, Relation>();
   for (const { name: database } of await cluster.databases()) {
-    for (const each of await cluster.queryJson<Pick<Relation, 'id' | 'sql' | 'body' | 'aliases'>>(database, CALLABLES))
-      catalog.set(labelOf(database, each.sql), {
-        ...each,
-        database,
-        isView: true,
-        columns: [],
-        key: [],
-        constraints: [],
-      });
-    for (const relation of await cluster.queryJson<Relation>(database, DESCRIBE)) {
+    const objects = await cluster.queryJson<ObjectRow>(database, OBJECTS);
+    const relations = await cluster.queryJson<Relation & ObjectRow>(database, DESCRIBE);
+    if (objects.length + relations.length === 0) continue;
+    const parts = new Map(await cluster.queryJson<[string, Definition[]]>(database, DEFINITIONS));
+    for (const { oid, ...each } of objects.sort((a, b) => (a.sql < b.sql ? -1 : 1)))
+      catalog.set(labelOf(database, each.sql), { ...otherObject(each.sql, parts.get(oid) ?? []), ...each, database });
+    for (const { oid, ...relation } of relations) {
+      const definitions = parts.get(oid) ?? [];
       const columns = relation.columns.map((column) => ({
         ...column,
         domain: domainOf(column.sql, column.type, column.type.endsWith('[]') ? null : (column.labels ?? null), DIALECT),
       }));
-      catalog.set(labelOf(database, relation.sql), { ...relation, database, columns });
+      catalog.set(labelOf(database, relation.sql), { ...relation, database, columns, definitions });
     }
   }
   return catalog;

@@ -1,34 +1,24 @@
-/** Reads the columns and constraints of the tables and views. SQLite keeps expressions only in the text of their statement. */
+/** Reads the columns and constraints of the tables and views. */
+
 import type { Database } from 'node-sqlite3-wasm';
 import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Catalog, Constraint, Relation } from '../../../../kernel/services/migration.ts';
+import { readDefinitions, type StoredColumn } from './definitions.ts';
+import { groupsOf } from './groups.ts';
 
 const RELATIONS = `select name, t.type, sql from pragma_table_list t join sqlite_schema using (name)
-  where schema = 'main' and t.type in ('table', 'view') and name not glob 'sqlite_*' order by name`;
-const COLUMNS = `select name, type, "notnull" as isRequired, pk, hidden,
+  where schema = 'main' and t.type in ('table', 'view', 'virtual') and name not glob 'sqlite_*' order by name`;
+const COLUMNS = `select name, type, "notnull" as isRequired, pk, hidden, dflt_value as defaultSql,
   dflt_value is not null or hidden > 1 or (pk = 1 and type like 'integer') as hasDefault from pragma_table_xinfo(?)`;
 const UNIQUE_COLUMNS = `select i.name as id, c.name, sql from pragma_index_list(?) i join pragma_index_info(i.name) c
   left join sqlite_schema s on s.name = i.name where "unique" order by seqno`;
 const REFERENCES = `select id, "table" as parent, "from" as name,
   coalesce("to", (select name from pragma_table_info(k."table") where pk = k.seq + 1), 'rowid') as referenced
   from pragma_foreign_key_list(?) k order by seq`;
-const TRIGGERS = "select 1 from sqlite_schema where type = 'trigger' and tbl_name = ? collate nocase";
-const TOKEN = /'(?:[^']|'')*'|"(?:[^"]|"")*"|`[^`]*`|\[[^\]]*\]|--.*|\/\*[\s\S]*?\*\/|\w+|[(),]/g;
 
 type Texts<Name extends string> = Readonly<Record<Name, string>>;
 
-type ColumnRow = Texts<'name' | 'type'> & Record<'isRequired' | 'pk' | 'hidden' | 'hasDefault', number>;
-
-/** A pair of parentheses. */
-interface Group {
-  /** The token before it, in lowercase. */
-  readonly keyword: string;
-  /** Its text between commas. */
-  readonly items: string[];
-  /** The text after it. */
-  readonly rest: string;
-  readonly depth: number;
-}
+type ColumnRow = StoredColumn & Record<'pk' | 'hidden' | 'hasDefault', number>;
 
 export function describeCatalog(database: Database): Catalog {
   const all = <Row>(sql: string, table: string): Row[] => database.all(sql, table) as Row[];
@@ -37,10 +27,12 @@ export function describeCatalog(database: Database): Catalog {
     const columns = columnsOf(database, name);
     const indexes = groupBy(all<Texts<'id' | 'name' | 'sql'>>(UNIQUE_COLUMNS, name), ({ id }) => id);
     const references = groupBy(all<Texts<'id' | 'parent' | 'name' | 'referenced'>>(REFERENCES, name), ({ id }) => id);
+    const definitions = readDefinitions(database, name, type === 'table' ? columns : undefined);
     catalog.set(name, {
       sql: quote(name),
-      isView: type === 'view',
-      hasTriggers: all(TRIGGERS, name).length > 0,
+      isView: type !== 'table',
+      hasTriggers: definitions.some(({ kind }) => kind === 'trigger'),
+      definitions,
       columns: columns.map((column) => ({
         name: column.name,
         sql: quote(column.name),
@@ -91,23 +83,6 @@ function uniqueOf(
     ),
     predicate: /^\s*where\b\s*([\s\S]*)/i.exec(rest)?.[1],
   };
-}
-
-function groupsOf(sql: string): Group[] {
-  const groups: Group[] = [];
-  const open: { readonly keyword: string; readonly items: string[]; start: number }[] = [];
-  let previous = '';
-  for (const { 0: token, index } of sql.matchAll(TOKEN)) {
-    const inner = open.at(-1);
-    if (token === '(') open.push({ keyword: previous.toLowerCase(), items: [], start: index + 1 });
-    else if (inner && (token === ',' || token === ')')) {
-      inner.items.push(sql.slice(inner.start, index).trim());
-      inner.start = index + 1;
-      if (token === ')' && open.pop()) groups.push({ ...inner, rest: sql.slice(index + 1), depth: open.length });
-    }
-    previous = token;
-  }
-  return groups;
 }
 
 function quote(name: string): string {

@@ -1,5 +1,5 @@
 /** A tokenizer for the SQL of all stores. No single parser reads their dialects and their procedural languages. */
-import type { Column } from '../../../kernel/services/migration.ts';
+import type { Column } from '../migration.ts';
 
 const TOKEN =
   /--.*|^[ \t]*#\s.*|\/\*(?!!)[\s\S]*?\*\/|\b[Ee]'(?:[^'\\]|\\[\s\S]|'')*'|'(?:[^']|'')*'|(\$(?:[A-Za-z_]\w*)?\$)[\s\S]*?\1|"(?:[^"]|"")*"|`[^`]*`|(?<![\w)\]])\[[A-Za-z_][\w ]*\]|-?\d+(?:\.\d+)?(?!\w)|[\p{L}\w][\p{L}\w$]*|::|\S/gmu;

@@ -1,0 +1,21 @@
+/** Builds the entries of a catalog that all SQL stores have in common. */
+import type { Definition, Relation } from '../../../kernel/services/migration.ts';
+
+/** An object without columns, such as a function. */
+export function otherObject(sql: string, definitions: readonly Definition[]): Relation {
+  return { sql, isView: true, columns: [], key: [], constraints: [], definitions };
+}
+
+export function bodyOf(text: string): Definition {
+  return { kind: 'body', name: 'definition', text };
+}
+
+/** A part that is named after its columns. The list is empty if there is no text. */
+export function unnamedPart(
+  kind: Definition['kind'],
+  columns: readonly string[],
+  text: string | false | null | undefined,
+  label: string = kind,
+): Definition[] {
+  return text ? [{ kind, name: `${label.replace(' ', '_')}(${columns.join()})`, text, columns }] : [];
+}
