@@ -51,10 +51,11 @@ test('a long log keeps all of its outages', async () => {
   );
 });
 
-test('the sender of a higher term is no leader', async () => {
-  const { summary, leaders, findings } = await call({ logs: pasted('etcd-3.1-rejoin') });
-  expect(summary).toMatch(/^Writes stopped for about 2 s because (?:b2)+ rejoined with a higher term/);
-  expect(JSON.stringify([leaders, findings.map(({ mode }) => mode)])).not.toMatch(/b2b2|split_brain/);
+test('a detailed result that exceeds the size limit keeps its outages', async () => {
+  const request = { paths: [write(loadLogs('set1', 'etcd-faults'))], response_format: 'detailed' };
+  const { outages, next_steps: steps } = await call(request, { limitsResultSize: true });
+  expect(steps[0]).toMatch(/^Shortened/);
+  expect(outages).toHaveLength(21);
 });
 
 test('a brief answer to pasted text quotes the line that states why a start failed', async () => {

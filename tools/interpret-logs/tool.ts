@@ -29,6 +29,7 @@ export const interpretLogs = defineTool({
     'lines',
     'templates',
   ],
+  mainList: 'outages',
   showsPage: true,
   diagram: PAGE_HTML_FIELD,
   choices: {

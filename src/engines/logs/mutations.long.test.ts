@@ -66,6 +66,15 @@ describe('the diagnosis is rarely confidently wrong', () => {
   );
 });
 
+test.each([
+  ['etcd-rolling-restart.txt', 'planned_restart'],
+  ['nomad-kill-leader.txt', 'node_crash_leader_failover'],
+])('%s is still %s with its decisive message reworded', (name, mode) => {
+  const named = runs.filter(({ incident }) => incident.name === name);
+  const mutations = named.flatMap(({ incident, baseline }) => reworded(incident, baseline));
+  expect(mutations.map((mutation) => diagnoseMutation(mutation).findings[0]?.mode)).toEqual([mode]);
+});
+
 test.each(
   runs
     .filter(({ incident }) => incident.accept.includes('healthy'))

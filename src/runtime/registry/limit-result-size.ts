@@ -74,8 +74,10 @@ function splitIntoChunks(text: string, length: number): string[] {
 
 /** Halves the largest list until the result fits, and adds the original lists to `overflow`. */
 function truncateLongestLists(call: CompletedCall, result: Record<string, unknown>, overflow: Parts): void {
+  const isSpared = ({ path, original }: List): boolean =>
+    path === call.tool.mainList && byteLength(original) <= RESULT_BYTES_MAX / 2;
   while (byteLength(result) > RESULT_BYTES_MAX - NOTICE_BYTES) {
-    const largest = longest(findLists(result), ({ original }) => original);
+    const largest = longest(findLists(result), (list) => (isSpared(list) ? [] : list.original));
     if (largest === undefined) failOnSize(call, result);
     // Cloned because inner lists may be truncated later.
     overflow[largest.path] ??= structuredClone(largest.original);

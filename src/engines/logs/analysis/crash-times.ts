@@ -39,7 +39,8 @@ export function withCrashTimes<NodeFault extends Fault>(
     if (closed === undefined) return fault;
     const wasIdle = closed.timeMs - lastLineMs > SILENCE_OVERLAP_MS;
     const evidence = reports.length === 0 ? [...fault.evidence, closed] : fault.evidence;
-    return { ...fault, closed, evidence, ...(wasIdle && { fromMs: closed.timeMs, lastLineMs }) };
+    const noticedMs = Math.min(closed.timeMs, ...reports.map(({ timeMs }) => timeMs));
+    return { ...fault, closed, evidence, ...(wasIdle && { fromMs: Math.max(fromMs, noticedMs), lastLineMs }) };
   });
 }
 

@@ -8,7 +8,7 @@
 import { type Contact, findContacts } from '../analysis/contacts.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
 import { createSuccessorFinder } from '../analysis/successors.ts';
-import { indexByTimestamp, type TimeIndex } from '../analysis/time-index.ts';
+import { ANY, indexByTimestamp, indexSpans, type TimeIndex, widened } from '../analysis/time-index.ts';
 import { LONG_ABSENCE_MS, SIMULTANEOUS_MS } from '../thresholds.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
 import { formatDuration, formatNodes } from './wording.ts';
@@ -17,8 +17,11 @@ export function detectNetwork(situation: Situation): readonly Finding[] {
   const partitions = situation.faults.filter(({ kind }) => kind === 'partition');
   const reported = situation.events.filter(({ type }) => type === 'partial_partition_detected');
   const contacts = indexContacts(situation);
+  const concurrent = indexSpans(partitions, () => ANY, situation.meter);
+  const isAlone = (fault: NodeFault): boolean =>
+    !concurrent.has(ANY, widened(fault, SIMULTANEOUS_MS), (other) => other !== fault);
   const findings = [
-    ...partitions.map((partition) => partitionFinding(partition, situation, contacts)),
+    ...partitions.map((partition) => partitionFinding(partition, situation, contacts, isAlone(partition))),
     ...unreachableFindings(situation),
   ];
   if (reported.length === 0) return findings;
@@ -41,15 +44,18 @@ function partitionFinding(
   { node, apart, fromMs, untilMs, evidence }: NodeFault,
   { names, writers }: Situation,
   contacts: TimeIndex<Contact>,
+  isAlone: boolean,
 ): Finding {
   const others = writers.map((_, other) => other).filter((other) => other !== node && !apart.includes(other));
   const observers = new Set(evidence.flatMap((event) => (event.about === node ? [event.node] : [])));
   const thirdParties = others.filter((other) => !observers.has(other));
-  const isPartial = apart.length === 1 && thirdParties.length > 0 && writers.length > 2;
   // The absence of errors proves nothing. A third node must have heard from both sides.
   const reached = thirdParties.filter((other) =>
     [node, ...apart].every((end) => contacts.has(pairOf(other, end), { fromMs, untilMs })),
   );
+  const isOneLink = apart.length === 1 && thirdParties.length > 0 && writers.length > 2;
+  // Links that fail together are more likely one partition.
+  const isPartial = isOneLink && (isAlone || reached.length > 0);
   const nodeName = formatNodes([node], names);
   const peerNames = formatNodes(apart, names);
   const cause = isPartial
@@ -57,7 +63,7 @@ function partitionFinding(
     : `${nodeName} was partitioned from ${peerNames}${untilMs > fromMs ? ` for ${formatDuration(untilMs - fromMs)}` : ''}; both sides kept running`;
   return {
     mode: isPartial ? 'partial_partition' : 'network_partition',
-    basis: isPartial && reached.length === 0 ? 'hint' : 'logs',
+    basis: isOneLink && reached.length === 0 ? 'hint' : 'logs',
     score: 0.85,
     cause,
     nodes: [node, ...apart],

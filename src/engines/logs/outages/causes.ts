@@ -119,7 +119,8 @@ function partition(term: Term, cluster: Cluster): Cause | undefined {
     if (wasUnanswered(node, around(term.untilMs, EDGE_MS), cluster)) return { ...onset, trigger: 'partition', node };
     return { ...onsetAt(onset.line, cluster), trigger: 'coordinator_lost', node };
   }
-  if (cluster.members.size < 3) return { ...onset, trigger: 'partition', node };
+  const isAlone = cluster.faultsIn(fault).every((each) => each === fault || each.kind !== 'partition');
+  if (cluster.members.size < 3 || (others.length === 0 && !isAlone)) return { ...onset, trigger: 'partition', node };
   // The leader still reached other replicas, so it committed until it was replaced.
   const replaced = { ...onsetAt(next ?? onset.line, cluster), earliestMs: startOf(onset), line: onset.line };
   if (others.length === 0) return { ...replaced, trigger: 'cut_link', node, peer };

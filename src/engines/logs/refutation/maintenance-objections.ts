@@ -129,7 +129,7 @@ function peerRestartCheck({ events, faults, writers, names, meter }: Situation):
 }
 
 /** Some servers log nothing when they are stopped. Crashes do not hit each node exactly once, and one at a time. */
-function rollingRestartCheck({ faults, writers, names }: Situation): MaintenanceCheck {
+function rollingRestartCheck({ events, faults, writers, names }: Situation): MaintenanceCheck {
   const restarts = faults.filter(({ kind, untilMs }) => kind === 'crash' && Number.isFinite(untilMs));
   const nodes = [...new Set(restarts.map(({ node }) => node))];
   const isInTurn = restarts.every(({ node, fromMs, evidence }, index) => {
@@ -139,6 +139,14 @@ function rollingRestartCheck({ faults, writers, names }: Situation): Maintenance
   const isRolling =
     isInTurn && nodes.length >= NODES_MIN && nodes.length === writers.length && nodes.length === restarts.length;
   const reason = `${formatNodes(nodes, names)} restarted one at a time, as in a rolling restart`;
-  return ({ fromMs }) =>
-    isRolling && fromMs <= (restarts.at(-1)?.untilMs ?? 0) ? { effect: 'dismiss', reason } : undefined;
+  // A leader that hands over its role just before it exits was stopped on purpose.
+  const precedesExit = ({ type, peer, timeMs }: IncidentEvent): boolean =>
+    type === 'leadership_transfer' &&
+    restarts.some(({ node, fromMs }) => node === peer && Math.abs(fromMs - timeMs) < TRANSFER_MS);
+  const instead = { mode: 'planned_restart', cause: reason, confirmWith: 'whether an operator stopped them' } as const;
+  const objection: Objection =
+    isRolling && events.some(precedesExit)
+      ? { effect: 'doubt', reason: 'no line reports a shutdown', instead }
+      : { effect: 'dismiss', reason };
+  return ({ fromMs }) => (isRolling && fromMs <= (restarts.at(-1)?.untilMs ?? 0) ? objection : undefined);
 }
