@@ -3,18 +3,10 @@ import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
 import { loadRecordings } from './recordings.ts';
 import { questionsOf, scoreQuestion } from './simulator-score.ts';
 
-/** One second into this fault, the controller's log shows Kafka's periodic election of the preferred leader. */
-const REBALANCED = '2027-01-02T11:10:27.003Z';
-
 /** The simulated median is 32% above these three rejoins. The six rejoins of a follower in the same run agree. */
 const KNOWN_MISS = 'etcd-faults leader_isolated';
 
-const questions = questionsOf(
-  loadRecordings('set1').map((run) => ({
-    ...run,
-    faults: run.faults.filter((each) => each.started_at !== REBALANCED),
-  })),
-);
+const questions = questionsOf(loadRecordings('set1'));
 const rows = Object.entries(CALIBRATIONS).flatMap(([system, { faults, release }]) =>
   faults.map((fault) => ({ system, fault, release })),
 );

@@ -63,16 +63,12 @@ export async function scoreQuestion(question: Question, runs: number): Promise<S
   const nodes = recording.nodes.length;
   const settings = { ...RECIPE_SETTINGS[recording.product]?.(nodes), ...recording.settings };
   const call = { system, nodes, settings, faults: [faultOf(question)], runs };
-  const {
-    outages = [],
-    calibrated_on: release,
-    verdict,
-    summary,
-  } = await toolCaller<SimulationReport>('run_simulation').resultOf(call);
-  const realS = faults.map((fault) => longest(fault.outages)).sort((a, b) => a - b);
+  const report = await toolCaller<SimulationReport>('run_simulation').resultOf(call);
+  const { outages = [], calibrated_on: release, verdict } = report;
+  const realS = realLengths(question);
   const simulatedS = release === undefined ? undefined : longest(outages.filter((each) => each.share_of_runs >= 0.5));
-  const admitsDemotion =
-    outages.some((each) => each.leader_lost) || (outages.length === 0 && !summary.includes('keeps accepting writes'));
+  // An empty list rules out a demotion, and an absent list does not.
+  const admitsDemotion = report.outages?.some((each) => each.leader_lost !== false) ?? true;
   const admitsLoss = outages.length === 0 ? verdict !== 'holds' : outages.some((each) => each.lost_writes !== 0);
   return {
     realS,
@@ -107,6 +103,10 @@ function followerOf({ role, node, peer, synchronous_standby: standby }: Recorded
   return follower === standby ? 'n2' : 'n3';
 }
 
+export function realLengths({ faults }: Question): number[] {
+  return faults.map((fault) => longest(fault.outages)).sort((a, b) => a - b);
+}
+
 type Length = { readonly [Key in 'length_s' | 'max_length_s' | 'ongoing']?: Outage[Key] | undefined };
 
 /** If the real probe itself stalled, only the upper bound of an outage is known. */
@@ -114,7 +114,7 @@ function longest(outages: readonly Length[]): number {
   return Math.max(0, ...outages.map((each) => (each.ongoing ? Infinity : (each.length_s ?? each.max_length_s ?? 0))));
 }
 
-function agrees(simulatedS: number, realS: readonly number[]): boolean {
+export function agrees(simulatedS: number, realS: readonly number[]): boolean {
   const realMedian = median(realS);
   const isInRange = simulatedS >= Math.min(...realS) && simulatedS <= Math.max(...realS);
   return (

@@ -87,7 +87,7 @@ export async function handleRunSimulation(
       outages,
       calibrated_on: findings.calibration?.release,
       given: describeGivenStates(prepared),
-      premises: findings.calibration ? [findings.calibration.premise] : replicationPremises(findings.product?.id),
+      premises: premisesOf(findings),
       messages_expected: messagesExpected(prepared),
     }),
     hash: combinedHash(runs),
@@ -215,6 +215,11 @@ function firstViolation(runs: readonly RunSummary[]): { readonly seed: number; r
   const run = runs.find(({ violations }) => violations.length > 0);
   const property = run?.violations[0]?.property;
   return run === undefined || property === undefined ? undefined : { seed: run.seed, property };
+}
+
+function premisesOf({ calibration, product }: Findings): SimulationReport['premises'] {
+  if (calibration === undefined) return replicationPremises(product?.id);
+  return [calibration.premise, calibration.rebalancing].filter((premise) => premise !== undefined);
 }
 
 function messagesExpected({ definition, config }: PreparedSimulation): string | undefined {

@@ -4,29 +4,37 @@ import type { SimulationModel } from '../../src/catalog/products/replication.ts'
 import type { FaultClass } from '../../src/engines/simulator/outages/fault-class.ts';
 import type { SimulatedOutage } from '../../src/engines/simulator/outages/measure-outages.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import type { Fact } from '../../src/kernel/fact.ts';
 import { type Outage, type OutageTrigger, worstFirst } from '../../src/kernel/outage.ts';
 import type { Findings } from './findings.ts';
 
 export interface ReportedOutage extends Outage {
   /** The share of the runs that had this outage. */
   readonly share_of_runs: number;
-  /** The leader lost its role in some run, at least for a while. */
-  readonly leader_lost: boolean;
+  /** The leader lost its role in some run, at least for a while. Absent if the runs cannot rule that out. */
+  readonly leader_lost?: boolean;
   readonly source: SimulatedOutage;
 }
 
 /** The product's entry in the calibration table, if it covers every fault of the runs. */
-export function findCalibration(
-  { product, measurement, prepared, isUndecided }: Findings,
-  model: SimulationModel | undefined,
-): Calibration | undefined {
+export function findCalibration(findings: Findings, model: SimulationModel | undefined): Calibration | undefined {
+  const { product, measurement, isUndecided } = findings;
   const calibration = product && CALIBRATIONS[product.id];
   if (calibration === undefined || measurement === undefined || isUndecided || model?.isUncalibrated) return undefined;
-  const hasMechanisms = Object.entries(calibration.requires).every(
-    ([name, value]) => prepared.request.settings[name] === value,
-  );
   const hasFaults = measurement.faultClasses.every((each) => each !== undefined && calibration.faults.includes(each));
-  return hasMechanisms && hasFaults ? calibration : undefined;
+  return hasFaults && missingMechanism(findings) === undefined ? calibration : undefined;
+}
+
+/** The product's rule that the runs lack, because their settings select the textbook protocol. */
+export function missingMechanism({ product, prepared }: Findings): Fact | undefined {
+  const { requires = {}, premise } = CALIBRATIONS[product?.id ?? ''] ?? {};
+  const isSelected = Object.entries(requires).every(([name, value]) => prepared.request.settings[name] === value);
+  return isSelected ? undefined : premise;
+}
+
+/** Whether a leader that stays in the runs also stays in the product. */
+export function predictsStableLeader(findings: Findings): boolean {
+  return hasTimes(findings) && findings.calibration?.rebalancing === undefined;
 }
 
 /** A measured deviation of the real product from the model, under one of the faults of the runs. */
@@ -49,11 +57,9 @@ export function reportedOutages(findings: Findings): ReportedOutage[] | undefine
   return outages.map(({ length_s: _median, min_length_s: _min, max_length_s: _max, ...rest }) => rest);
 }
 
-function recordOf(
-  source: SimulatedOutage,
-  runs: number,
-  { prepared: { names, definition, config }, metrics }: Findings,
-): ReportedOutage {
+function recordOf(source: SimulatedOutage, runs: number, findings: Findings): ReportedOutage {
+  const { prepared, metrics } = findings;
+  const { names, definition, config } = prepared;
   const { median, gaps } = source;
   const { nodes, leader } = median.injected;
   const nameOf = (node: number | undefined): string | undefined => (node === undefined ? undefined : names[node]);
@@ -76,12 +82,14 @@ function recordOf(
       trigger: triggerOf(source),
       node: nodes.length === 1 && !isPeerRejoining ? nameOf(nodes[0]) : undefined,
       leader_before: nameOf(leader),
-      leader_after: nameOf(median.leaderAfter),
+    }),
+    ...((leaderLost || predictsStableLeader(findings)) && {
+      ...defined({ leader_after: nameOf(median.leaderAfter) }),
+      leader_lost: leaderLost,
     }),
     // The count would only reflect the rate of the probe.
     lost_writes: mayLose ? 'possible' : 0,
     share_of_runs: Number((gaps.length / runs).toFixed(2)),
-    leader_lost: leaderLost,
     source,
   };
 }

@@ -25,7 +25,7 @@ test.each([
   ['patroni', { ...PATRONI, ttl: 60, retry_timeout: 25 }, DCS_LOST, /keeps accepting writes with the same leader/],
   ['patroni', { ...PATRONI, failsafe_mode: 'on' }, { ...DCS_LOST, until_ms: 50_000 }, /with the same leader/],
   ['patroni', { ...SYNCHRONOUS, failsafe_mode: true }, fault('partition', 'leader', 40), /last renewal.*ttl \(30 s\)/],
-  ['patroni', { ...PATRONI, synchronous_mode: 'quorum' }, DCS_LOST, /^A primary that cannot reach the DCS/],
+  ['patroni', { ...PATRONI, synchronous_mode: 'quorum' }, DCS_LOST, /do not show.*retry_timeout demotes the primary/],
   ['patroni', PATRONI, fault('crash', 'store', 20), /model of Patroni.*demotes itself.*failsafe_mode/],
   ['patroni', SYNCHRONOUS, fault('partition', 'n3', 40), /keeps accepting writes/],
   [
@@ -44,7 +44,7 @@ test.each([
     /lose about [23](\.\d)? s/,
   ],
   ['redis-sentinel', { ...SENTINEL, quorum: 3 }, fault('pause', 'leader', 20), /for 20 s.*too few/],
-  ['redis-sentinel', { ...SENTINEL, quorum: 3, sentinels: 5 }, fault('pause', 'leader', 20), /Sentinels wait/],
+  ['redis-sentinel', { ...SENTINEL, quorum: 3, sentinels: 5 }, fault('pause', 'leader', 20), /for [5-7](\.\d)? s/],
   ['kafka', { acks: 1 }, fault('crash', 'leader', 20), /can lose acknowledged writes.*use acks=all/],
   ['kafka', {}, fault('crash', 'leader', 1), /for (7|8|9|10)\b.*broker\.session\.timeout\.ms \(9 s\)/],
   ['etcd', { version: '3.4.15' }, fault('partition', 'follower', 8), /deposes the leader.*pre-vote=true/],
@@ -68,6 +68,20 @@ test.each([
   expect([release, outages?.some((outage) => 'length_s' in outage)]).toEqual([undefined, false]);
   expect(summary).not.toMatch(/\d s\b|took|%/);
 });
+
+test('a loss is followed by its own cause, and the outage’s cause has its own sentence', async () => {
+  const { summary } = await simulate('kafka', { acks: 1 }, fault('crash', 'leader', 20));
+  expect(summary).toMatch(/lose acknowledged writes: the leader acknowledges.*outage is that the controller waits/);
+});
+
+test.each([{ synchronous_mode: 'quorum' }, { synchronous_mode: true, promote: 'most_advanced' }])(
+  'Patroni with %j keeps its verdict and metrics in a partition, and claims nothing about outages',
+  async (settings) => {
+    const { verdict, metrics, outages } = await simulate('patroni', { ...PATRONI, ...settings }, DCS_LOST);
+    expect([verdict, outages]).toEqual(['holds', undefined]);
+    expect(metrics).toMatchObject({ availability: { mean: expect.any(Number) }, lost_writes: { count: 0 } });
+  },
+);
 
 test('each fault has its own outage, the worst comes first, and the page draws them', async () => {
   const faults = [fault('pause', 'leader', 0.5), fault('crash', 'leader', 7, { at_ms: 5000 })];

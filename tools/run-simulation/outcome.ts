@@ -9,11 +9,19 @@ import {
 import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
 import type { FaultClass } from '../../src/engines/simulator/outages/fault-class.ts';
 import type { OutageMeasurement } from '../../src/engines/simulator/outages/measure-outages.ts';
+import { defined } from '../../src/kernel/defined.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { formatSeconds } from '../../src/kernel/outage.ts';
 import { findModel } from '../tune-timeouts/scope.ts';
 import type { Findings } from './findings.ts';
-import { findDeviation, hasTimes, type ReportedOutage, reportedOutages } from './outages.ts';
+import {
+  findDeviation,
+  hasTimes,
+  missingMechanism,
+  predictsStableLeader,
+  type ReportedOutage,
+  reportedOutages,
+} from './outages.ts';
 import { requestedFaults } from './verdict.ts';
 
 const FAULTS: Readonly<Record<FaultClass, string>> = {
@@ -88,7 +96,10 @@ function titleOf({ product, prepared, calibration }: Findings): string {
   return calibration === undefined ? `the model of ${product.title}` : product.title;
 }
 
-function describeUncalibrated({ product }: Findings): string {
+function describeUncalibrated(findings: Findings): string {
+  const { product } = findings;
+  const missing = missingMechanism(findings);
+  if (missing !== undefined) return `${missing.text} With these settings, that rule is not simulated.`;
   if (product !== undefined && !(product.id in CALIBRATIONS) && findModel(product.id)?.id === product.id)
     return 'This case is not calibrated: tune_timeouts estimates the time of a failover.';
   return `This case is not calibrated: test_implementation can measure the outage on a real ${product?.title} cluster.`;
@@ -107,8 +118,10 @@ function describeNoOutage(findings: Findings, { faultClasses, resolutionMs }: Ou
     ];
   }
   const outcome = `${trigger}, ${titleOf(findings)} keeps accepting writes`;
+  if (missingMechanism(findings) !== undefined)
+    return [`${trigger}, the runs do not show whether ${product?.title} stops writes.`, describeUncalibrated(findings)];
   if (!hasTimes(findings)) return [`${outcome}.`, describeUncalibrated(findings)];
-  const isStable = runs.every(({ elections }) => elections <= 1);
+  const isStable = predictsStableLeader(findings) && runs.every(({ elections }) => elections <= 1);
   const needsPreVote = product?.id === 'etcd' && prepared.request.settings.pre_vote === 'true';
   return [
     `${outcome}${isStable ? ' with the same leader' : ''}: no outage exceeded ${formatSeconds(resolutionMs / 1000)}.`,
@@ -167,24 +180,26 @@ function isRestart({ source: { median } }: ReportedOutage): boolean {
   );
 }
 
+/** The first sentence ends with any loss, so its cause is that of the loss, and the outage's cause is a detail. */
 function explain(outage: ReportedOutage, findings: Findings): Partial<Explanation> {
   const { product, prepared, calibration } = findings;
   const { settings } = prepared.request;
   const { source } = outage;
-  const stall = explainStall(outage, findings);
-  if (product === undefined) return stall;
-  const timing =
-    (calibration && !lacksReplicas(outage, findings) && explainOutage(product.id, source, settings)) ||
-    explainDemotion(source, settings) ||
-    stall;
+  const isTimed = calibration !== undefined && !lacksReplicas(outage, findings);
+  const timeout =
+    product && ((isTimed && explainOutage(product.id, source, settings)) || explainDemotion(source, settings));
+  const timing = timeout ?? explainStall(outage, findings);
+  if (outage.lost_writes === 0) return timing;
   const loss =
-    outage.lost_writes === 0
-      ? undefined
-      : explainLoss(product.id, settings, isRestart(outage) ? source.median.injected.fault : undefined);
-  if (loss === undefined || timing === stall) return loss ?? timing;
+    product && explainLoss(product.id, settings, isRestart(outage) ? source.median.injected.fault : undefined);
+  if (loss !== undefined && timeout === undefined) return loss;
   // The primary's demotion is avoidable here, and so is the failover that loses the writes.
-  if (source.faultClass === 'coordinator_lost' && settings.manager === 'patroni') return timing;
-  return { ...timing, remedy: loss.remedy };
+  const isAvoidable = source.faultClass === 'coordinator_lost' && settings.manager === 'patroni';
+  return defined({
+    cause: loss?.cause,
+    remedy: (isAvoidable ? timing : (loss ?? timing)).remedy,
+    detail: [timing.cause && `The cause of the outage is that ${timing.cause}.`, timing.detail].join(' ').trim(),
+  });
 }
 
 /** True if writes waited for the fault to end, because a write or a failover needs every replica. */
@@ -229,9 +244,10 @@ function explainStall(outage: ReportedOutage, findings: Findings): Partial<Expla
     return kind === 'crash'
       ? { remedy: 'Let clients retry for the downtime plus the startup and recovery of the servers.' }
       : {};
+  const stability = outage.leader_lost === false ? ', so the leader stays' : '';
   return {
     cause: isFailoverPossible
-      ? `the fault ends after ${length}, before any failover, so the leader stays`
+      ? `the fault ends after ${length}, before any failover${stability}`
       : `writes resume only after the fault of ${length} has ended`,
     ...(findings.isAboutProduct && {
       remedy:

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { UNMODELED_FAULTS } from '../../src/catalog/products/calibration.ts';
+import { productsWith, settingsOf } from '../../src/catalog/products/catalog.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SimulationReport } from './schema.ts';
 
@@ -16,13 +18,13 @@ test.each([
   [{ system: 'kafka', settings: { acks: 1 }, scenario: 'one-node-down' }, 'can lose acknowledged'],
   [{ system: 'kafka', settings: { 'replication.factor': 1 } }, 'A partition with 1 replica'],
   [{ system: 'redpanda', settings: { acks: 1 }, scenario: 'none' }, 'can lose acknowledged'],
-  [{ system: 'redlock', scenario: 'clock-jump' }, 'Clock skew can affect'],
-  [{ system: 'redlock', scenario: 'rolling-restart' }, 'loses in a restart'],
+  [{ system: 'redlock', scenario: 'clock-jump' }, 'not model clock skew'],
+  [{ system: 'redlock', scenario: 'rolling-restart' }, 'unsaved locks'],
   [{ system: 'redis-sentinel', scenario: 'partial-partition' }, 'On a real Valkey'],
   [{ system: 'mysql-group-replication', scenario: 'f-plus-one-nodes-down' }, 'may need an operator'],
-  [{ system: 'consul', scenario: 'disk-stall' }, 'slow disk affects'],
-  [{ system: 'mongodb', scenario: 'disk-stall' }, 'writes to MongoDB may stall'],
-  [{ system: 'cassandra', scenario: 'clock-skew' }, 'Clock skew can affect'],
+  [{ system: 'consul', scenario: 'disk-stall' }, 'slow disk on the leader'],
+  [{ system: 'mongodb', scenario: 'disk-stall' }, 'may stall writes'],
+  [{ system: 'cassandra', scenario: 'clock-skew' }, 'not model clock skew'],
   [{ system: 'redis-cluster', scenario: 'leader-down' }, 'without a replica cannot fail over'],
   [{ system: 'hazelcast', scenario: 'zone failure' }, 'Look up in its manual'],
   [{ system: 'cockroachdb', scenario: 'leader-lost' }, 'COCKROACH_RANGE_LEASE_DURATION (6 s)'],
@@ -51,6 +53,12 @@ test.each([
   const { verdict, metrics } = await resultOf({ ...SHORT, ...request });
   expect(verdict).toBe(expected);
   expect((metrics.lost_writes?.count ?? 0) > 0).toBe(expected === 'violated');
+});
+
+test('every product that runs as Raft lists a slow leader disk, which the Raft model ignores', () => {
+  const raft = productsWith('replication').filter((each) => each.simulation?.(settingsOf(each), 3).protocol === 'raft');
+  const { products } = UNMODELED_FAULTS.find(({ trait }) => trait === 'slow_leader_disk') ?? {};
+  expect(products).toEqual(expect.arrayContaining(raft.map(({ id }) => id)));
 });
 
 test('two Sentinels do not fail over', async () => {

@@ -1,16 +1,16 @@
 /** States where the simulated protocol does not behave like the named product. */
 
+import { UNMODELED_FAULTS } from '../../src/catalog/products/calibration.ts';
 import { settingsOf } from '../../src/catalog/products/catalog.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import { splitSettings } from '../../src/catalog/products/settings.ts';
-import type { NodeSelector } from '../../src/engines/protocols/kit/fault.ts';
+import { traitsOf } from '../../src/engines/simulator/faults/fault-traits.ts';
 import type { Findings, ProductGaps } from './findings.ts';
-import { crashesMajority, outageGaps } from './outage-gaps.ts';
-import { partitionGap } from './partition-gaps.ts';
 import type { SimulationToolRequest } from './schema.ts';
 import { staleReads } from './stale-reads.ts';
-import { includesLeader, missedLoss } from './unreplicated-writes.ts';
+import { missedLoss } from './unreplicated-writes.ts';
 import { requestedFaults } from './verdict.ts';
+import { checkCrashes, checkPartition } from './voting-rules.ts';
 
 export function simulationModelOf(
   { product, prepared }: Findings,
@@ -31,13 +31,13 @@ export function productGaps(findings: Findings, input: SimulationToolRequest): P
   // The calibration covers the faults, except for their effect on a coordinator that runs on the same nodes.
   const isCovered = calibration !== undefined && model.failoverVotes === undefined;
   const quorums = [
-    outageGaps(findings, product, { ...input, settings }, isCovered),
-    partitionGap(findings, title, model),
+    checkCrashes(findings, product, { ...input, settings }, isCovered),
+    checkPartition(findings, title, model),
   ];
   const reads = staleReads(findings, settings);
   const unmodeled = [
     ...[...quorums, reads].flatMap((gaps) => gaps.unmodeled),
-    ...(isCovered ? [] : unmodeledFaults(findings, title, model)),
+    ...(isCovered ? [] : unmodeledFaults(findings, product.id, title)),
     ...(model.unmodeled === undefined ? [] : [model.unmodeled]),
   ];
   const isOnlyLossRisk = unmodeled.length === 0;
@@ -57,60 +57,11 @@ export function productGaps(findings: Findings, input: SimulationToolRequest): P
   };
 }
 
-function unmodeledFaults(findings: Findings, title: string, model: SimulationModel): string[] {
-  return [
-    ...clockFault(findings, model),
-    ...slowLeaderDisk(findings, title, model),
-    ...unpersistedRestart(findings, model),
-    ...majorityRestart(findings, model),
-    ...emptyRestart(findings, title),
-  ];
-}
-
-function clockFault({ prepared }: Findings, { clockSkew }: SimulationModel): string[] {
-  return clockSkew !== undefined && requestedFaults(prepared).some(({ kind }) => kind === 'clock')
-    ? ['Clock skew can affect the product in ways that the simulation does not model.']
-    : [];
-}
-
-function slowLeaderDisk({ prepared }: Findings, title: string, model: SimulationModel): string[] {
-  const isRequested = requestedFaults(prepared).some(
-    (fault) => fault.kind === 'slow-disk' && fault.nodes.some(includesLeader),
-  );
-  if (!isRequested) return [];
-  if (model.slowLeaderDisk !== undefined)
-    return [`The simulation does not model how a slow disk affects the leader of ${title}.`];
-  return model.protocol === 'raft'
-    ? [`The simulated leader keeps committing while its own disk stalls, whereas writes to ${title} may stall.`]
-    : [];
-}
-
-/** A violation already shows a loss, so only clean runs need this sentence. */
-function unpersistedRestart({ prepared, example }: Findings, model: SimulationModel): string[] {
-  if (model.unpersistedRestart === undefined || example !== undefined) return [];
-  // The leader of a lock is the client that holds it, and every server stores the lock.
-  const losesState = model.protocol === 'lease-lock' ? (node: NodeSelector) => node !== 'leader' : includesLeader;
-  const isRequested = requestedFaults(prepared).some(
-    (fault) =>
-      fault.kind === 'crash' && fault.untilMs !== undefined && !fault.losesDisk && fault.nodes.some(losesState),
-  );
-  return isRequested
-    ? ['The simulated nodes persist every write, so the simulation does not model what the product loses in a restart.']
-    : [];
-}
-
-function majorityRestart({ prepared }: Findings, model: SimulationModel): string[] {
-  const hasRestart = requestedFaults(prepared).some((fault) => fault.kind === 'crash' && fault.untilMs !== undefined);
-  return model.majorityRestart && hasRestart && crashesMajority(prepared)
-    ? ['The simulated nodes recover from a crashed majority by themselves, whereas the product may need an operator.']
-    : [];
-}
-
-/** A node's behavior after a restart with an empty disk depends on the product's code, not on its protocol. */
-function emptyRestart({ prepared }: Findings, title: string): string[] {
-  if (
-    !requestedFaults(prepared).some((fault) => fault.kind === 'crash' && fault.losesDisk && fault.untilMs !== undefined)
-  )
-    return [];
-  return [`The simulation does not model what ${title} does when a node restarts with an empty disk.`];
+function unmodeledFaults({ prepared, example }: Findings, id: string, title: string): string[] {
+  const traits = traitsOf(requestedFaults(prepared), prepared.request.nodes);
+  // A violation already shows the loss that a restart would add.
+  const open = example === undefined ? traits : { ...traits, leader_restart: false, other_restart: false };
+  return UNMODELED_FAULTS.filter(
+    ({ trait, products }) => open[trait] && (products === 'all' || products.includes(id)),
+  ).map(({ subject }) => `The simulation of ${title} does not model ${subject}.`);
 }

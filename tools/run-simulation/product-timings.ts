@@ -67,14 +67,7 @@ export function translateTimeouts({
   const unread = mechanisms === undefined ? names.filter((name) => !read.includes(name)) : [];
   const overridden = names.length === 0 ? [] : Object.keys(translated).filter((name) => name in settings);
   const violated = fitted.violatedRules.filter(({ isRecommendation }) => !isRecommendation);
-  const missesDemotion =
-    mechanisms === undefined && product.id === 'patroni' && faults.some(({ kind }) => kind === 'partition');
   const sentences = [
-    ...(missesDemotion
-      ? [
-          'A primary that cannot reach the DCS for retry_timeout demotes itself, which is not simulated with these settings.',
-        ]
-      : []),
     ...violated.map((rule) => `${ruleText(elections, rule)}, so there is no verdict.`),
     ...(unread.length === 0
       ? []
@@ -84,7 +77,7 @@ export function translateTimeouts({
   return {
     change: { settings: withTimeouts(model.protocol, translated, others) },
     note: sentences.join(' '),
-    isUndecided: violated.length > 0 || missesDemotion,
+    isUndecided: violated.length > 0,
   };
 }
 

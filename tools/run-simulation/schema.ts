@@ -264,7 +264,10 @@ export const simulationReportSchema = z.object({
     .array(
       outageSchema.omit({ started_at: true }).extend({
         share_of_runs: z.number().describe('The share of the runs that had this outage, 0 to 1.'),
-        leader_lost: z.boolean().describe('The leader lost its role in some run, at least for a while.'),
+        leader_lost: z
+          .boolean()
+          .optional()
+          .describe('The leader lost its role in some run. Absent if that is unknown.'),
       }),
     )
     .optional()

@@ -1,6 +1,7 @@
 /** Tests settings that acknowledge a write before enough replicas have it, such as acks=1. */
 
-import type { Fault, NodeSelector } from '../../src/engines/protocols/kit/fault.ts';
+import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
+import { includesLeader } from '../../src/engines/simulator/faults/fault-traits.ts';
 import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import type { Findings } from './findings.ts';
@@ -43,11 +44,6 @@ export function withUnsentMessages(
     request: { ...request, faults: [...request.faults, ...losses] },
     note: `The loss needs replication lag, so these runs drop messages for up to ${windowMs} ms before the crash.`,
   };
-}
-
-/** The first node is the initial leader. */
-export function includesLeader(selector: NodeSelector): boolean {
-  return selector === 'leader' || selector === 'minority' || selector === 0;
 }
 
 /** With such settings, clean runs only show that no write was unreplicated at a failover. */

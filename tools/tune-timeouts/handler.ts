@@ -4,7 +4,7 @@
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
-import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
+import { CALIBRATIONS, calibratedProductOf } from '../../src/catalog/products/calibration.ts';
 import { resolveProduct } from '../../src/catalog/products/catalog.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
@@ -157,13 +157,15 @@ function modeledReport(
   };
 }
 
-function premisesOf(system: ElectionSystem): Fact[] {
+function premisesOf(system: ProductFacet<'elections'>): Fact[] {
+  const calibration = CALIBRATIONS[calibratedProductOf(system.id) ?? ''];
   const { title, source, settings, rules, facts = [] } = system;
   const values = formatList(settings.map(({ name, defaultValue }) => `${name}=${defaultValue}`));
   return [
     fact(source, `${title}: failure detection depends on these settings, whose standard values are ${values}.`),
     ...rules.map((rule) => fact(rule.source, `${ruleText(system, rule)}.`)),
     ...facts,
+    ...(calibration === undefined ? [] : [calibration.premise]),
   ];
 }
 
@@ -345,8 +347,9 @@ function simulationCalls(
   nodes: number,
   { timeouts }: Recommendation,
 ): NextCall[] {
-  if (id in CALIBRATIONS) {
-    const input = { system: id, settings: Object.fromEntries(timeouts.settings.values), scenario: 'split-brain' };
+  const system = calibratedProductOf(id);
+  if (system !== undefined) {
+    const input = { system, settings: Object.fromEntries(timeouts.settings.values), scenario: 'split-brain' };
     return [
       { purpose: 'The write outage if the leader is isolated', tool: 'run_simulation', arguments: { ...input, nodes } },
     ];

@@ -1,5 +1,6 @@
 /** The summary of `tune_timeouts` after the judgment: the settings, the failover time and the conditions for both. */
 
+import { leaderOutage } from '../../src/catalog/products/leader-outage.ts';
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
 import { baselineOf, fitSettings } from '../../src/engines/elections/fitted-settings.ts';
 import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
@@ -29,12 +30,10 @@ export function describeFailover(
     rejected === undefined
       ? `${system.title}: ${timing}${hasSettings ? ' with your settings' : describeOrigin(system, tuned)}`
       : `With ${rejected}: ${timing}`;
-  const silentMs = system.silentOutageMs?.(timeoutMinMs);
-  const silent =
-    silentMs === undefined
-      ? ''
-      : ` If the leader stops responding instead, majority writes stop for about ${formatMs(silentMs)}.`;
-  return `${settings}. ${describeOutcome(system, failover)}${silent}`;
+  const { killed, silent } = leaderOutage(system, tuned.settings);
+  const outcome = `${settings}. ${describeOutcome(system, failover)}`;
+  if (killed === undefined || killed === silent) return outcome;
+  return `${outcome} If the leader stops responding instead, majority writes stop for about ${formatMs(silent.maxMs)}.`;
 }
 
 /** From this rate on, the 99th percentile is the time limit of the simulation. */

@@ -1,7 +1,9 @@
 /**
- * The products and faults for which simulated outages agree with real clusters. Only these get a time under the
- * product's name. bench/outages/simulator-score.long.test.ts compares every entry with the measurements.
+ * What a simulation may claim about a product. A calibrated fault gets a verdict and a time, an unmodeled fault gets
+ * neither, and any other fault gets only a verdict.
+ * bench/outages/simulator-score.long.test.ts compares every calibration with the measurements.
  */
+import type { FaultTrait } from '../../engines/simulator/faults/fault-traits.ts';
 import type { FaultClass } from '../../engines/simulator/outages/fault-class.ts';
 import { type Fact, fact } from '../../kernel/fact.ts';
 
@@ -18,6 +20,10 @@ export interface Calibration {
   readonly requires: Readonly<Record<string, string>>;
   /** The source of those mechanisms. */
   readonly premise: Fact;
+  /** The product also moves its leader without a fault, so no answer may say that the leader stays. */
+  readonly rebalancing?: Fact;
+  /** The product that has the failure detector, if it is a component. */
+  readonly detector?: string;
 }
 
 const LEADER: readonly FaultClass[] = ['leader_killed', 'leader_paused', 'leader_isolated'];
@@ -40,7 +46,7 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
     requires: { manager: 'patroni' },
     premise: fact(
       'https://github.com/patroni/patroni/blob/master/patroni/ha.py',
-      'A primary that cannot reach the DCS demotes itself, unless failsafe_mode is on and all members answer.',
+      'A DCS outage longer than retry_timeout demotes the primary, unless failsafe_mode is on and all members answer.',
     ),
   },
   mongodb: {
@@ -91,5 +97,38 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
       'https://github.com/apache/kafka/blob/trunk/metadata/src/main/java/org/apache/kafka/controller/ClusterControlManager.java',
       'A killed broker cannot register again until its old session has expired.',
     ),
+    rebalancing: fact(
+      'https://kafka.apache.org/36/configuration/broker-configs',
+      'By default, a periodic check moves the leadership of a partition back to its preferred leader.',
+    ),
+    detector: 'kafka-broker',
   },
 };
+
+/** The calibrated product that uses this failure detector. */
+export function calibratedProductOf(detector: string): string | undefined {
+  return Object.keys(CALIBRATIONS).find((id) => (CALIBRATIONS[id]?.detector ?? id) === detector);
+}
+
+/** The products whose model lacks their reaction to a fault, unless that fault is calibrated. */
+export const UNMODELED_FAULTS: readonly {
+  readonly trait: FaultTrait;
+  readonly products: readonly string[] | 'all';
+  readonly subject: string;
+}[] = [
+  { trait: 'disk_loss', products: 'all', subject: 'a restart with an empty disk' },
+  { trait: 'clock_skew', products: ['cassandra', 'redlock'], subject: 'clock skew' },
+  { trait: 'leader_restart', products: ['redis-cluster'], subject: 'the loss of unsaved writes in a restart' },
+  // The leader of a lock is the client that holds it, and the other nodes store the lock.
+  { trait: 'other_restart', products: ['redlock'], subject: 'the loss of unsaved locks in a restart' },
+  {
+    trait: 'majority_restart',
+    products: ['mysql-group-replication'],
+    subject: 'the restart of a majority, which may need an operator',
+  },
+  {
+    trait: 'slow_leader_disk',
+    products: ['consul', 'etcd', 'kafka', 'mongodb', 'redis-cluster', 'redis-sentinel', 'redpanda'],
+    subject: 'a slow disk on the leader, which may stall writes',
+  },
+];

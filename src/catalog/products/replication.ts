@@ -110,14 +110,6 @@ export interface SimulationModel {
   readonly differs?: string;
   /** A sentence about behavior under these settings that the model lacks, so that a clean run proves nothing. */
   readonly unmodeled?: string;
-  /** The product does not persist every write, as the model does. */
-  readonly unpersistedRestart?: true;
-  /** The product needs an operator after a majority crashed, whereas the model recovers by itself. */
-  readonly majorityRestart?: true;
-  /** Clock skew affects the product, but not the model. */
-  readonly clockSkew?: true;
-  /** A slow disk affects the product's leader differently from the model's. */
-  readonly slowLeaderDisk?: true;
   /** The votes that a failover needs, if each node also runs a voter and the model has an ideal coordinator. */
   readonly failoverVotes?: { readonly needed: number; readonly voters: string };
   /** The deployment differs from the one in the calibration table. */

@@ -11,6 +11,7 @@ import { plural } from '../../../src/kernel/format.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import { analyzeDeployment, type DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
+import { leaderFailure } from './leader-failure.ts';
 import type { Plan } from './plan.ts';
 import { lossScenario } from './scenarios.ts';
 import { productUsesProtocol } from './summary.ts';
@@ -78,7 +79,10 @@ export function productSolution(
       assumptions: [...situation.assumptions, 'Nodes fail independently of each other.'],
     }),
     configuration: { ...requiredConfiguration(generic), ...sizesOf(generic, situation), ...timing },
-    failure_scenarios: scenariosOf(product, { ...problem, nodes }, situation),
+    failure_scenarios: [
+      ...scenariosOf(product, { ...problem, nodes }, situation),
+      ...(failures > 0 ? leaderFailure(product, settings, nodes) : []),
+    ],
     generic_fields: GENERIC_FIELDS,
     premises: withRelease(facts, product.versions),
     next_steps: [],
@@ -88,7 +92,7 @@ export function productSolution(
       ...(product.id in CALIBRATIONS
         ? [
             {
-              purpose: 'The length of a failover',
+              purpose: 'Simulate a failover',
               tool: 'run_simulation',
               arguments: defined({ system, settings, nodes, scenario: 'leader-lost' }),
             },

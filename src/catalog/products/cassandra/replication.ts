@@ -114,7 +114,6 @@ function simulation({ write, read, replication_factor: factor }: SettingValues, 
       sloppy_quorum: write === 'ANY',
     },
     differs: `it has one data center with ${replicas} replicas per key, keeps concurrent writes as siblings instead of only the latest, and understates availability because its clients do not avoid failed nodes`,
-    clockSkew: true,
   };
 }
 

@@ -42,7 +42,6 @@ export const replication: Replication = {
   simulation: ({ consistency }) => ({
     protocol: 'raft',
     preVoteSince: PRE_VOTE_SINCE,
-    slowLeaderDisk: true,
     settings: {
       pre_vote: true,
       check_quorum: true,

@@ -61,7 +61,6 @@ export const replication: Replication = {
         Number(values['election-timeout']) +
         Math.max(0, Number(values['election-timeout']) - Number(values['heartbeat-interval'])),
     }),
-    slowLeaderDisk: true,
     settings: { pre_vote: true, check_quorum: true, reads: consistency === 's' ? 'local' : 'read_index' },
   }),
   reconfiguration: { catchesUpFirst: true, addsOnlyIfHealthy: true, relaxedIn: '3.5.30 and 3.6.11' },

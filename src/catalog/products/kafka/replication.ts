@@ -93,7 +93,6 @@ export const replication: Replication = {
     nodes,
   ) => ({
     protocol: 'isr-log',
-    slowLeaderDisk: true,
     isUncalibrated: roles !== 'broker',
     options: [
       integer('replica.lag.time.max.ms', 30_000, [1, HOUR_MS])('is the lag after which a replica leaves the ISR'),

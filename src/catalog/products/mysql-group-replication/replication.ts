@@ -54,7 +54,6 @@ export const replication: Replication = {
         : undefined,
   simulation: () => ({
     protocol: 'multi-paxos',
-    majorityRestart: true,
     settings: {},
     differs: 'every Group Replication member can propose, but the simulation has a single leader',
   }),

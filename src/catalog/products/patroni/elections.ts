@@ -40,7 +40,6 @@ export const elections: ElectionSettings = {
       PATRONI,
       'If only PostgreSQL crashes, Patroni first tries to restart it for up to primary_start_timeout (300 s).',
     ),
-    fact(PATRONI, 'A DCS outage longer than retry_timeout demotes the primary, unless failsafe_mode is on.'),
   ],
   source: PATRONI,
 };

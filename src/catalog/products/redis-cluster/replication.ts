@@ -12,7 +12,6 @@ import { plural } from '../../../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../../kernel/limits.ts';
 import { membersBySite, REPLICAS_MAX } from '../placement.ts';
 import { redisConsistency, WAIT } from '../redis/consistency.ts';
-import { REDIS_PERSISTENCE } from '../redis/persistence.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
 import { atLeast, candidates, groupOf, hasMajority, majorityOf, majorityVote, running, STOPS } from '../voting.ts';
@@ -45,7 +44,6 @@ export const replication: Replication = {
   ...redisConsistency,
   simulation: (settings, nodes) => ({
     protocol: 'primary-backup',
-    ...REDIS_PERSISTENCE,
     settings: { mode: 'asynchronous' },
     ...((settings['cluster-replicas'] === 0 || settings.masters === nodes) && {
       settings: { mode: 'asynchronous', failover: 'none' },

@@ -17,7 +17,6 @@ export function simulation(settings: SettingValues, nodes: number): SimulationMo
   const total = Math.max(nodes, Number(sentinels));
   return {
     protocol: 'primary-backup',
-    slowLeaderDisk: true,
     settings: {
       mode: 'asynchronous',
       ...(total > nodes && { other_sentinels: total - nodes }),

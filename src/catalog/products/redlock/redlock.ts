@@ -13,8 +13,6 @@ export const redlock: Product = {
     simulation: () => ({
       protocol: 'lease-lock',
       settings: { service: 'redlock', fencing: false },
-      unpersistedRestart: true,
-      clockSkew: true,
       differs: 'it adds a resource that checks no fencing token, and workers that abandon a job when the lock expires',
     }),
     facts: [

@@ -29,6 +29,7 @@ export interface OutageMeasurement {
 /** More runs barely move the median. */
 const RUNS_MAX = 100;
 const EXTRA_RUNS_FACTOR = 4;
+const QUARTILE_RUNS_MIN = 10;
 const SPREAD_MS_MIN = 1000;
 /** Its multiples cover a period evenly, and do not alias with a shorter period. */
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
@@ -135,7 +136,9 @@ function probeRuns(
 /** Repeated elections spread the lengths so far that the median of a few runs is unreliable. */
 function variesWidely(runs: readonly ProbedRun[], resolutionMs: Milliseconds): boolean {
   return groupByFault(runs.map((run) => findGaps(run, resolutionMs))).some((gaps) => {
-    const [lower = 0, upper = 0] = [0.25, 0.75].map((share) => gaps[Math.floor(share * gaps.length)]?.lengthMs);
+    // The quartiles of a small sample miss its tail.
+    const outliers = gaps.length < QUARTILE_RUNS_MIN ? 0 : Math.floor(gaps.length / 4);
+    const [lower = 0, upper = 0] = [gaps[outliers]?.lengthMs, gaps.at(-1 - outliers)?.lengthMs];
     return upper - lower > Math.max(SPREAD_MS_MIN, lower / 3);
   });
 }

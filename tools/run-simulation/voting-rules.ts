@@ -1,9 +1,11 @@
 /**
- * Checks the requested crashes against the product's own voting rules. The simulated protocol is one replica group with
- * an ideal coordinator, so it can continue where the product stops.
+ * Checks crashes and partitions against the product's own voting rules. The simulated protocol is one replica group
+ * with an ideal coordinator, so it can continue where the product stops.
  */
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
-import type { Fault, NodeSelector } from '../../src/engines/protocols/kit/fault.ts';
+import type { SimulationModel } from '../../src/catalog/products/replication.ts';
+import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
+import { countOf, mostCrashed } from '../../src/engines/simulator/faults/fault-traits.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
@@ -14,7 +16,7 @@ import { requestedFaults } from './verdict.ts';
 /** Protocols whose replicas do not vote: an extra node decides failovers, or nothing does. */
 const WITHOUT_MAJORITY = ['primary-backup', 'isr-log', 'dynamo'];
 
-export function outageGaps(
+export function checkCrashes(
   { prepared, runs }: Findings,
   { id: system, title }: ProductFacet<'replication'>,
   { nodes: givenNodes, sites, down, settings, faults }: SimulationToolRequest,
@@ -22,7 +24,7 @@ export function outageGaps(
 ): ProductGaps {
   const { nodes, protocol } = prepared.request;
   const hasMajority = !WITHOUT_MAJORITY.includes(protocol);
-  const crashed = mostCrashed(prepared);
+  const crashed = mostCrashed(requestedFaults(prepared), nodes);
   const count = Math.min(nodes, countOf(crashed, nodes));
   // The product's tolerance is that of the worst case, which a lone follower is not.
   if (count === 0 || (!hasMajority && crashed.join() === 'follower')) return NO_GAPS;
@@ -68,28 +70,42 @@ function onlyCrashes(prepared: Findings['prepared']): Extract<Fault, { kind: 'cr
   return crashes.length + unsent.length === faults.length ? crashes : [];
 }
 
-/** True if the requested crashes leave no majority. */
-export function crashesMajority(prepared: Findings['prepared']): boolean {
-  const { nodes } = prepared.request;
-  return 2 * countOf(mostCrashed(prepared), nodes) >= nodes;
-}
-
-/** The largest set of nodes that the requested crashes take down at once. */
-function mostCrashed(prepared: Findings['prepared']): NodeSelector[] {
-  const { nodes } = prepared.request;
-  const crashes = requestedFaults(prepared).filter((fault) => fault.kind === 'crash');
-  const downAt = (ms: number): NodeSelector[] => {
-    const active = crashes.filter(({ atMs, untilMs = Infinity }) => atMs <= ms && ms < untilMs);
-    return [...new Set(active.flatMap((crash) => crash.nodes))];
-  };
-  return crashes.map(({ atMs }) => downAt(atMs)).sort((a, b) => countOf(b, nodes) - countOf(a, nodes))[0] ?? [];
-}
-
-/** Counts replicas only; a coordinator has an index after theirs. */
-export function countOf(selectors: readonly NodeSelector[], nodes: number): number {
-  const sizeOf = (selector: NodeSelector): number => {
-    if (typeof selector === 'number') return Number(selector < nodes);
-    return selector.endsWith('minority') ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
-  };
-  return selectors.reduce<number>((sum, selector) => sum + sizeOf(selector), 0);
+/** The simulated coordinator always stays with the nodes that are not isolated, however few they are. */
+export function checkPartition(
+  { prepared, runs }: Findings,
+  title: string,
+  { failoverVotes }: SimulationModel,
+): ProductGaps {
+  const { nodes, scenario, variant } = prepared.request;
+  const [fault, ...others] = requestedFaults(prepared);
+  if (failoverVotes === undefined || fault?.kind !== 'partition') return NO_GAPS;
+  // With a partial or one-way partition, the sides do not determine the votes.
+  if (
+    fault.direction !== 'both' ||
+    (fault.from !== undefined && countOf([...fault.nodes, ...fault.from], nodes) < nodes)
+  )
+    return NO_GAPS;
+  const isolated = countOf(fault.nodes, nodes);
+  const isLeaderIsolated = fault.nodes.includes('leader') || fault.nodes.includes(0);
+  const votes = isLeaderIsolated ? nodes - isolated : isolated;
+  const hasFailedOver = runs.some(({ elections }) => elections > 1);
+  const side =
+    `The side without the primary has ${votes} of ${nodes} ${failoverVotes.voters}, ` +
+    `and a failover needs ${failoverVotes.needed}`;
+  if (isLeaderIsolated && votes < failoverVotes.needed && hasFailedOver) {
+    return {
+      unmodeled: [`${side}, so ${title} does not fail over during this partition.`],
+      notes: [],
+      mayNotFailOver: others.length === 0 && scenario !== 'swarm' && variant === undefined,
+    };
+  }
+  return !isLeaderIsolated && votes >= failoverVotes.needed && !hasFailedOver
+    ? {
+        unmodeled: [
+          `${side}, so ${title} fails over if the partition outlasts its timeout, ` +
+            'and can then lose writes that the old primary did not replicate.',
+        ],
+        notes: [],
+      }
+    : NO_GAPS;
 }
