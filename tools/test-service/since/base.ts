@@ -8,10 +8,12 @@ import type { ServicePlan } from '../../../src/engines/services/model/service-pl
 import { findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
 import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
 import type { Recording } from '../../../src/engines/services/recording/recording.ts';
+import { Player } from '../../../src/engines/services/recording/replay.ts';
+import type { Step } from '../../../src/engines/services/recording/step.ts';
 import { type BaseResult, BaseSearch, occursIn } from '../../../src/engines/services/scan/baseline.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
-import { FailureError } from '../../../src/kernel/failure.ts';
+import { type Failure, FailureError } from '../../../src/kernel/failure.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import type { CacheEntry } from '../../../src/kernel/services/code-change.ts';
 import { createSecretMask, type Mask } from '../../../src/kernel/services/secret-mask.ts';
@@ -31,8 +33,14 @@ export interface BaseContext {
 
 export type SearchContext = Pick<ScanOptions<never>, 'plan' | 'steps' | 'faults' | 'hasBudget'>;
 
+/** A fair coin shows one side in these and the first two replays with a probability below 1%. */
+const FURTHER_REPLAYS = 6;
+/** Changes with the form of `Results`. */
+const CACHE_FORMAT = 2;
+
 interface Results {
   readonly behavior: Behavior;
+  readonly hasFurtherReplays?: true;
   readonly cases: Record<string, BaseResult>;
 }
 
@@ -46,6 +54,7 @@ export class Base {
   private results: Results | undefined;
   private testbeds: IsolatedTestbeds | undefined;
   private executor: Executor | undefined;
+  private replays: readonly (readonly Step[])[] | undefined;
   private queue: Promise<unknown> = Promise.resolve();
   private isClosed = false;
 
@@ -66,7 +75,7 @@ export class Base {
   async readCache(recording: Recording): Promise<boolean> {
     const { base, settings } = this.context.revision;
     if (this.cache === undefined && this.old !== undefined) {
-      this.cache = base.cacheEntry(fingerprintInput(settings, recording), this.old);
+      this.cache = base.cacheEntry(fingerprintInput([CACHE_FORMAT, settings], recording), this.old);
       this.results = await this.cache.read();
     }
     return this.results !== undefined;
@@ -82,15 +91,30 @@ export class Base {
   }
 
   replay(recording: Recording, mask: Mask): Promise<Behavior | undefined> {
-    const { plan } = this.context;
     return this.enqueue(async () => {
       await this.readCache(recording);
       if (this.results !== undefined) return this.results.behavior;
       const executor = await this.open();
-      const input = { recording, uploads: plan.uploads, operations: undefined };
-      const { replays } = await replayRecording(input, this.context.testbeds, executor, () => {});
-      const behavior = behaviorOf(replays, await readCatalog(executor), mask);
+      const behavior = behaviorOf(await this.firstReplays(recording, executor), await readCatalog(executor), mask);
       await this.save({ behavior, cases: {} });
+      return behavior;
+    });
+  }
+
+  /** Reveals the random values that two replays share by chance, and those of a process or of the setup. */
+  replayFurther(recording: Recording, mask: Mask): Promise<Behavior | undefined> {
+    return this.enqueue(async () => {
+      const { results } = this;
+      if (results === undefined || results.hasFurtherReplays) return results?.behavior;
+      const executor = await this.open(true);
+      const replays = [...(await this.firstReplays(recording, executor))];
+      for (let count = 0; count < FURTHER_REPLAYS; count++) {
+        // All processes restart after `playOnce`.
+        const method = count === 0 ? 'playOnce' : 'play';
+        replays.push((await executor[method]((start) => new Player(start).replay(recording.replayable()))).steps);
+      }
+      const behavior = behaviorOf(replays, await readCatalog(executor), mask);
+      await this.save({ ...results, behavior, hasFurtherReplays: true });
       return behavior;
     });
   }
@@ -140,7 +164,13 @@ export class Base {
     return result;
   }
 
-  private async open(): Promise<Executor> {
+  private async firstReplays(recording: Recording, executor: Executor): Promise<readonly (readonly Step[])[]> {
+    const input = { recording, uploads: this.context.plan.uploads, operations: undefined };
+    this.replays ??= (await replayRecording(input, this.context.testbeds, executor, () => {})).replays;
+    return this.replays;
+  }
+
+  private async open(tracesSources = this.results === undefined): Promise<Executor> {
     if (this.executor !== undefined) return this.executor;
     const { old } = this;
     const { revision, plan, execution, testbeds: current } = this.context;
@@ -153,7 +183,7 @@ export class Base {
     if (this.isClosed) testbeds.close();
     const open = async (): Promise<Testbed> => {
       const testbed = await testbeds.open();
-      testbed.traceSources(this.results === undefined);
+      testbed.traceSources(tracesSources);
       return testbed;
     };
     this.executor = await openForReplay({ ...plan, testbed: spec }, { open }, { ...execution, idleDays: {} });
@@ -174,10 +204,19 @@ export class Base {
   private onError(error: unknown): undefined {
     if (this.isClosed) return;
     if (!(error instanceof FailureError || error instanceof Inconclusive)) throw error;
-    const text = error instanceof FailureError ? `${error.failure.message}. ${error.failure.nextStep}` : error.message;
+    const text = error instanceof FailureError ? describeFailure(error.failure) : error.message;
     this.problem = createSecretMask(this.testbeds?.secrets() ?? [])(text);
     this.testbeds?.close();
   }
+}
+
+/** The work tree starts with the same test file, so the advice on its settings does not apply. */
+function describeFailure({ code, message, received, nextStep }: Failure): string {
+  const isStart = code === 'program/not_started' && !message.startsWith('upgrade.install');
+  const remedy = isStart
+    ? 'The revision has no ignored files: if it needs a build or other packages, set upgrade.install.'
+    : nextStep;
+  return `${message}${received ? ` (${received.trim()})` : ''}. ${remedy}`;
 }
 
 function keyOf({ name, first, second = first, prelude }: ScanCase): string {

@@ -1,6 +1,11 @@
 /** The part of a scan that `since` adds: it compares two replays, bounds the cases, and asks the base about violations. */
 import { type Behavior, behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
-import { boundOfChange, hasUntakenBranch, TIER } from '../../../src/engines/services/changes/change-bound.ts';
+import {
+  boundOfChange,
+  type Comparison,
+  hasUntakenBranch,
+  TIER,
+} from '../../../src/engines/services/changes/change-bound.ts';
 import { ChangedCode } from '../../../src/engines/services/changes/changed-code.ts';
 import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
@@ -46,6 +51,7 @@ export class ChangeReview {
   private change: CodeChange | undefined;
   private startup: readonly FunctionRange[] = [];
   private baseBehavior: Promise<Behavior | undefined> | undefined;
+  private recording: Recording | undefined;
   private code: ChangedCode | undefined;
 
   constructor(context: Context) {
@@ -77,18 +83,18 @@ export class ChangeReview {
 
   /** The base runs beside the replay of the work tree. */
   onRecording(recording: Recording): void {
+    this.recording = recording;
     this.baseBehavior = this.base.replay(recording, this.context.mask);
   }
 
   async select(all: readonly ScanCase[], { replays, catalog, names }: Replayed): Promise<readonly ScanCase[]> {
     const { coverage, startup } = this;
     const { isBrief, mask, revision } = this.context;
-    const [base, current] = [await this.baseBehavior, behaviorOf(replays, catalog, mask)];
+    const comparison = await this.compare(behaviorOf(replays, catalog, mask));
     const usage = await this.readUsage();
     const code = new ChangedCode({ files: this.change?.files ?? [], coverage, startup, replays }, usage);
-    const comparison = base && { base, current, differences: compareBehavior(base, current) };
-    const hasAllPairs = !isBrief || base === undefined;
-    const isUntouched = base === undefined && usage.used.length + usage.unloaded.length === 0;
+    const hasAllPairs = !isBrief || comparison === undefined;
+    const isUntouched = comparison === undefined && usage.used.length + usage.unloaded.length === 0;
     const bound = boundOfChange(isUntouched ? [] : all, comparison, code, hasAllPairs);
     this.code = code;
     this.result = {
@@ -127,6 +133,15 @@ export class ChangeReview {
     await this.readCoverage(executor);
     const usage = this.result?.unloaded.length ? await this.readUsage() : {};
     this.result &&= { ...this.result, ...usage, notRun: this.code?.notRun() ?? [] };
+  }
+
+  /** Other values count only if further replays of the base do not show them to be random. */
+  private async compare(current: Behavior): Promise<Comparison | undefined> {
+    const compareWith = (base: Behavior | undefined): Comparison | undefined =>
+      base && { base, current, differences: compareBehavior(base, current) };
+    const first = compareWith(await this.baseBehavior);
+    if (!this.recording || !first?.differences.some(({ kind }) => kind === 'values' || kind === 'rows')) return first;
+    return compareWith(await this.base.replayFurther(this.recording, this.context.mask));
   }
 
   /** The hooks slow a process down, so they stop once they can change nothing. */

@@ -19,6 +19,8 @@ const STATEMENT_KINDS = {
   call: 'call',
   commit: 'transaction',
 } as const;
+/** The qualifier, alias, cast or constant that accompanies a listed column. */
+const COLUMN_DETAILS = /\w+["`]?\.|::\w+(?: with\w* time zone)?|[@:]p\d+|\b(?:as|default|null|true|false)\b/gi;
 const NAMES_MAX = 5;
 const EXCERPT_LENGTH_MAX = 80;
 
@@ -28,10 +30,12 @@ interface Line extends Omit<ScanDifference, 'text'> {
 }
 
 export function describeDifferences(
-  differences: readonly BehaviorDifference[],
+  all: readonly BehaviorDifference[],
   names: ReadonlyMap<Step, string>,
   revision: string,
 ): ScanDifference[] {
+  const columns = all.flatMap((each) => (each.kind === 'column' ? (each.after ?? each.before ?? []) : []));
+  const differences = all.filter((each) => !onlyListsColumns(each, columns));
   const requests = new Map([...names].map(([{ number }, name]) => [number, name]));
   const lines = differences.map((each) => lineOf(each, 'number' in each ? requests.get(each.number) : undefined));
   // A commit lists the writes and locks of its transaction, so it repeats their differences.
@@ -72,6 +76,17 @@ export function shortList(names: readonly string[]): string {
   ]);
 }
 
+/** An ORM lists a new column in every statement on its table. A new condition has other words too, such as AND. */
+function onlyListsColumns(difference: BehaviorDifference, columns: readonly string[]): boolean {
+  if (difference.kind !== 'statement' || !difference.before || !difference.after) return false;
+  const isColumn = (word: string): boolean => columns.some((each) => word === each || word.endsWith(`_${each}`));
+  const [before = [], after = []] = [difference.before, difference.after].map(
+    ({ name }): string[] => name.replace(COLUMN_DETAILS, '').match(/\w+|[<>!+*-]/g) ?? [],
+  );
+  const rest = (words: readonly string[]): string => words.filter((word) => !isColumn(word)).join();
+  return before.join() !== after.join() && rest(before) === rest(after);
+}
+
 function isCommit(difference: BehaviorDifference): boolean {
   return difference.kind === 'statement' && (difference.after ?? difference.before)?.kind === 'commit';
 }
@@ -85,6 +100,11 @@ function lineOf(difference: BehaviorDifference, request = ''): Line {
         data: [data],
         parts: ['The schema of', after ? `now has ${after}` : `no longer has ${before}`],
       };
+    }
+    case 'column': {
+      const { data, before, after } = difference;
+      const text = after ? `now has the column ${after}` : `no longer has the column ${before}`;
+      return { kind: 'constraint', data: [data], parts: ['The schema of', text] };
     }
     case 'status': {
       const { before, after } = difference;

@@ -1,15 +1,13 @@
 /** Summarizes the replay of one revision as plain JSON for a cache. Statements are masked, and values are hashed. */
-import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Catalog, Constraint } from '../../../kernel/services/migration.ts';
 import type { Mask } from '../../../kernel/services/secret-mask.ts';
 import { isOpaque, unqualified } from '../model/conflicts.ts';
 import { statementName } from '../model/masks.ts';
-import type { Item } from '../model/outcome.ts';
 import type { Exchange } from '../model/schedule.ts';
 import { distinctiveLines } from '../model/source-lines.ts';
 import { endsTransaction, isLock, LOCKING_CLAUSE } from '../plans/locks.ts';
 import type { Step } from '../recording/step.ts';
-import { hashOf, TIME, type Values, valueReaderOf } from './replay-values.ts';
+import { type ColumnChange, hashOf, TIME, type ValueReader, type Values, valueReaderOf } from './replay-values.ts';
 
 /** The data of a statement that may access anything. */
 export const ANY_DATA = '*';
@@ -22,8 +20,6 @@ export interface Access {
   readonly job?: string;
   readonly name: string;
   readonly values: Values;
-  /** A repetition had other values, and not only other ids. */
-  readonly varies?: true;
   readonly reads: readonly string[];
   readonly writes: readonly string[];
   /** Present inside a transaction, with its isolation level if it sets one. */
@@ -35,20 +31,20 @@ export interface Access {
 export interface RequestBehavior extends Pick<Step, 'number' | 'status'> {
   readonly accesses: readonly Access[];
   /** The rows and keys that it added or removed. */
-  readonly rows: readonly { readonly data: string; readonly values: Values }[];
+  readonly rows: readonly ColumnChange[];
 }
 
 export interface Behavior {
   readonly requests: readonly RequestBehavior[];
+  readonly columns: readonly Omit<ColumnChange, 'values'>[];
   readonly constraints: readonly { readonly data: string; readonly text: string }[];
 }
 
 interface Naming {
   readonly mask: Mask;
   readonly dataOf: (resource: string) => string;
-  readonly valuesOf: (text: string) => Values;
+  readonly valuesOf: ValueReader['valuesOf'];
   readonly lineOf: (exchange: Exchange) => string;
-  readonly varies: (exchange: Exchange) => boolean;
 }
 
 /** `replays` has the replay and its repetitions on the same processes. */
@@ -62,33 +58,34 @@ export function behaviorOf(
     tables.has(unqualified(resource)) ? unqualified(resource) : statementName({ template: mask(resource) });
   const lineOf = distinctiveLines(steps.flatMap(({ work }) => work));
   const requests = steps.map((step) => {
-    const { number, status, delta } = step;
+    const { number, status } = step;
     const copies = repetitions.flat().filter((each) => each.number === number && each.status === status);
     // A read that a process caches moves between the requests, depending on the process that each one reaches.
     const isCached = ({ isRead, name }: Exchange): boolean =>
       isRead && copies.some(({ work }) => work.every((each) => each.name !== name));
-    const { valuesOf, varies } = valueReaderOf(copies, mask);
-    const rowsOf = (sign: string, items: readonly Item[]): RequestBehavior['rows'] =>
-      items.map(({ resource, row }) => ({ data: dataOf(resource), values: [sign, ...valuesOf(canonicalJson(row))] }));
+    const { valuesOf, rowsOf } = valueReaderOf(step, copies, mask);
     const accesses = accessesOf(
       { ...step, work: step.work.filter((each) => !isCached(each)) },
-      { mask, dataOf, valuesOf, lineOf, varies },
+      { mask, dataOf, valuesOf, lineOf },
     );
-    return { number, status, accesses, rows: [...rowsOf('+', delta.added), ...rowsOf('-', delta.removed)] };
+    return { number, status, accesses, rows: rowsOf(dataOf) };
   });
   const constraints = [...catalog].flatMap(([name, { constraints: own, hasTriggers, body }]) =>
     [...own.map(textOf), hasTriggers ? 'a trigger' : [], body ? `the body ${hashOf(body)}` : []]
       .flat()
       .map((text) => ({ data: unqualified(name.replace(/\(.*/s, '')), text: mask(text) })),
   );
-  return { requests, constraints };
+  const columns = [...catalog].flatMap(([name, relation]) =>
+    relation.columns.map((each) => ({ data: unqualified(name), column: each.name })),
+  );
+  return { requests, columns, constraints };
 }
 
-function accessesOf({ work, jobs }: Step, { mask, dataOf, valuesOf, lineOf, varies }: Naming): Access[] {
+function accessesOf({ work, jobs }: Step, { mask, dataOf, valuesOf, lineOf }: Naming): Access[] {
   const modes = new Map<number | undefined, string>();
   const dataIn = (resources: readonly string[] = []): string[] => [...new Set(resources.map(dataOf))].sort();
   return work.flatMap((exchange): Access[] => {
-    const { actor, connection, isInTransaction, isRead, isStubCall, routines = [], text } = exchange;
+    const { actor, connection, isInTransaction, isRead, isStubCall, routines = [] } = exchange;
     const named = isOpaque(exchange) ? { reads: [ANY_DATA], writes: isRead ? [] : [ANY_DATA] } : exchange;
     const [reads, writes] = [dataIn([...(named.reads ?? []), ...routines]), dataIn(named.writes)];
     const name = statementName({ ...exchange, template: mask(exchange.template.replace(TIME, '?')) });
@@ -101,15 +98,14 @@ function accessesOf({ work, jobs }: Step, { mask, dataOf, valuesOf, lineOf, vari
     const common = {
       ...(jobs.includes(exchange) && { job: actor }),
       ...(isInTransaction && { transaction: modes.get(connection) ?? '' }),
-      ...(varies(exchange) && { varies: true as const }),
       source: lineOf(exchange),
     };
     if (!isLock(exchange)) {
       const kind = isStubCall ? 'call' : endsTransaction(exchange) ? 'commit' : isRead ? 'read' : 'write';
-      return [{ ...common, kind, name, values: valuesOf(text), reads, writes }];
+      return [{ ...common, kind, name, values: valuesOf(exchange), reads, writes }];
     }
     const [clause = ''] = LOCKING_CLAUSE.exec(name) ?? [];
-    const read = { name: name.replace(clause, ''), values: valuesOf(text.replace(clause, '')) };
+    const read = { name: name.replace(clause, ''), values: valuesOf(exchange, clause) };
     return [
       { ...common, kind: 'lock', name: clause.trim(), values: [], reads: [], writes },
       { ...common, kind: 'read', ...read, reads: [...new Set([...reads, ...writes])].sort(), writes: [] },

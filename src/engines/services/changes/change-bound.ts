@@ -92,7 +92,7 @@ function meetsOnDifference({ first, second = first }: ScanCase, { base, current,
     });
     return union(
       differences.flatMap((each): Footprint[] => {
-        if (each.kind === 'constraint') return [limitedTo(each.data)];
+        if (each.kind === 'constraint' || each.kind === 'column') return [limitedTo(each.data)];
         if (each.kind === 'rows') return each.number <= step.number ? [limitedTo(each.data)] : [];
         if (each.number !== step.number) return [];
         return each.kind === 'status' ? [all] : [each.before ?? [], each.after ?? []].flat();

@@ -1,8 +1,8 @@
 /** Lists the differences between the replays of two revisions. */
 import { groupBy } from '../../../kernel/group-by.ts';
 import { subtract } from '../oracles/state-difference.ts';
-import { type Access, ANY_DATA, type Behavior, type RequestBehavior } from './behavior.ts';
-import { ID_MARK, type Values } from './replay-values.ts';
+import { type Access, ANY_DATA, type Behavior } from './behavior.ts';
+import { type ColumnChange, type Matcher, matcherOf } from './replay-values.ts';
 
 /** `before` or `after` is absent for something that only one revision has. */
 interface Sides<Value> {
@@ -19,12 +19,16 @@ export type BehaviorDifference =
   | AccessDifference
   | ({ readonly kind: 'status'; readonly number: number } & Sides<number>)
   | { readonly kind: 'rows'; readonly number: number; readonly data: string }
+  | ({ readonly kind: 'column'; readonly data: string } & Sides<string>)
   | ({ readonly kind: 'constraint'; readonly data: string } & Sides<string>);
 
-type Normalize = (values: Values) => string;
-
 export function compareBehavior(base: Behavior, current: Behavior): BehaviorDifference[] {
-  const normalize = normalizerOf(base, current);
+  const matches = matcherOf(
+    [base, current].map(({ requests }) =>
+      requests.flatMap(({ accesses, rows }) => [...accesses, ...rows].map(({ values }) => values)),
+    ),
+  );
+  const [dropped, added] = [ownColumns(base, current), ownColumns(current, base)];
   const written = new Set(
     [...base.requests, ...current.requests].flatMap(({ accesses, rows }) => [
       ...accesses.flatMap(({ writes }) => writes),
@@ -36,17 +40,13 @@ export function compareBehavior(base: Behavior, current: Behavior): BehaviorDiff
   const ofRequests = current.requests.flatMap((after): BehaviorDifference[] => {
     const { number } = after;
     const before = base.requests.find((each) => each.number === number);
-    const rows = differingRows(before?.rows ?? [], after.rows, normalize).map(
+    const rows = differingRows(without(before?.rows ?? [], dropped), without(after.rows, added), matches).map(
       (data) => ({ kind: 'rows', number, data }) as const,
     );
     // Such a request has taken another path, so a list of its statements would say no more.
     if (before === undefined || before.status !== after.status)
       return [{ kind: 'status', number, before: before?.status, after: after.status }, ...rows];
-    const accesses = compareAccesses(
-      before.accesses.filter(mayConflict),
-      after.accesses.filter(mayConflict),
-      normalize,
-    );
+    const accesses = compareAccesses(before.accesses.filter(mayConflict), after.accesses.filter(mayConflict), matches);
     return [...accesses.map((each) => ({ ...each, number })), ...rows];
   });
   const only = (own: Behavior, other: Behavior): Behavior['constraints'] =>
@@ -54,6 +54,8 @@ export function compareBehavior(base: Behavior, current: Behavior): BehaviorDiff
   return [
     ...only(base, current).map(({ data, text }) => ({ kind: 'constraint', data, before: text }) as const),
     ...only(current, base).map(({ data, text }) => ({ kind: 'constraint', data, after: text }) as const),
+    ...dropped.map(({ data, column }) => ({ kind: 'column', data, before: column }) as const),
+    ...added.map(({ data, column }) => ({ kind: 'column', data, after: column }) as const),
     ...ofRequests,
   ];
 }
@@ -63,40 +65,38 @@ export function dataOf({ reads, writes }: Access): readonly string[] {
   return writes.length > 0 ? writes : reads;
 }
 
-/** An id that occurs in only one revision is random, or belongs to its deployment. All such ids compare as equal. */
-function normalizerOf(...both: readonly Behavior[]): Normalize {
-  const words = both.map(
-    ({ requests }) =>
-      new Set(requests.flatMap(({ accesses, rows }) => [...accesses, ...rows].flatMap(({ values }) => values))),
-  );
-  const isRandom = (word: string): boolean => word.startsWith(ID_MARK) && words.some((each) => !each.has(word));
-  return (values) => values.map((word) => (isRandom(word) ? '' : word)).join();
+/** The columns that the other revision lacks, although it has their table. */
+function ownColumns({ columns }: Behavior, other: Behavior): Behavior['columns'] {
+  const tables = new Set(other.columns.map(({ data }) => data));
+  return without(columns, other.columns).filter(({ data }) => tables.has(data));
 }
 
-function differingRows(
-  before: RequestBehavior['rows'],
-  after: RequestBehavior['rows'],
-  normalize: Normalize,
-): string[] {
-  const keyOf = ({ data, values }: RequestBehavior['rows'][number]): string => `${data} ${normalize(values)}`;
-  return [...new Set([...subtract(before, after, keyOf), ...subtract(after, before, keyOf)].map(({ data }) => data))];
+function without<Each extends Behavior['columns'][number]>(all: readonly Each[], others: Behavior['columns']): Each[] {
+  const keys = new Set(others.map(({ data, column }) => `${data} ${column}`));
+  return all.filter(({ data, column }) => !keys.has(`${data} ${column}`));
+}
+
+function differingRows(before: readonly ColumnChange[], after: readonly ColumnChange[], matches: Matcher): string[] {
+  const isInBase = ({ data, column, values }: ColumnChange): boolean =>
+    before.some((each) => each.data === data && each.column === column && matches(each.values, values));
+  return [...new Set([...without(before, after), ...after.filter((each) => !isInBase(each))].map(({ data }) => data))];
 }
 
 function compareAccesses(
   before: readonly Access[],
   after: readonly Access[],
-  normalize: Normalize,
+  matches: Matcher,
 ): Omit<AccessDifference, 'number'>[] {
   const targetOf = (each: Access): string => `${each.job !== undefined} ${each.kind} ${dataOf(each).join()}`;
   const nameOf = (each: Access): string => `${targetOf(each)} ${each.name}`;
-  const textOf = (each: Access): string => `${nameOf(each)} ${normalize(each.values)}`;
   // Each statement gets the most similar one of the base that is still free.
   const partners = new Map<Access, Access>();
   const unmatched = new Set(before);
-  for (const keyOf of [textOf, nameOf, targetOf]) {
+  for (const [keyOf, accepts] of [[nameOf, matches], [nameOf], [targetOf]] as const) {
     const free = groupBy(unmatched, keyOf);
     for (const each of after) {
-      const partner = partners.has(each) ? undefined : free.get(keyOf(each))?.shift();
+      const isSimilar = (old: Access): boolean => unmatched.has(old) && (accepts?.(old.values, each.values) ?? true);
+      const partner = partners.has(each) ? undefined : free.get(keyOf(each))?.find(isSimilar);
       if (partner !== undefined && unmatched.delete(partner)) partners.set(each, partner);
     }
   }
@@ -108,7 +108,7 @@ function compareAccesses(
     if (own.name !== partner.name) return 'statement';
     if (own.transaction !== partner.transaction) return 'transaction';
     if (hasMoved) return 'order';
-    return own.varies || partner.varies || textOf(own) === textOf(partner) ? undefined : 'values';
+    return matches(partner.values, own.values) ? undefined : 'values';
   };
   return [
     ...[...unmatched].map((each) => ({ kind: 'statement', before: each }) as const),

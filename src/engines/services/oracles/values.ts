@@ -9,7 +9,7 @@ import { eraseIds } from './state-difference.ts';
 
 const DATE_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?/;
 /** The form of HTTP, cookies and mail (RFC 5322), and those of JavaScript's `toString` and C's `asctime`. */
-const NAMED_MONTH_TIME =
+export const NAMED_MONTH_TIME =
   /(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? (?:\d\d?[ -][A-Z][a-z]{2}|[A-Z][a-z]{2} [ \d]?\d)[ -](?:\d{4} \d\d:\d\d:\d\d|\d\d:\d\d:\d\d \d{4})/;
 /** A time, a UUID, a run of Base64, a decimal fraction or a word. The split decides only how much one mask covers. */
 const VALUE = new RegExp(
@@ -17,6 +17,8 @@ const VALUE = new RegExp(
     DATE_TIME.source,
     NAMED_MONTH_TIME.source,
     '[\\da-fA-F]{8}(?:-[\\da-fA-F]{4}){3}-[\\da-fA-F]{12}',
+    // The prefix of a time, which would otherwise take the seconds and leave their fraction.
+    '\\p{L}[\\p{L}_/-]{0,40}(?=\\d{10}(?:\\d{3})?\\.\\d)',
     '(?=[\\w+/%-]{0,40}[A-Z])[\\w+/%-]{16,}={0,2}',
     '\\d+\\.\\d+',
     '[\\p{L}\\d]+',
