@@ -59,3 +59,9 @@ function sortedEntries(folder: string): Dirent[] {
     return [];
   }
 }
+
+export function repositoryOf(start: string): string | undefined {
+  for (let folder = start; folder !== dirname(folder); folder = dirname(folder))
+    if (existsSync(join(folder, '.git'))) return folder;
+  return undefined;
+}

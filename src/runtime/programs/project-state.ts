@@ -1,12 +1,13 @@
 /** Fingerprints what a test runs, so that a stopped search resumes only on the same project. */
-import { existsSync, readFileSync, readlinkSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { readFileSync, readlinkSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import type { ProjectState } from '../../kernel/services/project-state.ts';
 import { codeFingerprint } from '../files/code-fingerprint.ts';
 import { isDirectory, isFile } from '../files/find-program.ts';
 import { isOutputName } from '../files/output-names.ts';
+import { repositoryOf } from '../files/source-tree.ts';
 import { findChanged, inputsAsOf } from '../services/inputs/traced-files.ts';
 import { inheritedVariables } from '../services/inputs/variables.ts';
 import { stateDirectory } from '../store/state-directory.ts';
@@ -61,10 +62,4 @@ function projectRoot(testFile: string): string {
     /(?<![\w./])\.\.(?:\/\.\.)*(?![\w.])/g,
   );
   return resolve(dirname(testFile), parents?.sort().at(-1) ?? '.');
-}
-
-function repositoryOf(start: string): string | undefined {
-  for (let folder = start; folder !== dirname(folder); folder = dirname(folder))
-    if (existsSync(join(folder, '.git'))) return folder;
-  return undefined;
 }

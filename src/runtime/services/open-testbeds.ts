@@ -8,6 +8,7 @@ import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../ker
 import type { LoadedFile } from '../../kernel/services/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../files/find-program.ts';
 import { ownInputs } from '../files/own-inputs.ts';
+import { resolveUserPath } from '../files/user-path.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
 import { failWithoutLinux } from '../needs-linux.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
@@ -116,7 +117,7 @@ function migrationFiles({ upgrade }: TestbedSpec, testbed: ProcessTestbed | unde
 function settingFiles(spec: TestbedSpec): string[] {
   return [spec, ...Object.values(spec.services ?? {})].flatMap(({ directory, stores }) => [
     ...envFilesIn(directory),
-    ...Object.values(stores).flatMap(({ path }) => (path === undefined ? [] : resolve(directory, path))),
+    ...Object.values(stores).flatMap(({ path }) => (path === undefined ? [] : resolveUserPath(directory, path))),
   ]);
 }
 

@@ -263,7 +263,9 @@ export class ProcessTestbed implements Testbed {
     void origin
       .send(request, port, async (presented) => {
         const { steps } = this;
-        const response = await sendRequest({ host, port }, request, watch, presented);
+        const response = await sendRequest({ host, port }, request, watch, presented).finally(
+          store.requests.onRequest(actor),
+        );
         store.onCookies(request.headers.cookie?.split(';') ?? [], response?.cookies ?? []);
         return { response, hasWork: this.steps > steps };
       })
@@ -319,6 +321,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   async advance(ms: number, suspended: readonly string[]): Promise<void> {
+    this.isolation.files.store.requests.onJump(ms);
     await this.time.advance(ms, suspended);
     this.stubs.onIdle();
   }

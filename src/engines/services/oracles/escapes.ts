@@ -1,10 +1,13 @@
 /** Explains what a service test refused or could not control, and decides which verdicts remain trustworthy. */
 
+import { groupBy } from '../../../kernel/group-by.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
 import type { CodedRequirement } from '../../../kernel/services/coded-verdict.ts';
 import type { Reason } from '../../../kernel/services/reason-codes.ts';
 import type { Escape } from '../../../kernel/services/testbed.ts';
 
 const TARGETS_MAX = 5;
+const LISTED_MAX = 12;
 
 /**
  * Returns an explanation if not even a violation could be trusted: production has no refusals. A call between actors only
@@ -22,9 +25,17 @@ export function findEscapeObstacle(escapes: readonly Escape[]): Reason | undefin
   return { code, message: `${missing}: ${remedy}.${list && ` Also refused: ${list}.`}` };
 }
 
-/** Every escape withholds `holds`. */
+/** Every escape withholds `holds`. The first of each kind is explained, and names the others. */
 export function escapeRequirements(escapes: readonly Escape[]): CodedRequirement[] {
-  return escapes.slice(0, 1).map((each) => ({ isMet: false, ...explain(each) }));
+  return [...groupBy(escapes, ({ kind }) => kind).values()].map((same) => {
+    const first = itemAt(same, 0);
+    const targets = [...new Set(same.map(({ target }) => target))].slice(0, LISTED_MAX);
+    const isFile = first.kind === 'shared-file' || first.kind === 'protected-file';
+    const allowance = `writable_paths: [${targets.map((each) => JSON.stringify(each)).join(', ')}]`;
+    const { code, missing, remedy } = explain(isFile ? { ...first, allowance } : first);
+    const others = targets.length > 1 && first.kind !== 'actor-call' ? ` (also: ${targets.slice(1).join('; ')})` : '';
+    return { isMet: false, code, missing: missing + others, remedy };
+  });
 }
 
 function explain({

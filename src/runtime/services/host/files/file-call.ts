@@ -37,6 +37,7 @@ export interface CallRules {
   /** The entry is about to be created, changed or removed in the view. */
   onChange(entry: Entry): void;
   onOpen(entry: Entry, flags: number, file: SavedFile): void;
+  onRename(from: string, to: string): void;
   refuse(path: string): never;
 }
 
@@ -163,6 +164,7 @@ export class FileCall {
       if (!isToInPlace) this.onWrite(entry === from ? to : { ...to, path: destinationOf(entry), stats: undefined });
     }
     if (!isFromInPlace && !isToInPlace) {
+      rules.onRename(from.path, to.path);
       view.move(from, to.path);
       return 'skip';
     }

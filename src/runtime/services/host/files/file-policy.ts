@@ -2,6 +2,9 @@
 import { constants, existsSync, mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Escape, FileCaches } from '../../../../kernel/services/testbed.ts';
+import { repositoryOf } from '../../../files/source-tree.ts';
+import { homeDirectory } from '../../../files/user-account.ts';
+import { resolveUserPath } from '../../../files/user-path.ts';
 import { wildcardPattern } from '../isolation/paths.ts';
 import type { IsolationSetup } from '../isolation/setup.ts';
 import type { Caller, Decision, Launch, SystemCall } from '../isolation/supervisor-channel.ts';
@@ -23,6 +26,7 @@ const HOOK_VARIABLES = ['VIRTUAL_CLOCK', 'VIRTUAL_WALL_CLOCK', 'SOURCE_TRACE_LOG
 
 /** Generated names differ in each schedule, so the candidates for a cache need a limit. */
 const CANDIDATES_MAX = 5_000;
+const ESCAPES_PER_FOLDER_MAX = 4;
 
 const openPolicies = new Set<FilePolicy>();
 
@@ -66,7 +70,7 @@ export class FilePolicy implements FileCaches {
   ) {
     this.project = realpathSync(directory);
     this.writable = (isolation?.writablePaths ?? []).map((path) =>
-      wildcardPattern(path.startsWith('$TMPDIR') ? path : canonicalPath(resolve(this.project, path))),
+      wildcardPattern(path.startsWith('$TMPDIR') ? path : canonicalPath(resolveUserPath(this.project, path))),
     );
     this.opened = isTrial && new Set();
     this.created = created;
@@ -251,6 +255,7 @@ export class FilePolicy implements FileCaches {
         if (flags & constants.O_RDWR && isState(entry.path)) this.opened?.add(entry.path);
         if (isState(entry.path)) store.onOpen(entry, launch, flags, file);
       },
+      onRename: (from, to) => store.onRename(from, to),
       refuse: (path) => this.refuse(path, caller),
     };
   }
@@ -306,14 +311,24 @@ export class FilePolicy implements FileCaches {
     return { ...access, target, allowance: `writable_paths: [${JSON.stringify(target)}]` };
   }
 
-  /** One file stands for its folder, because generated names differ in each schedule. */
+  /** A few files stand for their folder, because generated names differ in each schedule. */
   private record(access: Escape): void {
-    const key = `${access.kind} ${dirname(access.target)}`;
-    if (!this.recorded.has(key)) this.recorded.set(key, access);
+    const { kind, target } = access;
+    const siblings = [...this.recorded.values()].filter(
+      (each) => each.kind === kind && dirname(each.target) === dirname(target),
+    );
+    const key = `${kind} ${target}`;
+    if (siblings.length < ESCAPES_PER_FOLDER_MAX && !this.recorded.has(key)) this.recorded.set(key, access);
   }
 
+  /** A test file may get this name, so it must also apply in another checkout and home folder. */
   private displayName(path: string): string {
-    return isWithin(this.project, path) ? relative(this.project, path) : this.portablePath(path);
+    const { project } = this;
+    if (isWithin(project, path)) return relative(project, path);
+    if (this.isTemporary(path)) return this.portablePath(path);
+    const [repository = project, home] = [repositoryOf(project), canonicalPath(homeDirectory())];
+    if (isWithin(repository, path) && !isWithin(repository, home)) return relative(project, path);
+    return home !== '/' && isWithin(home, path) ? join('~', relative(home, path)) : this.portablePath(path);
   }
 
   /** The temporary folder has another name in each run. */

@@ -12,6 +12,7 @@ import { isSqliteDatabase, statOf } from './entries.ts';
 import type { Entry, FileView } from './file-view.ts';
 import { applyLayer, saveLayer } from './layers.ts';
 import { canWrite, findOpenFiles, type OpenFile, onlyAppends } from './open-files.ts';
+import { RequestActivity } from './request-activity.ts';
 import { recordsReads, type SavedFile } from './saved-file.ts';
 import { type Access, Sharing, type Use } from './sharing.ts';
 
@@ -21,6 +22,7 @@ const RETAINED_CHANGES_MAX = 20_000;
 
 export class FileStore {
   readonly created: CreatedFiles;
+  readonly requests = new RequestActivity();
   /** The number of times that an actor has written a file, other than by appending. */
   writes = 0;
   private readonly view: FileView;
@@ -166,11 +168,17 @@ export class FileStore {
     if (isStartup && (use === 'list' || this.startupPaths.has(path))) return;
     const isHousekeeping = use === 'write' && this.isSqliteFile(path, '-wal');
     this.writes += Number(use === 'write' && !isHousekeeping);
-    if (!isHousekeeping) this.addUse(path, this.served.get(owner)?.at(-1) ?? owner, use);
+    const timerOf = this.requests.runsTimer(owner) ? owner : undefined;
+    if (!isHousekeeping) this.addUse(path, this.served.get(owner)?.at(-1) ?? owner, use, timerOf);
+  }
+
+  onRename(from: string, to: string): void {
+    this.sharing.logs.onRename(from, to);
   }
 
   onOpen({ path, stats }: Entry, launch: Launch, flags: number, file: SavedFile): void {
     this.writers.set(launch.owner, (this.writers.get(launch.owner) ?? 0) | flags);
+    this.sharing.logs.onOpen(path, onlyAppends(flags));
     if (!onlyAppends(flags) && (stats === undefined || flags & O_TRUNC)) this.onAccess(path, launch, 'write');
     this.onAccess(path, launch, () => this.accessesOf(flags, file));
   }
@@ -217,6 +225,7 @@ export class FileStore {
     this.held = held.filter(({ location, flags }) => !canWrite(flags) || view.pathOf(location) !== location);
     for (const each of [this.sharing, this.created, this.served, this.writers, this.restarted, this.restartPaths])
       each.clear();
+    this.requests.clear();
     for (const { owner, location, flags, isMapped } of this.held.filter((file) => canWrite(file.flags))) {
       const file = view.saveContent(location);
       file.isAppendOnly &&= onlyAppends(flags);
@@ -251,8 +260,8 @@ export class FileStore {
     return flags & O_RDWR && (!this.recordsReads || file.wasRead()) ? ['append', 'read'] : ['append'];
   }
 
-  private addUse(path: string, actor: string, use: Use): void {
-    if (!this.isSqliteFile(path, '-shm')) this.sharing.add(path, actor, use);
+  private addUse(path: string, actor: string, use: Use, timerOf?: string): void {
+    if (!this.isSqliteFile(path, '-shm')) this.sharing.add(path, actor, use, timerOf);
   }
 
   /** A reader of a database in WAL mode creates and deletes the log, and writes to its index. */

@@ -1,6 +1,7 @@
 /** Finds the files that two actors use in one schedule while one of them writes. No schedule orders these accesses. */
 import { basename, dirname } from 'node:path';
 import { sessionIdsOf } from '../../../../kernel/services/session-ids.ts';
+import { RotatedLogs } from './rotated-logs.ts';
 
 /** `examine` is a call such as stat, and `list` reads a folder. */
 export type Access = 'examine' | 'list' | 'read' | 'append' | 'write';
@@ -20,10 +21,16 @@ export class Sharing {
   private readonly sessionIds = new Set<string>();
   /** These outlast a schedule, because the login is usually a part of the setup. */
   private readonly issuedIds = new Set<string>();
+  /** The processes whose timers have used each path, and the paths that anything else has used. */
+  private readonly timerUses = new Map<string, Map<string, Set<Use>>>();
+  private readonly clientPaths = new Set<string>();
+  readonly logs = new RotatedLogs();
 
-  add(path: string, actor: string, use: Use): void {
-    const users = this.uses.get(path) ?? new Map<string, Set<Use>>();
-    this.uses.set(path, users.set(actor, (users.get(actor) ?? new Set<Use>()).add(use)));
+  /** `timerOf` is the process, if no request can have caused the access. */
+  add(path: string, actor: string, use: Use, timerOf?: string): void {
+    addUse(this.uses, path, actor, use);
+    if (timerOf !== undefined) addUse(this.timerUses, path, timerOf, use);
+    else this.clientPaths.add(use === 'list' ? `${path}/` : path);
   }
 
   /** Only a generated token that the service has issued is a session id. Another cookie may select shared data. */
@@ -34,8 +41,7 @@ export class Sharing {
   }
 
   clear(): void {
-    this.uses.clear();
-    this.sessionIds.clear();
+    for (const each of [this.uses, this.timerUses, this.clientPaths, this.sessionIds]) each.clear();
   }
 
   sharedFiles(): SharedFile[] {
@@ -46,10 +52,10 @@ export class Sharing {
         uses.has('list') ? actor : [],
       );
       const actors = [...new Set([...users.keys(), ...listers])].sort();
-      if (actors.length < 2) return [];
+      if (actors.length < 2 || this.isRotatedLog(path) || this.isOutputOfTimers(path)) return [];
       const accesses = actors.map((actor) => ({
         actor,
-        kinds: [...(users.get(actor) ?? [])].flatMap((use) => (typeof use === 'string' ? use : use())),
+        kinds: accessesOf(users.get(actor)),
       }));
       for (const writer of accesses) {
         const peer = accesses.find((each) => each !== writer && affects(writer.kinds, each.kinds));
@@ -60,6 +66,29 @@ export class Sharing {
       return [];
     });
   }
+
+  /** A spool is renamed like a log, but then it is read. */
+  private isRotatedLog(path: string): boolean {
+    const family = this.logs.familyOf(path);
+    const uses = family.flatMap((each) => [...(this.uses.get(each)?.values() ?? [])]);
+    return family.length > 0 && !uses.flatMap(accessesOf).includes('read');
+  }
+
+  /** Only timers use the file, as with a backup, and no process reads what another has written. */
+  private isOutputOfTimers(path: string): boolean {
+    if (this.clientPaths.has(path) || this.clientPaths.has(`${dirname(path)}/`)) return false;
+    const uses = [...(this.timerUses.get(path)?.values() ?? [])];
+    return uses.length === 1 || !uses.flatMap(accessesOf).includes('read');
+  }
+}
+
+function addUse(uses: Map<string, Map<string, Set<Use>>>, path: string, user: string, use: Use): void {
+  const users = uses.get(path) ?? new Map<string, Set<Use>>();
+  uses.set(path, users.set(user, (users.get(user) ?? new Set<Use>()).add(use)));
+}
+
+function accessesOf(uses: Iterable<Use> = []): Access[] {
+  return [...uses].flatMap((use) => (typeof use === 'string' ? use : use()));
 }
 
 /** Appends commute unless the file is read. A logger examines its file to create or rotate it. */

@@ -19,8 +19,9 @@ export class UsedFiles {
     if (!existsSync(this.log)) return this.paths;
     const bytes = readFileSync(this.log);
     const end = bytes.lastIndexOf(0) + 1;
+    // Go examines `.` to find its working directory. As an input, that form would stand for the folder's content.
     for (const path of bytes.toString('utf8', this.offset, end).split('\0'))
-      if (path !== '' && !this.isOwn(path)) this.paths.push(path);
+      if (path !== '' && !this.isOwn(path)) this.paths.push(path.replace(/(?<=.)(?:\/\.)+$/, ''));
     this.offset = end;
     return this.paths;
   }

@@ -8,6 +8,7 @@ import type { Revert } from '../../../../kernel/services/testbed.ts';
 import { Inconclusive, type Observations, type Row } from '../../../../kernel/services/testbed.ts';
 import type { MigrationTool } from '../../../../kernel/services/versions.ts';
 import { isAllowed, isFile } from '../../../files/find-program.ts';
+import { resolveUserPath } from '../../../files/user-path.ts';
 import { compileC } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';
 import type { Launcher, Variables } from '../../host/launcher.ts';
@@ -239,7 +240,7 @@ class Sqlite implements Database, CodecContext {
 /** Without a path in the test file, the application gets one at which no file exists. */
 function applicationPath({ spec, host }: Launcher): string {
   const declared = spec.stores.sqlite?.path;
-  const path = resolve(spec.directory, declared ?? join(host.folder('sqlite-path'), 'app.db'));
+  const path = resolveUserPath(spec.directory, declared ?? join(host.folder('sqlite-path'), 'app.db'));
   const isUrl = /^(?::memory:|file:|sqlite\w*:)/.test(declared ?? '');
   if (isUrl || (existsSync(path) && !(isFile(path) && isAllowed(path, host.scope))))
     fail('input/invalid', {
