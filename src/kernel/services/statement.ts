@@ -55,6 +55,8 @@ export interface Statement {
   readonly source?: SourceLocation;
   /** The application's callers of that line, the innermost first. */
   readonly callers?: readonly SourceLocation[];
+  /** The frames in installed packages. A scenario may name them, but no report does. */
+  readonly packageFrames?: readonly SourceLocation[];
 }
 
 export interface Reply {

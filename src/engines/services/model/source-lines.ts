@@ -2,7 +2,7 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { SourceLocation, Statement } from '../../../kernel/services/statement.ts';
 
-type Traced = Pick<Statement, 'source' | 'callers'>;
+type Traced = Pick<Statement, 'source' | 'callers' | 'packageFrames'>;
 
 export function parseLine(text: string): SourceLocation | undefined {
   const [, file, line] = /^(?:\.\/)?(\S+\.\w+):(\d+)$/.exec(text) ?? [];
@@ -11,13 +11,15 @@ export function parseLine(text: string): SourceLocation | undefined {
 
 /** `text` may name any frame of the statement, by the end of its path. */
 export function isSentAt(statement: Traced, text: string): boolean {
-  const wanted = statement.source && parseLine(text);
+  const wanted = (statement.source ?? statement.packageFrames) && parseLine(text);
   return wanted !== undefined && linesIn(wanted.file, [statement]).includes(wanted.line);
 }
 
 /** The lines of a file that sent some of the statements, in ascending order. */
 export function linesIn(file: string, statements: readonly Traced[]): number[] {
-  const frames = statements.flatMap(framesOf).filter((each) => `/${each.file}`.endsWith(`/${file.replace(/^\//, '')}`));
+  const frames = statements
+    .flatMap((each) => [...framesOf(each), ...(each.packageFrames ?? [])])
+    .filter((each) => `/${each.file}`.endsWith(`/${file.replace(/^\//, '')}`));
   return [...new Set(frames.map(({ line }) => line))].sort((a, b) => a - b);
 }
 

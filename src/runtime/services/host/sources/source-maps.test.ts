@@ -6,6 +6,7 @@ import { SourceMaps } from './source-maps.ts';
 
 const SOURCE = fileURLToPath(import.meta.url);
 const BUNDLE = `${dirname(SOURCE)}/out/[chunk].js`;
+const LIBRARY = { file: `${dirname(SOURCE)}/node_modules/orm/index.js`, line: 1 };
 
 /** Returns the frames of a library and of its caller, in a bundle of one line. */
 function framesOf(source: string, damage = (text: string) => text) {
@@ -22,17 +23,18 @@ function framesOf(source: string, damage = (text: string) => text) {
     [`${BUNDLE}.map`]: damage(JSON.stringify({ version: 3, sources: [], sections })),
   };
   const frames = ['send', 'query'].map((call) => ({ file: BUNDLE, line: 1, column: code.indexOf(call) }));
-  return new SourceMaps(dirname(SOURCE), (path) => files[path] ?? '').originalFrames(frames);
+  const maps = new SourceMaps(dirname(SOURCE), (path) => files[path] ?? '');
+  return frames.map((frame) => maps.originalFrame(frame));
 }
 
 test.each(['../', 'turbopack:///[project]/', 'webpack://shop/./'])(
   'a section with a source in %s is read',
   (prefix) => {
-    expect(framesOf(`${prefix}source-maps.test.ts`)).toEqual([{ file: SOURCE, line: 3 }]);
+    expect(framesOf(`${prefix}source-maps.test.ts`)).toEqual([LIBRARY, { file: SOURCE, line: 3 }]);
   },
 );
 
 test('a frame stays in the bundle if its source is missing or its map is damaged', () => {
-  expect(framesOf('missing.ts')).toMatchObject([{ file: BUNDLE }]);
+  expect(framesOf('missing.ts')).toMatchObject([LIBRARY, { file: BUNDLE }]);
   expect(framesOf(SOURCE, (text) => text.slice(1))).toMatchObject([{ file: BUNDLE }, { file: BUNDLE }]);
 });

@@ -25,18 +25,10 @@ export class SourceMaps {
     this.read = read;
   }
 
-  /** Only its map shows which frames of a bundle belong to a library, such as an ORM. The innermost of those are dropped. */
-  originalFrames(frames: readonly Frame[]): Frame[] {
-    const isLibrary = ({ file }: Frame): boolean => file.includes('/node_modules/');
-    const located = frames.map((frame) => {
-      const original = this.originalOf(frame) ?? frame;
-      return {
-        frame: existsSync(original.file) ? original : frame,
-        isBundled: isLibrary(original) && !isLibrary(frame),
-      };
-    });
-    const start = located.findIndex(({ isBundled }) => !isBundled);
-    return located.slice(Math.max(0, start)).map(({ frame }) => frame);
+  /** Only its map shows that a frame of a bundle belongs to a package, whose source need not be installed. */
+  originalFrame(frame: Frame): Frame {
+    const original = this.originalOf(frame) ?? frame;
+    return existsSync(original.file) || original.file.includes('/node_modules/') ? original : frame;
   }
 
   clear(): void {

@@ -8,19 +8,20 @@ import * as z from 'zod';
 import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
 import type { RoundTrip, SourceLocation } from '../../../../kernel/services/statement.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
+import { PACKAGES } from '../../inputs/traced-files.ts';
 import type { Launcher } from '../launcher.ts';
 import { withHooks, writeHooks } from './install-hooks.ts';
 import { PendingCalls } from './pending-calls.ts';
 import { SourceMaps } from './source-maps.ts';
 
-const ENTRY = z.object({
-  call: z.union([z.string(), z.array(z.string())]),
-  frames: z
-    .array(
-      z.object({ file: z.string().default(''), line: z.number().nullable().default(0), column: z.number().optional() }),
-    )
-    .default([]),
-});
+const FRAMES = z
+  .array(
+    z.object({ file: z.string().default(''), line: z.number().nullable().default(0), column: z.number().optional() }),
+  )
+  .default([]);
+/** `frames` are those of the project, and `packages` those of the installed packages. */
+const ENTRY = z.object({ call: z.union([z.string(), z.array(z.string())]), frames: FRAMES, packages: FRAMES });
+const FRAMES_MAX = 8;
 
 export class SourceTracer {
   private isOn = false;
@@ -30,6 +31,7 @@ export class SourceTracer {
     { readonly path: string; readonly file: number; readonly calls: PendingCalls }
   >();
   private readonly annotated = new WeakSet<RoundTrip>();
+  private readonly packageFrames = new WeakSet<SourceLocation>();
   private readonly maps: SourceMaps;
   private folder: string | undefined;
 
@@ -79,8 +81,11 @@ export class SourceTracer {
       this.annotated.add(trip);
       // A read from a descriptor continues where the previous one ended.
       for (const line of readFileSync(log.file, 'utf8').split('\n').filter(Boolean)) this.addCall(log.calls, line);
-      const [source, ...callers] = log.calls.take(trip);
+      const frames = log.calls.take(trip);
+      const [source, ...callers] = frames.filter((each) => !this.packageFrames.has(each));
       if (source !== undefined) Object.assign(trip, { source, callers });
+      if (frames.length > 0)
+        Object.assign(trip, { packageFrames: frames.filter((each) => this.packageFrames.has(each)) });
     }
     return trips;
   }
@@ -99,8 +104,19 @@ export class SourceTracer {
   private addCall(calls: PendingCalls, json: string): void {
     const { data } = ENTRY.safeParse(jsonOrText(json));
     if (data === undefined) return;
-    const frames = this.maps.originalFrames(data.frames).map(({ file, line }) => this.locate(file, line));
-    calls.add(data.call, frames[0] === undefined ? [] : frames.filter((each) => each !== undefined));
+    const frames = data.frames
+      .flatMap((frame) => {
+        const original = this.maps.originalFrame(frame);
+        return PACKAGES.test(`/${relative(frame.file, original.file)}`) ? [] : original;
+      })
+      .slice(0, FRAMES_MAX)
+      .map(({ file, line }) => this.locate(file, line));
+    const packages = data.packages.flatMap(({ file, line }) => this.locate(file, line) ?? []);
+    for (const each of packages) this.packageFrames.add(each);
+    calls.add(data.call, [
+      ...(frames[0] === undefined ? [] : frames.filter((each) => each !== undefined)),
+      ...packages,
+    ]);
   }
 
   private locate(file: string, line: number | null): SourceLocation | undefined {

@@ -7,18 +7,18 @@ import { PendingCalls } from './pending-calls.ts';
 const NODE_APP = `const pool = new (require('pg').Pool)(), redis = new (require('ioredis'))(process.env.REDIS_URL);
 (async () => {
   await pool.query('select $1::int + 1', [3]);
-  await require('knex')(pool, 'select abs(4)');
+  await require('builder')(pool, 'select abs(4)');
   await Promise.all([redis.set('key', 5),
     fetch(process.env.API_URL + '/6?query')]);
   require('http').get(process.env.API_URL + '/7', () => process.exit());
 })();`;
-/** Stands for a query builder, whose thenable hides the caller from stack traces. */
+/** Stands for a query builder, whose thenable and callbacks hide the caller from stack traces. */
 const BUILDER =
-  'module.exports = (pool, sql) => ({ then: async (done) => { await 0; done(await pool.query(sql)); } });';
+  'module.exports = (pool, sql) => ({ then: async (done) => { await 0; setImmediate(() => pool.connect((_, client) => client.query(sql, () => done())));  } });';
 const PYTHON_APP = `import asyncio, os, urllib.request
 async def main():
     urllib.request.urlopen(os.environ['API_URL'] + '/3')
-    await asyncio.to_thread(urllib.request.urlopen, os.environ['API_URL'] + '/unknown')
+    await asyncio.to_thread(urllib.request.urlopen, os.environ['API_URL'] + '/4')
 asyncio.run(main())`;
 
 test('round trips get their original lines on request, and the user keeps NODE_OPTIONS and sitecustomize', async () => {
@@ -26,7 +26,7 @@ test('round trips get their original lines on request, and the user keeps NODE_O
     'app.ts': NODE_APP,
     'app.cjs': transformSync(NODE_APP, { minify: true, sourcemap: 'inline', sourcefile: 'app.ts' }).code,
     'app.py': PYTHON_APP,
-    'node_modules/knex/index.js': BUILDER,
+    'node_modules/builder/index.js': BUILDER,
     'own/hook.cjs': "console.log('node')",
     'own/sitecustomize.py': "print('python')",
   };
@@ -40,7 +40,7 @@ test('round trips get their original lines on request, and the user keeps NODE_O
   expect(traced.map(({ source }) => source && `${source.file}:${source.line}`)).toEqual([
     ...[3, 4, 5, 6, 7].map((line) => `app.ts:${line}`),
     'app.py:3',
-    undefined,
+    'app.py:4',
   ]);
   expect(plain.map(({ text, source }) => source ?? text)).toEqual(traced.map(({ text }) => text));
   expect(outputOf(testbed)).toEqual(['node', 'python', 'node', 'python']);

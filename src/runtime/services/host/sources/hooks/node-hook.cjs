@@ -1,27 +1,24 @@
 /**
  * Loaded with --require. Logs the application's frames of each call of a driver, in the format of source-tracer.ts.
- * Stack traces end at thenables and at calls without `await`, so each promise remembers the frames that led to it.
+ * Stack traces end at thenables, callbacks and calls without `await`, so each continuation remembers the frames that led to it.
  */
 'use strict';
+const { createHook, executionAsyncResource } = require('node:async_hooks');
 const { existsSync, openSync, writeSync } = require('node:fs');
 const { Agent } = require('node:http');
 const Module = require('node:module');
 const { fileURLToPath } = require('node:url');
-const { promiseHooks } = require('node:v8');
 
-const FRAMES_MAX = 30;
-const LOGGED_FRAMES_MAX = 8;
+const FRAMES_MAX = 80;
+const LOGGED_FRAMES_MAX = 24;
 /** A process that calls no driver must also notice the end of tracing. */
 const PROMISES_PER_CHECK = 100;
 /** This file exists until the schedule begins. A framework creates too many promises at startup to trace them. */
 const STARTUP_MARKER = `${__dirname}/starting`;
-const LIBRARIES = [
-  'pg|pg-pool|pg-promise|postgres|mysql2|ioredis|redis|@redis|standard-as-callback',
-  'typeorm|kysely|drizzle-orm|knex|tarn|objection|sequelize|retry-as-promised|@mikro-orm|@prisma|\\.prisma|slonik',
-  'undici|axios|follow-redirects|got|ky|node-fetch|superagent|agentkeepalive|stripe',
-  'tslib|lodash|bluebird|rxjs|@opentelemetry|@sentry|dd-trace',
-];
-const LIBRARY = new RegExp(`^node:|/node_modules/(?:${LIBRARIES.join('|')})/`);
+/** A socket outlives its creator, so its events continue no call. */
+const CONTINUATIONS = new Set(['PROMISE', 'TickObject', 'Microtask', 'Immediate', 'Timeout']);
+/** The project itself may lie in a folder of packages, as an installed example does. */
+const PROJECT = process.cwd();
 /** A pool runs a query that was logged when the application passed it in. */
 const POOL = /\/(?:pg-pool\/index|mysql2\/lib\/(?:base\/)?pool)\.js$/;
 
@@ -37,32 +34,30 @@ const DRIVERS = [
   [/\/@redis\/client\/dist\/lib\/client\/commands-queue\.js$/, ['addCommand'], words],
 ];
 
+/** These take a callback, but send no statement. */
+const CONNECT_METHODS = ['connect', 'getConnection'];
+
 const origins = new WeakMap();
 const seen = new WeakSet();
-let currentOrigin;
+/** The callback of a driver that is running. */
+let callback;
 let logFile;
 let isStarting = true;
 let promises = 0;
-let stopTracing;
+let hook;
 
 if (process.env.SOURCE_TRACE_LOG && !process.versions.bun) install();
 
 function install() {
-  stopTracing = promiseHooks.createHook({
-    init: onPromise,
-    before: (promise) => {
-      currentOrigin = origins.get(promise);
-    },
-    after: () => {
-      currentOrigin = undefined;
-    },
-  });
+  hook = createHook({ init: onResource }).enable();
   const { load } = Module.prototype;
   Module.prototype.load = function (file, ...rest) {
     const result = load.call(this, file, ...rest);
-    const [, methods = [], describe] = DRIVERS.find(([pattern]) => pattern.test(file)) ?? [];
-    for (const name of methods)
-      observe((this.exports.default ?? this.exports).prototype, name, (_, first) => logCall(describe(first)));
+    const [, methods, describe] = DRIVERS.find(([pattern]) => pattern.test(file)) ?? [];
+    if (methods === undefined) return result;
+    const { prototype } = this.exports.default ?? this.exports;
+    for (const name of methods) observe(prototype, name, (_, first) => logCall(describe(first)));
+    for (const name of CONNECT_METHODS) observe(prototype, name, () => {});
     return result;
   };
   observe(Agent.prototype, 'addRequest', (_, request) => logRequest(request));
@@ -71,13 +66,14 @@ function install() {
   );
 }
 
-function onPromise(promise) {
+function onResource(_id, type, _trigger, resource) {
+  if (!CONTINUATIONS.has(type)) return;
   quietly(() => {
     isStarting &&= existsSync(STARTUP_MARKER);
     if (isStarting || (++promises % PROMISES_PER_CHECK === 0 && !isTracing())) return;
-    origins.set(promise, originOf(callSites()));
+    origins.set(resource, originOf(callSites()));
     // postgres.js is an ES module, which cannot be wrapped as it loads, but its queries are promises.
-    const prototype = Object.getPrototypeOf(promise);
+    const prototype = Object.getPrototypeOf(resource);
     if (prototype.constructor.name === 'Query' && isNew(prototype))
       observe(prototype, 'handle', (query) => isNew(query) && log(query.strings.join('?'), origins.get(query)));
   });
@@ -87,10 +83,27 @@ function observe(prototype, name, onCall) {
   if (!prototype || !Object.hasOwn(prototype, name)) return;
   prototype[name] = new Proxy(prototype[name], {
     apply: (method, self, args) => {
-      quietly(() => onCall(self, ...args));
+      quietly(() => {
+        if (hook && typeof args.at(-1) === 'function') args[args.length - 1] = withOrigin(args.at(-1));
+        onCall(self, ...args);
+      });
       return Reflect.apply(method, self, args);
     },
   });
+}
+
+/** A pool may run the callback on the stack of another request, which has released its connection. */
+function withOrigin(original) {
+  const origin = originOf(callSites());
+  return function resumeCall(...args) {
+    const outer = callback;
+    callback = { origin };
+    try {
+      return Reflect.apply(original, this, args);
+    } finally {
+      callback = outer;
+    }
+  };
 }
 
 function logRequest({ method, path }) {
@@ -101,21 +114,23 @@ function logCall(call) {
   if (!isTracing()) return;
   const sites = callSites();
   if (call && !POOL.test(sites.find((site) => site.getFileName() !== __filename)?.getFileName()))
-    log(call, originOf(sites));
+    log(call, originOf(sites), sites.filter(isInPackage));
 }
 
 function isTracing() {
-  if (stopTracing && !existsSync(process.env.SOURCE_TRACE_LOG)) {
-    stopTracing();
-    stopTracing = undefined;
+  if (hook && !existsSync(process.env.SOURCE_TRACE_LOG)) {
+    hook.disable();
+    hook = undefined;
   }
-  return stopTracing !== undefined;
+  return hook !== undefined;
 }
 
-function log(call, sites = []) {
+function log(call, sites = [], packageSites = []) {
   if (!isTracing()) return;
+  const frames = sites.map((site) => locate(site) ?? {});
+  const packages = packageSites.map((site) => ({ file: toPath(site.getFileName()), line: site.getLineNumber() }));
   logFile ??= openSync(process.env.SOURCE_TRACE_LOG, 'a');
-  writeSync(logFile, `${JSON.stringify({ call, frames: sites.map((site) => locate(site) ?? {}) })}\n`);
+  writeSync(logFile, `${JSON.stringify({ call, frames, packages })}\n`);
 }
 
 function callSites() {
@@ -135,16 +150,21 @@ function callSites() {
 
 /** Returns the innermost frame of the application, and its callers. */
 function originOf(sites) {
-  for (const [index, site] of sites.entries()) {
-    if (site.isAsync()) return currentOrigin;
-    if (isOwn(site)) return sites.slice(index).filter(isOwn).slice(0, LOGGED_FRAMES_MAX);
-  }
-  return sites.length < FRAMES_MAX ? currentOrigin : undefined;
+  const end = callback ? sites.findIndex((site) => site.getFunctionName() === 'resumeCall') : -1;
+  const own = (end < 0 ? sites : sites.slice(0, end)).filter(isOwn).slice(0, LOGGED_FRAMES_MAX);
+  if (own.length > 0 && !own[0].isAsync()) return own;
+  if (callback) return end < 0 ? undefined : callback.origin;
+  const isTruncated = sites.length === FRAMES_MAX && !sites.at(-1).isAsync();
+  return isTruncated ? undefined : origins.get(executionAsyncResource());
 }
 
 function isOwn(site) {
   const file = site.getFileName();
-  return Boolean(file) && file !== __filename && !LIBRARY.test(file);
+  return Boolean(file) && !file.startsWith('node:') && file !== __filename && !isInPackage(site);
+}
+
+function isInPackage(site) {
+  return site.getFileName()?.replace(`${PROJECT}/`, '/').includes('/node_modules/');
 }
 
 /**

@@ -1,24 +1,23 @@
 """Logs the application's frames of each call of a driver, in the format of source-tracer.ts."""
 import functools
 import gc
-import itertools
 import json
 import os
 import re
 import sys
 
 LOG = os.environ.get("SOURCE_TRACE_LOG")
-LIBRARY = re.compile(
-    r"(psycopg\w*|asyncpg|redis|sqlalchemy|sqlmodel|flask_sqlalchemy|peewee|playhouse|tortoise|databases|django_redis"
-    r"|django\.(db|utils|shortcuts|core\.cache|core\.paginator)"
-    r"|requests|urllib3|httpx|stripe|gevent|sentry_sdk|opentelemetry|ddtrace|wrapt|sitecustomize)(\.|$)"
-)
+INSTALLED = re.compile(r"/(site|dist)-packages/")
 STANDARD_LIBRARY = re.compile(r"<|%s/(?!(site|dist)-packages/)" % re.escape(os.path.dirname(os.__file__)))
-LOGGED_FRAMES_MAX = 8
+LOGGED_FRAMES_MAX = 40
+HANDOFFS_MAX = 1000
 CO_COROUTINE = 0x80
 CO_RESUMABLE = 0x20 | CO_COROUTINE | 0x200
 
 is_tracing = LOG is not None
+# The project's frames that put an item into a queue, by the item's id and then by the frame that took it.
+senders = {}
+receivers = {}
 
 
 def text(value):
@@ -70,7 +69,7 @@ class DriverFinder:
         self.searching = set()
 
     def find_spec(self, name, path=None, target=None):
-        if name not in DRIVERS or name in self.searching:
+        if (name not in DRIVERS and name != "queue") or name in self.searching:
             return None
         from importlib.machinery import SourceFileLoader
         from importlib.util import find_spec
@@ -87,7 +86,9 @@ class DriverFinder:
 
 def run_and_wrap(exec_module, module):
     exec_module(module)
-    for class_name, methods in DRIVERS[module.__name__].items():
+    if module.__name__ == "queue":
+        follow_queues(module)
+    for class_name, methods in DRIVERS.get(module.__name__, {}).items():
         owner = getattr(module, class_name, None)
         for name, describe in methods.items():
             if not hasattr(owner, name):
@@ -109,23 +110,68 @@ def replace_in_c_type(owner, name, wrapper):
     pythonapi.PyType_Modified(py_object(owner))
 
 
+def follow_queues(module):
+    """A driver or an executor passes each call to its thread through a queue."""
+    module.SimpleQueue = type("SimpleQueue", (module.SimpleQueue,), {"__module__": "queue"})
+    for owner, suffixes in ((module.Queue, [""]), (module.SimpleQueue, ["", "_nowait"])):
+        for suffix in suffixes:
+            setattr(owner, "put" + suffix, observe_put(getattr(owner, "put" + suffix)))
+            setattr(owner, "get" + suffix, observe_get(getattr(owner, "get" + suffix)))
+
+
+def observe_put(method):
+    @functools.wraps(method)
+    def put(self, item, *args, **kwargs):
+        if is_still_tracing():
+            remember(senders, id(item), stack()["frames"])
+        return method(self, item, *args, **kwargs)
+
+    return put
+
+
+def observe_get(method):
+    @functools.wraps(method)
+    def get(*args, **kwargs):
+        item = method(*args, **kwargs)
+        if is_tracing:
+            remember(receivers, key_of(sys._getframe().f_back), senders.pop(id(item), []))
+        return item
+
+    return get
+
+
+def remember(table, key, value):
+    if len(table) > HANDOFFS_MAX:
+        table.clear()
+    table[key] = value
+
+
+def key_of(frame):
+    """A reference to the frame would keep its variables alive."""
+    return frame and (id(frame), id(frame.f_code))
+
+
 def observe(method, describe):
     @functools.wraps(method)
     def wrapper(*args, **kwargs):
-        global is_tracing
-        # The processes of a confirmation go on to run other schedules, for which quorate removes the log.
-        is_tracing = is_tracing and os.path.exists(LOG)
-        if is_tracing:
+        if is_still_tracing():
             log_call(describe, args, kwargs)
         return method(*args, **kwargs)
 
     return wrapper
 
 
+def is_still_tracing():
+    """The processes of a confirmation go on to run other schedules, for which quorate removes the log."""
+    global is_tracing
+    is_tracing = is_tracing and os.path.exists(LOG)
+    return is_tracing
+
+
 def log_call(describe, args, kwargs):
     try:
-        own = list(itertools.islice(own_frames(), LOGGED_FRAMES_MAX))
-        lines = [json.dumps({"call": call, "frames": own}) + "\n" for call in describe(*args, **kwargs)]
+        places = stack()
+        lines = [json.dumps({"call": call, **places}) + "\n" for call in describe(*args, **kwargs)]
         # Forking servers close inherited descriptors, so the file does not stay open.
         with open(LOG, "ab", buffering=0) as log:
             log.write("".join(lines).encode())
@@ -133,16 +179,32 @@ def log_call(describe, args, kwargs):
         pass  # An unknown version of a driver costs a location, and must not affect the application.
 
 
-def own_frames():
-    is_in_task = False
+def stack():
+    """Returns the frames of the project and those of the installed packages, the innermost first."""
+    own, packages, is_in_task = [], [], False
     for frame in frames():
-        code, module = frame.f_code, frame.f_globals.get("__name__", "")
+        code = frame.f_code
         # The frames below an event loop or an executor did not cause the call.
-        if module.startswith("asgiref.") or (is_in_task and not code.co_flags & CO_RESUMABLE):
+        if is_in_task and not code.co_flags & CO_RESUMABLE:
             break
         is_in_task = is_in_task or code.co_flags & CO_COROUTINE
-        if not LIBRARY.match(module) and not STANDARD_LIBRARY.match(code.co_filename):
-            yield {"file": os.path.abspath(code.co_filename), "line": frame.f_lineno}
+        if code.co_filename != __file__ and not STANDARD_LIBRARY.match(code.co_filename):
+            file = os.path.abspath(code.co_filename)
+            (packages if is_installed(file) else own).append({"file": file, "line": frame.f_lineno})
+        if not own and key_of(frame) in receivers:
+            own = receivers.get(key_of(frame), [])
+            break
+    return {"frames": own[:LOGGED_FRAMES_MAX], "packages": packages[:LOGGED_FRAMES_MAX]}
+
+
+@functools.lru_cache(maxsize=None)
+def is_installed(file):
+    """An installer writes the metadata of a package beside it, and its scripts beside the interpreter."""
+    if INSTALLED.search(file) or os.path.dirname(file) == os.path.dirname(sys.executable):
+        return True
+    folders = [each for each in map(os.path.abspath, sys.path) if file.startswith(each + "/") and each != os.getcwd()]
+    names = [name for each in folders if os.access(each + "/", os.R_OK) for name in os.listdir(each)]
+    return any(name.endswith(".dist-info") for name in names)
 
 
 def frames():
