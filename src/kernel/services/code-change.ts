@@ -30,23 +30,36 @@ export interface CacheEntry<Value> {
 export interface CodeChange {
   /** The root of the repository, to which all paths are relative. */
   readonly root: string;
-  /** The sources and the build outputs that differ. */
+  /** The sources and the build outputs that differ in more than comments, formatting and erased types. */
   readonly files: readonly ChangedFile[];
+  /** `FILE:LINE`, in the source of a build if that has a source map. */
+  locate(each: ChangedFunction): string;
   /** `used` is undefined without a trace. `hasBase` is false if the revision does not run. */
   usageOf(used: readonly string[] | undefined, hasBase: boolean): Promise<FileUsage>;
 }
 
 export interface ChangedFile {
   readonly path: string;
-  /** Only for the languages with a hook, and without blank lines and comments. */
-  readonly edits: readonly LineEdit[];
+  /** Absent if the file could not be parsed, as in a language without a hook. */
+  readonly syntax: SyntaxChange | undefined;
+  /** No request needs to run a migration or an `unrelated` file. `code` includes a compiled program. */
+  readonly kind: 'code' | 'data' | 'migration' | 'unrelated';
 }
 
-/** An added line, or a removed one that followed `line` of the current file. */
-export interface LineEdit {
-  readonly line: number;
-  readonly text: string;
-  readonly isRemoved: boolean;
+export interface SyntaxChange {
+  /** The change outside all functions. */
+  readonly edit: Edit | undefined;
+  /** The edited functions, and those that enclose one. */
+  readonly functions: readonly ChangedFunction[];
+}
+
+/** The change to the statements of one function or module, without those of its inner functions. */
+export interface Edit {
+  /** The lines of the added statements. */
+  readonly lines: readonly number[];
+  readonly hasShrunk: boolean;
+  /** It only adds imports, functions, classes or constants, under new names. */
+  readonly onlyDeclares: boolean;
 }
 
 export interface FileUsage extends Pick<VersionComparison, 'unbuilt'> {
@@ -59,22 +72,26 @@ export interface FileUsage extends Pick<VersionComparison, 'unbuilt'> {
 }
 
 export interface FunctionRange {
-  readonly file: string;
   readonly name: string;
   /** The first line includes the decorators. */
   readonly from: number;
   readonly to: number;
-  /** The number of blanks before its first line. */
-  readonly indent: number;
-  /** Its first and last line have no other code, as in Python. */
-  readonly ownsLines: boolean;
+  /** One line of JavaScript may have several functions. */
+  readonly offsets?: Readonly<Record<'start' | 'body' | 'end', number>>;
 }
 
-/** The tracers of all testbeds add to one coverage. Equal ranges are the same object. */
+export interface ChangedFunction extends FunctionRange {
+  readonly file: string;
+  readonly parent: ChangedFunction | undefined;
+  readonly isNew: boolean;
+  readonly edit: Edit | undefined;
+}
+
+/** The tracers of all testbeds add to one coverage. */
 export class CodeCoverage {
-  /** The functions of each changed file that a hook has seen. */
-  readonly functions: Map<string, FunctionRange[]> = new Map();
-  readonly called: Set<FunctionRange> = new Set();
+  /** The changed files whose calls a hook reports. */
+  readonly files: Set<string> = new Set();
+  readonly called: Set<ChangedFunction> = new Set();
   /** The added lines that have run, as `FILE:LINE`. */
   readonly lines: Set<string> = new Set();
 }
@@ -84,6 +101,6 @@ export interface ChangeTracer {
   /** Applies to the processes that start afterwards. */
   start(change: CodeChange, coverage: CodeCoverage): void;
   /** Updates the coverage, and returns the functions that have run since the last call. */
-  takeCalls(): Promise<readonly FunctionRange[]>;
+  takeCalls(): Promise<readonly ChangedFunction[]>;
   stop(): Promise<void>;
 }

@@ -96,6 +96,10 @@ const scan = z.strictObject({
     .describe(
       'Paths or patterns of code that the service does not run, such as tests. With since, nothing needs to load them.',
     ),
+  untested: z
+    .enum(['block', 'report'])
+    .optional()
+    .describe('With since: whether changed code that nothing ran withholds holds (the default), or is only reported.'),
 });
 const upgrade = z.strictObject({
   from: text.optional().describe('The deployed version: a git revision, or a folder.'),

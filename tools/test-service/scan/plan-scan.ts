@@ -12,6 +12,7 @@ import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import type { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
 import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/services/testbed.ts';
 import type { ChangeReview } from '../since/change-review.ts';
+import { describeComparison } from '../since/describe-bound.ts';
 import { coverageOf, describeGaps, describeWrite } from './coverage.ts';
 import { type RecordingInput, readCatalog, replayRecording } from './replay-recording.ts';
 import type { ScanResult } from './report.ts';
@@ -80,7 +81,7 @@ export async function planScan(
   };
   for (const line of [...coverage.writes.map(describeWrite), ...describeGaps(coverage)]) notice(line);
   const bounded = (await review?.select(cases, { replays, catalog, names })) ?? cases;
-  for (const { text } of review?.result?.differences ?? []) notice(`Changed: ${text}.`);
+  for (const line of review?.result ? describeComparison(review.result) : []) notice(line);
   const selected = savedCases ? planSavedCases(savedCases, steps, options) : bounded;
   if (selected === undefined)
     throw new Inconclusive(

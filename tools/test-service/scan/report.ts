@@ -30,7 +30,7 @@ import {
   changeRemarks,
   changeRequirements,
   describeBound,
-  notRunNames,
+  describeUntested,
 } from '../since/describe-bound.ts';
 import { summarizeFindings } from './consequence.ts';
 import type { SavedFinding } from './save-finding.ts';
@@ -88,7 +88,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
   ];
   const { verdict, remarks } = verdictOf(result, scan, escapes);
   return {
-    ...verdict,
+    ...withNotes(verdict, result.change ? describeUntested(result.change) : []),
     scan: {
       ...scan,
       remarks: [...remarks, ...notes].filter(Boolean),
@@ -173,7 +173,7 @@ function sinceOf(result: ScanResult, revision: string): ScanDetails['since'] {
       ...listed('existing'),
     ],
     not_compared: listed(undefined),
-    not_run: change ? notRunNames(change) : [],
+    not_run: [...(change?.notRun ?? [])],
   };
 }
 

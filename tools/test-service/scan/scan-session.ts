@@ -76,6 +76,7 @@ export class ScanSession {
   /** The findings of this call whose tests are not reduced yet. */
   private readonly unreduced: { readonly cause: Cause; readonly evidence: Evidence; readonly details: SavedFinding }[] =
     [];
+  private readonly announced = new Set<string>();
   private readonly startMs: number;
   private readonly review: ChangeReview | undefined;
   /** A clause that says what the scan is doing. */
@@ -209,6 +210,14 @@ export class ScanSession {
     this.review?.base.close();
   }
 
+  /** An escape withholds `holds` whatever the rest of the search finds. */
+  private announceEscapes(): void {
+    for (const { missing, remedy } of escapeRequirements(this.testbeds.escapes())) {
+      if (!this.announced.has(missing)) this.context.notice?.(this.mask(`${missing}: ${remedy}.`));
+      this.announced.add(missing);
+    }
+  }
+
   /** Further cases cannot change the verdict. */
   private stopIfDecided(progress: ScanProgress<SavedFinding>): void {
     if (!this.settings.isBrief || this.seconds() < DECIDED_SECONDS) return;
@@ -234,6 +243,7 @@ export class ScanSession {
       openTestbedsFor(recording.entries.length);
     const { plan, cases } = await this.plan(input, executor);
     this.cases = cases;
+    review?.limitTo(cases);
     context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
     const scan: Scan<SavedFinding> = new Scan({
       ...settings,
@@ -248,6 +258,7 @@ export class ScanSession {
         !(result.isVerification && scan.progress.findings.length > 0),
       onEvent: ({ index }) => {
         this.onProgress(scan.progress, index);
+        this.announceEscapes();
         this.stopIfDecided(scan.progress);
       },
       describe: (cause, evidence, name) => {

@@ -15,10 +15,10 @@ import type { Step } from '../../../src/engines/services/recording/step.ts';
 import type { ChangeOracle } from '../../../src/engines/services/scan/scan.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import {
+  type ChangedFunction,
   type CodeChange,
   CodeCoverage,
   type FileUsage,
-  type FunctionRange,
 } from '../../../src/kernel/services/code-change.ts';
 import type { Catalog } from '../../../src/kernel/services/migration.ts';
 import { type Mask, maskDeep } from '../../../src/kernel/services/secret-mask.ts';
@@ -49,7 +49,7 @@ export class ChangeReview {
   private readonly context: Context;
   private readonly coverage = new CodeCoverage();
   private change: CodeChange | undefined;
-  private startup: readonly FunctionRange[] = [];
+  private startup: readonly ChangedFunction[] = [];
   private baseBehavior: Promise<Behavior | undefined> | undefined;
   private recording: Recording | undefined;
   private code: ChangedCode | undefined;
@@ -101,13 +101,19 @@ export class ChangeReview {
       ...bound,
       ...usage,
       sharedFile: code.sharedFile,
-      notRun: code.notRun(),
+      ...this.untested(usage),
+      allowsUntested: revision.allowsUntested,
       differences: describeDifferences(comparison?.differences ?? [], names, revision.name),
       baseProblem: isUntouched ? undefined : this.base.problem,
     };
     const differing = bound.cases.filter(({ tier }) => tier === TIER.differing);
     if (differing.length > 0 && !differing.some((each) => this.base.hasSearched(each))) this.base.prestart();
     return bound.cases;
+  }
+
+  /** The report must count only the cases of the requested route or shard. */
+  limitTo(cases: readonly ScanCase[]): void {
+    this.result &&= { ...this.result, cases };
   }
 
   oracle(options: SearchContext): ChangeOracle {
@@ -131,8 +137,16 @@ export class ChangeReview {
   /** A race, a fault or a late job may have run code that the replay did not. */
   async onSearched(executor: Executor): Promise<void> {
     await this.readCoverage(executor);
-    const usage = this.result?.unloaded.length ? await this.readUsage() : {};
-    this.result &&= { ...this.result, ...usage, notRun: this.code?.notRun() ?? [] };
+    const usage = this.result?.unloaded.length ? await this.readUsage() : undefined;
+    this.result &&= { ...this.result, ...usage, ...this.untested(usage ?? this.result) };
+  }
+
+  private untested(usage: FileUsage): Pick<ChangeResult, 'notRun' | 'untraced'> {
+    const { code, change } = this;
+    return {
+      notRun: code?.notRun().map((each) => `${each.name || 'a function'} (${change?.locate(each)})`) ?? [],
+      untraced: code?.untraced(usage) ?? [],
+    };
   }
 
   /** Other values count only if further replays of the base do not show them to be random. */

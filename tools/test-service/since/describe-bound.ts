@@ -1,7 +1,7 @@
 /** States what a scan of a change has covered, and what withholds `holds`. */
 import { type ChangeBound, TIER } from '../../../src/engines/services/changes/change-bound.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
-import type { FileUsage, FunctionRange } from '../../../src/kernel/services/code-change.ts';
+import type { FileUsage } from '../../../src/kernel/services/code-change.ts';
 import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
 import type { ScanDifference } from '../scan/schema.ts';
 import { buildRequirement } from '../upgrade/requirements.ts';
@@ -11,14 +11,39 @@ export interface ChangeResult extends ChangeBound, FileUsage {
   readonly differences: readonly ScanDifference[];
   /** A file whose change may affect every request. */
   readonly sharedFile: string | undefined;
-  /** The changed functions that nothing has run. */
-  readonly notRun: readonly FunctionRange[];
+  /** The changed functions that nothing has run, as `NAME (FILE:LINE)`. */
+  readonly notRun: readonly string[];
+  /** The changed code whose functions no hook follows. */
+  readonly untraced: readonly string[];
+  readonly allowsUntested: boolean;
   /** A clause, present if the base could not be replayed. */
   readonly baseProblem: string | undefined;
 }
 
-export function notRunNames({ notRun }: ChangeResult): string[] {
-  return notRun.map(({ file, name, from }) => `${name || 'a function'} (${file}:${from})`);
+/** The sentences of the summary on the changed code that may be untested. */
+export function describeUntested({ notRun, unloaded, untraced }: ChangeResult): string[] {
+  const parts = [
+    ...(notRun.length > 0 ? [`${plural(notRun.length, 'changed function')} that no request ran`] : []),
+    ...(unloaded.length > 0 ? [`${plural(unloaded.length, 'changed file')} that no process loaded`] : []),
+  ];
+  return [
+    ...(parts.length > 0 ? [`Untested: ${formatList(parts)}.`] : []),
+    ...(untraced.length > 0
+      ? [`It is not known whether a request ran the changed code of ${shortList(untraced)}.`]
+      : []),
+  ];
+}
+
+/** The lines that precede the search, so that nobody waits for a verdict that it cannot give. */
+export function describeComparison(change: ChangeResult): string[] {
+  const { differences, baseProblem } = change;
+  return [
+    ...differences.map(({ text }) => `Changed: ${text}.`),
+    ...(baseProblem === undefined ? [] : [`The base could not be replayed: ${baseProblem}`]),
+    ...changeRequirements(change).flatMap(({ isMet, missing, remedy }) =>
+      isMet ? [] : `So far: ${missing}: ${remedy}.`,
+    ),
+  ];
 }
 
 export function describeBound({ cases, sharedFile, baseProblem }: ChangeResult): string {
@@ -49,17 +74,17 @@ export function changeRemarks(change: ChangeResult, revision: string): string[] 
 }
 
 export function changeRequirements(change: ChangeResult): CodedRequirement[] {
-  const { unbuilt, unloaded, notRun } = change;
+  const { unbuilt, unloaded, notRun, allowsUntested } = change;
   return [
     ...(unbuilt ? [buildRequirement(unbuilt)] : []),
     {
-      isMet: notRun.length === 0,
+      isMet: allowsUntested || notRun.length === 0,
       code: 'scan/no_case',
-      missing: `No request ran the changed ${shortList(notRunNames(change))}`,
-      remedy: 'extend the recording',
+      missing: `No request ran the changed ${shortList(notRun)}`,
+      remedy: 'extend the recording, or set scan: { untested: report }',
     },
     {
-      isMet: unloaded.length === 0 || unbuilt !== undefined,
+      isMet: allowsUntested || unloaded.length === 0 || unbuilt !== undefined,
       code: 'scan/not_loaded',
       missing: `No process loaded the changed ${shortList(unloaded)}`,
       remedy: 'add the request or worker that runs it, or list it in the test file, as in scan: { unrelated: [tests] }',

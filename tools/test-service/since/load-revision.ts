@@ -13,6 +13,7 @@ export interface Revision extends Omit<ChangeRequest, 'old'> {
   readonly name: string;
   readonly base: BaseRevision;
   readonly install: ServiceCommand | undefined;
+  readonly allowsUntested: boolean;
   readonly services: TestbedServices;
   /** The settings on which its results depend. */
   readonly settings: unknown;
@@ -56,6 +57,7 @@ export function revisionOf(
     services,
     install: file.upgrade?.install,
     unrelated: file.scan?.unrelated ?? [],
+    allowsUntested: file.scan?.untested === 'report',
     ownFiles: [...testFilesOf(source), ...recordings, ...outputs],
     settings: [source.document, faults, request.strict ?? file.strict, request.reference],
   };

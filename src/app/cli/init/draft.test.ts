@@ -28,6 +28,7 @@ const draftOf = (files: Files) => serviceFileSchema.parse(parse(draftTestFile(ne
 
 test.each<[string, Files, object]>([
   ['Express', { ...NODE, 'db/schema.sql': '' }, { service: 'node app.js', postgres: 'db/schema.sql', depth: 'quick' }],
+  ['tests', { ...NODE, 'test/a.js': '' }, { scan: { untested: 'report', unrelated: ['test'] } }],
   [
     'a watched command',
     { 'package.json': '{"scripts":{"watch":"nodemon -e ts --exec ts-node src/api.ts"}}' },
@@ -170,7 +171,7 @@ test('the words after -- are the command, and the one before it is the folder', 
     return program.parseAsync(['init', ...args], { from: 'user' });
   };
   await init(root, '--print', '--', './server', '--try');
-  expect(printed).toEqual(['service: ./server --try\ndepth: quick\n']);
+  expect(printed.join()).toContain('service: ./server --try\ndepth: quick\n');
   await expect(init('./server', 'web')).rejects.toThrow('init takes one folder');
 });
 

@@ -9,6 +9,7 @@ import type { VerdictStatus } from '../../../kernel/verdict.ts';
 import type { Locator, SourceLine } from './locator.ts';
 
 export const INCOMPLETE = 'incomplete-scan';
+export const UNTESTED = 'untested-change';
 
 export type ReportedFinding =
   | (ScanFinding & { readonly source?: undefined })
@@ -26,7 +27,7 @@ export interface Problem {
   readonly id: string;
   /** Unlike the id, it stays the same when a later request of the recording joins the finding. */
   readonly identity: string;
-  readonly kind: ReportedFinding['kind'] | typeof INCOMPLETE;
+  readonly kind: ReportedFinding['kind'] | typeof INCOMPLETE | typeof UNTESTED;
   /** A warning does not fail the job. */
   readonly level: 'error' | 'warning';
   readonly title: string;
@@ -41,6 +42,7 @@ export function problemsOf({ verdict, summary, scan, upgrade }: ScanOutcome, loc
   const findings = [
     ...((scan ?? upgrade)?.findings ?? []).map((finding) => problemOf(finding, locator)),
     ...warningsOf(upgrade, locator),
+    ...untestedOf(scan?.since),
   ];
   const gaps = Object.entries(gapsOf(scan)).flatMap(([label, items]) => items.map((item) => `${label}: ${item}`));
   if (verdict !== 'unknown' && gaps.length === 0) return findings;
@@ -78,6 +80,27 @@ function warningsOf(upgrade: ScanOutcome['upgrade'], locator: Locator): Problem[
     ...(migration?.tightened ?? []).map(({ target, change, query }) =>
       warning(`${target} ${change}`, `Existing rows of ${target} may violate ${change}`, [query]),
     ),
+  ];
+}
+
+/** The paths of a comparison are already relative to the repository. */
+function untestedOf(since: ScanDetails['since']): Problem[] {
+  const warning = (name: string, path: string, line: number, message: string): Problem => ({
+    id: `${UNTESTED} ${path}:${line}`,
+    identity: `${UNTESTED} ${path} ${name}`,
+    kind: UNTESTED,
+    level: 'warning',
+    title: 'Untested change',
+    message,
+    location: { path, line },
+    related: [],
+  });
+  return [
+    ...(since?.not_run ?? []).map((text) => {
+      const [, name = '', path = '', line] = /^(.*?) \((.*):(\d+)\)$/s.exec(text) ?? [];
+      return warning(name, path, Number(line), `No request ran ${name}, which has changed.`);
+    }),
+    ...(since?.not_loaded ?? []).map((path) => warning('', path, 1, 'No process loaded this changed file.')),
   ];
 }
 

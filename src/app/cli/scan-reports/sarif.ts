@@ -2,7 +2,7 @@
 import { UNSAFE_UPGRADE } from '../../../engines/services/findings/upgrade-symptom.ts';
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import type { SourceLine } from './locator.ts';
-import { INCOMPLETE, type Problem } from './problems.ts';
+import { INCOMPLETE, type Problem, UNTESTED } from './problems.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
@@ -21,11 +21,14 @@ const RULES: Readonly<Record<Problem['kind'], string>> = {
   response: 'A response matches no serial order.',
   [UNSAFE_UPGRADE]: 'A mix of the old and the new version behaves as neither does alone, or the migration is unsafe.',
   [INCOMPLETE]: 'The scan is incomplete.',
+  [UNTESTED]: 'The scan did not run this changed code.',
 };
 
-const HELP = {
-  finding: 'Replay the finding with the command in its message. After a fix, run quorate scan --verify with its id.',
-  incomplete: 'The message names the cases without a result. Correct them or raise --seconds, and scan again.',
+const FINDING_HELP =
+  'Replay the finding with the command in its message. After a fix, run quorate scan --verify with its id.';
+const HELP: Partial<typeof RULES> = {
+  [UNTESTED]: 'Add a request that runs it to the recording, or list its file under scan.unrelated.',
+  [INCOMPLETE]: 'The message names the cases without a result. Correct them or raise --seconds, and scan again.',
 };
 
 export function renderSarif(problems: readonly Problem[], version: string): string {
@@ -34,7 +37,7 @@ export function renderSarif(problems: readonly Problem[], version: string): stri
     id,
     shortDescription: { text: RULES[id] },
     fullDescription: { text: RULES[id] },
-    help: { text: id === INCOMPLETE ? HELP.incomplete : HELP.finding },
+    help: { text: HELP[id] ?? FINDING_HELP },
   }));
   const run = {
     tool: { driver: { name: 'quorate', version, rules } },

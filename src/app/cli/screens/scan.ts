@@ -45,6 +45,7 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
       list(since?.not_compared.map(({ id, text }) => `${text} [${id}]`) ?? []),
     ),
     ...section('Changed functions that no request ran', list(since?.not_run ?? [])),
+    ...section('Changed files that no process loaded', list(since?.not_loaded ?? [])),
     ...section('Notes', list(notes)),
     ...broad.flatMap(({ id, covers, narrower: ids }) =>
       section(`The accepted id ${id} covers`, list(covers.map((text, index) => `${text} [${ids[index]}]`))),

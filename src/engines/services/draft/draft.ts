@@ -23,6 +23,11 @@ actions:
 
 export const MISSING_STORE = '# TODO: add a store, as in postgres: schema.sql, or let quorate init --try find it.';
 
+export const SCAN_DEFAULTS = `scan:
+  untested: report # with block, changed code that no request runs fails a scan with --since`;
+
+const TEST_FOLDERS = ['test', 'tests', '__tests__', 'spec', 'e2e'];
+
 export function draftTestFile(project: Project): string {
   const [[service], stubs, workers] = [guessServices(project), guessStubs(project), guessWorkers(project)];
   const stores = guessStores(project);
@@ -51,9 +56,15 @@ export function draftTestFile(project: Project): string {
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([name, { value, source }]) => `  ${line(name, value, source)}`),
     ...(unset.length > 0 ? [`# TODO: if the service needs them, set ${unset.join(', ')} under env.`] : []),
+    ...scanLines(project),
     'depth: quick',
     PLACEHOLDER_ACTIONS,
   ].join('\n');
+}
+
+function scanLines(project: Project): string[] {
+  const tests = TEST_FOLDERS.filter((name) => project.has(name));
+  return [SCAN_DEFAULTS, ...(tests.length > 0 ? [`  ${line('unrelated', tests, 'the folder names')}`] : [])];
 }
 
 function storeLine(project: Project, { name, isSql, isEmbedded }: StoreKind, source: string): string {

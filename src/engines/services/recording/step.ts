@@ -1,7 +1,7 @@
 /** A request of the recording after its replay, with the tables, keys and stubs that it accessed. */
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
-import type { FunctionRange } from '../../../kernel/services/code-change.ts';
+import type { ChangedFunction } from '../../../kernel/services/code-change.ts';
 import { expandVariables } from '../../../kernel/services/expand-variables.ts';
 import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
@@ -31,8 +31,8 @@ export interface Step {
   readonly writesFiles?: boolean;
   /** It did not behave as recorded, so it only prepares later requests. */
   readonly hasFailed?: true;
-  /** The functions of the changed files that the request and its jobs ran. */
-  readonly calls?: readonly FunctionRange[] | undefined;
+  /** The changed functions that the request and its jobs ran. */
+  readonly calls?: readonly ChangedFunction[] | undefined;
   /** The part of `work` that followed the response. */
   readonly jobs: readonly Exchange[];
   /** The round trips of the request and of its background jobs, without polling. */

@@ -1,14 +1,11 @@
 /** Implements `ChangeTracer`. Each call of `takeCalls` ends one epoch of the function log. */
-import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { ChangeTracer, CodeChange, CodeCoverage, FunctionRange } from '../../../kernel/services/code-change.ts';
-import { isFile } from '../../files/find-program.ts';
+import type { ChangedFunction, ChangeTracer, CodeChange, CodeCoverage } from '../../../kernel/services/code-change.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Launcher } from '../host/launcher.ts';
-import { EPOCH_OFF, FunctionLog, type LoggedFunction } from '../host/sources/function-log.ts';
+import { EPOCH_OFF, FunctionLog } from '../host/sources/function-log.ts';
 
-interface Trace {
-  readonly root: string;
+interface Trace extends Pick<CodeChange, 'root' | 'files'> {
   readonly log: FunctionLog;
   readonly coverage: CodeCoverage;
 }
@@ -24,18 +21,17 @@ export class FunctionTracer implements ChangeTracer {
   }
 
   start({ root, files }: CodeChange, coverage: CodeCoverage): void {
-    const watched = files.map(({ path, edits }) => [
-      join(root, path),
-      edits.flatMap(({ line, isRemoved }) => (isRemoved ? [] : line)),
-    ]);
-    this.trace = { root, coverage, log: new FunctionLog(this.launcher.host, Object.fromEntries(watched)) };
+    const watched = files.flatMap(({ path, syntax }) =>
+      syntax ? [[join(root, path), syntax.functions.flatMap(({ edit }) => edit?.lines ?? [])]] : [],
+    );
+    this.trace = { root, files, coverage, log: new FunctionLog(this.launcher.host, Object.fromEntries(watched)) };
   }
 
   instrument(spec: ProcessSpec): ProcessSpec {
     return this.trace?.log.instrument(spec) ?? spec;
   }
 
-  takeCalls(): Promise<FunctionRange[]> {
+  takeCalls(): Promise<ChangedFunction[]> {
     return this.advance((this.epoch + 1) % EPOCH_OFF);
   }
 
@@ -45,7 +41,7 @@ export class FunctionTracer implements ChangeTracer {
   }
 
   /** Node.js reports its calls only at a signal. */
-  private async advance(epoch: number): Promise<FunctionRange[]> {
+  private async advance(epoch: number): Promise<ChangedFunction[]> {
     const { trace } = this;
     if (trace === undefined) return [];
     const { activity } = this.launcher;
@@ -57,31 +53,27 @@ export class FunctionTracer implements ChangeTracer {
     return [...calls, ...this.readLog(trace)];
   }
 
-  private readLog({ root, log, coverage }: Trace): FunctionRange[] {
-    const calls: FunctionRange[] = [];
+  private readLog({ root, files, log, coverage }: Trace): ChangedFunction[] {
+    const calls: ChangedFunction[] = [];
     for (const entry of log.take()) {
       if ('pid' in entry) {
         this.signaled.add(entry.pid);
         continue;
       }
       const file = relative(root, entry.file);
-      const known = coverage.functions.get(file) ?? [];
-      coverage.functions.set(file, known);
-      let lines: string[] | undefined;
-      const intern = ({ name, from, to, body }: LoggedFunction): FunctionRange => {
-        const same = known.find((each) => each.name === name && each.from === from && each.to === to);
-        if (same !== undefined) return same;
-        lines ??= isFile(entry.file) ? readFileSync(entry.file, 'utf8').split('\n') : [];
-        const indent = lines[from - 1]?.search(/\S|$/) ?? 0;
-        const range = { file, name, from, to, indent, ownsLines: body !== undefined };
-        known.push(range);
-        return range;
-      };
+      const functions = files.find(({ path }) => path === file)?.syntax?.functions ?? [];
       if ('line' in entry) coverage.lines.add(`${file}:${entry.line}`);
-      else if ('call' in entry) calls.push(intern(entry.call));
-      else for (const each of entry.functions) intern(each);
+      else if ('call' in entry) calls.push(...functions.filter((each) => each.from === entry.call.from));
+      else if ('ranges' in entry)
+        calls.push(...functions.filter((each) => entry.ranges.some((range) => isAt(each, range))));
+      coverage.files.add(file);
     }
     for (const call of calls) coverage.called.add(call);
     return calls;
   }
+}
+
+/** V8 and acorn disagree on whether a method begins at its modifiers, its name or its parameters. */
+function isAt({ offsets }: ChangedFunction, [start, end]: readonly [number, number]): boolean {
+  return end === offsets?.end && offsets.start <= start && start < offsets.body;
 }

@@ -1,25 +1,23 @@
-/** Lists the files and lines in which a work tree and its build differ from those of a revision. */
-import { realpathSync } from 'node:fs';
-import { devNull } from 'node:os';
+/** Lists the files and functions in which a work tree and its build differ from those of a revision. */
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { extname, join, relative, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import type { ChangedFile, ChangeRequest, CodeChange, LineEdit } from '../../../kernel/services/code-change.ts';
+import type { ChangedFile, ChangedFunction, ChangeRequest, CodeChange } from '../../../kernel/services/code-change.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';
+import { SourceMaps } from '../host/sources/source-maps.ts';
 import { isByproduct, PACKAGES } from '../inputs/traced-files.ts';
 import { packageFolders } from '../upgrade/old-version.ts';
 import type { Repository } from '../upgrade/repository.ts';
 import { haveSameContent } from '../upgrade/version-pair.ts';
 import { usageOf } from './file-usage.ts';
+import { readSyntax } from './syntax/read-syntax.ts';
 
-/** Only the languages with a hook need their lines. */
-const COMMENT: Readonly<Record<string, RegExp>> = {
-  '.py': /^\s*(?:#|$)/,
-  ...Object.fromEntries(['.js', '.cjs', '.mjs', '.ts', '.cts', '.mts'].map((each) => [each, /^\s*(?:\/\/|$)/])),
-};
-/** In a larger change, each file counts as changed outside its functions. */
-const DIFFS_MAX = 500;
-const WHOLE_FILE: readonly LineEdit[] = [{ line: 0, text: '', isRemoved: false }];
+const CODE = /\.(?:py|[cm]?[jt]sx?|rb|php|p[lm]|lua|sh|go|rs|java|kt|scala|cs|exs?|[jw]ar|class|dll|beam|so|wasm)$/;
+/** A file with a version number in a folder of migrations. Such a file still counts for every request. */
+const MIGRATION = /(?:^|\/)(?:migrations?|migrate|alembic)\/(?:.*\/)?[^/]*\d[^/]*\d[^/]*$/i;
+const SOURCE_MAP = /\.[cm]?[jt]s\.map$/;
+const EXECUTABLE = 0o111;
 
 interface Request extends ChangeRequest {
   readonly repository: Repository;
@@ -36,26 +34,54 @@ export async function readChange(request: Request): Promise<CodeChange> {
     .map((name) => resolve(directory, name))
     .map((path) => (isFile(path) ? realpathSync(path) : path));
   const isRelevant = (name: string): boolean =>
+    !SOURCE_MAP.test(name) &&
     !PACKAGES.test(`/${name}`) &&
     !name.split('/').some(isByproduct) &&
     !own.some((path) => isWithin(path, join(root, name)));
   // Unlike git, the comparison of the folders has the files inside a submodule.
-  const sources = [...new Set(old?.changedFiles ?? request.changed)].filter(isRelevant);
-  const ignored = await repository.ignoredFiles(packageFolders(root, await repository.untrackedEntries()));
-  const outputs = ignored
+  const edited = [...new Set(old?.changedFiles ?? request.changed)].filter(isRelevant);
+  const packages = packageFolders(root, await repository.untrackedEntries());
+  const built = (await repository.ignoredFiles(packages))
     .filter(isRelevant)
     .filter((name) => old === undefined || !haveSameContent(join(old.root, name), join(root, name)));
-  const files: ChangedFile[] = [];
-  let diffs = 0;
-  for (const path of [...sources, ...outputs]) {
-    const comment = COMMENT[extname(path)];
-    const sideOf = (folder: string): string => (isFile(join(folder, path)) ? join(folder, path) : devNull);
-    const hasDiff = old && comment && diffs++ < DIFFS_MAX;
-    const edits = hasDiff ? editsOf(await repository.diff(sideOf(old.root), sideOf(root)), comment) : WHOLE_FILE;
-    files.push({ path, edits });
-  }
-  const change = { root, directory, sources, outputs, unrelated: await unrelatedFiles(request) };
-  return { root, files, usageOf: (used, hasBase) => usageOf({ ...change, old: hasBase ? old : undefined }, used) };
+  // A virtual environment may have a newer syntax than the system's interpreter.
+  const interpreters = packages
+    .map((name) => join(root, name, 'bin/python'))
+    .filter((path) => isWithin(directory, path) && isFile(path));
+  const syntax = old && (await readSyntax(old, [...edited, ...built], [...interpreters, 'python3']));
+  const differs = (name: string): boolean => {
+    const change = syntax?.get(name);
+    // An empty new file may hide another module.
+    return !old || !change || change.edit !== undefined || change.functions.length > 0 || !isFile(join(old.root, name));
+  };
+  const [sources, outputs, unrelated] = [edited.filter(differs), built.filter(differs), await unrelatedFiles(request)];
+  const change = { root, directory, sources, outputs, unrelated };
+  const maps = new SourceMaps(directory, (path) => readFileSync(path, 'utf8'));
+  return {
+    root,
+    files: [...sources, ...outputs].map((path) => ({
+      path,
+      syntax: syntax?.get(path),
+      kind: unrelated.has(path) ? 'unrelated' : kindOf(root, path),
+    })),
+    locate: (each) => locate(each, root, maps),
+    usageOf: (used, hasBase) => usageOf({ ...change, old: hasBase ? old : undefined }, used),
+  };
+}
+
+function kindOf(root: string, name: string): ChangedFile['kind'] {
+  if (MIGRATION.test(name)) return 'migration';
+  const path = join(root, name);
+  return isFile(path) && (CODE.test(name) || (extname(name) === '' && statSync(path).mode & EXECUTABLE))
+    ? 'code'
+    : 'data';
+}
+
+function locate({ file, from, offsets }: ChangedFunction, root: string, maps: SourceMaps): string {
+  const path = join(root, file);
+  const before = offsets && isFile(path) ? readFileSync(path, 'utf8').slice(0, offsets.start) : undefined;
+  const original = maps.originalFrame({ file: path, line: from, column: before?.split('\n').at(-1)?.length });
+  return `${relative(root, original.file)}:${original.line}`;
 }
 
 async function unrelatedFiles({ repository, commit, directory, unrelated }: Request): Promise<Set<string>> {
@@ -71,22 +97,4 @@ async function unrelatedFiles({ repository, commit, directory, unrelated }: Requ
     });
   });
   return new Set(await repository.filesMatching(commit, patterns));
-}
-
-/** `diff` has no context lines. */
-function editsOf(diff: string, comment: RegExp): LineEdit[] {
-  return diff
-    .split(/^@@ /m)
-    .slice(1)
-    .flatMap((hunk) => {
-      const [header = '', ...lines] = hunk.split('\n');
-      const start = Number(/\+(\d+)/.exec(header)?.[1]);
-      const side = (sign: string): string[] => lines.flatMap((line) => (line.startsWith(sign) ? line.slice(1) : []));
-      const added = side('+').map((text, index) => ({ line: start + index, text, isRemoved: false }));
-      return [
-        ...side('-').map((text) => ({ line: start - Number(added.length > 0), text, isRemoved: true })),
-        ...added,
-      ];
-    })
-    .filter(({ text }) => !comment.test(text));
 }

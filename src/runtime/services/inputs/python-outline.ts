@@ -14,7 +14,11 @@ export function outlineOf(path: string, omitted: readonly LoggedFunction[]): Out
   const lines = linesOf(path);
   const gaps: [number, number][] = [];
   let position = 0;
-  for (const { from, to, body: [first, column] = [0, 0] } of omitted.toSorted((a, b) => a.from - b.from)) {
+  for (const {
+    from,
+    to,
+    body: [first, column],
+  } of omitted.toSorted((a, b) => a.from - b.from)) {
     const indent = indentOf(lines[from - 1]);
     const start = lines.slice(0, first - 1).findLastIndex((line) => !NO_CODE.test(line)) + 1;
     const end = endOfBody(lines, start, indent);

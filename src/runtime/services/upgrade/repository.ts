@@ -124,14 +124,6 @@ export class Repository {
     return this.list('ls-files', '--cached', '--others', `--with-tree=${commit}`, '--', ...patterns);
   }
 
-  /** A diff of two files, without context lines. Git exits with 1 if they differ. */
-  diff(earlier: string, path: string): Promise<string> {
-    const flags = [...PLAIN_DIFF, '--no-index', '--text', '--unified=0'];
-    return git(this.root, ['diff', ...flags, '--', earlier, path]).catch(
-      (error: Error & { code: number; stdout: string }) => (error.code === 1 ? error.stdout : Promise.reject(error)),
-    );
-  }
-
   /** The files that the commit has added since its merge base with HEAD. A shallow clone may have no merge base. */
   addedSinceFork(commit: string): Promise<string[]> {
     return this.list('diff', ...PLAIN_DIFF, '--name-only', '--diff-filter=A', `HEAD...${commit}`, '--').catch(() => []);

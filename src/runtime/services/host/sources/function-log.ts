@@ -1,6 +1,6 @@
 /**
- * Hooks in Node.js and Python append JSON lines to one log: the functions of each watched file that they load, the
- * calls of those, and the watched lines that run. They log each once for each epoch. Node.js also logs its process.
+ * Hooks in Node.js and Python append JSON lines to one log: the calls and the watched lines that run in each watched file,
+ * once for each epoch. Python also logs the functions of such a file, and Node.js its process.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,14 +14,16 @@ const RANGE = z.object({
   name: z.string(),
   from: z.number(),
   to: z.number(),
-  /** In Python, the line and column of the first statement. */
-  body: z.tuple([z.number(), z.number()]).optional(),
+  /** The line and column of the first statement. */
+  body: z.tuple([z.number(), z.number()]),
 });
 const ENTRY = z.union([
   z.object({ pid: z.number() }),
   z.object({ file: z.string(), line: z.number() }),
   z.object({ file: z.string(), functions: z.array(RANGE) }),
   z.object({ file: z.string(), call: RANGE }),
+  // Node.js logs the offsets of the functions that have run.
+  z.object({ file: z.string(), ranges: z.array(z.tuple([z.number(), z.number()])) }),
 ]);
 export const EPOCH_OFF = 255;
 

@@ -39,23 +39,17 @@ function report() {
 /** V8 lists the functions that have run, and those that they define. */
 function entriesOf({ url, functions }) {
   const file = url.startsWith('file:') ? fileURLToPath(url) : url;
-  if (!changed.has(file)) return [];
+  // The offsets of TypeScript depend on how its types are erased.
+  if (!changed.has(file) || file.endsWith('ts')) return [];
   const text = readFileSync(file, 'utf8');
-  const lineOf = (offset) => text.slice(0, offset).split('\n').length;
   const [first] = functions;
   const isLoading = first.functionName === '' && first.ranges[0].startOffset === 0;
   // The offsets of a file that a loader has compiled do not apply to its source.
   if (isLoading && first.ranges[0].endOffset !== text.length) changed.delete(file);
   if (!changed.has(file)) return [];
-  const all = functions
-    .slice(Number(isLoading))
-    .map(({ functionName, ranges: [{ startOffset, endOffset, count }] }) => ({
-      count,
-      range: { name: functionName, from: lineOf(startOffset), to: lineOf(endOffset) },
-    }));
+  const called = functions.slice(Number(isLoading)).flatMap(({ ranges: [whole] }) => (whole.count > 0 ? whole : []));
   return [
-    { file, functions: all.map(({ range }) => range) },
-    ...all.filter(({ count }) => count > 0).map(({ range }) => ({ file, call: range })),
+    { file, ranges: called.map(({ startOffset, endOffset }) => [startOffset, endOffset]) },
     ...linesThatRan(text, changed.get(file), functions).map((line) => ({ file, line })),
   ];
 }

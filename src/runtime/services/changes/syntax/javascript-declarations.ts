@@ -1,0 +1,126 @@
+/** Recognizes the statements of JavaScript that only declare an import, a function, a class or a private constant. */
+import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
+import { childrenOf } from '../../../sandboxes/javascript/loader/syntax-tree.ts';
+
+const EFFECT = /^(?:Call|New|Await|Assignment|Update|TaggedTemplate|Import|Yield)Expression$/;
+/** The other two are helpers in the output of tsc. */
+const LOADERS = ['require', '__importDefault', '__importStar'];
+
+export function isFunction(node: AnyNode): node is AnyNode & FunctionNode {
+  return /^(?:Arrow)?Function(?:Declaration|Expression)$/.test(node.type);
+}
+
+export class Declarations {
+  private readonly functions: ReadonlySet<string>;
+
+  constructor({ body }: Program) {
+    const all = body.flatMap((node): AnyNode[] => (node.type === 'VariableDeclaration' ? node.declarations : [node]));
+    this.functions = new Set(all.filter((node) => [node, ...childrenOf(node)].some(isFunction)).map(nameOf));
+  }
+
+  /** A framework may read any other export as a setting, and any other object as its options. */
+  declaredBy(node: AnyNode, parent: AnyNode | undefined): string[] {
+    const nameIf = (condition: boolean, named: AnyNode = node): string[] =>
+      condition && nameOf(named) ? [nameOf(named)] : [];
+    switch (node.type) {
+      case 'FunctionDeclaration':
+      case 'ClassDeclaration':
+      case 'MethodDefinition':
+        return nameIf(true);
+      case 'ImportDeclaration':
+        return node.specifiers.map(({ local }) => local.name);
+      case 'VariableDeclaration':
+        return node.declarations.flatMap((each) => nameIf(!hasEffect(each), each));
+      case 'ExportNamedDeclaration':
+      case 'ExportDefaultDeclaration':
+        return childrenOf(node).flatMap((each) => nameIf(this.isCallable(each), each));
+      case 'Property':
+        return nameIf(parent !== undefined && exportsObject(parent) && this.isCallable(node.value));
+      case 'ExpressionStatement': {
+        const { expression } = node;
+        if (expression.type !== 'AssignmentExpression') return routeOf(expression);
+        return nameIf(
+          isExport(expression.left) && (exportsObject(node) || this.isCallable(expression.right)),
+          expression,
+        );
+      }
+      default:
+        return [];
+    }
+  }
+
+  private isCallable(node: AnyNode): boolean {
+    if (node.type === 'VariableDeclaration') return node.declarations.every(({ init }) => init && isFunction(init));
+    if (node.type === 'ExportSpecifier') return this.isCallable(node.local);
+    return node.type === 'Identifier'
+      ? this.functions.has(node.name)
+      : isFunction(node) || node.type === 'ClassDeclaration';
+  }
+}
+
+/** Splits a statement that binds several names into one for each, so that a further name is an addition. */
+export function splitBindings(node: AnyNode): AnyNode[] {
+  if ('specifiers' in node && node.specifiers.length > 1)
+    return node.specifiers.map((each) => ({ ...node, specifiers: [each] }) as AnyNode);
+  if (node.type !== 'VariableDeclaration') return [node];
+  return node.declarations
+    .flatMap(({ id, ...rest }) =>
+      id.type === 'ObjectPattern' &&
+      id.properties.length > 1 &&
+      id.properties.every(({ type }) => type === 'Property') &&
+      rest.init &&
+      isLoad(rest.init)
+        ? id.properties.map((each) => ({ ...rest, id: { ...id, properties: [each] } }))
+        : { ...rest, id },
+    )
+    .map((each) => ({ ...node, declarations: [each] }));
+}
+
+export function exportsObject(node: AnyNode): boolean {
+  if (node.type === 'ExportDefaultDeclaration') return node.declaration.type === 'ObjectExpression';
+  if (node.type !== 'ExpressionStatement' || node.expression.type !== 'AssignmentExpression') return false;
+  return nameOf(node.expression) === 'exports' && node.expression.right.type === 'ObjectExpression';
+}
+
+/** The one name that a node binds or assigns, or an empty text. */
+export function nameOf(node: AnyNode): string {
+  switch (node.type) {
+    case 'Identifier':
+    case 'PrivateIdentifier':
+      return node.name;
+    case 'AssignmentExpression':
+      return nameOf(node.left);
+    case 'MemberExpression':
+      return nameOf(node.property);
+    case 'ExportSpecifier':
+      return nameOf(node.exported);
+    case 'VariableDeclaration':
+    case 'ObjectPattern': {
+      const [only, second] = childrenOf(node);
+      return only === undefined || second ? '' : nameOf(only.type === 'Property' ? only.value : only);
+    }
+    default:
+      if ('computed' in node) return node.computed ? '' : nameOf(node.key);
+      return 'id' in node && node.id ? nameOf(node.id) : '';
+  }
+}
+
+/** A call with a path and a function registers that function, as a decorator does in Python. */
+export function routeOf(node: AnyNode): string[] {
+  if (node.type !== 'CallExpression') return [];
+  const [path, handler] = [node.arguments[0], node.arguments.at(-1)];
+  const text = path?.type === 'Literal' ? String(path.value) : '';
+  return text.startsWith('/') && handler && isFunction(handler) ? [`${nameOf(node.callee)} ${text}`] : [];
+}
+
+function isExport(target: AnyNode): boolean {
+  return target.type === 'MemberExpression' && [target, target.object].some((each) => nameOf(each) === 'exports');
+}
+
+function isLoad(node: AnyNode): boolean {
+  return node.type === 'CallExpression' && node.callee.type === 'Identifier' && LOADERS.includes(node.callee.name);
+}
+
+function hasEffect(node: AnyNode): boolean {
+  return !isFunction(node) && ((EFFECT.test(node.type) && !isLoad(node)) || childrenOf(node).some(hasEffect));
+}

@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { createProject } from '../../../sweeps/testdata/project.ts';
+import { readSyntax } from './read-syntax.ts';
+
+const SOURCES = {
+  js: `const { lock } = require('./locks');
+const pool = connect({ size: 1 });
+/** Sells a seat. */
+async function sell(id) {
+  if (id) await lock(/a/, 1n);
+  return pool.run(() => 'sold');
+}
+class Seat { save() {} free() {} }
+app.post('/sell', (request) => sell(request.id));
+module.exports = { sell };`,
+  ts: "import { lock, type Id } from './locks';\nexport function sell(id: Id): void { lock(id); }",
+  py: `from locks import lock
+ATOMIC = True
+class Seat:
+    @atomic
+    def sell(self, id):
+        """Sells a seat."""
+        with lock:
+            read(id)
+            write('sold')
+`,
+};
+
+test.each<[keyof typeof SOURCES, string | RegExp, string, string]>([
+  ['js', 'Sells a seat.', 'Sells\n * one seat.', ''],
+  ['js', 'await lock(/a/, 1n);', '{\n await (lock(/a/, 1n,))\n }', ''],
+  ['js', 'size: 1', '"size": 0x1', ''],
+  ['js', '/a/', '/b/', 'sell'],
+  ['js', '1n', '2n', 'sell'],
+  ['js', 'await ', '', 'sell'],
+  ['js', 'sell(id)', 'sell(id = {})', 'sell'],
+  ['js', "'sold'", "'held'", 'callback'],
+  ['js', 'request.id', 'request.seat', 'post /sell'],
+  ['js', '{ lock }', '{ lock, unlock }', 'declarations'],
+  ['js', 'module.exports = {', 'const refund = () => {};\n$& refund,', 'declarations, new refund'],
+  ['js', 'app.post', "app.get('/', () => {});\n$&", 'declarations, new get /'],
+  ['js', 'module.exports = {', 'const retries = 0;\n$& retries,', 'module'],
+  ['js', './locks', './no-locks', 'module'],
+  ['js', /^/, "require('./patch');", 'module'],
+  ['js', /^/, 'const connect = require("other");', 'module'],
+  ['js', /$/, 'const done = pool.resize(9);', 'module'],
+  ['js', 'size: 1', 'size: 1, retry() {}', 'module, new retry'],
+  ['js', 'save() {}', '', 'module'],
+  ['js', 'save() {}', '$& } class Other {', 'module'],
+  ['ts', '(id: Id): void', '<Key extends Id>(id: Key)', ''],
+  ['ts', /$/, '\ninterface Seat { id: Id }', ''],
+  ['ts', /$/, '\nexport const retries = 0;', 'module'],
+  ['ts', /$/, '\nnamespace Setup { lock(1); }', 'not parsed'],
+  ['py', 'Sells a seat."""', 'Sells."""  # once', ''],
+  ['py', "'sold'", '\n"sold",\n', ''],
+  ['py', '    write', 'write', 'Seat.sell'],
+  ['py', 'self, id', 'self, id: int', 'Seat.sell'],
+  ['py', 'import lock', 'import lock, unlock', 'declarations'],
+  ['py', /$/, 'FEE = 1\n@route\ndef refund():\n    return FEE', 'declarations, new refund'],
+  ['py', /$/, 'ACKS_LATE = False', 'module'],
+  ['py', /$/, 'from dummy import lock', 'module'],
+  ['py', /$/, 'from local import *', 'module'],
+  ['py', '    @atomic\n', '', 'module'],
+  ['py', /$/, 'def', 'not parsed'],
+])('in %s, replacing %s by %j changes: %s', async (language, text, replacement, expected) => {
+  const [name, source] = [`app.${language}`, SOURCES[language]];
+  const edited = source.replace(text, replacement);
+  const roots = { root: createProject({ [name]: source }), newRoot: createProject({ [name]: edited }) };
+  const change = (await readSyntax(roots, [name], ['python3'])).get(name);
+  const parts = change && [
+    change.edit && (change.edit.onlyDeclares ? 'declarations' : 'module'),
+    ...change.functions.map((each) => each.edit && `${each.isNew ? 'new ' : ''}${each.name || 'callback'}`),
+  ];
+  expect(edited).not.toBe(source);
+  expect(parts?.filter(Boolean).join(', ') ?? 'not parsed').toBe(expected);
+});

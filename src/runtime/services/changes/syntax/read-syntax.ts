@@ -1,0 +1,66 @@
+/** Compares the syntax trees of the changed files in the languages with a hook. */
+import { execFile } from 'node:child_process';
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { SyntaxChange } from '../../../../kernel/services/code-change.ts';
+import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
+import type { OldVersion } from '../../../../kernel/services/versions.ts';
+import { isFile } from '../../../files/find-program.ts';
+import { HOOK_SOURCES } from '../../host/sources/hook-sources.generated.ts';
+import { compareSyntax } from './compare-syntax.ts';
+import type { ModuleSyntax } from './syntax.ts';
+
+const PARSED = /\.(?:py|[cm]?[jt]s)$/;
+const BYTES_MAX = { file: 1024 ** 2, total: 8 * 1024 ** 2, output: 256 * 1024 ** 2 };
+const TIMEOUT_MS = 120_000;
+const EMPTY: ModuleSyntax = { names: [], statements: [] };
+
+/** Omits a file that is deleted, too large or not parsable. The first of `interpreters` that runs parses Python. */
+export async function readSyntax(
+  { root, newRoot }: Pick<OldVersion, 'root' | 'newRoot'>,
+  names: readonly string[],
+  interpreters: readonly string[],
+): Promise<Map<string, SyntaxChange>> {
+  let total = 0;
+  const selected = names.filter((name) => {
+    const path = join(newRoot, name);
+    if (!PARSED.test(name) || !isFile(path) || statSync(path).size > BYTES_MAX.file) return false;
+    total += statSync(path).size;
+    return total <= BYTES_MAX.total;
+  });
+  const pathsOf = (name: string): string[] => [root, newRoot].map((folder) => join(folder, name));
+  const python = selected.flatMap(pathsOf).filter((path) => path.endsWith('.py') && isFile(path));
+  const [modules, { parseJavaScript }] = await Promise.all([
+    parsePython(python, interpreters),
+    import('./parse-javascript.ts'),
+  ]);
+  const parse = (path: string): ModuleSyntax | null | undefined =>
+    path.endsWith('.py') ? modules[python.indexOf(path)] : parseJavaScript(path, readFileSync(path, 'utf8'));
+  return new Map(
+    selected.flatMap((name) => {
+      const [before, after] = pathsOf(name).map((path) => (isFile(path) ? parse(path) : EMPTY));
+      return before && after ? [[name, compareSyntax(name, before, after)] as const] : [];
+    }),
+  );
+}
+
+/** The options keep the interpreter from loading any code of the project. */
+function parsePython(
+  paths: readonly string[],
+  [interpreter, ...others]: readonly string[],
+): Promise<readonly (ModuleSyntax | null)[]> {
+  if (interpreter === undefined || paths.length === 0) return Promise.resolve([]);
+  const args = ['-I', '-S', '-c', HOOK_SOURCES['quorate_syntax.py'] ?? ''];
+  return new Promise((resolve) => {
+    const { stdin } = execFile(
+      interpreter,
+      args,
+      { maxBuffer: BYTES_MAX.output, timeout: TIMEOUT_MS },
+      (error, output) => {
+        const modules: unknown = error ?? jsonOrText(output);
+        resolve(Array.isArray(modules) ? modules : parsePython(paths, others));
+      },
+    );
+    stdin?.on('error', () => {}).end(JSON.stringify(paths));
+  });
+}
