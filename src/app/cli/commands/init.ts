@@ -72,8 +72,10 @@ async function init(
 async function draftOf(folder: string, words: readonly string[], existing: string): Promise<string> {
   const { ProjectFolder } = await import('../../../runtime/services/project-folder.ts');
   const project = new ProjectFolder(folder);
-  if (words.length > 0) return (await import('../init/service-command.ts')).withServiceCommand(existing, words);
-  return (await import('../../../engines/services/draft/draft.ts')).draftTestFile(project);
+  const { draftTestFile, scanLines } = await import('../../../engines/services/draft/draft.ts');
+  if (words.length === 0) return draftTestFile(project);
+  const text = (await import('../init/service-command.ts')).withServiceCommand(existing, words);
+  return existing === '' ? `${text}${scanLines(project).join('\n')}\n` : text;
 }
 
 function failOnSeveralFolders(folders: readonly string[]): never {

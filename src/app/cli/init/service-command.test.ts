@@ -7,7 +7,7 @@ test.each([
   [['env', 'MODE=a=b', 'bin/app', '--title', 'a b'], { service: "bin/app --title 'a b'", env: { MODE: 'a=b' } }],
   [['MODE=dev ./build && ./app'], { service: 'MODE=dev ./build && ./app' }],
 ])('%j becomes a test file', (words, expected) => {
-  expect(parse(withServiceCommand('', words))).toEqual({ ...expected, depth: 'quick', scan: { untested: 'report' } });
+  expect(parse(withServiceCommand('', words))).toEqual({ ...expected, depth: 'quick' });
 });
 
 test('an existing file keeps its other keys and its comments', () => {

@@ -1,6 +1,5 @@
 /** Writes the command of `quorate init -- COMMAND` into a test file. */
 import { isMap, parseDocument } from 'yaml';
-import { SCAN_DEFAULTS } from '../../../engines/services/draft/draft.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { joinShellWords } from '../../../kernel/shell-words.ts';
 
@@ -31,5 +30,5 @@ export function withServiceCommand(text: string, words: readonly string[]): stri
     document.setIn(['env', name], value);
   }
   if (text === '') document.set('depth', 'quick');
-  return document.toString({ lineWidth: 0 }) + (text === '' ? `${SCAN_DEFAULTS}\n` : '');
+  return document.toString({ lineWidth: 0 });
 }

@@ -23,9 +23,6 @@ actions:
 
 export const MISSING_STORE = '# TODO: add a store, as in postgres: schema.sql, or let quorate init --try find it.';
 
-export const SCAN_DEFAULTS = `scan:
-  untested: report # with block, changed code that no request runs fails a scan with --since`;
-
 const TEST_FOLDERS = ['test', 'tests', '__tests__', 'spec', 'e2e'];
 
 export function draftTestFile(project: Project): string {
@@ -62,9 +59,13 @@ export function draftTestFile(project: Project): string {
   ].join('\n');
 }
 
-function scanLines(project: Project): string[] {
+export function scanLines(project: Project): string[] {
   const tests = TEST_FOLDERS.filter((name) => project.has(name));
-  return [SCAN_DEFAULTS, ...(tests.length > 0 ? [`  ${line('unrelated', tests, 'the folder names')}`] : [])];
+  return [
+    'scan:',
+    '  untested: report # with block, changed code that no request runs fails a scan with --since',
+    ...(tests.length > 0 ? [`  ${line('unrelated', tests, 'the folder names')}`] : []),
+  ];
 }
 
 function storeLine(project: Project, { name, isSql, isEmbedded }: StoreKind, source: string): string {
