@@ -8,6 +8,8 @@ import type { UserModule } from './user-module.ts';
 export interface Programs {
   /** A monotonic clock. */
   nowMs(): number;
+  /** Writes a line of the log. Present only at the levels `debug` and `trace`. */
+  readonly debug?: ((fields: object, message: string) => void) | undefined;
   /** Start time of the command or call. */
   readonly calledMs: number;
   /** The caller's deadline; absent if the caller waits indefinitely. */

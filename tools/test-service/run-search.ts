@@ -101,10 +101,13 @@ export async function runSearch(
   }
 }
 
-export function executorOptions(programs: Pick<Programs, 'nowMs' | 'after'>, isReference?: boolean): ExecutorOptions {
+export function executorOptions(
+  programs: Pick<Programs, 'nowMs' | 'after' | 'debug'>,
+  isReference?: boolean,
+): ExecutorOptions {
   return {
     isReference,
-    ledger: new Ledger(() => programs.nowMs()),
+    ledger: new Ledger(() => programs.nowMs(), programs.debug),
     sleep: sleeperOf(programs),
   };
 }

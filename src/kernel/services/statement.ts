@@ -2,7 +2,7 @@
 
 /**
  * `defer-commit` needs `canDeferCommit`: the statement executes, and unless it fails, its commit is held next.
- * `error-after-effect` needs `isStubCall`: the call executes, and the caller gets a gateway error.
+ * `error-after-effect` is for a `call`: it executes, and the caller gets a gateway error.
  * `saved-error` needs `canSaveError`: the call executes, and it and every retry with its idempotency key get a 500.
  * `hold-response` is for a call to a stub: it executes, and its response is held next.
  * `splitAfter` is one of the `splitPoints`: that many statements execute, and unless one fails, the others are held next.
@@ -18,7 +18,67 @@ export type Fate =
   | 'saved-error'
   | 'hold-response';
 
-export interface Statement {
+/**
+ * - `query`: a read, which may also take locks.
+ * - `write`: a change that is no insert, update or delete, such as a counter's increment or a message.
+ * - `call`: an HTTP call, to a stub or to another service.
+ * - `batch`: commands with different verbs. If one of them commits or subscribes, the batch has that verb instead.
+ * - `unknown`: the statement may do anything, so it justifies no shortcut.
+ */
+export type Verb =
+  | 'query'
+  | 'insert'
+  | 'update'
+  | 'delete'
+  | 'write'
+  | 'procedure'
+  | 'schema'
+  | 'commit'
+  | 'rollback'
+  | 'subscribe'
+  | 'call'
+  | 'batch'
+  | 'unknown';
+
+/**
+ * With `isTry`, the statement succeeds without a lock that another session holds. A `key` is written conditionally or by
+ * a script, as libraries for locks do. `clause` is the part of the template without which the query would not lock.
+ */
+export type Lock = { readonly isTry: boolean } & (
+  | { readonly kind: 'row'; readonly clause: string }
+  | { readonly kind: 'table' | 'advisory' | 'key' }
+);
+
+export interface Clauses {
+  readonly lock?: Lock | undefined;
+  /** The action on a duplicate key. `skip` takes no lock on the existing row, whereas `ignore` may. */
+  readonly conflict?: 'skip' | 'ignore' | 'update' | 'replace' | undefined;
+  /** A `guard` decides only whether constants are inserted, so the row count reveals its result. */
+  readonly subquery?: 'guard' | 'other' | undefined;
+  /** Present if the result can depend on which of two values is greater. It has the columns of the inequalities. */
+  readonly ordering?: readonly string[] | undefined;
+  readonly hasAggregate?: boolean;
+  /** An assignment builds on the stored value, as `n = n + 1` does. */
+  readonly isRelative?: boolean;
+  readonly hasReturning?: boolean;
+  /** The words of the SQL in lowercase, which include the tables and columns that it names. */
+  readonly words?: readonly string[];
+  /** The digest of a server-side script, which the template omits. */
+  readonly script?: string | undefined;
+}
+
+/** Only a codec derives these facts. An engine never reads them from the text. */
+export interface Meaning {
+  readonly verb: Verb;
+  readonly clauses?: Clauses;
+  /** The commands of a batch or a pipeline, each with its own clauses. */
+  readonly parts?: readonly Meaning[];
+}
+
+export const ISOLATION_LEVELS = ['read uncommitted', 'read committed', 'repeatable read', 'serializable'] as const;
+export type IsolationLevel = (typeof ISOLATION_LEVELS)[number] | 'unknown';
+
+export interface Statement extends Meaning {
   /** The SQL text, the commands with their first keys, or the HTTP method and path. */
   readonly template: string;
   /** The statement with its arguments. */
@@ -26,8 +86,8 @@ export interface Statement {
   /** The SQL with its line breaks. Present if it may have a line comment, whose end `text` does not show. */
   readonly multiline?: string;
   readonly isRead: boolean;
-  /** An HTTP call, to a stub or to another service. */
-  readonly isStubCall?: true;
+  /** The level of its transaction. Absent if the store has only one. */
+  readonly isolation?: IsolationLevel;
   /** The client of an action calls the stub, as a customer who pays does. */
   readonly isFromClient?: true;
   /** The step runs inside one process, so it has no network faults. Only a commit reveals what a transaction changed. */
@@ -38,7 +98,6 @@ export interface Statement {
   readonly reads?: readonly string[];
   /** Row locks count as writes. The end of a transaction has the writes of the whole transaction. */
   readonly writes?: readonly string[];
-  readonly isCommit?: true;
   /** The statement may write, and would commit implicitly. A call to a stub commits by releasing its idempotency key. */
   readonly canDeferCommit?: true;
   readonly canSaveError?: true;
@@ -48,7 +107,6 @@ export interface Statement {
   readonly splitPoints?: readonly number[];
   /** The stored functions and procedures that the statement calls, and that may write. */
   readonly routines?: readonly string[];
-  readonly isSubscription?: true;
   /** Present if the connection leads to a read-only server. */
   readonly standby?: 'replica' | 'old primary';
   /** The line of the application that sent the statement, if sources are traced and it is certain. */

@@ -34,6 +34,7 @@ import type { BuiltinGuard } from '../sandboxes/javascript/user-module.ts';
 import { listFindings } from '../services/findings-folder.ts';
 import { guardCheckBuiltin } from '../services/host/isolation/module-guard.ts';
 import type { Host } from '../services/host/launcher.ts';
+import { openDebugLog } from './debug-log.ts';
 import { projectState } from './project-state.ts';
 
 /**
@@ -150,6 +151,7 @@ export function createPrograms(
   };
   return {
     nowMs: () => performance.now(),
+    debug: openDebugLog(),
     calledMs,
     deadlineMs: scope.timeLimitMs && calledMs + scope.timeLimitMs,
     clockSpeed: 1,

@@ -113,7 +113,7 @@ export function describeDeviation(
   ]);
   const statement = message.role === 'response' && kind === 'kill' ? `its response ${message.name}` : nameOf(message);
   const cause = CAUSES[kind](senderOf(message), statement, deviation.outcome ?? (others || 'no other actor'));
-  if (kind === 'split' && message.isStubCall)
+  if (kind === 'split' && message.verb === 'call')
     return `${others || 'no other actor'} ran while ${senderOf(message)}'s ${statement} was in progress`;
   if (isWebhook(actor) && message.role === 'request' && kind === 'late') return `the webhook ${actor} arrived late`;
   if (isWebhook(actor) && kind === 'client-timeout')
@@ -124,7 +124,9 @@ export function describeDeviation(
   const repeat = exchanges
     .slice(kind === 'client-timeout' ? 0 : 1)
     .find((each) =>
-      each.role === 'request' ? each.actor === actor && each.isRetry : each.isStubCall && each.text === message.text,
+      each.role === 'request'
+        ? each.actor === actor && each.isRetry
+        : each.verb === 'call' && each.text === message.text,
     );
   if (repeat === undefined) return cause;
   if (isWebhook(actor) && repeat.role === 'request') return `${cause}, and ${repeat.target} sent the webhook again`;

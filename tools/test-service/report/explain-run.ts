@@ -97,7 +97,7 @@ function describeConflict(
     text = `${first.actor} and ${second.actor} waited for locks, and ${second.target} aborted ${second.actor}`;
   if (staleRead !== undefined) {
     const { resource, next, heldCommit } = staleRead;
-    const verb = next.isStubCall ? `called ${next.target}` : 'wrote';
+    const verb = next.verb === 'call' ? `called ${next.target}` : 'wrote';
     const result = next === first ? 'in the same statement' : `at step ${numberOf(next)}`;
     text = `${first.actor} read ${resource} without seeing ${second.actor}'s write, and ${next.isError ? 'failed' : verb} ${result}`;
     if (heldCommit) text += `. ${heldCommit.actor} committed only at step ${numberOf(heldCommit)}`;

@@ -12,7 +12,9 @@ const CALLERS_MAX = 6;
 export function findingSteps({ all, key, conflict, parts }: Explanation): FindingStep[] {
   const sourceOf = sourcesOf(all);
   const isContext = (event: Exchange): boolean =>
-    conflict === undefined || event.role !== 'round-trip' || Boolean(event.isError || event.isStubCall || event.fault);
+    conflict === undefined ||
+    event.role !== 'round-trip' ||
+    Boolean(event.isError || event.verb === 'call' || event.fault);
   // The key steps of a long run may lack what the racing clients got.
   const responses = [...parts.keys()].map((part) =>
     all
@@ -25,7 +27,7 @@ export function findingSteps({ all, key, conflict, parts }: Explanation): Findin
     if (event.kind === 'unheld-error')
       return { step, actor, target: event.target, text: event.text, reply: event.reply, part: parts.get(event) };
     // The order of the arrows already shows a preemption, but not that a transaction stays open.
-    if (event.kind === 'deviation' && event.deviation.kind === 'switch' && !event.message.isCommit) return [];
+    if (event.kind === 'deviation' && event.deviation.kind === 'switch' && event.message.verb !== 'commit') return [];
     if (event.kind !== 'exchange') return { step, actor, text: describeEvent(event) };
     if (!parts.has(event) && !isContext(event)) return [];
     const text = oneLine(event.text, LENGTH_MAX.statement);

@@ -114,9 +114,9 @@ function commitOf({ number, event: write }: Step, steps: readonly Step[]): Step 
 
 function rankOf(event: ServiceEvent, checked: ReadonlySet<string>): number {
   if (event.kind !== 'exchange') return event.kind === 'clock' ? RANK.client : RANK.error;
-  const { role, isStubCall, hasEffect, reads = [], writes = [] } = event;
+  const { role, verb, hasEffect, reads = [], writes = [] } = event;
   if (isError(event)) return RANK.error;
-  if (isStubCall || event.wasBlocked) return RANK.call;
+  if (verb === 'call' || event.wasBlocked) return RANK.call;
   if (role !== 'round-trip') return RANK.client;
   if (hasEffect && writes.some((name) => checked.has(name))) return RANK.checkedWrite;
   if (reads.some((name) => checked.has(name))) return RANK.checkedRead;

@@ -245,11 +245,11 @@ test.each<[Partial<Exchange>, string | undefined, boolean]>([
   [{ routines: ['move()'] }, 'Races inside move() were not tested', false],
   [{ isBatch: true, template: 'update a; update b' }, 'ran as one step', false],
   [
-    { isBatch: true, isCommit: true, template: 'delete from a; insert into b select 1; commit' },
+    { isBatch: true, verb: 'commit', template: 'delete from a; insert into b select 1; commit' },
     'ran as one step',
     true,
   ],
-  [{ isBatch: true, isCommit: true, template: 'insert into b select 1; commit', splitPoints: [2] }, undefined, false],
+  [{ isBatch: true, verb: 'commit', template: 'insert into b select 1; commit', splitPoints: [2] }, undefined, false],
 ])('what runs as one step is named, or withholds holds: %j', (fields, note, isWithheld) => {
   const plan = planWith();
   const record = recordOf(plan, [write('t', { ...fields, choice: { rivals: ['B'], siblings: [], isFree: false } })]);

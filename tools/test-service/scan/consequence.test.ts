@@ -82,7 +82,7 @@ test('the second use of a link is an extra success, although a redirect refuses 
 test('what the other request builds during a held commit precedes the statistics of the reader', () => {
   const sent = (actor: string, ...tables: string[]) =>
     tables.map((table) => statement(actor, 'update', table, { isInTransaction: actor === 'A' }));
-  const commit = statement('A', 'commit', 'lines', { isCommit: true });
+  const commit = statement('A', 'commit', 'lines', { verb: 'commit' });
   const events = [statement('A', 'select', 'carts'), ...sent('A', 'lines', 'totals'), HOLD];
   const rest = [...sent('B', 'carts', 'orders', 'totals'), commit];
   const run = race([changed('totals', 2, 5), changed('orders', 2, 5)], [201], [...events, ...rest]);
@@ -92,7 +92,7 @@ test('what the other request builds during a held commit precedes the statistics
 test('the stale read is that of the request whose write waited for a job', () => {
   const job = ['select count(*)', 'update'].map((text) => statement('w', text, 'jobs', { isInTransaction: true }));
   const cancel = [statement('A', 'select', 'jobs'), statement('A', 'update', 'jobs', { wasBlocked: true })];
-  const events = [...job, HOLD, ...cancel, statement('w', 'commit', 'jobs', { isCommit: true })];
+  const events = [...job, HOLD, ...cancel, statement('w', 'commit', 'jobs', { verb: 'commit' })];
   const explanation = explainRun(race([changed('jobs', 1, 0)], [201], events), []);
   expect(explanation.conflict?.text).toContain('A read jobs');
   expect(findingSteps(explanation).map(({ reply }) => reply)).toContain('blocks, later OK');
@@ -140,7 +140,7 @@ test('a repeated call is named after its own stub', () => {
 });
 
 test('the diagram has the commit without which the statements would look serial', () => {
-  const commit = statement('A', 'commit', 'stays', { isCommit: true });
+  const commit = statement('A', 'commit', 'stays', { verb: 'commit' });
   const sent = (actor: string) =>
     ['select', 'insert'].map((text) => statement(actor, text, 'stays', { isInTransaction: actor === 'A' }));
   const run = race([extra('stays')], [409], [...sent('A'), deviation('switch', commit), ...sent('B'), commit]);
@@ -171,7 +171,7 @@ test.each([
       ...['stays', first].map((table) => statement('A', `select ${table}`, table, { isLocal: true })),
       HOLD,
       write('B'),
-      statement('B', 'commit', '', { isLocal: true, isCommit: true, writes: [first, 'stays'], changes }),
+      statement('B', 'commit', '', { isLocal: true, verb: 'commit', writes: [first, 'stays'], changes }),
       write('A'),
     ];
     const errors = [{ code: 500, actor: 'A', request: 'POST /stays', isRepaired: false }];

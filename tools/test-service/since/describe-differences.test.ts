@@ -1,23 +1,15 @@
 import { expect, test } from 'vitest';
 import { behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
 import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
-import type { Step } from '../../../src/engines/services/recording/step.ts';
+import { postgresSession } from '../../../src/engines/services/testdata/postgres-session.ts';
+import { stepWith } from '../../../src/engines/services/testdata/runs.ts';
 import { createSecretMask } from '../../../src/kernel/services/secret-mask.ts';
 import { describeDifferences } from './describe-differences.ts';
 
 const SALE =
   'begin; select n from seats where id = 1 for update; update seats set n = 2; update seats set n = 3; commit';
 
-function stepOf(script: string): Step {
-  let isInTransaction = false;
-  const work = script.split('; ').map((text) => {
-    isInTransaction = text.startsWith('begin') || (isInTransaction && text !== 'commit');
-    const tables = text === 'commit' ? ['seats'] : (text.match(/seats|settings/) ?? []);
-    const isRead = !/update|commit/.test(text);
-    return { name: text, template: text, text, isRead, isInTransaction, reads: tables, writes: isRead ? [] : tables };
-  });
-  return { number: 1, status: 200, work, jobs: [], delta: { added: [], removed: [] } } as unknown as Step;
-}
+const stepOf = (script: string) => stepWith({ work: postgresSession(script) });
 
 const behavior = (...replays: string[]) =>
   behaviorOf(
@@ -39,7 +31,7 @@ test.each([
   [
     'begin',
     'begin isolation level repeatable read',
-    'now uses seats in a transaction with isolation level repeatable read',
+    'now uses seats at the isolation level repeatable read instead of read committed',
   ],
   ['n = 2', 'n = 2; commit; begin', 'now commits seats'],
   ['n = 2', 'n = n + 2', 'writes seats with `n +`'],

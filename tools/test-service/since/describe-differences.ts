@@ -124,12 +124,14 @@ function lineOfAccess({ kind, before, after }: AccessDifference, request: string
   const verb = VERBS[access.kind];
   const partsOf = (): Line['parts'] => {
     if (before === undefined || after === undefined) return [`${subject} ${after ? 'now' : 'no longer'} ${verb}`];
+    if (before.name === after.name && before.script !== after.script)
+      return [`${subject} ${verb}`, 'with another script'];
     if (kind === 'statement') return [`${subject} ${verb}`, describeEdit(before.name, after.name)];
     if (kind === 'values') return [`${subject} ${verb}`, 'with other values'];
     if (kind === 'order') return [`${subject} uses`, 'in another order'];
-    if (after.transaction === undefined) return [`${subject} now uses`, 'outside a transaction'];
-    const mode = after.transaction || (before.transaction && 'the default isolation');
-    return [`${subject} now uses`, `in a transaction${mode ? ` with ${mode}` : ''}`];
+    if (before.isInTransaction === after.isInTransaction)
+      return [`${subject} now uses`, `at the isolation level ${after.isolation} instead of ${before.isolation}`];
+    return [`${subject} now uses`, after.isInTransaction ? 'in a transaction' : 'outside a transaction'];
   };
   return {
     kind: kind === 'statement' ? STATEMENT_KINDS[access.kind] : kind,

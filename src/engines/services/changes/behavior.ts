@@ -1,17 +1,19 @@
 /** Summarizes the replay of one revision as plain JSON for a cache. Statements are masked, and values are hashed. */
+
 import type { Catalog, Constraint } from '../../../kernel/services/migration.ts';
 import type { Mask } from '../../../kernel/services/secret-mask.ts';
+import type { IsolationLevel } from '../../../kernel/services/statement.ts';
 import { isOpaque, unqualified } from '../model/conflicts.ts';
 import { statementName } from '../model/masks.ts';
+import { clausesOf, lockingClauseOf, onlyEndsTransaction } from '../model/meaning.ts';
 import type { Exchange } from '../model/schedule.ts';
 import { distinctiveLines } from '../model/source-lines.ts';
-import { endsTransaction, isLock, LOCKING_CLAUSE } from '../plans/locks.ts';
+import { unlocked } from '../plans/locks.ts';
 import type { Step } from '../recording/step.ts';
 import { type ColumnChange, hashOf, TIME, type ValueReader, type Values, valueReaderOf } from './replay-values.ts';
 
 /** The data of a statement that may access anything. */
 export const ANY_DATA = '*';
-const TRANSACTION_MODE = /isolation level \w+(?: (?:read|\w*committed))?|immediate|exclusive/i;
 
 export interface Access {
   /** A statement with a locking clause is a `lock` and a `read`. */
@@ -22,8 +24,10 @@ export interface Access {
   readonly values: Values;
   readonly reads: readonly string[];
   readonly writes: readonly string[];
-  /** Present inside a transaction, with its isolation level if it sets one. */
-  readonly transaction?: string;
+  readonly isInTransaction?: true;
+  readonly isolation?: IsolationLevel;
+  /** The digests of its server-side scripts. */
+  readonly script?: string;
   /** `FILE:LINE`, or empty without a hook. */
   readonly source: string;
 }
@@ -82,30 +86,28 @@ export function behaviorOf(
 }
 
 function accessesOf({ work, jobs }: Step, { mask, dataOf, valuesOf, lineOf }: Naming): Access[] {
-  const modes = new Map<number | undefined, string>();
+  const nameOf = ({ template, verb }: Exchange): string =>
+    statementName({ verb, template: mask(template.replace(TIME, '?')) });
   const dataIn = (resources: readonly string[] = []): string[] => [...new Set(resources.map(dataOf))].sort();
   return work.flatMap((exchange): Access[] => {
-    const { actor, connection, isInTransaction, isRead, isStubCall, routines = [] } = exchange;
+    const { actor, isolation, isInTransaction, isRead, verb, routines = [] } = exchange;
     const named = isOpaque(exchange) ? { reads: [ANY_DATA], writes: isRead ? [] : [ANY_DATA] } : exchange;
     const [reads, writes] = [dataIn([...(named.reads ?? []), ...routines]), dataIn(named.writes)];
-    const name = statementName({ ...exchange, template: mask(exchange.template.replace(TIME, '?')) });
-    if (!isInTransaction) modes.delete(connection);
-    if (reads.length + writes.length === 0) {
-      const [mode] = TRANSACTION_MODE.exec(name) ?? [];
-      if (mode !== undefined) modes.set(connection, mode.toLowerCase());
-      return [];
-    }
+    if (reads.length + writes.length === 0) return [];
+    const scripts = clausesOf(exchange).flatMap(({ script }) => script ?? []);
     const common = {
       ...(jobs.includes(exchange) && { job: actor }),
-      ...(isInTransaction && { transaction: modes.get(connection) ?? '' }),
+      ...(isInTransaction && { isInTransaction }),
+      ...(isolation && { isolation }),
+      ...(scripts.length > 0 && { script: scripts.join() }),
       source: lineOf(exchange),
     };
-    if (!isLock(exchange)) {
-      const kind = isStubCall ? 'call' : endsTransaction(exchange) ? 'commit' : isRead ? 'read' : 'write';
-      return [{ ...common, kind, name, values: valuesOf(exchange), reads, writes }];
+    const clause = lockingClauseOf(exchange);
+    if (clause === undefined) {
+      const kind = verb === 'call' ? 'call' : onlyEndsTransaction(exchange) ? 'commit' : isRead ? 'read' : 'write';
+      return [{ ...common, kind, name: nameOf(exchange), values: valuesOf(exchange), reads, writes }];
     }
-    const [clause = ''] = LOCKING_CLAUSE.exec(name) ?? [];
-    const read = { name: name.replace(clause, ''), values: valuesOf(exchange, clause) };
+    const read = { name: nameOf(unlocked(exchange)), values: valuesOf(exchange, clause) };
     return [
       { ...common, kind: 'lock', name: clause.trim(), values: [], reads: [], writes },
       { ...common, kind: 'read', ...read, reads: [...new Set([...reads, ...writes])].sort(), writes: [] },

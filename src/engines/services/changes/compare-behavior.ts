@@ -105,8 +105,8 @@ function compareAccesses(
   const kindOf = (own: Access, partner: Access | undefined): AccessDifference['kind'] | undefined => {
     if (partner === undefined) return 'statement';
     const hasMoved = own.job === undefined && order.shift() !== partner;
-    if (own.name !== partner.name) return 'statement';
-    if (own.transaction !== partner.transaction) return 'transaction';
+    if (own.name !== partner.name || own.script !== partner.script) return 'statement';
+    if (own.isInTransaction !== partner.isInTransaction || own.isolation !== partner.isolation) return 'transaction';
     if (hasMoved) return 'order';
     return matches(partner.values, own.values) ? undefined : 'values';
   };

@@ -85,7 +85,7 @@ export class Executor {
   async run(plan: ServicePlan, wanted: ServiceSchedule, options: ExecuteOptions): Promise<Executed> {
     const { deployment, context, reuse } = this;
     const schedule: ServiceSchedule = context.options.isReference ? { ...wanted, isExact: true } : wanted;
-    const { scope, isFirstUse = schedule.isCold ?? schedule.rollout?.isReference ?? false } = options;
+    const { scope, isFirstUse = schedule.isCold ?? schedule.rollout?.isSingleVersion ?? false } = options;
     // Waiting for the timers of a run costs round trips only if an awake process polls. Each path then waits once.
     const learnsPaths =
       scope?.restMs !== undefined && [...context.housekeeping.senders].some((each) => !scope.suspended.includes(each));
@@ -192,7 +192,13 @@ export class Executor {
     if (idleDays.brief === undefined) {
       const requestCounts = Object.fromEntries(plan.actions.map(({ actor }) => [actor, 0]));
       const schedule = { ...NO_ACTIONS, requestCounts, isExact: true } as const;
-      const request = { plan, schedule, isBrief: true, horizonMs: QUIET_MS_MAX, purpose: 'idle' } as const;
+      const request = {
+        plan,
+        schedule,
+        pace: { kind: 'brief', untilMs: 0 },
+        horizonMs: QUIET_MS_MAX,
+        purpose: 'idle',
+      } as const;
       await this.reuse.prepare(request);
       const day = await this.measure('run', 'idle', () => this.deployment.run(request));
       if (day.pending !== undefined || day.realTimePrograms.length > 0) return undefined;

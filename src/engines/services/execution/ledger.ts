@@ -1,4 +1,5 @@
 /** Accounts for every run and process start. Its counts repeat on a busy machine, and its times do not. */
+import type { Programs } from '../../../kernel/programs.ts';
 import type { Exchange } from '../model/schedule.ts';
 
 export const PURPOSES = [
@@ -27,13 +28,17 @@ export interface LedgerEvent {
 export class Journal {
   starts = 0;
   exchanges: Exchange[] = [];
+  /** Clauses for the debug log. */
+  notes: string[] = [];
 }
 
 export class Ledger {
   readonly events: LedgerEvent[] = [];
   private readonly nowMs: () => number;
+  private readonly log: Programs['debug'];
 
-  constructor(nowMs: () => number) {
+  constructor(nowMs: () => number, log?: Programs['debug']) {
+    this.log = log;
     this.nowMs = nowMs;
   }
 
@@ -50,7 +55,9 @@ export class Ledger {
       return await work();
     } finally {
       const roundTrips = journal.exchanges.filter(({ role }) => role === 'round-trip').length;
-      this.events.push({ type, purpose, starts: journal.starts, roundTrips, ms: this.nowMs() - startMs });
+      const event = { type, purpose, starts: journal.starts, roundTrips, ms: this.nowMs() - startMs };
+      this.events.push(event);
+      this.log?.({ ...event, ms: Math.round(event.ms) }, journal.notes.filter(Boolean).join('; '));
     }
   }
 }

@@ -8,11 +8,7 @@ const a = (text: string, fields: Partial<Exchange> = {}, table = 't'): Exchange 
 const b = (text: string, fields: Partial<Exchange> = {}, table = 't'): Exchange => statement('B', text, table, fields);
 const change = (from: Row, to: Row, table = 't') => ({ changes: [{ table, removed: [from], added: [to] }] });
 const [HOLD, LOSS] = [deviation('switch'), deviation('lose-response')];
-const [OPEN, COMMIT, CALL] = [
-  { isInTransaction: true },
-  { isCommit: true },
-  { isStubCall: true, target: 'api' },
-] as const;
+const [OPEN, COMMIT, CALL] = [{ isInTransaction: true }, { verb: 'commit' }, { verb: 'call', target: 'api' }] as const;
 const FAILED = { isError: true, hasEffect: false };
 
 /** The anomaly, and the indexes of the two statements and of the reader's write. */
@@ -39,8 +35,8 @@ test.each<[string, ServiceEvent[]]>([
     [
       a('get t'),
       HOLD,
-      b('SET t 1', change({ key: 't' }, { key: 't', n: 1 }, 'kv')),
-      a('SET t 2', change({ key: 't', n: 1 }, {}, 'kv')),
+      b('update t 1', change({ key: 't' }, { key: 't', n: 1 }, 'kv')),
+      a('update t 2', change({ key: 't', n: 1 }, {}, 'kv')),
     ],
   ],
   [

@@ -2,8 +2,10 @@
  * Finds the two statements whose conflict best explains a violation. Statements name tables and not rows, so the pair is
  * the most plausible one, and the anomaly is named only if the trace has its whole pattern.
  */
-import { isQuery, resourcesOf } from '../model/conflicts.ts';
+
+import { resourcesOf } from '../model/conflicts.ts';
 import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
+import { clausesOf, isLockingRead, isQuery, mentions, modifiesRows, onlyEndsTransaction } from '../model/meaning.ts';
 import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../model/schedule.ts';
 import type { Check } from '../model/service-plan.ts';
 import { differencesOf, errorsOf } from '../model/violation.ts';
@@ -12,12 +14,6 @@ import { findStoreError } from '../oracles/race-errors.ts';
 
 /** The search for a stale read is quadratic, so it covers this many statements on each side of the first deviation. */
 const WINDOW = 600;
-const INSERT = /^\s*insert\b/i;
-const MODIFICATION = /^\s*(?:insert|update|delete)\b/i;
-const OVERWRITE = /^\s*(?:update|h?set|setex)\b/i;
-/** An assignment such as `n = n + 1` loses nothing. */
-const RELATIVE = /(\w+)["`]?\s*=\s*\(?[\w"`.]*?\b\1["`]?\s*[-+|]|"\$(?:inc|push)"/;
-const PREDICATE_READ = /\b(?:count|sum|max|min|exists)\s*\(/i;
 const SQLITE_CONSTRAINT = /constraint failed: ([\p{L}\w]+)\./u;
 
 export const ANOMALIES = ['lost update', 'check then insert', 'write skew', 'deadlock', 'duplicate effect'] as const;
@@ -76,8 +72,8 @@ export function checkedResources({ violation, events, log }: ServiceRun, checks:
   const isMentioned = (name: string): boolean =>
     words.has(baseName(name)) || (/\W/.test(name) && text.includes(name.toLowerCase()));
   return new Set(
-    exchanges.flatMap(({ isStubCall, reads = [], writes = [] }) =>
-      [...reads, ...writes].filter((name) => (isStubCall ? text.includes('quorate.calls') : isMentioned(name))),
+    exchanges.flatMap(({ verb, reads = [], writes = [] }) =>
+      [...reads, ...writes].filter((name) => (verb === 'call' ? text.includes('quorate.calls') : isMentioned(name))),
     ),
   );
 }
@@ -88,7 +84,7 @@ export function checkedResources({ violation, events, log }: ServiceRun, checks:
  */
 function failedTables(exchanges: readonly Exchange[], log: ServiceRun['log']): readonly string[] {
   const failed = exchanges.filter(({ isError }) => isError);
-  const commits = exchanges.filter(({ isLocal, isCommit }) => isLocal && isCommit);
+  const commits = exchanges.filter(({ isLocal, verb }) => isLocal && verb === 'commit');
   if (failed.length > 0 || commits.length === 0) return failed.flatMap(({ writes = [] }) => writes);
   const logged = log.flatMap(({ text }) => SQLITE_CONSTRAINT.exec(text)?.[1] ?? []);
   const resized = commits
@@ -149,12 +145,14 @@ function findDuplicate(
 ): Conflict | undefined {
   const earlier = new Map<string, Exchange>();
   for (const { exchange } of steps.filter(isCommittedWrite)) {
-    const { actor, target, text, isStubCall, writes = [] } = exchange;
-    const isRepeatable = schedule.deviations.some(isFault) && (INSERT.test(text) || RELATIVE.test(text));
-    if (!writes.some((name) => checked.has(name)) || !(isStubCall || isRepeatable)) continue;
-    const keys = [JSON.stringify([isStubCall ?? actor, target, text])];
+    const { actor, target, text, verb, writes = [] } = exchange;
+    const isRepeatable =
+      schedule.deviations.some(isFault) &&
+      (verb === 'insert' || clausesOf(exchange).some(({ isRelative }) => isRelative));
+    if (!writes.some((name) => checked.has(name)) || !(verb === 'call' || isRepeatable)) continue;
+    const keys = [JSON.stringify([verb === 'call' || actor, target, text])];
     // A retry may have a new random idempotency key, which is then the bug.
-    if (isStubCall && schedule.deviations.some(isFault))
+    if (verb === 'call' && schedule.deviations.some(isFault))
       keys.push(JSON.stringify([actor, target, maskTimesAndTokens(text)]));
     const first = keys.map((key) => earlier.get(key)).find(Boolean);
     if (first !== undefined) return { anomaly: 'duplicate effect', statements: [first, exchange] };
@@ -187,13 +185,12 @@ function* staleReads(steps: readonly Step[]): Generator<StaleRead> {
     (step) =>
       isCommittedWrite(step) ||
       step.exchange.isError ||
-      (step.exchange.hasEffect === false && MODIFICATION.test(step.exchange.template)),
+      (step.exchange.hasEffect === false && modifiesRows(step.exchange)),
   );
   for (const read of steps.filter(({ exchange }) => isQuery(exchange))) {
-    const { actor, target, isLocal, template } = read.exchange;
+    const { actor, target, isLocal } = read.exchange;
     // An embedded store also lists the tables that its transaction may read.
-    const words = template.toLowerCase().split(/[^\p{L}\w]+/u);
-    const reads = read.exchange.reads?.filter((name) => !isLocal || words.includes(baseName(name))) ?? [];
+    const reads = read.exchange.reads?.filter((name) => !isLocal || mentions(read.exchange, baseName(name))) ?? [];
     const own = attempted.filter(({ exchange, index }) => exchange.actor === actor && index >= read.index);
     for (const missed of committed) {
       const { exchange } = missed;
@@ -216,7 +213,7 @@ function* staleReads(steps: readonly Step[]): Generator<StaleRead> {
 /** Each criterion outweighs all later ones. */
 function scoreOf(race: StaleRead, checked: ReadonlySet<string>): number {
   const { resource, read, missed, next } = race;
-  const { inSerial, template } = read.exchange;
+  const { inSerial, clauses } = read.exchange;
   return [
     // A read that the serial run lacks only follows from the wrong decision.
     inSerial !== 'same' && inSerial !== 'absent',
@@ -225,9 +222,9 @@ function scoreOf(race: StaleRead, checked: ReadonlySet<string>): number {
     next.exchange.isError,
     // A write that waited for the other's lock has replaced the row that its read missed.
     inSerial === undefined && next.exchange.wasBlocked && next.exchange.writes?.includes(resource),
-    inSerial === undefined && PREDICATE_READ.test(template),
+    inSerial === undefined && clauses?.hasAggregate,
     // A commit has no line of its own.
-    !missed.exchange.isCommit,
+    missed.exchange.verb !== 'commit',
     next.exchange.name === missed.exchange.name,
     next.shape === missed.shape,
     read.exchange.isRead,
@@ -237,7 +234,7 @@ function scoreOf(race: StaleRead, checked: ReadonlySet<string>): number {
 function anomalyOf({ resource, read, missed, next }: StaleRead, steps: readonly Step[]): Conflict['anomaly'] {
   const [first, second] = [missed.exchange, next.exchange];
   if (!second.writes?.includes(resource)) return undefined;
-  if (INSERT.test(first.template) && INSERT.test(second.template)) return 'check then insert';
+  if (first.verb === 'insert' && second.verb === 'insert') return 'check then insert';
   if (second.isError || first.name !== second.name) return undefined;
   const rowsOf = (step: Step, side: 'added' | 'removed'): string[] =>
     (step.end?.exchange.changes ?? [])
@@ -247,7 +244,7 @@ function anomalyOf({ resource, read, missed, next }: StaleRead, steps: readonly 
       .map((row) => JSON.stringify(row));
   const replaces = (a: Step, b: Step): boolean => rowsOf(a, 'removed').some((row) => rowsOf(b, 'added').includes(row));
   if (first.text === second.text || replaces(next, missed) || replaces(missed, next))
-    return OVERWRITE.test(second.template) && !RELATIVE.test(second.text) ? 'lost update' : undefined;
+    return second.verb === 'update' && !second.clauses?.isRelative ? 'lost update' : undefined;
   const isMutual = steps
     .slice(0, missed.index + 1)
     .some(({ exchange }) => exchange.actor === first.actor && exchange.name === read.exchange.name);
@@ -256,12 +253,13 @@ function anomalyOf({ resource, read, missed, next }: StaleRead, steps: readonly 
 
 /** A locking read and a commit have `writes` too, but change no row themselves. */
 function isCommittedWrite({ exchange, end }: Step): boolean {
-  const isLock = /^\s*select\b.*\bfor (?:no key )?(?:update|share)\b/is.test(exchange.template);
-  const isBareCommit =
-    exchange.isCommit && !exchange.isLocal && /^\s*(?:implicit )?(?:commit|end)\b/i.test(exchange.template);
+  const isBareCommit = onlyEndsTransaction(exchange) && !exchange.isLocal;
   // An embedded store skips the commit of a write that stores the same values again.
   return (
-    exchange.hasEffect === true && !isLock && !isBareCommit && (exchange.isLocal ?? end?.exchange.hasEffect) === true
+    exchange.hasEffect === true &&
+    !isLockingRead(exchange) &&
+    !isBareCommit &&
+    (exchange.isLocal ?? end?.exchange.hasEffect) === true
   );
 }
 

@@ -97,7 +97,7 @@ function resourcesAfter(run: ServiceRun, conflict: Conflict | undefined): readon
   const work = workOf(run);
   const [own = [], other = []] = [first, missed].map((start) =>
     effectsOf(work.slice(work.indexOf(start)))
-      .filter(({ actor, target, isStubCall }) => actor === start.actor && (target === first.target || isStubCall))
+      .filter(({ actor, target, verb }) => actor === start.actor && (target === first.target || verb === 'call'))
       .flatMap(({ writes = [] }) => writes),
   );
   // The other actor has missed the reader's uncommitted write too, and has built its own writes on that.

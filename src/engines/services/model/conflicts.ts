@@ -33,7 +33,3 @@ export function affects(exchange: Exchange, statement: Access & { readonly targe
     isOpaque(exchange) || isOpaque(statement) || resourcesOf(statement).some((name) => exchange.writes?.includes(name))
   );
 }
-
-export function isQuery({ isRead, template }: Exchange): boolean {
-  return isRead || /\bselect\b/i.test(template);
-}

@@ -12,9 +12,7 @@ test('a random version in a cache key does not change the name of its command', 
 });
 
 test('a path keeps its words', () => {
-  expect(statementName({ template: 'GET /api/v1/UserProfiles/17', isStubCall: true })).toBe(
-    'GET /api/v1/UserProfiles/?',
-  );
+  expect(statementName({ template: 'GET /api/v1/UserProfiles/17', verb: 'call' })).toBe('GET /api/v1/UserProfiles/?');
   expect(statementName({ template: 'GET view//accounts/settings/profile' })).toBe(
     'GET view//accounts/settings/profile',
   );

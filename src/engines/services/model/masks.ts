@@ -1,5 +1,5 @@
 /** Removes the parts of statements and data that differ between two runs of one schedule. */
-import type { Statement } from '../../../kernel/services/statement.ts';
+import type { Meaning, Statement } from '../../../kernel/services/statement.ts';
 import { memoizeByText } from '../../../kernel/services/text-cache.ts';
 
 const WORD = /[\w-]+/g;
@@ -16,8 +16,8 @@ export const maskValues = memoizeByText((text): string =>
 );
 
 /** The template without the values that vary between runs. A cache may put a random version into its keys, in Base64. */
-export function statementName({ template, isStubCall }: Pick<Statement, 'template' | 'isStubCall'>): string {
-  return maskValues(isStubCall ? template : maskBase64(template));
+export function statementName({ template, verb }: Pick<Statement, 'template'> & Partial<Meaning>): string {
+  return maskValues(verb === 'call' ? template : maskBase64(template));
 }
 
 /** `maskValues` would split such a value at each slash and plus sign, into words that are too short to recognize. */

@@ -23,7 +23,7 @@ export interface Rollout {
   /** By index, the requests that go to another version than that of their step, or to none. */
   readonly routes?: Readonly<Record<number, Version | 'skip'>>;
   /** One version runs alone. A process that does not start is then an error in the input. */
-  readonly isReference?: true;
+  readonly isSingleVersion?: true;
   /** The time of day is later, and more time passes between requests. */
   readonly isShifted?: true;
 }

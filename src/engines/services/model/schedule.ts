@@ -291,7 +291,7 @@ export function isMatch({ actor, at }: Pick<Deviation, 'actor' | 'at'>, message:
   // A scenario may name a step of an embedded store by its lock, as reports do when the statement is unknown.
   if (
     message.isLocal &&
-    !message.isCommit &&
+    message.verb !== 'commit' &&
     wanted.replace(`${message.target} `, '') === (message.isRead ? 'read' : 'write')
   )
     return true;
@@ -299,7 +299,7 @@ export function isMatch({ actor, at }: Pick<Deviation, 'actor' | 'at'>, message:
   // A client's message needs its prefix, because the service often calls a stub with the same path.
   const isAnchored = message.role !== 'round-trip';
   // A subscription is a point only if the step names its command, so that a channel's name keeps its count.
-  if (message.isSubscription && !/listen|subscribe/.test(wanted)) return false;
+  if (message.verb === 'subscribe' && !/listen|subscribe/.test(wanted)) return false;
   return labels.some((label) => containsInOrder(label, wanted.split(SECRET_MASK), isAnchored));
 }
 

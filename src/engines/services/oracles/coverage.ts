@@ -2,6 +2,7 @@
 
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { maskValues } from '../model/masks.ts';
+import { commandsOf, hasSubquery, modifiesRows } from '../model/meaning.ts';
 import { type DataSample, type Exchange, exchangesOf, isFault, type ServiceRun } from '../model/schedule.ts';
 import { isWebhook, type ServicePlan } from '../model/service-plan.ts';
 import { baseName, isNearMatch, literalsOf, textsOf } from './check-inputs.ts';
@@ -11,8 +12,6 @@ import { isRejectedWrite } from './topology-errors.ts';
 /** Stands for the tables of a statement that may write any. */
 export const ANY_TABLE = '*';
 const NAME_LENGTH_MAX = 60;
-/** A procedure, or a modification that depends on a query. */
-const READS_AND_WRITES = /^(?:call|do)\b|^(?:insert|update|delete|replace)\b.*\bselect\b/i;
 const DELIMITERS = /, |['"[\]]/;
 
 /** The arguments of each kind of fact. */
@@ -162,7 +161,7 @@ export class Coverage {
     this.roundTrips += 1;
     this.note('roundTrip', actor, target);
     if (isSignificant) for (const name of singleStepsOf(exchange)) this.note('singleStep', name);
-    if (!hasEffect || !isSignificant || (exchange.isLocal && !exchange.isCommit)) return;
+    if (!hasEffect || !isSignificant || (exchange.isLocal && exchange.verb !== 'commit')) return;
     this.note('effect', actor, target);
     if (!this.plan.testbed.stores[target]?.isSql) return;
     for (const table of writes) this.note('changedTable', baseName(table));
@@ -215,11 +214,16 @@ function singleStepsOf({ name, routines = [], isBatch, splitPoints }: Exchange):
 
 /** Whether a statement that reads and writes has committed within its own step. */
 function isIndivisible(exchange: Exchange): boolean {
-  const { template, isInTransaction, isLocal, canDeferCommit, splitPoints, choice } = exchange;
+  const { isBatch, isInTransaction, isLocal, canDeferCommit, splitPoints, choice } = exchange;
   if (isInTransaction || isLocal || canDeferCommit) return false;
-  const commands = template.split('; ');
-  const committed = splitPoints ? commands.slice(-1) : [template, ...commands];
-  return committed.some((sql) => READS_AND_WRITES.test(sql)) && choice.rivals.length > 0;
+  const committed = commandsOf(exchange).slice(splitPoints ? -1 : 0);
+  const readsAndWrites = committed.some(
+    (each, index) =>
+      each.verb === 'procedure' ||
+      (modifiesRows(each) &&
+        committed.slice(index).some((later) => hasSubquery(later) || (isBatch && later.verb === 'query'))),
+  );
+  return readsAndWrites && choice.rivals.length > 0;
 }
 
 function labelOf({ status, ok }: ServiceRun['attempts'][number]): string {

@@ -45,7 +45,7 @@ export class ChangeRecorder {
     const recent = [...exchangesOf(events.slice(this.seen)), ...this.unanswered];
     this.seen = events.length;
     this.unanswered = recent.filter(({ wasBlocked, reply }) => wasBlocked && reply === undefined);
-    const writer = recent.find((each) => isDurable(each) && each.isSignificant && !each.isStubCall);
+    const writer = recent.find((each) => isDurable(each) && each.isSignificant && each.verb !== 'call');
     const before = this.sample;
     if (before !== undefined && writer === undefined) return;
     this.sample = await sampleData(this.testbed);

@@ -35,7 +35,7 @@ export function noteOf(
   if (kind === 'response') return 'response';
   // An outside call can take any time, whereas a process rarely stalls for longer than its lock.
   const isStall = (event: ServiceEvent): boolean =>
-    event.kind === 'deviation' && event.deviation.kind === 'pause' && !event.message.isStubCall;
+    event.kind === 'deviation' && event.deviation.kind === 'pause' && event.message.verb !== 'call';
   if (events.some(isStall)) return 'stalled-process';
   if (kind === 'acknowledgement') return plan.usage && isIdempotent(plan, run, refusedWith) ? 'idempotent' : undefined;
   if (differences.every(isTimestamp)) return 'timestamp';

@@ -6,8 +6,6 @@ import type { RaceError, Violation } from '../model/violation.ts';
 
 /** With these statuses, a service reports a conflict or a lock on purpose (RFC 9110, 4918 and 6585). */
 const DELIBERATE = [409, 412, 423, 429];
-/** An insert without a conflict clause either changes a row or fails. */
-const PLAIN_INSERT = /^insert into\b(?!.*\b(?:on conflict|select)\b)/is;
 
 export class RaceErrors {
   private readonly plan: ServicePlan;
@@ -70,9 +68,11 @@ function responsesAfterStoreError(exchanges: readonly Exchange[]): Exchange[] {
 
 /** An embedded store shows no error of a statement, but the transaction of a failed insert ends without a commit. */
 export function findStoreError(exchanges: readonly Exchange[]): Exchange | undefined {
-  return exchanges.find(({ role, isError, isStubCall, isLocal, template, actor }, index) => {
-    if (role !== 'round-trip' || isStubCall) return false;
-    if (isError || !isLocal || !PLAIN_INSERT.test(template)) return isError;
-    return !exchanges.slice(index + 1).some((each) => each.actor === actor && each.isCommit);
+  return exchanges.find(({ role, isError, verb, isLocal, clauses, actor }, index) => {
+    if (role !== 'round-trip' || verb === 'call') return false;
+    // An insert without a conflict clause either changes a row or fails.
+    const isUnconditional = verb === 'insert' && !clauses?.conflict && !clauses?.subquery;
+    if (isError || !isLocal || !isUnconditional) return isError;
+    return !exchanges.slice(index + 1).some((each) => each.actor === actor && each.verb === 'commit');
   });
 }

@@ -3,6 +3,7 @@
 import type { ResponseRow, TestbedData } from '../../../kernel/services/testbed.ts';
 import { visibleText } from '../model/html.ts';
 import { maskValues } from '../model/masks.ts';
+import { clausesOf } from '../model/meaning.ts';
 import type { Answer, Delta, Item, Outcome, StoredData } from '../model/outcome.ts';
 import { CALLS, RESPONSES } from '../model/outcome.ts';
 import { type Exchange, effectsOf, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
@@ -106,8 +107,8 @@ function answersOf(
         actor,
         isOk: ok,
         writes: effectsOf(own).map(labelOf),
-        reads: own.flatMap(({ isRead, reads = [], template }) =>
-          isRead || /\breturning\b/i.test(template) ? reads : [],
+        reads: own.flatMap((each) =>
+          each.isRead || clausesOf(each).some(({ hasReturning }) => hasReturning) ? (each.reads ?? []) : [],
         ),
       };
     });

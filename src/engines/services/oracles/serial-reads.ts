@@ -1,8 +1,8 @@
 /** Compares the reads of a failing run with a serial run, so that the report can blame the one that made the difference. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
+import { isQuery } from '../model/meaning.ts';
 import { subjectOf } from '../model/outcome.ts';
 import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';

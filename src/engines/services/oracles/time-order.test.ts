@@ -17,7 +17,7 @@ test.each([
   ['select from mails, readers where sent <> seen', false],
   ["select sent->>'seen' from mails, readers", false],
 ])('%s compares the two times: %s', (text, isCompared) => {
-  const read = { ...statement('A', 'select', 'mails'), text, reads: ['mails', 'readers'] };
+  const read = { ...statement('A', text, 'mails'), reads: ['mails', 'readers'] };
   const order = timeOrdersOf(DELTA, [read]).find(({ column }) => column === 'seen');
   expect(order).toEqual(
     isCompared ? { source: 'readers', column: 'seen', other: 'mails.sent', before: 0, after: 1 } : undefined,

@@ -5,14 +5,12 @@
 
 import { variableText } from '../../../kernel/services/expand-variables.ts';
 import { mayAccess } from '../model/conflicts.ts';
+import { clausesOf } from '../model/meaning.ts';
 import type { Delta, Item, Outcome, TimeOrder } from '../model/outcome.ts';
 import type { Exchange } from '../model/schedule.ts';
 import type { Difference } from '../model/violation.ts';
 import { subtract } from './state-difference.ts';
 import { preciseTimeMs, timeTextsIn } from './values.ts';
-
-/** The names on both sides of an inequality, or the field of MongoDB's range operators. */
-const INEQUALITY = /\b(\w+)["`]?\s*(?<!-)[<>]=?(?![<>])\s*(?:["`]?\w+["`]?\.)?["`]?(\w*)|\b(\w+)\W+\$[gl]te?\b/g;
 
 interface Time {
   readonly source: string;
@@ -25,7 +23,7 @@ export function timeOrdersOf({ added, removed }: Delta, work: readonly Exchange[
   const written = subtract(timesOf(added), old, JSON.stringify);
   const orders = new Map<string, TimeOrder>();
   for (const statement of written.length > 1 ? work : []) {
-    const names = [...statement.text.matchAll(INEQUALITY)].flatMap((match) => match.slice(1));
+    const names = clausesOf(statement).flatMap(({ ordering = [] }) => ordering);
     const isNamed = ({ source, column }: Time): boolean => names.includes(column) && mayAccess(statement, source);
     const compared = written.filter(isNamed);
     if (compared.length === 0) continue;

@@ -15,7 +15,7 @@ function casesOf(hasLock: boolean): string[] {
         reads: ['teams'],
       }),
       ...tables.map((table) => statement('A', `update ${table}`, table)),
-      statement('A', 'commit', '', { ...access([...locked, ...tables]), reads: [], isCommit: true }),
+      statement('A', 'commit', '', { ...access([...locked, ...tables]), reads: [], verb: 'commit' }),
     ];
     const request = { method: 'POST', path: `/p${index}`, headers: {}, save: {} };
     return { number: index + 1, request, status: 200, cookies: [], jobs: [], delta: { added: [], removed: [] }, work };

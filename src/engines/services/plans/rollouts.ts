@@ -48,7 +48,7 @@ export function scheduleOf(rollout: Rollout, order: readonly string[] = []): Ser
 
 /** The two runs differ in the fields that depend on chance, on the clock or on a restart of the workers. */
 export function referenceSchedules(version: Version, { roundLength }: UpgradePlan): ServiceSchedule[] {
-  const base = { prefix: install(version), isReference: true } as const;
+  const base = { prefix: install(version), isSingleVersion: true } as const;
   const steps = [send(version, roundLength), workers(), workers(version), send(version)];
   return [
     scheduleOf({ ...base, steps: [send(version)] }),

@@ -9,7 +9,7 @@ export function changedTargets(step: Step): string[] {
   return [
     ...subjectsOf(step.delta),
     ...(step.writesFiles ? ['files'] : []),
-    ...new Set(effectsOf(step.work).flatMap(({ isStubCall, target }) => (isStubCall ? target : []))),
+    ...new Set(effectsOf(step.work).flatMap(({ verb, target }) => (verb === 'call' ? target : []))),
   ];
 }
 

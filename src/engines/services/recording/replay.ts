@@ -136,10 +136,10 @@ export class Player {
     const isUnchanged = delta !== undefined && delta.added.length + delta.removed.length === 0;
 
     // An embedded store has a commit only if a statement changed a page.
-    const isUncommitted = effectsOf(own).every(({ isLocal, isCommit }) => isLocal && !isCommit);
+    const isUncommitted = effectsOf(own).every(({ isLocal, verb }) => isLocal && verb !== 'commit');
     // A proxy must assume that a cursor or a function writes, which would make most pages a case.
     if (isUnchanged && (isUncommitted || ('method' in request && request.method === 'GET')))
-      for (const exchange of own) if (!exchange.isStubCall) Object.assign(exchange, { hasEffect: false });
+      for (const exchange of own) if (exchange.verb !== 'call') Object.assign(exchange, { hasEffect: false });
     const { writes } = scheduler;
     if (effectsOf(own).length > 0 || request.waitMs) await runBackgroundWork(scheduler, request.waitMs ?? WAIT_MS);
     const jobs = workOf(scheduler).filter((each) => !own.includes(each) && !this.isMaintenance(each));
@@ -178,9 +178,9 @@ export class Player {
    */
   private isMaintenance(exchange: Exchange): boolean {
     const { housekeeping } = this;
-    const { isRoutine, isCommit, isPoll, name } = exchange;
+    const { isRoutine, verb, isPoll, name } = exchange;
     const isWait = housekeeping.idle.some((each) => each.wasBlocked && each.name === name);
-    return (isRoutine === true && (isPoll || !isCommit)) || isWait || housekeeping.isStartupWork(exchange);
+    return (isRoutine === true && (isPoll || verb !== 'commit')) || isWait || housekeeping.isStartupWork(exchange);
   }
 
   /** The changes since the last call, or undefined while a table is locked. */

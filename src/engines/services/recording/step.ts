@@ -3,8 +3,8 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import type { ChangedFunction } from '../../../kernel/services/code-change.ts';
 import { expandVariables } from '../../../kernel/services/expand-variables.ts';
-import { isQuery } from '../model/conflicts.ts';
 import { maskValues } from '../model/masks.ts';
+import { isQuery } from '../model/meaning.ts';
 import type { Delta } from '../model/outcome.ts';
 import { type Exchange, effectsOf } from '../model/schedule.ts';
 import type { ClientRequest } from '../model/service-plan.ts';

@@ -2,7 +2,7 @@
 
 import { variableText } from '../../../kernel/services/expand-variables.ts';
 import { sessionIdsOf } from '../../../kernel/services/session-ids.ts';
-import { isQuery } from '../model/conflicts.ts';
+import { isQuery } from '../model/meaning.ts';
 import { maskValues } from '../model/masks.ts';
 import { type Item, subjectOf, subjectsOf } from '../model/outcome.ts';
 import { effectsOf } from '../model/schedule.ts';
@@ -58,7 +58,7 @@ export function hasMainEffect(step: Step, { incidental }: DataUsage): boolean {
     effectsOf(step.work).length > 0 &&
     (changed.length === 0 ||
       changed.some((each) => !incidental.includes(each)) ||
-      effectsOf(step.work).some(({ isStubCall }) => isStubCall))
+      effectsOf(step.work).some(({ verb }) => verb === 'call'))
   );
 }
 

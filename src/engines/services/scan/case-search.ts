@@ -191,7 +191,7 @@ export class CaseSearch {
     }
     if (subject.kind !== 'effects') return search;
     const isExpected = ({ calls }: ServiceRun): boolean =>
-      calls.length > 0 || !subject.first.work.some(({ isStubCall }) => isStubCall);
+      calls.length > 0 || !subject.first.work.some(({ verb }) => verb === 'call');
     const once = await alone(1, { isExpected });
     if (!isExpected(once)) throw new Undecided('search/diverged', 'the request did not repeat its outside calls');
     const checks = effectChecks(once);

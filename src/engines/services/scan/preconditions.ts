@@ -30,15 +30,13 @@ export function mayWriteBeforeJob(run: ServiceRun, plan: ServicePlan): boolean {
 /** Whether a refused copy has changed what the successful one writes too, as when it releases the other's lock. */
 export function hasWritingRefusal(run: ServiceRun, plan: ServicePlan): boolean {
   const refused = run.responses.flatMap(({ actor, ok }) => (ok ? [] : actor));
-  const writes = effectsOf(workOf(run)).filter((each) => isDurable(each) && !isRollback(each) && isMain(each, plan));
+  const writes = effectsOf(workOf(run)).filter(
+    (each) => isDurable(each) && each.verb !== 'rollback' && isMain(each, plan),
+  );
   return writes.some(
     (write) =>
       refused.includes(write.actor) && writes.some((other) => !refused.includes(other.actor) && affects(write, other)),
   );
-}
-
-function isRollback({ template }: Exchange): boolean {
-  return /^\s*rollback\b/i.test(template);
 }
 
 function isMain({ writes = [] }: Exchange, { usage }: ServicePlan): boolean {

@@ -11,6 +11,7 @@ import { affects, isDurable } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { APPLIES_TO, isWebhookRequest } from '../model/deviations.ts';
 import { maskTimesAndTokens } from '../model/masks.ts';
+import { clausesOf } from '../model/meaning.ts';
 import {
   type Deviation,
   type DeviationKind,
@@ -24,8 +25,6 @@ import { isHttpAction, isWebhook, type ServicePlan } from '../model/service-plan
 
 /** The limit of a name in a scenario. */
 const LABEL_LENGTH_MAX = 200;
-/** A conditional write, or a script, as libraries for locks send them. */
-const ACQUISITION = /\b(?:(?:set)?nx|eval(?:sha)?)\b/i;
 
 export interface Branch {
   readonly deviation: Deviation;
@@ -170,7 +169,7 @@ class Walk {
     return (
       this.requesting.has(exchange.actor) &&
       isOwnWrite(exchange) &&
-      !exchange.isStubCall &&
+      exchange.verb !== 'call' &&
       this.exchanges.slice(this.index + 1).some(isOwnWrite)
     );
   }
@@ -183,7 +182,7 @@ class Walk {
       isOwn(each) &&
       !this.space.isBookkeeping?.(each) &&
       this.space.plan.testbed.stores[each.target]?.canEvict === true &&
-      ACQUISITION.test(each.text);
+      clausesOf(each).some(({ lock }) => lock?.kind === 'key');
     const later = exchanges.slice(index + 1).filter(isOwn);
     return (
       isOwn(exchange) &&
@@ -249,7 +248,7 @@ class Walk {
         (each) =>
           each.isSignificant &&
           isDurable(each) &&
-          (!each.isStubCall || exchanges.some((poll) => poll.isPoll && poll.target === each.target)),
+          (each.verb !== 'call' || exchanges.some((poll) => poll.isPoll && poll.target === each.target)),
       );
   }
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { createPrng } from '../../../kernel/prng.ts';
+import { meaningOf } from '../../../runtime/services/stores/sql-meaning.ts';
 import type { Deviation, Exchange, ServiceRun } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { Equivalence } from './equivalence.ts';
@@ -160,7 +161,7 @@ class Database {
       text: `${kind} ${key}`,
       position: `${actor} ${client.sent}`,
       isRead,
-      isCommit: kind === 'commit',
+      ...meaningOf(template),
       reads: table ? [table] : [],
       writes: isRead || !table ? [] : [table],
       parents: PARENTS[table] ?? [],

@@ -11,18 +11,14 @@ import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { maskTimesAndTokens } from '../model/masks.ts';
+import { clausesOf, insertsConstants, isQuery, mayHaveVerb } from '../model/meaning.ts';
 import { exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import { isPlainInsert, type Masked, maskOwnValues, timestampedTables } from './own-values.ts';
+import { type Masked, maskOwnValues, timestampedTables } from './own-values.ts';
 
 /** One run at the commit of a transaction with this many writes may save several others. */
 const LONG_TRANSACTION_WRITES = 2;
-/** The result of such a statement can depend on which of two times or ids is the greater. */
-const COMPARISON = /[<>]|&&|\b(?:between|overlaps|max|min|over|distinct on|order by\b.*\b(?:limit|fetch))\b/i;
-/** An insert of constants, whose subquery decides only the row count. */
-const CONDITIONAL_INSERT =
-  /^insert into [^()]*\([^()]*\) select (?:(?!\b(?:from|select)\b).)* where not exists ?\( ?select\b(?!.*\bselect\b)/i;
 
 /** A statement of the held request. The point before the nth is 2n, and the point before its implicit commit is 2n + 1. */
 interface Held {
@@ -123,7 +119,7 @@ export class Equivalence {
   isAtLongCommit(schedule: ServiceSchedule): boolean {
     const { order, point = 0 } = this.locate(schedule) ?? {};
     const { statement, transactionWrites = [] } = order?.held[point / 2] ?? {};
-    return statement?.isCommit === true && transactionWrites.length >= LONG_TRANSACTION_WRITES;
+    return statement?.verb === 'commit' && transactionWrites.length >= LONG_TRANSACTION_WRITES;
   }
 
   private locate({
@@ -175,14 +171,14 @@ export class Equivalence {
       .slice(0, point / 2)
       .some((each) => hasWritten(each.statement) && overlaps(statement, each.statement));
     const comparesOwnValue = followsOwnWrite || (statement.hasOwnValue && this.isStamped(write));
-    if (comparesOwnValue && COMPARISON.test(statement.template)) return false;
+    if (comparesOwnValue && clausesOf(statement).some(({ ordering }) => ordering)) return false;
     // An earlier commit of the held request may have overwritten the other's write in a serial order.
     return this.isUsual(write) && commitsOf(all, statement).every((each) => each >= point);
   }
 
   /** Whether both statements take a value from one increasing source: the clock, or the sequence of a table. */
   private isOrderedWith(statement: Masked, write: Masked): boolean {
-    const inserts = [statement, write].every((each) => hasWritten(each) && /\binsert\b/i.test(each.template));
+    const inserts = [statement, write].every((each) => hasWritten(each) && mayHaveVerb(each, 'insert'));
     // A trigger or a default may store a time that a later write replaces.
     const readClock = [statement, write].every((each) => each.readsClock || (hasWritten(each) && this.isStamped(each)));
     return readClock || (inserts && overlaps(statement, write));
@@ -194,12 +190,12 @@ export class Equivalence {
 
   /** `isComparable` is true if the serial orders show the data before and after the write, and no state lies between. */
   private observes(reader: Masked, writer: Masked, isComparable: () => boolean): boolean {
-    if (!hasWritten(writer) || reader.isCommit) return false;
+    if (!hasWritten(writer) || reader.verb === 'commit') return false;
     const { first, last } = this.counterparts.get(reader) ?? {};
     const isUnaffected = [first, last].every((each) => each !== undefined && hasSameResult(reader, each));
     if (isUnaffected && isComparable()) return false;
     // A foreign key lets a write fail because of another table, and lets a delete cascade.
-    if (!isUnaffected && (!reader.isRead || /\bdelete\b/i.test(writer.template))) return true;
+    if (!isUnaffected && (!reader.isRead || mayHaveVerb(writer, 'delete'))) return true;
     const isSql = this.plan.testbed.stores[reader.target]?.isSql === true;
     const readsView = isSql && reader.reads?.some((name) => !this.tables.has(baseName(name))) === true;
     return readsView || overlaps(reader, writer);
@@ -209,7 +205,7 @@ export class Equivalence {
   private hasMetLock(statement: Masked): boolean {
     const { wasBlocked, isError, isRead } = statement;
     const { first } = this.counterparts.get(statement) ?? {};
-    const isAsAlone = /\b(?:skip locked|pg_try_)/i.test(statement.template) ? hasSameResult : hasSameReply;
+    const isAsAlone = clausesOf(statement).some(({ lock }) => lock?.isTry) ? hasSameResult : hasSameReply;
     return wasBlocked === true || isError === true || !(isRead || (first && isAsAlone(statement, first)));
   }
 
@@ -256,12 +252,12 @@ function byOccurrence(statements: readonly Masked[]): Map<string, Masked> {
 function heldOf(statements: readonly Masked[]): Held[] {
   const open = new Map<number | undefined, Held[]>();
   return statements.map((statement, index) => {
-    const { connection, isInTransaction, isRead, isCommit } = statement;
+    const { connection, isInTransaction, isRead, verb } = statement;
     const transaction = open.get(connection) ?? [];
     const transactionWrites = transaction[0]?.transactionWrites ?? [];
     const position = fingerprint(statement.position);
     const held = { statement, position, point: 2 * index, endPoint: 2 * statements.length - 1, transactionWrites };
-    if (!isRead && !isCommit) transactionWrites.push(statement);
+    if (!isRead && verb !== 'commit') transactionWrites.push(statement);
     open.set(connection, isInTransaction ? [...transaction, held] : []);
     if (!isInTransaction)
       for (const each of [...transaction, held]) each.endPoint = held.point + Number(transaction.length === 0);
@@ -277,9 +273,9 @@ function commitsOf(all: readonly Held[], statement: Masked): number[] {
 
 /** A foreign key locks the row that it refers to. If the keys are unknown, any two transactions can deadlock. */
 function mayBlock({ statement, transactionWrites }: Held, other: Masked): boolean {
-  if ([statement, other].some(({ isRead, isCommit }) => isRead || isCommit)) return false;
+  if ([statement, other].some(({ isRead, verb }) => isRead || verb === 'commit')) return false;
   // An insert that skips a conflicting row does not lock it.
-  if (statement.hasEffect === false && /^insert\b(?!.*\bselect\b).*\bdo nothing\b/i.test(statement.template))
+  if (statement.hasEffect === false && insertsConstants(statement) && statement.clauses?.conflict === 'skip')
     return false;
   const isAmong = (names: readonly string[] = [], { writes }: Masked): boolean =>
     names.some((name) => writes?.includes(name));
@@ -289,8 +285,8 @@ function mayBlock({ statement, transactionWrites }: Held, other: Masked): boolea
   return statement.isInTransaction === true && (isAmong(statement.parents, other) || isAmong(other.parents, statement));
 }
 
-function hasWritten({ isRead, isCommit, hasEffect }: Masked): boolean {
-  return !isRead && !isCommit && hasEffect !== false;
+function hasWritten({ isRead, verb, hasEffect }: Masked): boolean {
+  return !isRead && verb !== 'commit' && hasEffect !== false;
 }
 
 function overlaps(reader: Masked, { writes = [] }: Masked): boolean {
@@ -299,14 +295,14 @@ function overlaps(reader: Masked, { writes = [] }: Masked): boolean {
 
 /** The arguments of a write have times and new ids. A subquery hides what a write read. */
 function hasSameResult(own: Masked, other: Masked): boolean {
-  const { isRead, template, text } = own;
-  if (isRead || /^select\b/i.test(template)) return text === other.text && hasSameReply(own, other);
-  return (!/\bselect\b/i.test(template) || CONDITIONAL_INSERT.test(template)) && hasSameReply(own, other);
+  if (own.isRead || own.verb === 'query') return own.text === other.text && hasSameReply(own, other);
+  const hidesRead = mayHaveVerb(own, 'procedure') || (isQuery(own) && own.clauses?.subquery !== 'guard');
+  return !hidesRead && hasSameReply(own, other);
 }
 
 /** An insert returns its new id. */
 function hasSameReply(own: Masked, other: Masked): boolean {
   if (own.digest === undefined || own.isError || other.isError) return false;
   const isEqual = own.content && other.content ? own.content === other.content : own.digest === other.digest;
-  return isEqual || (isPlainInsert(own) && own.hasEffect === other.hasEffect);
+  return isEqual || (insertsConstants(own) && own.hasEffect === other.hasEffect);
 }

@@ -3,11 +3,13 @@
  * statements, and faults at outside calls and durable writes. A quick search runs only these. Their number does not
  * depend on reads of tables that nobody writes.
  */
+
 import { groupBy } from '../../../kernel/group-by.ts';
 import { isDurable, isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { isOutage } from '../model/deviations.ts';
 import { maskValues } from '../model/masks.ts';
+import { isQuery } from '../model/meaning.ts';
 import {
   type DeviationKind,
   type Exchange,
@@ -102,16 +104,16 @@ export class Likelihood {
     if (isFault(deviation)) return this.faultTier(branch, context);
     // A race on memory can be at any round trip, and most such variables are set when a request begins.
     const isOnMemory =
-      deviation.kind === 'switch' && exchange.role === 'round-trip' && (context.index < 2 || exchange.isStubCall);
+      deviation.kind === 'switch' && exchange.role === 'round-trip' && (context.index < 2 || exchange.verb === 'call');
     if (schedule.isShared) return isOnMemory ? 4 : undefined;
     return this.preemptionTier(branch, context) ?? (this.plan.hasOneReplica && isOnMemory ? 4 : undefined);
   }
 
   private preemptionTier({ deviation, exchange, cost }: Branch, context: Context): Tier | undefined {
-    const { role, isRead, isCommit, isStubCall, isSubscription, hasEffect, isRoutine, template } = exchange;
+    const { role, isRead, verb, hasEffect, isRoutine } = exchange;
     const { actions } = this.plan;
     if (deviation.kind === 'overtake') return isRead || isRoutine ? undefined : 2;
-    if (deviation.kind === 'split') return /\bselect\b/i.test(template) || isOpaque(exchange) ? 2 : 8;
+    if (deviation.kind === 'split') return isQuery(exchange) || isOpaque(exchange) ? 2 : 8;
     if (deviation.kind === 'split-batch')
       return likelySplitPoints(exchange).includes(deviation.splitAfter ?? 0) ? 2 : undefined;
     if (cost === 0) return 4;
@@ -119,10 +121,10 @@ export class Likelihood {
     const [rival = ''] = deviation.first ?? [];
     // A worker can notice a request only after that has published something.
     const isNotified = actions.some(({ actor }) => actor === exchange.actor) && this.plan.workers.includes(rival);
-    if (isNotified) return context.followsDurableWrite || (isCommit && hasEffect) ? 1 : undefined;
+    if (isNotified) return context.followsDurableWrite || (verb === 'commit' && hasEffect) ? 1 : undefined;
     if (!context.hasAccessed) return undefined;
-    if (isCommit) return hasEffect ? 2 : undefined;
-    if (context.isReadModifyWrite || isSubscription || (isStubCall && !isRead)) return 1;
+    if (verb === 'commit') return hasEffect ? 2 : undefined;
+    if (context.isReadModifyWrite || verb === 'subscribe' || (verb === 'call' && !isRead)) return 1;
     if (!isRead) return 2;
     return context.isFirstAccess ? 8 : undefined;
   }
@@ -135,7 +137,7 @@ export class Likelihood {
     const { plan, seen } = this;
     const tier = this.faultTiers(exchange, context)[kind];
     if (kind === 'evict' || kind === 'lag') return tier;
-    const isPerStore = isOutage(kind) && !exchange.isStubCall;
+    const isPerStore = isOutage(kind) && exchange.verb !== 'call';
     const point = isPerStore ? exchange.target : `${kindOf(exchange)} ${context.iteration}`;
     // Another serial order lets other actions run during a pause.
     const others = kind === 'pause' ? exchange.choice.rivals.map((rival) => programOf(plan, rival)) : [];
@@ -146,7 +148,7 @@ export class Likelihood {
   }
 
   private faultTiers(exchange: Exchange, context: Context): FaultTiers {
-    const { role, actor, isStubCall, isRead, isRoutine, isCommit, isPoll } = exchange;
+    const { role, actor, verb, isRead, isRoutine, isPoll } = exchange;
     const { plan } = this;
     // A handler makes no round trip for an event that it ignores.
     if (role === 'request') return context.isLast ? {} : { late: 1 };
@@ -156,16 +158,16 @@ export class Likelihood {
     const hasCopy = plan.actions.some(
       (each) => each.actor !== actor && programOf(plan, each.actor) === programOf(plan, actor),
     );
-    const isRaced = !hasCopy && context.hasAccessed && (context.isReadModifyWrite || isStubCall);
+    const isRaced = !hasCopy && context.hasAccessed && (context.isReadModifyWrite || verb === 'call');
     const common: FaultTiers = {
       ...(isRaced && { 'client-timeout': 2 }),
       ...(!isRoutine && { evict: 2 }),
       ...(context.index === 0 && { stop: 8 }),
     };
-    if (isStubCall) return { ...common, ...FAULT_TIERS[isRead ? 'lookup' : 'call'] };
+    if (verb === 'call') return { ...common, ...FAULT_TIERS[isRead ? 'lookup' : 'call'] };
     if (context.isFirstWriteOfTransaction && !isRoutine) return { ...common, ...FAULT_TIERS.transaction };
-    return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll))
-      ? { ...common, ...FAULT_TIERS.write, outage: 4, 'outage-after-effect': 8, ...(isCommit && { error: 2 }) }
+    return isDurable(exchange) && (!isRoutine || (verb === 'commit' && !isPoll))
+      ? { ...common, ...FAULT_TIERS.write, outage: 4, 'outage-after-effect': 8, ...(verb === 'commit' && { error: 2 }) }
       : common;
   }
 
@@ -216,5 +218,5 @@ function likelySplitPoints({ splitPoints = [] }: Exchange): number[] {
 function kindOf(exchange: Exchange): string {
   // The write transactions of an embedded store can begin alike without being a loop.
   if (exchange.isLocal && isOpaque(exchange)) return exchange.position;
-  return `${labelOf(exchange)} ${exchange.isCommit ? maskValues(String(exchange.writes)) : ''}`;
+  return `${labelOf(exchange)} ${exchange.verb === 'commit' ? maskValues(String(exchange.writes)) : ''}`;
 }

@@ -3,6 +3,7 @@
  * because each step moves the clock. A value of the other request, or of the setup, stays as it is.
  */
 
+import { insertsConstants } from '../model/meaning.ts';
 import { type Exchange, exchangesOf, type ServiceRun } from '../model/schedule.ts';
 import { preciseTimeMs, timesIn } from '../oracles/values.ts';
 
@@ -34,7 +35,7 @@ export function maskOwnValues({ events, outcome }: ServiceRun): Masked[] {
         return request.ids.get(value);
       });
     const text = mask(exchange.text, request.isKnown && role === 'round-trip');
-    const content = exchange.content && mask(exchange.content, isPlainInsert(exchange));
+    const content = exchange.content && mask(exchange.content, insertsConstants(exchange));
     // A later UUID may come from a reply that the proxy did not decode.
     request.isKnown &&= role !== 'round-trip' || content !== undefined;
     requests.set(actor, request);
@@ -48,8 +49,4 @@ export function timestampedTables({ outcome }: ServiceRun): string[] {
   const { added = [], startMs = 0, endMs = 0 } = outcome ?? {};
   const isCurrent = (ms: number): boolean => startMs - 1_000 < ms && ms <= endMs;
   return added.flatMap(({ resource, row }) => (timesIn(JSON.stringify(row)).some(isCurrent) ? resource : []));
-}
-
-export function isPlainInsert({ template }: Exchange): boolean {
-  return /^insert\b/i.test(template) && !/\b(?:update|select)\b/i.test(template);
 }

@@ -9,7 +9,7 @@ import { Planner } from './planner.ts';
 
 const OPEN = { isInTransaction: true, isTransient: true };
 const CLIENT = { target: 'client', canFail: false, reads: [], writes: [], hasEffect: false };
-const STUB = { target: 'api', isStubCall: true } as const;
+const STUB = { target: 'api', verb: 'call' } as const;
 
 const CHECKOUT = [
   statement('A', 'POST', '', { ...CLIENT, role: 'request' }),
@@ -19,7 +19,7 @@ const CHECKOUT = [
   statement('A', 'select stock again', 'stock', OPEN),
   statement('A', 'update stock', 'stock', OPEN),
   statement('A', 'insert orders', 'orders', OPEN),
-  statement('A', 'commit', 'stock', { isCommit: true, canFail: false }),
+  statement('A', 'commit', 'stock', { verb: 'commit', canFail: false }),
   statement('A', 'get /rate', 'api', STUB),
   statement('A', 'post /charge', 'api', STUB),
   statement('A', 'OK', '', { ...CLIENT, role: 'response' }),
@@ -33,9 +33,11 @@ function planOf(
 ) {
   const exchanges = [...statements, statement(rival, 'select', 'other')].map((each, index) => ({
     ...each,
-    canFail: each.canFail ?? true,
     position: String(index),
-    choice: each.choice ?? { rivals: each.actor === 'A' ? [rival] : [], siblings: [], isFree: index === 0 },
+    choice:
+      each.choice.rivals.length > 0
+        ? each.choice
+        : { rivals: each.actor === 'A' ? [rival] : [], siblings: [], isFree: index === 0 },
   }));
   const plan = planWith({
     actions: [action('A', {}), action('B', { path: '/b' })],
@@ -130,14 +132,14 @@ test('two iterations stand for a loop, one outage for a store, and a subquery ma
 
 test('a script may write the key that a cache fill has read', () => {
   const { reads: _, writes: __, ...script } = statement('B', 'eval', '');
-  const fill = [CHECKOUT[0]!, statement('A', 'get price', 'price'), statement('A', 'set cache', 'cache')];
+  const fill = [CHECKOUT[0]!, statement('A', 'get price', 'price'), statement('A', 'update cache', 'cache')];
   expect([fill, [...fill, script]].map((each) => points(planOf(each, []).likely))).toEqual(['', 'set cache']);
 });
 
 const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'declare', 'queues')];
 
 test('the commit of a job gets faults, although an empty poll commits with the same reply', () => {
-  const commit = (isPoll: boolean) => statement('A', 'commit', 'jobs', { isCommit: true, isRoutine: true, isPoll });
+  const commit = (isPoll: boolean) => statement('A', 'commit', 'jobs', { verb: 'commit', isRoutine: true, isPoll });
   expect([false, true].map((isPoll) => byKind(planOf([commit(isPoll)], ['kill']).likely).kill)).toEqual([
     'commit',
     undefined,

@@ -57,8 +57,8 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
   }
 
   async runFirst(executor: Executor, options: AttemptOptions = {}): Promise<JudgedRun> {
-    const hasSamples = this.plan.checks.length > 0;
-    const run = await this.runner.decide(executor, itemAt(this.orders, 0), { ...options, ...A_DAY, hasSamples });
+    const use = this.plan.checks.length > 0 ? 'samples' : undefined;
+    const run = await this.runner.decide(executor, itemAt(this.orders, 0), { ...options, ...A_DAY, use });
     this.emit({ type: 'began', run });
     return run;
   }
@@ -118,7 +118,7 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
       const run = await this.checkRemembered(executor, each);
       if (run !== each) return emit({ type: 'schedule', run, cost: 0, index: 0 });
     }
-    const options = { isConfirming: true, ...(scenario.deviations.length === 0 && A_DAY) };
+    const options: AttemptOptions = { use: 'report', ...(scenario.deviations.length === 0 && A_DAY) };
     for (let index = 0; index < runs; index++) {
       const isFirst = record.failure === undefined;
       let run: ServiceRun = await runner.replay(executor, scenario, options, isFirst);

@@ -1,6 +1,6 @@
 /** A testbed in memory. Programs are generators, and use a store `db` of numbers, locks and queues, and a stub `api`. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { Fate, OnReply, RoundTrip } from '../../../kernel/services/statement.ts';
+import type { Fate, OnReply, RoundTrip, Verb } from '../../../kernel/services/statement.ts';
 import type { CallRow, Row, Testbed, TestbedSpec } from '../../../kernel/services/testbed.ts';
 
 /** `pop` waits for a job, and `take` returns 0 without one. `claim` increments a key if it is 0, and commits implicitly. */
@@ -33,6 +33,8 @@ export interface World {
   readonly checks: Readonly<Record<string, (state: State) => boolean>>;
   readonly seed: Data;
 }
+
+const VERBS: Partial<Record<Operation[0], Verb>> = { get: 'query', set: 'update', call: 'call' };
 
 interface Thread {
   readonly id: number;
@@ -234,12 +236,12 @@ lastStubTimerMs = (): number => -Infinity;
       target: kind === 'call' ? 'api' : 'db',
       template: `${kind} ${key}`,
       text: operation.join(' '),
+      verb: VERBS[kind] ?? 'write',
       isRead: kind === 'get',
       reads: [key],
       writes: kind === 'get' ? [] : [key],
       canFail: true,
       ...(kind === 'transact' && { reads: key.split(' '), writes: key.split(' ') }),
-      ...(kind === 'call' && { isStubCall: true }),
       ...(kind === 'claim' && { canDeferCommit: true }),
       release: (fate, onReply) => {
         this.trips.delete(trip);

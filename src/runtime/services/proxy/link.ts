@@ -28,7 +28,7 @@ const IMPLICIT_COMMIT: Statement = {
   text: 'implicit commit',
   isRead: false,
   canFail: false,
-  isCommit: true,
+  verb: 'commit',
   ...NO_ACCESS,
 };
 const DELIVERED: Reply = {
@@ -299,14 +299,10 @@ export class Link {
     this.forward([{ request: head, withheld, onResult }]);
   }
 
-  private replyOf(
-    { canFail, isRead, isCommit, isLocal }: Statement,
-    results: readonly Result[],
-    isTail = false,
-  ): Reply {
+  private replyOf({ canFail, isRead, verb, isLocal }: Statement, results: readonly Result[], isTail = false): Reply {
     const { isInTransaction } = this.options.protocol;
     const isError = results.some((result) => result.isError);
-    const commitsEffect = (isCommit === true || (isTail && !isInTransaction)) && !isError && this.transaction.hasEffect;
+    const commitsEffect = (verb === 'commit' || (isTail && !isInTransaction)) && !isError && this.transaction.hasEffect;
     return {
       text: results
         .map(({ text }) => text)

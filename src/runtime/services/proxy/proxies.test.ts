@@ -39,7 +39,13 @@ async function release(fate: Fate): Promise<Reply | undefined> {
 /** Only the request `write` is held, and the echo of `delivery` is an unsolicited message. */
 function lineProtocol(): Protocol {
   const lineIn = (bytes: Buffer) => /^(.*)\n/.exec(bytes.toString())?.[1];
-  const statementOf = (text: string) => ({ template: text, text, isRead: false, canFail: true });
+  const statementOf = (text: string) => ({
+    verb: 'write' as const,
+    template: text,
+    text,
+    isRead: false,
+    canFail: true,
+  });
   const protocol = {
     isInTransaction: false,
     failing: { bytes: Buffer.from('fail\n'), expectsReply: true },

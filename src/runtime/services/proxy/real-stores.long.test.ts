@@ -126,7 +126,7 @@ function testDialect(cases: readonly (readonly [sql: string, steps: number, valu
     const step = await release('defer-commit');
     expect(step?.reply).toMatchObject({ isInTransaction: true, hasEffect: true });
     expect(testbed.held()).toMatchObject([
-      { template: 'implicit commit', isCommit: true, writes: ['t'], connection: step?.connection },
+      { template: 'implicit commit', verb: 'commit', writes: ['t'], connection: step?.connection },
     ]);
     expect([await rows(), a.socket.bytesRead]).toEqual(['SELECT 2 (1) (2)', bytesRead]);
     expect((await release('deliver'))?.reply?.text).toMatch(/^(?:COMMIT|OK 0)$/);

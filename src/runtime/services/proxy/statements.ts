@@ -1,5 +1,5 @@
 /** Combines the statements of a pipeline or a transaction. */
-import type { Statement } from '../../../kernel/services/statement.ts';
+import type { Meaning, Statement } from '../../../kernel/services/statement.ts';
 
 /** Both lists are absent if the access is unknown. */
 export type Access = Pick<Statement, 'reads' | 'writes'>;
@@ -14,6 +14,15 @@ export function joinAccess(parts: readonly Access[]): Access {
   };
 }
 
+export function joinMeanings(commands: readonly Meaning[]): Meaning {
+  const parts = commands.flatMap(({ verb, clauses, parts: own }) => own ?? { verb, ...(clauses && { clauses }) });
+  const [first, second] = parts;
+  if (second === undefined) return first ?? { verb: 'unknown' };
+  const verbs = new Set(parts.map(({ verb }) => verb));
+  const decisive = (['commit', 'subscribe'] as const).find((verb) => verbs.has(verb));
+  return { verb: decisive ?? (verbs.size === 1 ? second.verb : 'batch'), parts };
+}
+
 export function joinStatements(statements: readonly Statement[]): Statement {
   return {
     template: statements.map(({ template }) => template).join('; '),
@@ -21,8 +30,7 @@ export function joinStatements(statements: readonly Statement[]): Statement {
     isRead: statements.every(({ isRead }) => isRead),
     canFail: false,
     ...joinAccess(statements),
-    ...(statements.some(({ isCommit }) => isCommit) && { isCommit: true }),
-    ...(statements.some(({ isSubscription }) => isSubscription) && { isSubscription: true }),
+    ...joinMeanings(statements),
   };
 }
 

@@ -30,7 +30,8 @@ function decode(protocol: Protocol, chunks: readonly Chunk[]): string[] {
 
 function linesOf({ statement, description }: Request, { text, isError, hasEffect }: Result): string[] {
   if (statement === undefined) return isError && description ? [`unheld: ${description} => ${text}`] : [];
-  const { reads, writes, isRead, isCommit, isSubscription } = statement;
+  const { reads, writes, isRead, verb } = statement;
+  const [isCommit, isSubscription] = [verb === 'commit', verb === 'subscribe'];
   const flags = Object.entries({ isRead, isCommit, isSubscription, isError, hasEffect }).filter(([, isSet]) => isSet);
   const access = writes ? `r(${reads?.join()}) w(${writes.join()})` : 'unknown';
   return [[statement.text, '=>', text, '|', access, ...flags.map(([name]) => name)].join(' ')];

@@ -1,8 +1,9 @@
 /** Classifies the SQL of a round trip. SQL that no rule recognizes is held, which costs schedules but hides no bug. */
-import type { Statement } from '../../../kernel/services/statement.ts';
+import type { IsolationLevel, Meaning, Statement } from '../../../kernel/services/statement.ts';
 import { TextCache } from '../../../kernel/services/text-cache.ts';
 import type { Request } from '../proxy/protocol.ts';
-import { type Access, joinAccess, NO_ACCESS } from '../proxy/statements.ts';
+import { type Access, joinAccess, joinMeanings, NO_ACCESS } from '../proxy/statements.ts';
+import { meaningOf } from './sql-meaning.ts';
 
 export interface Execution {
   readonly sql: string;
@@ -28,6 +29,7 @@ interface Classification extends Analysis {
   readonly commands: readonly string[];
   /** The commands that can affect other sessions. */
   readonly held: readonly string[];
+  readonly meanings: readonly Meaning[];
   readonly text: string;
 }
 
@@ -48,9 +50,6 @@ const PING =
 const CATALOG_QUERY =
   /^(?:select|with)\b.*\b(?:from|join) (?:information_schema\.|(?:pg_catalog\.)?pg_(?:type|class|namespace|attribute|range|enum|settings)\b)/i;
 const TRANSACTION_END = /^(?:commit|end|rollback|abort)\b/i;
-const COMMIT = /^(?:commit|end)(?: work| transaction)?(?: and .*)?$/i;
-const ROLLBACK = /^(?:rollback|abort)\b(?! prepared)/i;
-const LISTEN = /^listen\b/i;
 export const DML = /^[( ]*(?:select|insert|update|delete|merge|replace|with)\b/i;
 
 /** The connections of one store share a classifier, which memoizes by SQL text and parses once per template. */
@@ -58,6 +57,7 @@ export class SqlClassifier {
   private readonly analyze: (sql: string) => Analysis;
   private readonly byText = new TextCache<Classification>();
   private readonly byTemplate = new TextCache<Analysis>();
+  private readonly byCommand = new TextCache<Meaning>();
 
   /** `analyze` may throw on SQL that it cannot parse. */
   constructor(analyze: (sql: string) => Analysis) {
@@ -65,7 +65,12 @@ export class SqlClassifier {
   }
 
   /** SQL that only concerns its own session, such as what drivers send on a new connection, gets no statement. */
-  request(bytes: Buffer, executions: readonly Execution[], expectsReply = true): SqlRequest {
+  request(
+    bytes: Buffer,
+    executions: readonly Execution[],
+    expectsReply = true,
+    isolation?: IsolationLevel,
+  ): SqlRequest {
     const parts = executions.map(({ sql }) => this.byText.get(sql, () => this.classify(sql)));
     const text = executions
       .map(
@@ -77,21 +82,20 @@ export class SqlClassifier {
     if (held.length === 0) return { bytes, expectsReply, description: text };
     const commands = parts.flatMap((part) => part.commands);
     const endsTransaction = held.some((sql) => TRANSACTION_END.test(sql));
-    const isCommit = held.some((sql) => COMMIT.test(sql));
-    const isSubscription = held.some((sql) => LISTEN.test(sql));
+    const meaning = joinMeanings(parts.flatMap((part) => part.meanings));
     const routines = parts.flatMap((part) => part.routines ?? []);
     const access = joinAccess(parts);
     const statement: Statement = {
       template: held.join('; '),
       text,
       ...(text.includes('--') && { multiline: executions.map(({ sql }) => sql).join('\n;') }),
-      isRead: access.writes?.length === 0 && !isCommit,
-      canFail: expectsReply && !endsTransaction && !isSubscription,
+      isRead: access.writes?.length === 0 && meaning.verb !== 'commit',
+      canFail: expectsReply && !endsTransaction && meaning.verb !== 'subscribe',
       ...access,
       ...(held.length > 1 && { isBatch: true }),
       ...(routines.length > 0 && { routines }),
-      ...(isCommit && { isCommit }),
-      ...(isSubscription && { isSubscription }),
+      ...meaning,
+      ...(isolation && { isolation }),
     };
     return {
       bytes,
@@ -116,10 +120,11 @@ export class SqlClassifier {
     );
     // An escaped quote misleads the masking, so that different statements could share a template.
     const template = sql.includes("\\'") ? sql : masked.replaceAll(/\b\d+\b/g, '?');
-    const analysis = held.every((each) => COMMIT.test(each) || ROLLBACK.test(each))
+    const meanings = held.map((each) => this.byCommand.get(each, () => meaningOf(each)));
+    const analysis = meanings.every(({ verb }) => verb === 'commit' || verb === 'rollback')
       ? NO_EFFECT
       : this.byTemplate.get(template, () => this.tryAnalyze(sql));
-    return { ...analysis, commands, held, text: collapse(sql) };
+    return { ...analysis, commands, held, meanings, text: collapse(sql) };
   }
 
   private tryAnalyze(sql: string): Analysis {
@@ -139,7 +144,7 @@ export function hasEffect(request: SqlRequest | undefined, hasRows: boolean, isE
 
 /** Calls `visit` for every object in a syntax tree, parents first, with the name of the field that holds it. */
 export function walkTree<Node>(tree: unknown, visit: (node: Node, field: string) => void, field = ''): void {
-  if (typeof tree !== 'object' || tree === null) return;
+  if (typeof tree !== 'object' || tree === null || ArrayBuffer.isView(tree)) return;
   if (!Array.isArray(tree)) visit(tree as Node, field);
   for (const name of Object.keys(tree)) walkTree((tree as Record<string, unknown>)[name], visit, name);
 }

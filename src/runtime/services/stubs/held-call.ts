@@ -96,7 +96,7 @@ export function describeCall({ method, path, headers, body }: HttpRequest, resou
     isRead,
     reads: [resource],
     writes: isRead ? [] : [resource],
-    isStubCall: true,
+    verb: 'call',
     canFail: true,
   };
 }

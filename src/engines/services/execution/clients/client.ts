@@ -171,6 +171,7 @@ export class Client {
       status,
       ...(role === 'request' &&
         'method' in request && { headers: fingerprint(buildRequest(request, this.session).headers) }),
+      verb: 'write',
       isRead: false,
       canFail: false,
       isRetry: this.attempts > 0,

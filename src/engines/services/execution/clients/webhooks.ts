@@ -163,7 +163,7 @@ class Delivery implements Sender {
       this.next = undefined;
       proceed(fate, onReply);
     };
-    const flags = { status, isRead: false, canFail: false, isRetry: this.attempts > 0 };
+    const flags = { status, verb: 'write', isRead: false, canFail: false, isRetry: this.attempts > 0 } as const;
     this.next = { role, actor, service, target: webhook.stub, name, template: name, text, ...flags, release };
   }
 

@@ -26,6 +26,7 @@ import { differencesOf } from '../../model/violation.ts';
 import { findEscapeObstacle } from '../../oracles/escapes.ts';
 import type { Inquiry, Oracle } from '../../oracles/oracle.ts';
 import type { Executed, ExecuteOptions, Executor } from '../executor.ts';
+import type { Pace } from '../scheduling/execution.ts';
 import { deferredWorkOf } from '../time/deferred-work.ts';
 import { QUIET_MS_MAX } from '../time/progress.ts';
 import { type Merging, StateMerging } from '../time/state-merging.ts';
@@ -188,7 +189,7 @@ export class Runner {
   /** A scheduler may skip a job that a jump has made late, and that job may be the one with the bug. */
   async findSkippedJobs(executor: Executor, { schedule, events }: ServiceRun): Promise<JudgedRun | undefined> {
     if (schedule.isExact) return undefined;
-    const run = await this.run(executor, { ...schedule, isExact: true }, { ...A_DAY, isProbe: true });
+    const run = await this.run(executor, { ...schedule, isExact: true }, { ...A_DAY, pace: { kind: 'probe' } });
     const { context } = executor;
     context.skipsJobs ||= context.housekeeping.hasOtherJobs(exchangesOf(run.events), exchangesOf(events));
     return run;
@@ -276,7 +277,7 @@ export class Runner {
     }
     const key = JSON.stringify({ ...schedule, shiftMs: 0 });
     if (!mayHaveTimedOut(executed.result) || this.timeless.has(key)) return executed;
-    const exact = await this.execute(executor, { ...schedule, isExact: true }, { ...again, isProbe: true });
+    const exact = await this.execute(executor, { ...schedule, isExact: true }, { pace: { kind: 'probe' }, ...again });
     if (!hasDiverged(exact.result) && answersOf(exact.result) !== answersOf(executed.result))
       return { ...exact, result: this.preferExact(exact.result) };
     this.timeless.add(key);
@@ -341,11 +342,11 @@ export class Runner {
       suspect,
       scope: suspect.scope,
       ...(mayBeRepaired && { established: differencesOf(suspect.violation) }),
-      ...this.pacingOf(executor, suspect),
+      pace: this.paceOf(executor, suspect),
       ...(((mayBeRepaired && executor.maySkipJobs(suspect)) || exact.deviations.length === 0) && A_DAY),
     };
     const runExactly = async (failed: JudgedRun): Promise<JudgedRun> => {
-      const run = await this.attemptFresh(executor, exactScheduleOf(failed), { ...options, isConfirming: true });
+      const run = await this.attemptFresh(executor, exactScheduleOf(failed), { ...options, use: 'report' });
       if (run.violation === undefined) return run;
       return {
         ...withPlainestClock(run, failed),
@@ -382,18 +383,19 @@ export class Runner {
    * The exact clock must fire every timer while work waits inside a process, because a skipped heartbeat could end its
    * lease. Work that waits in a store is found by any later poll, so a few polls per period suffice for that.
    */
-  private pacingOf({ context }: Executor, { events, violation, sleptMs }: ServiceRun): AttemptOptions {
+  private paceOf({ context }: Executor, { events, violation, sleptMs }: ServiceRun): Pace {
     const { options, housekeeping } = context;
-    if (options.isReference) return { suspectUntilMs: Infinity };
+    if (options.isReference) return { kind: 'patient', untilMs: Infinity };
     const all = exchangesOf(events);
     const isMaintenance = (each: Exchange): boolean =>
       housekeeping.isPeriodic(each) && (!each.hasEffect || this.serialWrites.has(each.name));
     const lastWorkMs = all.findLast((each) => each.isSignificant && !isMaintenance(each))?.atMs ?? 0;
     // A user's check gets the longest wait, because one violation ends its test.
-    if (violation?.kind === 'check' && !this.options.plan.countsEffects) return { suspectUntilMs: lastWorkMs };
+    if (violation?.kind === 'check' && !this.options.plan.countsEffects)
+      return { kind: 'patient', untilMs: lastWorkMs };
     return {
-      isBrief: true,
-      suspectUntilMs: sleptMs || deferredWorkOf(all, this.options.plan.workers).length > 0 ? lastWorkMs : 0,
+      kind: 'brief',
+      untilMs: sleptMs || deferredWorkOf(all, this.options.plan.workers).length > 0 ? lastWorkMs : 0,
     };
   }
 

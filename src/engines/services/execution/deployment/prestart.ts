@@ -58,7 +58,7 @@ export class Prestart {
     const scheduler = new Scheduler(supervisor);
     // Neither the old code nor the new one may show another process more than a simultaneous start would.
     const isShared = (exchanges: readonly Exchange[]): boolean =>
-      exchanges.some(({ isStubCall }) => isStubCall) ||
+      exchanges.some(({ verb }) => verb === 'call') ||
       effectsOf(exchanges).some((each) => stale.includes(scheduler.processAt(each)));
     if (stale.length === plan.processes.size || isShared(this.startup)) return undefined;
     const earlier = journal.exchanges.length;

@@ -85,17 +85,17 @@ export class RolloutDeployment implements Deployment {
   private async runOnce({ schedule }: RunRequest): Promise<RolloutRun> {
     const { testbed, context } = this;
     const { fleet } = this.state;
-    const { steps = [], isReference, isShifted } = schedule.rollout ?? {};
+    const { steps = [], isSingleVersion, isShifted } = schedule.rollout ?? {};
     // Without requests, a version alone does nothing, and leaves its deployment to the migration.
-    if (isReference && this.plan.roundLength === 0) return this.resultOf(schedule, { data: new Map() });
-    if (!isReference) fleet.guard(context.startupStatements);
-    const before = isReference && (await readStoredData(testbed));
+    if (isSingleVersion && this.plan.roundLength === 0) return this.resultOf(schedule, { data: new Map() });
+    if (!isSingleVersion) fleet.guard(context.startupStatements);
+    const before = isSingleVersion && (await readStoredData(testbed));
     await this.unlessAborted(schedule, async (execution) => {
       for (const step of steps) {
         await execution.execute(step);
         // A snapshot stays usable while the schema and its processes are unchanged.
         const hasStopped = this.snapshot?.running.some((name) => !fleet.running.includes(name));
-        if (isReference || hasStopped || step.kind === 'migrate' || step.kind === 'race') this.snapshot = undefined;
+        if (isSingleVersion || hasStopped || step.kind === 'migrate' || step.kind === 'race') this.snapshot = undefined;
       }
       await execution.finish();
     });
@@ -105,7 +105,7 @@ export class RolloutDeployment implements Deployment {
       schedule,
       this.state.abort || this.plan.roundLength === 0 ? { data: new Map() } : await this.readData(tables),
     );
-    if (isReference) context.startupStatements.learn(run);
+    if (isSingleVersion) context.startupStatements.learn(run);
     if (!isFirst) return run;
     const idle = await runIdlePeriod(fleet.supervisor, IDLE_JUMPS_MS);
     context.housekeeping = new Housekeeping([...context.housekeeping.idle, ...idle]);
@@ -121,7 +121,7 @@ export class RolloutDeployment implements Deployment {
       if (this.state.abort === undefined) await work(this.state.execution);
     } catch (error) {
       if (!(error instanceof Aborted)) throw error;
-      if (rollout?.isReference) throw error.cause;
+      if (rollout?.isSingleVersion) throw error.cause;
       [this.snapshot, this.state.abort] = [undefined, error.abort];
     }
   }

@@ -171,14 +171,14 @@ export class ServiceDeployment implements Deployment {
 
   async run(request: RunRequest): Promise<ServiceRun> {
     const { state, startingPoint, testbed } = this;
-    const before = request.hasSamples ? await sampleData(testbed) : undefined;
+    const before = request.use === 'samples' ? await sampleData(testbed) : undefined;
     const execution = new Execution(startingPoint, startingPoint.housekeeping, request.schedule, request);
     const run = await execution.run(await this.readInitialData());
     state.last = { run, execution };
     return {
       ...run,
       snapshot: state.snapshot,
-      ...(request.hasSamples && { samples: [before, await sampleData(testbed)] }),
+      ...(request.use === 'samples' && { samples: [before, await sampleData(testbed)] }),
     };
   }
 
@@ -349,9 +349,9 @@ export class ServiceDeployment implements Deployment {
       each.kind === 'deviation' && each.deviation.kind === 'failover' ? each.message.target : [],
     );
     return all.flatMap((exchange, index) => {
-      const { actor, target, role, fault, isStubCall } = exchange;
+      const { actor, target, role, fault, verb } = exchange;
       if (demoted.includes(target)) return this.plan.processes.has(execution.processOf(actor)) ? actor : [];
-      if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
+      if (fault === undefined || fault === 'kill' || role !== 'round-trip' || verb === 'call') return [];
       const affected = isOutage(fault) ? all.flatMap((each) => (each.target === target ? each.actor : [])) : [actor];
       return [...new Set(affected)].filter((each) => !this.hasRecovered(each, all, index, exchange));
     });

@@ -295,9 +295,9 @@ export class ProcessMemory {
 
   /** A commit only repeats the writes of its transaction. */
   private isWork(exchange: Exchange): boolean {
-    const { isSignificant, isRoutine, isCommit, hasEffect, reply = '' } = exchange;
+    const { isSignificant, isRoutine, verb, hasEffect, reply = '' } = exchange;
     const housekeeping = this.housekeeping();
-    if (!isSignificant || isRoutine || isCommit || housekeeping.isStartupWork(exchange)) return false;
+    if (!isSignificant || isRoutine || verb === 'commit' || housekeeping.isStartupWork(exchange)) return false;
     return !housekeeping.isPeriodic(exchange) || (hasEffect === true && !housekeeping.isRoutine(exchange, reply));
   }
 }
@@ -348,11 +348,11 @@ function isEssential(
   steps: readonly Step[],
   { checks, usage, testbed }: ServicePlan,
 ): boolean {
-  const { role, isStubCall, writes = [] } = exchange;
+  const { role, verb, writes = [] } = exchange;
   if (!isWrite) return role === 'response';
   if (usage !== undefined)
     return writes.length === 0 || writes.some((name) => !usage.incidental.includes(maskValues(name)));
-  if (isStubCall || isOpaque(exchange) || checks.length === 0 || testbed.upgrade) return true;
+  if (verb === 'call' || isOpaque(exchange) || checks.length === 0 || testbed.upgrade) return true;
   return writes.some(
     (name) =>
       checks.some((check) => !('sql' in check) || check.sql.toLowerCase().includes(name.toLowerCase())) ||

@@ -9,6 +9,7 @@ import { type Exchange, isFault } from '../../model/schedule.ts';
 import type { Deployment, ExecutorContext, RunRequest } from '../deployment/deployment.ts';
 import { PreludeError } from '../deployment/service-deployment.ts';
 import type { LedgerEvent, Purpose } from '../ledger.ts';
+import { describeActions } from '../scheduling/run-trace.ts';
 import type { Blame, Discrepancy, Trace } from './process-memory.ts';
 
 /** A prefork server has several processes to warm up. */
@@ -64,7 +65,7 @@ export class ProcessReuse {
     const { plan, schedule, isFirstUse } = request;
     const { memory } = this.context;
     let start = await this.prepare(request);
-    let first = await this.observe(work, request.purpose);
+    let first = await this.observe(work, describeActions(plan), request.purpose);
     // A limit in memory that has been reached refuses a repetition too, so only fresh processes reveal it.
     const isLimited = memory.hasReachedLimit(first.exchanges, plan);
     const isSuspect =
@@ -72,7 +73,7 @@ export class ProcessReuse {
     if (isSuspect && !start.isFresh) {
       const used = first;
       start = await this.prepare({ ...request, purpose: 'repetition', isFirstUse: true });
-      first = await this.observe(work);
+      first = await this.observe(work, 'used processes gave an unexpected response');
       if (!isLimited) memory.compare(first, used, plan, true, 'all');
     }
     const runs = isFirstUse ? [first] : await this.repeat(work, first, start);
@@ -99,7 +100,7 @@ export class ProcessReuse {
 
   /** Reaches the start of a run. The `suspects` restart in any case. */
   prepare(request: Request, suspects: readonly string[] = []): Promise<Start> {
-    const { plan, purpose, isFirstUse, isConfirming = false, scope } = request;
+    const { plan, purpose, isFirstUse, use, scope } = request;
     const { deployment, unused, undone, discardReason } = this;
     const { memory, options } = this.context;
     const needsFresh = (isFirstUse || options.isReference === true) && unused !== 'traced';
@@ -110,15 +111,20 @@ export class ProcessReuse {
     const kept = discardReason === undefined ? candidates.filter((process) => !unfit.includes(process)) : [];
     [this.unused, this.undone, this.discardReason] = [undefined, [], undefined];
     // The caller of a replay decides whether its statements get source lines.
-    if (purpose !== 'replay') deployment.testbed.traceSources(isConfirming);
+    if (purpose !== 'replay') deployment.testbed.traceSources(use === 'report');
     return this.measure('preparation', purpose, async () => {
       try {
         if (needsFresh || obstacle !== undefined || suspects.length > 0) {
           const used = await deployment.deploy(request, kept);
+          const reason = needsFresh ? 'the run needs fresh ones' : (obstacle ?? 'a control needs that');
+          this.note(`restarted processes, because ${reason}`, `reused ${used.join(' ') || 'none'}`);
           const isFresh = used.every((process) => scope?.suspended.includes(process));
           return { isFresh, restartReason: needsFresh ? undefined : obstacle };
         }
         const restartReason = await deployment.restore(request);
+        this.note(
+          restartReason ? `restarted all processes, because ${restartReason}` : 'reused the processes and a snapshot',
+        );
         if (restartReason !== undefined) await deployment.deploy(request, []);
         return { isFresh: restartReason !== undefined || unused !== undefined, restartReason };
       } catch (error) {
@@ -146,7 +152,7 @@ export class ProcessReuse {
       if (!this.isCold(last, request) && !memory.hasNewStep(last.exchanges, plan, killed)) break;
       if (!(await this.restore(request))) break;
       const hasRestarted = journal.starts > 0;
-      const again = await this.observe(work);
+      const again = await this.observe(work, this.isCold(last, request) ? 'a process was cold' : 'a step was new');
       if (!isFresh && memory.hasReachedLimit(again.exchanges, plan)) {
         this.discard('they had reached a rate limit');
         break;
@@ -176,7 +182,7 @@ export class ProcessReuse {
     let latest: Observed<Result> | undefined;
     // The first run may reach another process of a prefork server.
     for (let [runs, streak] = [0, 0]; streak < CONTROL_RUNS && (await this.restore(request)); runs++) {
-      latest = await this.observe(work);
+      latest = await this.observe(work, 'a control of a discrepancy on used processes');
       if (isIn(latest)) streak += 1;
       else if (runs > 0) return { blame: 'chance', latest };
     }
@@ -185,7 +191,7 @@ export class ProcessReuse {
         // Only the suspects restart, although the steps of the others are not examined yet.
         this.undone = [];
         await this.prepare({ ...request, isFirstUse: blame === 'all' }, processes);
-        latest = await this.observe(work);
+        latest = await this.observe(work, 'a control of a discrepancy on restarted processes');
         // The memory of the sender may have hidden that of another process.
         if (isIn(latest) || (blame === 'sender' && lacksWrite(latest))) break;
         if (runs === CONTROL_RUNS) return { blame, latest };
@@ -199,20 +205,30 @@ export class ProcessReuse {
   }
 
   private async restore(request: Request): Promise<boolean> {
-    this.discardReason = await this.measure('preparation', 'repetition', () => this.deployment.restore(request));
+    this.discardReason = await this.measure('preparation', 'repetition', async () => {
+      const obstacle = await this.deployment.restore(request);
+      this.note(obstacle ?? 'reused the processes and a snapshot');
+      return obstacle;
+    });
     return this.discardReason === undefined;
   }
 
   private observe<Result>(
     { perform, endOf }: Work<Result>,
+    reason: string,
     purpose: Purpose = 'repetition',
   ): Promise<Observed<Result>> {
     return this.measure('run', purpose, async () => {
       const { exchanges } = this.deployment.journal;
+      this.note(reason);
       this.undone = exchanges;
       const result = await perform();
       return { result, exchanges, end: `${endOf(result)}` };
     });
+  }
+
+  private note(...clauses: string[]): void {
+    this.deployment.journal.notes.push(...clauses);
   }
 
   private measure<Result>(type: LedgerEvent['type'], purpose: Purpose, work: () => Promise<Result>): Promise<Result> {

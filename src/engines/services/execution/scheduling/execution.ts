@@ -32,6 +32,7 @@ import type { Housekeeping } from '../time/housekeeping.ts';
 import { BUDGETS, type Budget, Pacing } from '../time/pacing.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from '../time/progress.ts';
 import { Injector } from './injector.ts';
+import { traceOf } from './run-trace.ts';
 import { type Arrival, Scheduler } from './scheduler.ts';
 import { ScopeGuard } from './scope-guard.ts';
 import { choose, type Decision, type Offer } from './strategy.ts';
@@ -47,20 +48,26 @@ const RECENT_EVENTS = 200;
 
 const fingerprintOf = memoizeByText(fingerprint);
 
+/**
+ * When the exact clock follows only a few periods of each timer. Until `untilMs`, it follows all of them.
+ * - `patient`, the default: after a quiet minute, while the checks pass.
+ * - `brief`: at once, even if a check fails.
+ * - `probe`: at once, while the checks pass. Such a run only looks for jobs that jumps skip.
+ */
+export type Pace = { readonly kind: 'patient' | 'brief'; readonly untilMs: number } | { readonly kind: 'probe' };
+
+const DEFAULT_PACE: Pace = { kind: 'patient', untilMs: 0 };
+
 export interface RunOptions {
   /** A passing run ends after a quiet period of at least this length. */
   readonly horizonMs: number;
-  /** The run may be the one that the report shows. */
-  readonly isConfirming?: boolean;
-  /** Until this time, the exact clock follows all timers even while the checks pass. */
-  readonly suspectUntilMs?: number;
-  /** After that time, the exact clock follows few periods of each timer, even if a check fails. */
-  readonly isBrief?: boolean;
-  /** The run only looks for jobs that jumps skip, so the exact clock follows few periods while the checks pass. */
-  readonly isProbe?: boolean;
-  /** The caller continues after the run, so `horizonMs` has no minimum. */
-  readonly isPartial?: boolean;
-  readonly hasSamples?: boolean;
+  /**
+   * - `report`: a report may show the run, so it records source lines and row changes.
+   * - `samples`: the caller needs the data before and after the run.
+   * - `prefix`: the caller continues after the run, so `horizonMs` has no minimum.
+   */
+  readonly use?: 'report' | 'samples' | 'prefix' | undefined;
+  readonly pace?: Pace;
   readonly scope?: Scope | undefined;
   /** The paths through the code that are known to leave no timer. After others, the run waits for one. */
   readonly timerlessPaths?: ReadonlySet<string>;
@@ -105,7 +112,10 @@ export class Execution {
     this.guard = new ScopeGuard(this.scheduler, options.scope);
     this.restarts = new Restarts(supervisor, this.scheduler);
     this.injector = new Injector(this.scheduler, this.restarts);
-    this.completion = new Completion(this.scheduler, this.restarts, schedule.deviations.some(isFault), options);
+    this.completion = new Completion(this.scheduler, this.restarts, schedule.deviations.some(isFault), {
+      horizonMs: options.horizonMs,
+      isPartial: options.use === 'prefix',
+    });
     this.unreached = schedule.deviations;
     for (const { actor, requests } of supervisor.plan.actions) {
       const length = schedule.requestCounts?.[actor] ?? requests.length;
@@ -124,6 +134,7 @@ export class Execution {
     const scope = this.guard.scopeAtEnd(end);
     const run = (scope && this.atRest?.run) ?? this.resultOf(this.unlessSkipped(end));
     const finalData = (scope && this.atRest?.data) ?? this.completion.finalData;
+    this.supervisor.journal.notes.push(...traceOf(run, this.options.scope, scope));
     const requests = exchangesOf(run.events).filter(({ actor }) => !plan.workers.includes(actor));
     // Until the workers have run, their queues are the pending work.
     const internal = scope?.restMs === 0 ? [] : this.housekeeping.consumerKeys(exchangesOf(run.events));
@@ -161,7 +172,7 @@ export class Execution {
   private async runToEnd(): Promise<End> {
     const { plan, testbed, events } = this.scheduler;
     const changes =
-      this.options.isConfirming || needsWrites(plan, this.schedule) ? new ChangeRecorder(testbed) : undefined;
+      this.options.use === 'report' || needsWrites(plan, this.schedule) ? new ChangeRecorder(testbed) : undefined;
     await changes?.record(events);
     for (;;) {
       this.guard.afterStep(this.sleptMs);
@@ -182,9 +193,11 @@ export class Execution {
     if (!this.guard.isAtRest() || data === undefined || this.unreached.length > 0) return false;
     this.atRest = { run: this.resultOf({}), data };
     this.guard.onRest();
-    return pathsOf(exchangesOf(this.scheduler.events), this.scheduler.plan.workers).every((path) =>
+    const isTimerless = pathsOf(exchangesOf(this.scheduler.events), this.scheduler.plan.workers).every((path) =>
       this.options.timerlessPaths?.has(path),
     );
+    this.supervisor.journal.notes.push(isTimerless ? 'skipped the timers of known paths' : 'awaited the timers');
+    return isTimerless;
   }
 
   /** Returns false if nothing can happen until time passes. */
@@ -317,12 +330,14 @@ export class Execution {
     const { clock } = this.pacing;
     const budget = this.budget();
     // The timeout of an idle consumer's blocking read only repeats that read.
-    const skipsStores = options.isBrief && budget === BUDGETS.brief;
+    const skipsStores = options.pace?.kind === 'brief' && budget === BUDGETS.brief;
     const deadlines = testbed
       .timers()
       .filter(({ owner }) => !suspended.includes(owner) && (!skipsStores || scheduler.plan.processes.has(owner)));
     const stepMs = clock.limit(ms, deadlines, { wallMs: testbed.wallMs(), quietMs: progress.quietMs }, budget);
-    const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
+    const actors = [...clock.skipped].filter(
+      (actor) => options.use === 'report' && !this.skip && this.isRenewing(actor),
+    );
     if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
     await this.jump(stepMs, suspended);
     clock.onWake(scheduler.heldProcesses().filter((each) => !suspended.includes(each)));
@@ -332,10 +347,11 @@ export class Execution {
   private budget(): Budget {
     const { scheduler, completion } = this;
     const { progress, testbed, nowMs } = scheduler;
-    const { isProbe, isBrief, suspectUntilMs = 0 } = this.options;
+    const { pace = DEFAULT_PACE } = this.options;
+    const isBrief = pace.kind === 'brief';
     // A long job makes no progress, but renews its lease.
-    const isAtRest = isProbe || isBrief || Math.min(progress.quietMs, nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
-    const isPastSuspect = isAtRest && nowMs >= suspectUntilMs;
+    const isAtRest = pace.kind !== 'patient' || Math.min(progress.quietMs, nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
+    const isPastSuspect = pace.kind === 'probe' || (isAtRest && nowMs >= pace.untilMs);
     // A brief run is cheap, and may still reach the job that its report shows.
     if (isPastSuspect && !isBrief && completion.failingCheck !== undefined) testbed.traceSources(false);
     if (progress.quietMs >= (scheduler.waitMs < Infinity ? QUIET_MS.withFault.end : QUIET_MS_MAX)) return BUDGETS.brief;

@@ -57,7 +57,7 @@ export class Injector {
   /** Releases a point without a deviation of its own. */
   async deliver(point: Arrival, choice: Choice): Promise<void> {
     const { scheduler, late } = this;
-    const isDown = point.isStubCall && point.target === this.outage?.point.target;
+    const isDown = point.verb === 'call' && point.target === this.outage?.point.target;
     await scheduler.release(point, { choice, ...(isDown && { fate: 'error', fault: 'outage' }) });
     if (late?.point.actor === point.actor && scheduler.lastExchanges.get(point.actor)?.isSignificant)
       late.hasMovedOn = true;
@@ -88,7 +88,7 @@ export class Injector {
       case 'kill':
         return release('deliver', () => this.restarts.kill(scheduler.processAt(point)));
       case 'outage':
-        return release(point.isStubCall ? 'error' : 'lose-request', () => this.beginOutage(deviation, point));
+        return release(point.verb === 'call' ? 'error' : 'lose-request', () => this.beginOutage(deviation, point));
       case 'outage-after-effect':
         return release('lose-response', () => this.beginOutage(deviation, point));
       case 'outcome':
@@ -118,7 +118,7 @@ export class Injector {
     const { nowMs, progress, testbed } = scheduler;
     if (outage && (isForced || nowMs >= outage.untilMs)) {
       this.outage = undefined;
-      if (!outage.point.isStubCall) testbed.setAvailable(outage.point.target, true);
+      if (outage.point.verb !== 'call') testbed.setAvailable(outage.point.target, true);
       await testbed.settle();
     } else if (late && (isForced || nowMs >= late.untilMs || (late.hasMovedOn && progress.quietMs >= MOVED_ON_MS)))
       this.late = undefined;
@@ -177,7 +177,7 @@ export class Injector {
   private beginOutage({ pauseMs }: Deviation, point: Arrival): void {
     const { nowMs, plan, testbed } = this.scheduler;
     this.outage = { point, untilMs: nowMs + (pauseMs ?? plan.outageMs) };
-    if (!point.isStubCall) testbed.setAvailable(point.target, false);
+    if (point.verb !== 'call') testbed.setAvailable(point.target, false);
   }
 
   private async resume(processes: readonly string[]): Promise<void> {

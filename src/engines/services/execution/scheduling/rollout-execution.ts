@@ -235,7 +235,7 @@ export class RolloutExecution {
     const { user, request } = await this.nextRequest();
     fleet.assign(withRequests({ actor: version }, [request]), withRequests({ actor: MIGRATION }, plan.migrations));
     const start = { supervisor: fleet.supervisor, session: this.sessionOf(user) };
-    const execution = new Execution(start, housekeeping, schedule, { horizonMs: JOB_WAIT_MS, isPartial: true });
+    const execution = new Execution(start, housekeeping, schedule, { horizonMs: JOB_WAIT_MS, use: 'prefix' });
     const run = await execution.run();
     this.history.race = run;
     this.record(version, itemAt(execution.clients, 0), run, false);

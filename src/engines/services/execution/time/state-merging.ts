@@ -79,7 +79,10 @@ export class StateMerging<Run extends ServiceRun> {
     const actors = this.enqueuersOf(executor, run);
     const work = workOf(run).filter(({ wasBlocked }) => !wasBlocked);
     const conflicts = (a: Exchange, b: Exchange): boolean =>
-      a.actor !== b.actor && (a.isRead || !b.isCommit) && !a.isCommit && (affects(a, b) || affects(b, a));
+      a.actor !== b.actor &&
+      (a.isRead || b.verb !== 'commit') &&
+      a.verb !== 'commit' &&
+      (affects(a, b) || affects(b, a));
     return (
       new Set(actors).size > 1 &&
       work.some((own, index) => own.actor === actors.at(-1) && work.slice(index).some((each) => conflicts(own, each)))
@@ -107,7 +110,7 @@ export class StateMerging<Run extends ServiceRun> {
 
   private enqueuersOf({ context }: Executor, run: ServiceRun): string[] {
     return effectsOf(workOf(run)).flatMap((write) =>
-      !write.isCommit && context.housekeeping.idle.some((poll) => affects(write, poll)) ? write.actor : [],
+      write.verb !== 'commit' && context.housekeeping.idle.some((poll) => affects(write, poll)) ? write.actor : [],
     );
   }
 }

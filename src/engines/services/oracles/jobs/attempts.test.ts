@@ -13,7 +13,7 @@ function runOf(...steps: Step[]): ServiceRun {
   const events = steps.map((step) => {
     if (typeof step === 'string')
       return statement('worker', step.replace('!', ''), 'api', {
-        isStubCall: true,
+        verb: 'call',
         fault: step.endsWith('!') ? 'outage' : undefined,
       });
     const changes = Object.entries(step).map(([table, values]) => {

@@ -22,7 +22,7 @@ export function hasRecordedFailure(run: ServiceRun, success: ServiceRun, isLost:
   if (!usual.some(isLost)) return false;
   // The writes after a later call that failed are about that call.
   const start = work.findLastIndex(isLost) + 1;
-  const end = work.findIndex(({ isStubCall, fault }, index) => index >= start && start > 0 && isStubCall && fault);
+  const end = work.findIndex(({ verb, fault }, index) => index >= start && start > 0 && verb === 'call' && fault);
   const reaction = work.slice(start, end < 0 ? undefined : end);
   const [writes, usualWrites] = [writesOf(work), writesOf(workOf(success))];
   const records = lastingWrites(writes).filter(({ commit, to }) => reaction.includes(commit) && !isEmpty(to));

@@ -1,6 +1,7 @@
 /** Finds the request that ran whole between two commits of a job. Any other overlap is an ordinary race. */
 
 import { affects, isDurable } from '../../model/conflicts.ts';
+import { hasSubquery, mentions } from '../../model/meaning.ts';
 import { type Exchange, effectsOf, type ServiceEvent, workOf } from '../../model/schedule.ts';
 import { type Write, writesOf } from './writes.ts';
 
@@ -17,7 +18,7 @@ export function phasesOf(events: readonly ServiceEvent[], workers: readonly stri
   const [first] = request;
   if (first === undefined) return undefined;
   const work = workOf({ events });
-  const commits = work.filter((each) => workers.includes(each.actor) && isDurable(each) && !each.isStubCall);
+  const commits = work.filter((each) => workers.includes(each.actor) && isDurable(each) && each.verb !== 'call');
   const isSeen = (commit: Exchange): boolean => affectsAny(commit, request) && precedes(commit, request, work);
   const count = 1 + commits.findLastIndex((each) => work.indexOf(each) < work.indexOf(first) || isSeen(each));
   const [before, after] = [commits.slice(0, count), commits.slice(count)];
@@ -29,7 +30,7 @@ export function phasesOf(events: readonly ServiceEvent[], workers: readonly stri
 /** A commit also has the changes of the statement that it unblocked. A column that only this statement names is its own. */
 export function writesByPhase({ before, request, after }: Phases): Record<keyof Phases, Write[]> {
   const names = (statements: readonly Exchange[], { column = '.' }: Write): boolean =>
-    statements.some(({ template }) => template.split(/\W+/).includes(column));
+    statements.some((each) => mentions(each, column));
   const waited = after.filter(({ wasBlocked }) => wasBlocked);
   const merged = writesOf(request);
   const ofJob = merged.filter((write) => names(waited, write) && !names(effectsOf(request), write));
@@ -79,7 +80,7 @@ function precedes(commit: Exchange, request: readonly Exchange[], work: readonly
   return earlier.every(
     (each, index) =>
       !(affects(commit, each) && request.includes(each)) ||
-      (commit.isCommit && each.wasBlocked && index > previous && !/\(\s*select\b/i.test(each.template)),
+      (commit.verb === 'commit' && each.wasBlocked && index > previous && !hasSubquery(each)),
   );
 }
 

@@ -7,7 +7,7 @@ import { type Change, increaseOf, isEmpty, isSameColumn, writesOf } from './writ
 
 export function findRetry(run: ServiceRun, { workers }: ServicePlan): JobRule | undefined {
   const work = workOf(run).filter(({ actor }) => workers.includes(actor));
-  const calls = work.filter(({ isStubCall }) => isStubCall);
+  const calls = work.filter(({ verb }) => verb === 'call');
   const retries = calls.filter((call) => calls.find(({ text }) => text === call.text) !== call);
   const [first, last] = [calls.find(({ text }) => text === retries[0]?.text), retries.at(-1)];
   if (first === undefined || last === undefined || !run.schedule.deviations.some(isFault)) return undefined;

@@ -100,6 +100,7 @@ function statementOf(verb: string, items: readonly Item[]): Statement {
   return {
     template: `${verb} ${writes.join(', ')}`,
     text: `${verb} ${parts.join('; ')}`,
+    verb: 'write',
     isRead: false,
     canFail: false,
     reads: [],

@@ -1,6 +1,7 @@
 /** MySQL's wire protocol. A round trip is a `COM_QUERY` or a `COM_STMT_EXECUTE`. */
 
 import type { DeferredCommit, Protocol, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
+import { Isolation, MYSQL_ISOLATION } from '../isolation.ts';
 import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier, type SqlRequest } from '../sql-statement.ts';
 import { LIST_BUILT_IN_FUNCTIONS, loadAnalyzer } from './analyze-sql.ts';
 import { MYSQL_STANDBY } from './standby.ts';
@@ -8,7 +9,7 @@ import { PacketReader } from './values.ts';
 
 const HEADER_BYTES = 4;
 const SEQUENCE_OFFSET = 3;
-const COM = { quit: 1, query: 3, prepare: 22, execute: 23, sendLongData: 24, close: 25, fetch: 28 };
+const COM = { quit: 1, query: 3, prepare: 22, execute: 23, sendLongData: 24, close: 25, fetch: 28, reset: 31 };
 const UNANSWERED = [COM.quit, COM.sendLongData, COM.close];
 const PACKET = { ok: 0, fileRequest: 0xfb, eof: 0xfe, error: 0xff };
 const STATUS = { inTransaction: 1, autocommit: 2, moreResults: 8, cursorExists: 64 };
@@ -47,6 +48,7 @@ class MysqlProtocol implements Protocol<SqlRequest> {
   readonly failing = FAILING;
   hasTableLocks = false;
   private readonly shared: Shared;
+  private readonly isolation = new Isolation(MYSQL_ISOLATION, () => 'repeatable read');
   private status = STATUS.autocommit;
   private hasGreeted = false;
   /** Present while a reply is arriving. */
@@ -75,13 +77,15 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     const [command = 0] = packet;
     // Only a command has the sequence number 0. Other packets belong to the authentication.
     if (bytes[SEQUENCE_OFFSET] !== 0 || UNANSWERED.includes(command)) return { bytes: own, expectsReply: false };
-    const { classifier } = this.shared;
-    if (command === COM.execute) return classifier.request(own, this.readExecution(packet.subarray(1)));
+    const requestOf = (executions: readonly Execution[]): SqlRequest =>
+      this.shared.classifier.request(own, executions, true, this.isolation.follow(executions));
+    if (command === COM.reset) this.isolation.onReset();
+    if (command === COM.execute) return requestOf(this.readExecution(packet.subarray(1)));
     if (command !== COM.query && command !== COM.prepare) return { bytes: own, expectsReply: true };
     const sql = packet.toString('utf8', 1);
     this.shared.usesRowCount ||= /\brow_count\s*\(/i.test(sql);
     if (command === COM.prepare) return { bytes: own, expectsReply: true, description: collapse(sql) };
-    return classifier.request(own, [{ sql, values: [] }]);
+    return requestOf([{ sql, values: [] }]);
   }
 
   readMessage(bytes: Buffer, request: SqlRequest | undefined): ServerMessage | undefined {
@@ -105,6 +109,8 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     const isDeadlock = isError && packet.readUInt16LE(1) === DEADLOCK;
     // A deadlock rolls the transaction back, and an error packet has no status flags.
     if (isDeadlock) this.status &= ~STATUS.inTransaction;
+    // SET TRANSACTION precedes its transaction, so only a held statement ends its effect.
+    if (request.statement && !this.isInTransaction) this.isolation.onTransactionEnd();
     return { length, result: { text, isError, isDeadlock, hasEffect: hasEffect(request, this.hasRows, isError) } };
   }
 

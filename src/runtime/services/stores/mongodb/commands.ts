@@ -1,7 +1,7 @@
 /** Classifies MongoDB's commands, and summarizes their replies. An unknown command is held, and may access anything. */
 import { crc32 } from 'node:zlib';
 import type { Document } from 'bson';
-import type { Statement } from '../../../../kernel/services/statement.ts';
+import type { Clauses, Statement, Verb } from '../../../../kernel/services/statement.ts';
 import type { Result } from '../../proxy/protocol.ts';
 import { ROWS_SHOWN, walkTree } from '../sql-statement.ts';
 
@@ -31,6 +31,8 @@ export function statementOf(command: Document): Statement | undefined {
   const head = `${name} ${reads[0] ?? ''}`.trim();
   const keys = Object.keys(filter ?? {}).join(', ');
   return {
+    verb: isRead ? 'query' : verbOfWrite(name),
+    clauses: clausesOf({ ...fields, documents: [] }),
     template: keys === '' ? head : `${head} by ${keys}`,
     text: `${head} ${toJson(fields).slice(0, TEXT_LENGTH_MAX)}`,
     isRead,
@@ -90,6 +92,27 @@ export function toJson(value: unknown): string {
     if (each?._bsontype === 'Long') return String(each);
     return each?.$numberDecimal === undefined ? each : Number(each.$numberDecimal);
   });
+}
+
+function verbOfWrite(name: string): Verb {
+  if (name === 'insert' || name === 'update' || name === 'delete') return name;
+  if (WRITE.test(name)) return 'write';
+  return DDL.test(name) ? 'schema' : 'unknown';
+}
+
+function clausesOf(command: Document): Clauses {
+  const ordering: string[] = [];
+  const found = { upsert: false, relative: false };
+  walkTree(command, (node: Document, field) => {
+    if (['$gt', '$gte', '$lt', '$lte'].some((operator) => operator in node)) ordering.push(field);
+    found.upsert ||= node.upsert === true;
+    found.relative ||= '$inc' in node || '$push' in node;
+  });
+  return {
+    isRelative: found.relative,
+    ...(found.upsert && { conflict: 'update' }),
+    ...(ordering.length > 0 && { ordering }),
+  };
 }
 
 function collectionsOf(command: Document): string[] {

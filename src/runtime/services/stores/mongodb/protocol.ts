@@ -168,8 +168,9 @@ export class MongoProtocol implements Protocol<Command> {
   private endStatement(body: Document): Statement | undefined {
     const transaction = this.transactionOf(body);
     const common = { ...NO_ACCESS, writes: [...(transaction?.writes ?? [])], isRead: false, canFail: false };
-    if (nameOf(body) === 'abortTransaction') return transaction && { ...common, template: 'abort', text: 'abort' };
-    return { ...common, template: 'commit', text: 'commit', isCommit: true, canFail: true };
+    if (nameOf(body) === 'abortTransaction')
+      return transaction && { ...common, verb: 'rollback', template: 'abort', text: 'abort' };
+    return { ...common, template: 'commit', text: 'commit', verb: 'commit', canFail: true };
   }
 
   /** Any error aborts a transaction, and so does a later transaction or retryable write of its session. */
@@ -192,7 +193,7 @@ export class MongoProtocol implements Protocol<Command> {
     if (body.autocommit !== false || this.isInTransaction) return result;
     return {
       ...result,
-      hasEffect: result.hasEffect && statement?.isCommit === true && Boolean(transaction?.writes.size),
+      hasEffect: result.hasEffect && statement?.verb === 'commit' && Boolean(transaction?.writes.size),
     };
   }
 

@@ -61,7 +61,7 @@ describe('MongoDB', () => {
     await expect.poll(() => testbed.held()).toHaveLength(2);
     testbed
       .held()
-      .find(({ isCommit }) => !isCommit)
+      .find(({ verb }) => verb !== 'commit')
       ?.release('deliver', () => {});
     await testbed.settle();
     await run(Promise.all([first, second]));

@@ -14,6 +14,13 @@ export const LIST_PARENT_TABLES = `select json_build_array(t.relname, array_remo
     and not exists (select from pg_trigger where tgrelid = t.oid and not tgisinternal)
     and not exists (select from pg_constraint where confrelid = t.oid and (confdeltype::text || confupdtype::text) !~ '^[ar]+$'))`;
 
+/** The isolation levels from ALTER ROLE, ALTER DATABASE and ALTER SYSTEM, in their order of precedence. */
+export const LIST_DEFAULT_LEVELS = `select json_build_array(rolname, datname, level) from (
+    select setrole, setdatabase, split_part(setting, '=', 2) as level from pg_db_role_setting, unnest(setconfig) setting
+      where setting like 'default_transaction_isolation=%'
+    union all select 0, 0, setting from pg_file_settings where name = 'default_transaction_isolation' and applied) levels
+  left join pg_roles r on r.oid = setrole left join pg_database d on d.oid = setdatabase order by setrole = 0, setdatabase = 0`;
+
 /** All channels share one name, because the argument of `pg_notify` is often an expression. */
 const CHANNELS = 'notification channels';
 const HARMLESS_VOLATILE =

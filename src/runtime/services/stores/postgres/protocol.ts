@@ -6,12 +6,13 @@
 
 import { serialize } from 'pg-protocol';
 import type { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
+import type { IsolationLevel } from '../../../../kernel/services/statement.ts';
 import { BINARY, printable } from '../../proxy/printable.ts';
 import type { Batch, DeferredCommit, Protocol, Result, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
+import { Isolation, levelOf, POSTGRES_ISOLATION } from '../isolation.ts';
 import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier } from '../sql-statement.ts';
 import { loadAnalyzer, loadCommandParser } from './analyze-sql.ts';
 import { BatchSplitter } from './batches.ts';
-import { Isolation } from './isolation.ts';
 import {
   COMMIT,
   ENCRYPTION_REQUESTS,
@@ -46,6 +47,7 @@ const BEGIN = query(`begin; ${NO_IDLE_TIMEOUT}`);
 const COPYING = 'dcf';
 /** `CommandComplete`, `EmptyQueryResponse` and `PortalSuspended` end an `Execute`. */
 const EXECUTED = 'CIs';
+const STARTUP_LEVEL = /default[_-]transaction[_-]isolation[\0=](.*)/i;
 const DEADLOCK = '40P01';
 /** A search retains the content of each reply, so a longer one has only a checksum. */
 const CONTENT_LENGTH_MAX = 4_096;
@@ -66,16 +68,19 @@ class PartialReply {
   }
 }
 
-type ParentTables = ReadonlyMap<string, readonly string[]>;
+/** The parts of the catalog that the codec needs. The server fills them before the first schedule. */
+export class ServerFacts {
+  readonly pureFunctions = new Set<string>();
+  parentTables: ReadonlyMap<string, readonly string[]> = new Map();
+  /** The result of `LIST_DEFAULT_LEVELS`. Null matches any role or database. */
+  defaultLevels: readonly (readonly [role: string | null, database: string | null, level: string])[] = [];
+}
 
-/** Returns a factory of codecs for one server. `pureFunctions` must be complete before the first statement. */
-export async function loadPostgresCodec(
-  pureFunctions: ReadonlySet<string>,
-  parentTables: ParentTables = new Map(),
-): Promise<() => Protocol> {
-  const classifier = new SqlClassifier(await loadAnalyzer(pureFunctions));
+/** Returns a factory of codecs for one server. */
+export async function loadPostgresCodec(facts = new ServerFacts()): Promise<() => Protocol> {
+  const classifier = new SqlClassifier(await loadAnalyzer(facts.pureFunctions));
   const splitter = new BatchSplitter(classifier, await loadCommandParser());
-  return () => new PostgresProtocol(classifier, splitter, parentTables);
+  return () => new PostgresProtocol(classifier, splitter, facts);
 }
 
 class PostgresProtocol implements Protocol<PostgresRequest> {
@@ -86,8 +91,12 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   wantsTls = false;
   private readonly classifier: SqlClassifier;
   private readonly splitter: BatchSplitter;
-  private readonly parentTables: ParentTables;
-  private readonly isolation = new Isolation();
+  private readonly facts: ServerFacts;
+  private readonly isolation = new Isolation(POSTGRES_ISOLATION, () => this.initialLevel());
+  /** The parameters of the startup message, each name and value after a NUL. */
+  private startup = '';
+  /** The server cancels a serializable transaction at its commit only if it has written, and is not aborted yet. */
+  private hasWritten = false;
   private hasStarted = false;
   private awaitsRefusal = false;
   private readonly prepared = new Map<string, string>();
@@ -100,8 +109,8 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   /** The server ignores a `Sync` that precedes the data of a COPY, so the next `Sync` gets the only reply. */
   private lastSync: 'none' | 'sent' | 'ignored' = 'none';
 
-  constructor(classifier: SqlClassifier, splitter: BatchSplitter, parentTables: ParentTables) {
-    this.parentTables = parentTables;
+  constructor(classifier: SqlClassifier, splitter: BatchSplitter, facts: ServerFacts) {
+    this.facts = facts;
     this.splitter = splitter;
     this.classifier = classifier;
   }
@@ -132,7 +141,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     // `CopyInResponse` asks for the data, without which the statement would never end.
     if (type !== 'Z' && !endsEarly) return { length, isPrompt: type === 'G' };
     const status = type === 'Z' ? body.string(1) : undefined;
-    if (status === 'E') this.isolation.onAborted();
+    if (status === 'E' || status === 'I') this.hasWritten = false;
     if (status === 'I') this.isolation.onTransactionEnd();
     this.isInTransaction = status ? status !== 'I' : type !== 'E' && this.reply.results.at(-1) !== 'COMMIT';
     return { length, result: this.endReply(request) };
@@ -171,14 +180,21 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     if (lastType === 'S') this.lastSync = expectsReply ? 'sent' : 'none';
     else if (executes.length > 0) this.lastSync = 'none';
     else if (COPYING.includes(lastType) && this.lastSync === 'sent') this.lastSync = 'ignored';
-    const request = this.classifier.request(bytes, executes, expectsReply);
+    const request = this.classifier.request(bytes, executes, expectsReply, this.isolation.follow(executes));
     if (executes.length === 0) return { ...request, description: collapse(this.lastParsed) };
     const { statement, mayModifyRows = false } = request;
-    const { canFailCommit } = this.isolation;
-    for (const { sql } of executes) this.isolation.onQuery(collapse(sql), mayModifyRows);
-    if (canFailCommit && expectsReply && statement && PLAIN_COMMIT.test(statement.text))
+    const canFailCommit = this.hasWritten && statement?.isolation === 'serializable';
+    this.hasWritten = (this.hasWritten || mayModifyRows) && statement?.verb !== 'commit';
+    if (canFailCommit && expectsReply && PLAIN_COMMIT.test(statement.text))
       return { ...request, statement: { ...statement, canFail: true }, failing: FAILING_COMMIT };
     return 'SH'.includes(lastType) ? { ...request, executes } : request;
+  }
+
+  private initialLevel(): IsolationLevel {
+    const has = (name: string, value: string | null): boolean =>
+      value === null || this.startup.includes(`\0${name}\0${value}\0`);
+    const stored = this.facts.defaultLevels.find(([role, database]) => has('user', role) && has('database', database));
+    return levelOf(STARTUP_LEVEL.exec(this.startup)?.[1] ?? stored?.[2]) ?? 'read committed';
   }
 
   private addToReply({ type, end, body }: Frame): void {
@@ -210,7 +226,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     const { results, rows, hasRows, errorCode, content } = this.reply;
     this.reply = new PartialReply();
     const isError = errorCode !== undefined;
-    const parents = request?.statement?.writes?.map((table) => this.parentTables.get(table));
+    const parents = request?.statement?.writes?.map((table) => this.facts.parentTables.get(table));
     return {
       // A `Sync` commits without a command tag.
       text:
@@ -231,7 +247,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     this.wantsTls = code === ENCRYPTION_REQUESTS[0];
     this.awaitsRefusal = ENCRYPTION_REQUESTS.includes(code);
     this.hasStarted = !this.awaitsRefusal;
-    this.isolation.onStartup(bytes.toString('utf8', 8, length));
+    this.startup = `\0${bytes.toString('utf8', 8, length)}`;
     return { bytes: bytes.subarray(0, length), expectsReply: this.hasStarted, description: 'connect', lacksSync: true };
   }
 

@@ -26,14 +26,14 @@ import {
 } from '../store.ts';
 import { fitsTransaction, postgresScope, withTransactions } from '../transaction-scope.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
-import { LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
+import { LIST_DEFAULT_LEVELS, LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { describeCatalog } from './describe-catalog.ts';
 import { adaptScript, asOneQuery, isDump, statementsOf, unsupportedDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
-import { loadPostgresCodec } from './protocol.ts';
+import { loadPostgresCodec, ServerFacts } from './protocol.ts';
 import { PostgresReplica } from './replica.ts';
 import { Rewinder } from './rewind.ts';
 import {
@@ -73,8 +73,7 @@ class Postgres implements Database {
   private readonly context: StoreContext;
   private readonly cluster: Cluster;
   /** The codec's knowledge of the migrated database. */
-  private readonly pureFunctions = new Set<string>();
-  private readonly parentTables = new Map<string, readonly string[]>();
+  private readonly facts = new ServerFacts();
   private migrated: Schema | undefined;
   private loaded: { readonly rewinder: Rewinder; readonly reader: TableReader } | undefined;
   private hasRowSecurity = false;
@@ -113,7 +112,7 @@ class Postgres implements Database {
   }
 
   loadCodec(): Promise<() => Protocol> {
-    return loadPostgresCodec(this.pureFunctions, this.parentTables);
+    return loadPostgresCodec(this.facts);
   }
 
   login(): Login {
@@ -215,7 +214,7 @@ class Postgres implements Database {
     await cluster.start();
     this.hasRowSecurity = false;
     if (this.migrated === undefined)
-      for (const name of await this.run(LIST_PURE_FUNCTIONS)) this.pureFunctions.add(name);
+      for (const name of await this.run(LIST_PURE_FUNCTIONS)) this.facts.pureFunctions.add(name);
     this.migrated ??= await describeSchema(cluster, true);
     const rewinder = await Rewinder.open(cluster, image);
     this.loaded = { rewinder, reader: new TableReader(cluster, rewinder, this.migrated) };
@@ -226,9 +225,8 @@ class Postgres implements Database {
     const { cluster } = this;
     const { rewinder } = this.running;
     if (rewinder.snapshots > 0) return rewinder.snapshot();
-    this.parentTables.clear();
-    for (const [name, parents] of await cluster.queryJson<[string, string[]]>(DATABASE, LIST_PARENT_TABLES))
-      this.parentTables.set(name, parents);
+    this.facts.parentTables = new Map(await cluster.queryJson<[string, string[]]>(DATABASE, LIST_PARENT_TABLES));
+    this.facts.defaultLevels = await cluster.queryJson(DATABASE, LIST_DEFAULT_LEVELS);
     await this.run(createViews(viewColumns(this.context.launcher.spec)) + createForeignViews(this.foreign));
     if (this.context.launcher.spec.restrictsQueries) await this.run(CREATE_RESTRICTED_RUNNER);
     for (const { name } of await cluster.databases())

@@ -123,8 +123,8 @@ export class AmqpProtocol implements Protocol<AmqpRequest> {
     const template = [method, queue, destination, exchange, source, routingKey].filter(Boolean).join(' ');
     const statement = statementOf(template, printable(body));
     if (fields.passive) return { ...statement, isRead: true, reads: MESSAGES, writes: [] };
-    if (name === 'BasicConsume' || name === 'QueueBind') return { ...statement, isSubscription: true };
-    return name === 'TxCommit' ? { ...statement, isCommit: true } : statement;
+    if (name === 'BasicConsume' || name === 'QueueBind') return { ...statement, verb: 'subscribe' };
+    return name === 'TxCommit' ? { ...statement, verb: 'commit' } : statement;
   }
 
   private describeDelivery({ channel, fields, body }: Command): { readonly queue: string; readonly text: string } {
@@ -140,7 +140,15 @@ export class AmqpProtocol implements Protocol<AmqpRequest> {
 /** The names that the broker generates are random, and would differ in a replay. */
 function statementOf(subject: string, detail = ''): Statement {
   const template = subject.replaceAll(/\b(amq\.gen|amq\.rabbitmq\.reply-to)\S+/g, '$1');
-  return { template, text: `${template} ${detail}`.trim(), isRead: false, canFail: false, reads: [], writes: MESSAGES };
+  return {
+    verb: 'write',
+    template,
+    text: `${template} ${detail}`.trim(),
+    isRead: false,
+    canFail: false,
+    reads: [],
+    writes: MESSAGES,
+  };
 }
 
 /** For example `publish` and `queue.bind`. */

@@ -2,10 +2,10 @@
 
 import { createHash } from 'node:crypto';
 import { type RespValue, readResp, writeCommand } from '../../../../kernel/resp.ts';
-import type { Statement } from '../../../../kernel/services/statement.ts';
+import type { Meaning, Statement } from '../../../../kernel/services/statement.ts';
 import { BINARY, printable } from '../../proxy/printable.ts';
 import type { Protocol, Request, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
-import { joinAccess, NO_ACCESS } from '../../proxy/statements.ts';
+import { joinAccess, joinMeanings, NO_ACCESS } from '../../proxy/statements.ts';
 import { CommandTable, listOf, textOf } from './commands.ts';
 import { redisStandby } from './standby.ts';
 
@@ -20,6 +20,8 @@ const SCRIPT = /^(?:EVAL|FCALL)/;
 const COUNTS_CHANGES = /^(?:SADD|SMOVE|[SLZ]REM\w*|[HX]?DEL|UNLINK|[HM]?SETNX|P?EXPIRE(?:AT)?|PERSIST|XACK|XTRIM)$/;
 /** These commands changed nothing if they return nil or an empty list. */
 const TAKES_ITEMS = /POP|^(?:B?LMOVE|GETDEL|GETEX|XREADGROUP)$/;
+const OVERWRITES = /^(?:H?SET|SETEX)$/;
+const KEY_LOCK = { kind: 'key', isTry: true } as const;
 const PUSH = 0x3e;
 const REPLY_ON = writeCommand(['CLIENT', 'REPLY', 'ON']);
 const REPLY_MODES = ['ON', 'OFF', 'SKIP'] as const;
@@ -74,8 +76,9 @@ class RedisProtocol implements Protocol<RedisRequest> {
     const name = first.toUpperCase();
     if (name === '') return { bytes: own, expectsReply: false };
     const script = name === 'EVAL' ? words[1] : name === 'SCRIPT' ? words[2] : undefined;
-    if (script !== undefined) this.scripts.add(createHash('sha1').update(script).digest('hex'));
-    const request = emulate(own.length, name, args) ?? this.requestOf(own, name, args);
+    const digest = script && createHash('sha1').update(script).digest('hex');
+    if (digest !== undefined) this.scripts.add(digest);
+    const request = emulate(own.length, name, args) ?? this.requestOf(own, name, args, digest);
     if (['EXEC', 'DISCARD', 'RESET'].includes(name)) this.queued = undefined;
     else if (name === 'MULTI') this.queued ??= [];
     else this.queued?.push(request);
@@ -142,7 +145,7 @@ class RedisProtocol implements Protocol<RedisRequest> {
     return isSent;
   }
 
-  private requestOf(bytes: Buffer, name: string, args: readonly string[]): RedisRequest {
+  private requestOf(bytes: Buffer, name: string, args: readonly string[], digest = args[0]): RedisRequest {
     // A client repeats a call that fails with NOSCRIPT, which must not add a round trip to the first schedule.
     const isCacheMiss = name === 'EVALSHA' && !this.scripts.has(args[0] ?? '');
     if (REPORTED_SESSION_COMMAND.test(name)) return { bytes, expectsReply: true, description: `${name} ${args[0]}` };
@@ -167,6 +170,7 @@ class RedisProtocol implements Protocol<RedisRequest> {
       text: shown.join(' '),
       canFail: !isQueued && !SUBSCRIBE.test(name),
       ...this.accessOf(name, args),
+      ...(SCRIPT.test(name) && { clauses: { lock: KEY_LOCK, script: digest } }),
     };
     const timeoutMs = isQueued ? Number.NaN : Number(timeoutOf(name, args)) * (name.startsWith('XREAD') ? 1 : 1_000);
     return {
@@ -183,14 +187,21 @@ class RedisProtocol implements Protocol<RedisRequest> {
 
   /** The server's table describes neither channels nor transactions. */
   private accessOf(name: string, args: readonly string[]): Omit<Statement, 'template' | 'text' | 'canFail'> {
-    if (name === 'PSUBSCRIBE') return { isRead: true, isSubscription: true };
-    if (SUBSCRIBE.test(name)) return { isRead: true, isSubscription: true, reads: args, writes: [] };
-    if (name === 'PUBLISH') return { isRead: false, reads: [], writes: args.slice(0, 1) };
-    if (name === 'WATCH') return { isRead: true, reads: args, writes: [] };
-    if (['MULTI', 'DISCARD', 'TIME'].includes(name)) return { isRead: true, ...NO_ACCESS };
-    if (name !== 'EXEC') return this.commands.accessOf([name, ...args]);
+    if (name === 'PSUBSCRIBE') return { isRead: true, verb: 'subscribe' };
+    if (SUBSCRIBE.test(name)) return { isRead: true, verb: 'subscribe', reads: args, writes: [] };
+    if (name === 'PUBLISH') return { verb: 'write', isRead: false, reads: [], writes: args.slice(0, 1) };
+    if (name === 'WATCH') return { verb: 'query', isRead: true, reads: args, writes: [] };
+    if (['MULTI', 'DISCARD', 'TIME'].includes(name)) return { verb: 'query', isRead: true, ...NO_ACCESS };
+    if (name !== 'EXEC') {
+      const access = this.commands.accessOf([name, ...args]);
+      return { ...access, ...(access.isRead ? { verb: 'query' } : meaningOfWrite(name, args)) };
+    }
     const statements = this.queued?.flatMap(({ statement }) => statement ?? []) ?? [];
-    return { isRead: statements.every(({ isRead }) => isRead), isCommit: true, ...joinAccess(statements) };
+    return {
+      isRead: statements.every(({ isRead }) => isRead),
+      ...joinMeanings([...statements, { verb: 'commit' }]),
+      ...joinAccess(statements),
+    };
   }
 }
 
@@ -206,6 +217,12 @@ function emulate(length: number, name: string, args: readonly string[]): RedisRe
   if (!/^(?:WAIT|WAITAOF [01]) \d+ \d+$/.test(command)) return undefined;
   const counts = name === 'WAIT' ? args[0] : `{${args[0]}, ${args[1]}}`;
   return { bytes: writeCommand(['EVAL', `return ${counts}`, '0']), length, expectsReply: true };
+}
+
+function meaningOfWrite(name: string, args: readonly string[]): Meaning {
+  const isConditional = name === 'SETNX' || args.slice(1).some((word) => word.toUpperCase() === 'NX');
+  if (isConditional) return { verb: 'write', clauses: { lock: KEY_LOCK } };
+  return { verb: OVERWRITES.test(name) ? 'update' : 'write' };
 }
 
 function inlineWords(line: Buffer): Buffer[] {

@@ -9,6 +9,7 @@ import { Transform } from 'node:stream';
 import type { Statement } from '../../../../kernel/services/statement.ts';
 import type { Row, TableChanges } from '../../../../kernel/services/testbed.ts';
 import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
+import { meaningOf } from '../sql-meaning.ts';
 import { collapse, ROWS_SHOWN } from '../sql-statement.ts';
 import { usesWal } from './database-file.ts';
 import { LITERAL_OR_COMMENT } from './query.ts';
@@ -23,7 +24,7 @@ const COMMIT: Statement = {
   text: 'commit',
   isRead: false,
   canFail: false,
-  isCommit: true,
+  verb: 'commit',
   isLocal: true,
 };
 
@@ -131,6 +132,7 @@ function statementOf(kind: string, sql: string, { tables, views }: Version): Sta
   const writes = mentioned.filter((name) => name.toLowerCase() === WRITTEN_TABLE.exec(template)?.[1]?.toLowerCase());
   const access = isRead || writes.length > 0 ? { reads, writes } : {};
   return {
+    ...meaningOf(template),
     template,
     text: collapse(sql) || kind,
     isRead,

@@ -129,7 +129,7 @@ describe('with a rollback journal', () => {
   test('a commit after BEGIN EXCLUSIVE cannot fail', async () => {
     await start('db.executescript("begin exclusive; delete from t; commit")');
     await step();
-    expect(testbed.held()).toMatchObject([{ isCommit: true, canFail: false }]);
+    expect(testbed.held()).toMatchObject([{ verb: 'commit', canFail: false }]);
   });
 });
 

@@ -19,7 +19,7 @@ export function readRecording(name: string): Chunk[] {
 const commandTable = Buffer.from(readRecording('redis-commands')[1]?.[1] ?? '', 'latin1');
 
 export const CODECS = {
-  postgres: await loadPostgresCodec(new Set()),
+  postgres: await loadPostgresCodec(),
   mysql: await loadMysqlCodec(async () => []),
   mongodb: () => createMongoCodec(),
   redis: createRedisCodec(readResp(commandTable)?.value ?? null),
