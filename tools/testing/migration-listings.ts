@@ -2,10 +2,13 @@
 import type { MigrationDetails } from './upgrade-schema.ts';
 
 export function migrationListings(migration: MigrationDetails | undefined): Record<string, readonly string[]> {
-  const { blocking = [], tightened = [], failing_values: failing = [] } = migration ?? {};
+  const { blocking = [], definitions = [], tightened = [], failing_values: failing = [] } = migration ?? {};
   return {
     'Blocking statements': blocking.map(({ id, text, safe_forms: forms, source }) =>
       [...(source === undefined ? [] : [`${source}:`]), text, ...forms, `ID: ${id}`].join(' '),
+    ),
+    'Replaced definitions': definitions.flatMap(({ target, before, after }) =>
+      after === undefined || after === before ? [] : `${target}: ${before} → ${after}`,
     ),
     'Queries for production': [
       ...tightened.map(({ target, change, query }) => `${query}; -- ${target}: ${change}`),

@@ -34,7 +34,28 @@ const lock = z.object({
 });
 
 const migration = z.object({
-  removed: names.describe('The tables, columns, unique constraints and functions that are dropped or renamed.'),
+  removed: names.describe('The objects and their parts that are dropped or disabled, or renamed for their callers.'),
+  definitions: z
+    .array(
+      z.object({
+        target: z.string().describe('The object and its part.'),
+        kind: z.string().describe('For example policy, trigger or default.'),
+        before: z.string().describe("The server's old text."),
+        after: z.string().optional().describe('Absent if the part is gone.'),
+      }),
+    )
+    .optional()
+    .describe('The changed parts of the remaining objects.'),
+  unwritable: z
+    .array(
+      z.object({
+        table: z.string().describe('Its old name.'),
+        operation: z.enum(['insert', 'update', 'delete']).describe('The write.'),
+        error: z.string().describe('The cause.'),
+      }),
+    )
+    .optional()
+    .describe('The writes that succeeded only before the migration.'),
   required: names.describe('The columns to which an insert must now give a value.'),
   missing: names.describe('The tables and columns that only a new database has.'),
   deleted: names.describe('The tables that have fewer rows.'),

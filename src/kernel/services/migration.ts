@@ -83,6 +83,10 @@ export interface Column {
   readonly isGenerated?: boolean;
   /** An insert needs OVERRIDING SYSTEM VALUE. */
   readonly isIdentity?: boolean;
+  /** The `sql` of the ascending sequence that gives the column its values. */
+  readonly sequence?: string | null;
+  /** Present if an index refuses larger values. */
+  readonly indexedBytesMax?: number | null;
   /** An insert needs ST_GeomFromText. */
   readonly isSpatial?: boolean;
   /** The SQL literals of an enumerated type, or of the elements of an array or a set. */
@@ -165,6 +169,16 @@ export interface LockTrace {
   readonly unobserved: readonly string[];
 }
 
+export type WriteOperation = 'insert' | 'update' | 'delete';
+
+export interface WriteFailure {
+  /** A constraint has refused this particular row, unless the cause is the `schema` or the write is `untested`. */
+  readonly cause: 'duplicate' | 'check' | 'foreign key' | 'schema' | 'untested';
+  readonly error: string;
+}
+
+export type WriteFailures = ReadonlyMap<WriteOperation, WriteFailure>;
+
 /** The part of a testbed that observes a migration. */
 export interface MigrationProbes {
   catalog(): Promise<Catalog>;
@@ -178,4 +192,6 @@ export interface MigrationProbes {
    * number of rows in its result, or the error message.
    */
   write(table: Relation, sql: string): Promise<number | string>;
+  /** Inserts, updates and deletes a row of the table with its triggers and foreign keys, and undoes each write. */
+  probeWrites(table: Relation): Promise<WriteFailures>;
 }

@@ -197,7 +197,7 @@ export const REASON_CODES = {
     fix: 'Build the new version, and set `upgrade.install` for the old one.',
   },
   'upgrade/unaccepted_change': {
-    cause: 'The migration removes, requires, deletes, overwrites or omits something that no request needed.',
+    cause: 'The migration removes, requires, deletes, overwrites, breaks or omits something that no request needed.',
     fix: 'Record a request that uses it, or list the id under `upgrade.accepted`.',
   },
   'upgrade/untested_rows': {

@@ -370,6 +370,10 @@ export class ProcessTestbed implements Testbed {
     return this.stores.databaseOf(table.service).write(table, sql);
   }
 
+  probeWrites(table: Relation): ReturnType<Testbed['probeWrites']> {
+    return this.stores.databaseOf(table.service).probeWrites(table);
+  }
+
   observeLocks(hasGeneratedRows = false): ReturnType<Testbed['observeLocks']> {
     return this.stores.observeLocks(hasGeneratedRows);
   }

@@ -47,6 +47,7 @@ const RISKS: Readonly<
   ],
   deleted: [(names) => `The migration deletes rows of ${names}`, 'that is intended'],
   overwritten: [(names) => `The migration overwrites ${names}`, 'that is intended'],
+  unwritable: [(names) => `The migration breaks ${names}`, 'that is intended'],
   unordered: [
     (tool) => `By default, ${tool} does not apply a migration that is older than an applied one`,
     'your deployment applies it anyway',
@@ -58,9 +59,14 @@ const RISKS: Readonly<
 };
 
 export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
-  return [...groupBy(risks, ({ kind, isUntested, cause }) => cause ?? isUntested ?? kind).values()].map((own) => {
+  return [
+    ...groupBy(
+      risks,
+      ({ kind, isUntested, cause, triggers }) => cause ?? isUntested ?? `${kind} ${Boolean(triggers?.length)}`,
+    ).values(),
+  ].map((own) => {
     const first = itemAt(own, 0);
-    const names = listOf(own.map(nameOf));
+    const names = listOf(own.map(phraseOf));
     const accept = `set upgrade: { accepted: [${own.map(({ id }) => JSON.stringify(id)).join(', ')}] }`;
     if (first.kind === 'untested' || first.isUntested)
       return {
@@ -74,9 +80,15 @@ export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
       code: 'upgrade/unaccepted_change',
       isMet: false,
       missing: describe(names) + evidenceOf(first),
-      remedy: `if ${condition}, ${accept}`,
+      remedy: `if ${own.some(({ part }) => part) ? 'that is intended' : condition}, ${accept}`,
     };
   });
+}
+
+function phraseOf(risk: Risk): string {
+  const { kind, table, column = '', part } = risk;
+  if (kind === 'unwritable') return `${column}s of ${table}`;
+  return part && !column.includes(part.replace(' ', '_')) ? `the ${part} ${nameOf(risk)}` : nameOf(risk);
 }
 
 function describeUntested(risk: Risk, names: string): string {
@@ -95,10 +107,15 @@ function describeUntested(risk: Risk, names: string): string {
   }
 }
 
-function evidenceOf({ sql, example, detail }: Risk): string {
+function evidenceOf({ sql, example, detail, triggers = [] }: Risk): string {
   const values =
     example && [example.before, example.after].map((value) => oneLine(JSON.stringify(value), VALUE_LENGTH_MAX));
-  const parts = [detail, sql && oneLine(sql, STATEMENT_LENGTH_MAX.sentence), values?.join(' became ')].filter(Boolean);
+  const parts = [
+    detail && oneLine(detail, ERROR_LENGTH_MAX),
+    triggers.length > 0 && `through the trigger ${triggers.slice(0, NAMES_MAX).join(' or ')}`,
+    sql && oneLine(sql, STATEMENT_LENGTH_MAX.sentence),
+    values?.join(' became '),
+  ].filter(Boolean);
   return parts.length === 0 ? '' : ` (${parts.join('; ')})`;
 }
 
@@ -171,6 +188,11 @@ export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview
   const waiting = locks.filter(({ blocks, hasLockTimeout }) => blocks !== 'schema changes' && !hasLockTimeout);
   const failing = failingValuesOf(record).map(({ target, value }) => `${value} in ${target}`);
   const unknown = unknownTables(record);
+  const replaced = effects.definitions.flatMap(({ table, name, kind, after, isRemoval }) =>
+    after === undefined || isRemoval || kind === 'column'
+      ? []
+      : nameOf({ table, ...(kind !== 'body' && { column: name }) }),
+  );
   const lockNotes = [
     waiting.length === 0
       ? ''
@@ -185,6 +207,7 @@ export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview
   ];
   return [
     overwritten.length === 0 ? '' : `The migration overwrites ${listOf(overwritten.map(nameOf))}.`,
+    replaced.length === 0 ? '' : `The migration redefines ${listOf(replaced)}.`,
     tightened.length === 0
       ? ''
       : `The migration can fail on existing rows, because it tightens ${listOf(tightened.map(targetOf))}: run the queries of this report on production data.`,
@@ -217,6 +240,13 @@ export function migrationDetails(record: UpgradeRecord, review: MigrationReview)
   return (
     effects && {
       removed: names('removed'),
+      definitions: effects.definitions.map(({ table, name, kind, before, after }) => ({
+        target: `${table}.${name}`,
+        kind,
+        before: oneLine(before, STATEMENT_LENGTH_MAX.field),
+        after: after && oneLine(after, STATEMENT_LENGTH_MAX.field),
+      })),
+      unwritable: rows && [...rows.brokenWrites],
       required: names('required'),
       missing: names('missing'),
       deleted: names('deleted'),

@@ -3,6 +3,7 @@
 import { resolveTable, rootOf } from '../../../src/engines/services/model/catalog-identity.ts';
 import { mayAccess } from '../../../src/engines/services/model/conflicts.ts';
 import {
+  type DefinitionChange,
   includesObject,
   type MigrationEffects,
   type SchemaObject,
@@ -23,8 +24,18 @@ const HASH_LENGTH = 7;
 /** A change that may break the old code or lose data, where the requests cannot show that. */
 export interface Risk
   extends SchemaObject,
-    Partial<Pick<Loss, 'sql' | 'example'> & Pick<UntestedTable, 'cause' | 'detail'>> {
-  readonly kind: 'removed' | 'required' | 'deleted' | 'overwritten' | 'untested' | 'missing' | 'unordered';
+    Partial<Pick<Loss, 'sql' | 'example' | 'triggers'> & Pick<UntestedTable, 'cause' | 'detail'>> {
+  readonly kind:
+    | 'removed'
+    | 'required'
+    | 'deleted'
+    | 'overwritten'
+    | 'unwritable'
+    | 'untested'
+    | 'missing'
+    | 'unordered';
+  /** The kind of a removed definition. Requests cannot show that nothing needs it. */
+  readonly part?: DefinitionChange['kind'];
   /** The statement could cause this loss, but changed no value in the test. */
   readonly isUntested?: boolean;
   readonly id: string;
@@ -59,7 +70,7 @@ export function reviewMigration(record: UpgradeRecord, accepted: readonly string
   return {
     risks: risksOf(record, effects).map((risk) => {
       const own = `${risk.kind}:${nameOf(risk)}`;
-      // The id of a function without its argument types accepts all its signatures.
+      // The id of a function without its argument types accepts all its signatures. So does `grant()` for grants.
       const id = accepted.find((each) => each === own || each === own.replace(/\(.*\)$/, '()'));
       return { ...risk, id: id ?? own, isAccepted: id !== undefined || untested.includes(risk.table) };
     }),
@@ -99,11 +110,22 @@ function risksOf(record: UpgradeRecord, effects: MigrationEffects): Omit<Risk, '
     ...(rows?.losses ?? effects.deleted.map((table) => ({ table }))).filter((each) => !includesObject(shown, each)),
     ...(rows?.untestedStatements.map((each) => ({ ...each, isUntested: true })) ?? []),
   ];
+  // The risk `required` covers the default of its column.
+  const parts = effects.definitions.flatMap(({ table, name, kind, isRemoval }) => {
+    const isRequired = effects.required.some((each) => each.table === table && name === `default(${each.column})`);
+    return isRemoval && !isRequired ? { table, column: name, part: kind } : [];
+  });
+  const unwritable = rows?.brokenWrites.map(({ table, operation, error }) => ({
+    table,
+    column: operation,
+    detail: error,
+  }));
   const groups: readonly (readonly [Risk['kind'], readonly SchemaObject[]])[] = [
-    ['removed', [...effects.removed, ...replaced]],
+    ['removed', [...effects.removed, ...replaced, ...parts]],
     ['required', effects.required],
     ['deleted', losses.filter(({ column }) => column === undefined)],
     ['overwritten', losses.filter(({ column }) => column !== undefined)],
+    ['unwritable', unwritable ?? []],
     ['untested', rows?.untestedTables ?? []],
     ['missing', missing],
     ['unordered', plan.outOfOrder?.map(({ tool, path }) => ({ table: tool, detail: path })) ?? []],
@@ -128,9 +150,9 @@ export function openRisks({ risks }: MigrationReview, record: UpgradeRecord, { m
   const hasFailed = record.rollback.results.some(
     ({ direction, problem }) => direction === 'old-code-new-schema' && problem?.status === 'violated',
   );
-  return risks.filter(({ kind, table, isAccepted }) => {
+  return risks.filter(({ kind, table, part, isAccepted }) => {
     if (isAccepted) return false;
-    if (migration === 'first' || (kind !== 'removed' && kind !== 'required')) return true;
+    if (migration === 'first' || part || (kind !== 'removed' && kind !== 'required')) return true;
     return kind === 'removed' && !(hasFailed && isUsed(record, table));
   });
 }

@@ -1,4 +1,5 @@
 /** The rows that are generated for a migration. No process of the application sees them. */
+import type { WriteOperation } from '../../../kernel/services/migration.ts';
 import type { Tightening } from './migration-effects.ts';
 
 /** The least number of ordinary rows that a table is offered. Its constraints may refuse some. */
@@ -15,6 +16,8 @@ export interface EdgeRow {
 
 export interface RowRequest {
   readonly tables: readonly string[];
+  /** The tables among them that must still take writes after the migration. */
+  readonly probed: readonly string[];
   /** The rows per table, including its edge rows. It is the same for all tables, so that each row has its own parent. */
   readonly count: number;
   readonly edges: readonly EdgeRow[];
@@ -27,4 +30,11 @@ export interface FilledTable {
   readonly generated: number;
   /** The reason why the table is still empty. */
   readonly error?: string | undefined;
+}
+
+/** A write that succeeded before the migration, and fails after it. */
+export interface BrokenWrite {
+  readonly table: string;
+  readonly operation: WriteOperation;
+  readonly error: string;
 }

@@ -1,8 +1,8 @@
 /** The changes of one migration to the catalog and the rows. */
 import type { Json } from '../../../kernel/canonical-json.ts';
-import type { Catalog, Column, Constraint, LockTrace } from '../../../kernel/services/migration.ts';
+import type { Catalog, Column, Constraint, Definition, LockTrace } from '../../../kernel/services/migration.ts';
 
-/** A table, or one of its columns or unique constraints. */
+/** A table, or one of its columns or other parts. */
 export interface SchemaObject {
   readonly table: string;
   readonly column?: string;
@@ -22,7 +22,18 @@ export interface Tightening {
   readonly newType?: Pick<Column, 'type' | 'labels'>;
 }
 
+/** A part of a remaining object that is gone, disabled, renamed or replaced. */
+export interface DefinitionChange extends Pick<Definition, 'kind' | 'name'> {
+  readonly table: string;
+  readonly before: string;
+  readonly after: string | undefined;
+  /** It is gone or disabled, and no entry of `removed` covers that. */
+  readonly isRemoval: boolean;
+}
+
 export interface CatalogChanges {
+  readonly definitions: readonly DefinitionChange[];
+  /** Whole objects, columns and unique constraints. */
   readonly removed: readonly SchemaObject[];
   /** These columns are new or have lost their default, and an insert must give them a value. */
   readonly required: readonly SchemaObject[];

@@ -2,7 +2,7 @@
 
 import { invariant } from '../../../kernel/invariant.ts';
 import type { ResponseRow, Row } from '../../../kernel/services/testbed.ts';
-import type { FilledTable } from './generated-rows.ts';
+import type { BrokenWrite, FilledTable } from './generated-rows.ts';
 import type { MigrationEffects } from './migration-effects.ts';
 import type { Abort, CheckResult } from './rollout.ts';
 import type { Exchange, ServiceEvent, ServiceRun } from './schedule.ts';
@@ -37,6 +37,7 @@ export interface RolloutRun extends ServiceRun {
   readonly serials?: ReadonlyMap<string, readonly string[]>;
   readonly effects?: MigrationEffects | undefined;
   readonly filled?: readonly FilledTable[] | undefined;
+  readonly brokenWrites?: readonly BrokenWrite[] | undefined;
   readonly race?: ServiceRun | undefined;
   readonly abort?: Abort | undefined;
 }

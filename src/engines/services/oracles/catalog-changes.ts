@@ -1,8 +1,10 @@
 /** Compares the catalogs before and after a migration. A rename counts as a removal, as it does for the old code. */
+
 import type { Catalog, Column, Constraint, Domain, Relation } from '../../../kernel/services/migration.ts';
-import { columnAt, columnsIn, isKeyword, tokenize } from '../../../kernel/services/sql/tokens.ts';
+import { columnsIn, normalize, renameColumns } from '../../../kernel/services/sql/expressions.ts';
 import { findBeside, pairTables, parentOf, type TablePair } from '../model/catalog-identity.ts';
 import type { CatalogChanges, SchemaObject, Tightening } from '../model/migration-effects.ts';
+import { compareDefinitions } from './definition-changes.ts';
 
 export function compareCatalogs(before: Catalog, after: Catalog): CatalogChanges {
   const all = pairTables(before, after);
@@ -26,6 +28,7 @@ export function compareCatalogs(before: Catalog, after: Catalog): CatalogChanges
     return isLost && after.has(table) ? { table } : [];
   });
   return {
+    definitions: compareDefinitions(before, after, all),
     removed: [
       ...missingFrom(after, before),
       ...lost,
@@ -96,16 +99,9 @@ function inOldNames(constraint: Constraint, pair: TablePair, parent: TablePair |
 }
 
 function translate(expression: string, { old, current, columns }: TablePair): string | undefined {
-  const tokens = tokenize(expression);
-  let result = expression;
-  for (const [index, token] of [...tokens.entries()].reverse()) {
-    const column = columnAt(token, current.columns);
-    if (!column || isKeyword(tokens[index - 1], '::') || isKeyword(tokens[index + 1], '(')) continue;
-    const earlier = old.columns.find(({ name }) => columns.get(name) === column);
-    if (earlier === undefined) return undefined;
-    if (earlier.name !== column.name) result = result.slice(0, token.start) + earlier.sql + result.slice(token.end);
-  }
-  return result;
+  return renameColumns(expression, current.columns, (column) =>
+    old.columns.find(({ name }) => columns.get(name) === column),
+  );
 }
 
 /** An upsert needs a constraint on exactly its columns. The removal of a column covers its constraints. */
@@ -191,13 +187,6 @@ function isEqual(a: Constraint, b: Constraint): boolean {
       'parent' in each && normalize(each.parent),
     ]);
   return keyOf(a) === keyOf(b);
-}
-
-/** Ignores quotes, case and spacing, which SQLite keeps as written, and the casts to text that PostgreSQL adds for varchar. */
-function normalize(expression: string): string {
-  return tokenize(expression.replaceAll('::text', ''))
-    .map(({ value }) => value)
-    .join(' ');
 }
 
 function predicateOf(constraint: Constraint): string {

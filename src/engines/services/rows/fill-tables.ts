@@ -1,12 +1,13 @@
 /** Fills tables from their catalog, the parents first. */
+
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Catalog, Column, Constraint, Relation } from '../../../kernel/services/migration.ts';
-import { columnsIn, literalsByColumn, tokenize } from '../../../kernel/services/sql/tokens.ts';
+import { quoteLiteral, type Series, seriesFromLiterals, seriesOf } from '../../../kernel/services/sql/column-values.ts';
+import { columnsIn, literalsIn } from '../../../kernel/services/sql/expressions.ts';
 import type { Testbed } from '../../../kernel/services/testbed.ts';
 import { parentOf, rootOf } from '../model/catalog-identity.ts';
 import type { FilledTable, RowRequest } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';
-import { type Series, seriesFromLiterals, seriesOf } from './column-values.ts';
 import { type ColumnSource, TableWriter, type TextRow } from './table-writer.ts';
 
 type ForeignKey = Extract<Constraint, { readonly kind: 'foreign key' }>;
@@ -16,6 +17,16 @@ export async function fillTables(database: Database, catalog: Catalog, request: 
   const filler = new Filler(database, catalog, request);
   for (const table of request.tables) await filler.rowsOf(table);
   return filler.results;
+}
+
+/** The rows have explicit ids. In production, each sequence has already returned the ids in its column. */
+export async function advanceSequences(database: Database, catalog: Catalog, tables: readonly string[]): Promise<void> {
+  for (const relation of tables.flatMap((table) => catalog.get(table) ?? []))
+    for (const { sql, sequence } of relation.columns) {
+      if (!sequence) continue;
+      const highest = `greatest(last_value, (select max(${sql}) from ${relation.sql}))`;
+      await database.write(relation, `select setval(${quoteLiteral(sequence)}, ${highest}) from ${sequence}`);
+    }
 }
 
 class Filler {
@@ -55,9 +66,8 @@ class Filler {
       constraints.filter((each) => each.kind === 'foreign key'),
     );
     const checks = constraints.flatMap(({ kind, expressions }) => (kind === 'check' ? expressions : []));
-    const [literals, bounds] = [checks.join(';'), relation.partitioning?.replaceAll(/WITH \(.*?\)/g, '') ?? ''].map(
-      (text) => literalsByColumn(tokenize(text), relation.columns),
-    );
+    const literals = literalsIn(checks, relation.columns);
+    const bounds = literalsIn([relation.partitioning ?? ''], relation.columns);
     const sources = relation.columns.flatMap((column, position): ColumnSource | [] => {
       const { name } = column;
       if (column.isGenerated) return [];
@@ -66,11 +76,11 @@ class Filler {
         !relation.key.includes(name) &&
         !rules.some(({ kind, columns }) => kind === 'not null' && columns.includes(name));
       const series = references.get(name) ?? [
-        ...seriesFromLiterals(column, bounds?.get(name) ?? []),
+        ...seriesFromLiterals(column, bounds.get(name) ?? []),
         ...this.ownSeries(table, column, position).toSpliced(
           1,
           0,
-          ...seriesFromLiterals(column, literals?.get(name) ?? []),
+          ...seriesFromLiterals(column, literals.get(name) ?? []),
         ),
       ];
       return { column, isNullable, series };

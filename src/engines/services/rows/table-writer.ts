@@ -2,10 +2,12 @@
  * Inserts generated rows into one table. The server decides which rows its constraints permit. After a refusal, a seeded
  * random walk changes one column of the violated constraint, as WalkSAT does with a clause.
  */
+
 import { itemAt } from '../../../kernel/invariant.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import type { Column, Relation } from '../../../kernel/services/migration.ts';
-import { columnsIn, quoteLiteral } from '../../../kernel/services/sql/tokens.ts';
+import { literalOf } from '../../../kernel/services/sql/column-values.ts';
+import { columnsBlamedBy } from '../../../kernel/services/sql/expressions.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';
 
@@ -119,7 +121,7 @@ export class TableWriter {
     );
     if (typeof result === 'string') {
       this.error = result;
-      return this.blame(result);
+      return columnsBlamedBy(result, relation);
     }
     for (const { constraint, columns: names, detail } of rules) {
       if (constraint?.kind !== 'check') continue;
@@ -133,28 +135,4 @@ export class TableWriter {
     this.rows.push(...rows);
     return undefined;
   }
-
-  /** An error names a constraint, a column or a type, depending on the store. */
-  private blame(error: string): readonly string[] {
-    const { constraints, columns, partitioning } = this.relation;
-    const words: readonly string[] = error.match(/[\p{L}\w$]+/gu) ?? [];
-    const usedBy = (list: typeof constraints): string[] =>
-      columnsIn(list.flatMap(({ expressions }) => expressions).join(), columns);
-    const candidates = [
-      usedBy(constraints.filter(({ name }) => name !== undefined && words.includes(name))),
-      error.includes('partition') ? columnsIn(partitioning ?? '', columns) : [],
-      columns.flatMap(({ name, type }) => (words.includes(name) || error.includes(`type ${type}`) ? name : [])),
-      /check/i.test(error) ? usedBy(constraints.filter(({ kind }) => kind === 'check')) : [],
-    ];
-    return candidates.find((names) => names.length > 0) ?? columns.map(({ name }) => name);
-  }
-}
-
-function literalOf(value: string | null, { type, isSpatial }: Column): string {
-  if (value === null) return 'null';
-  if (isSpatial) return `st_geomfromtext(${quoteLiteral(value)})`;
-  // SQLite does not convert text to a blob.
-  if (/^blob$/i.test(type))
-    return `x'${[...new TextEncoder().encode(value)].map((byte) => byte.toString(16).padStart(2, '0')).join('')}'`;
-  return `${/^bit\(\d+\)$/.test(type) ? 'b' : ''}${quoteLiteral(value)}`;
 }

@@ -7,9 +7,16 @@ import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { APPLY_FILES, type LockTrace } from '../../../kernel/services/migration.ts';
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
-import { isKeyword } from '../../../kernel/services/sql/tokens.ts';
+import { mentions } from '../../../kernel/services/sql/expressions.ts';
+import { StatementReader } from '../../../kernel/services/sql/script.ts';
 import { parentsOf, resolveTable } from '../model/catalog-identity.ts';
-import { type EdgeRow, type FilledTable, ORDINARY_ROWS, type RowRequest } from '../model/generated-rows.ts';
+import {
+  type BrokenWrite,
+  type EdgeRow,
+  type FilledTable,
+  ORDINARY_ROWS,
+  type RowRequest,
+} from '../model/generated-rows.ts';
 import {
   includesObject,
   type MigrationEffects,
@@ -22,9 +29,9 @@ import type { RolloutRun } from '../model/rollout-run.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { withGrowingWork } from '../oracles/lock-reports.ts';
 import { REPEATED_MIGRATION } from '../plans/rollouts.ts';
-import { ANY_TABLE, type DestructiveStatement, MigrationScope, mentions, statementsSentBy } from './migration-scope.ts';
-import { breaksRule, castRules, edgeRowsOf, ruleAgainst, tablesToFill } from './plan-rows.ts';
-import { type SqlStatement, textOf } from './read-statements.ts';
+import { ANY_TABLE, type DestructiveStatement, MigrationScope, statementsSentBy } from './migration-scope.ts';
+import { breaksRule, castRules, edgeRowsOf, indexRules, ruleAgainst, tablesToFill } from './plan-rows.ts';
+import { dependentsOf, triggersNaming, triggersOf } from './triggers.ts';
 
 const RUNS_MAX = 24;
 
@@ -32,6 +39,8 @@ const RUNS_MAX = 24;
 export interface Loss extends SchemaObject, Partial<Pick<Overwrite, 'example'>> {
   /** The statement that names it, if there is one. */
   readonly sql: string | undefined;
+  /** The triggers that name it, unless a statement causes it directly. */
+  readonly triggers: readonly string[];
 }
 
 export interface UntestedTable {
@@ -47,6 +56,7 @@ export interface RowReport {
   /** The tables in which the migration tool keeps its own state. */
   readonly history: readonly string[];
   readonly losses: readonly Loss[];
+  readonly brokenWrites: readonly BrokenWrite[];
   /** These changed no existing value, so their effect on production is unknown. */
   readonly untestedStatements: readonly DestructiveStatement[];
   readonly untestedTables: readonly UntestedTable[];
@@ -71,6 +81,7 @@ export class RowCheck {
   private readonly input: RowCheckInput;
   private readonly scope: MigrationScope;
   private readonly passed: { readonly effects: MigrationEffects; readonly filled: readonly FilledTable[] }[] = [];
+  private readonly brokenWrites: BrokenWrite[] = [];
   private readonly failed: RolloutRun[] = [];
   private readonly tightened: Tightening[] = [];
   private readonly untested: UntestedTable[] = [];
@@ -90,8 +101,14 @@ export class RowCheck {
     const touched = all.filter((table) => !history.includes(table) && scope.isTouched(table));
     const waived = all.filter((table) => accepted.includes(`untested:${table}`));
     const excluded = [...waived, ...plan.untestedTables.flatMap((name) => resolveTable(all, name))];
+    const altered = [...effects.oldCatalog.keys()].filter((name) => scope.isAltered(name));
+    const affected = [
+      ...touched,
+      ...dependentsOf(effects.catalog, altered),
+      ...altered.flatMap((table) => parentsOf(effects.oldCatalog, table)),
+    ];
     const needed =
-      (isCommand && touched.length > 0) || this.mayReachAnyTable(touched) ? all : tablesToFill(scope, touched);
+      (isCommand && touched.length > 0) || this.mayReachAnyTable(touched) ? all : tablesToFill(scope, affected);
     const tables = all.filter(
       (table) => needed.includes(table) && !history.includes(table) && !excluded.includes(table),
     );
@@ -102,7 +119,9 @@ export class RowCheck {
     );
     const count =
       ORDINARY_ROWS + Math.max(0, ...[...groupBy(edges, ({ table }) => table).values()].map(({ length }) => length));
-    if (tables.length > 0) await this.explore({ tables, count, edges, rules: [] });
+    const probed = tables.filter((table) => affected.includes(table));
+    if (tables.length > 0) await this.explore({ tables, probed, count, edges, rules: [] });
+    this.tightened.push(...scope.pairs.flatMap(indexRules));
     for (const table of touched) {
       if (waived.includes(table)) this.untested.push({ table, cause: 'excluded', detail: '' });
       if (!excluded.includes(table)) this.checkCoverage(table);
@@ -143,13 +162,13 @@ export class RowCheck {
   private mayReachAnyTable(touched: readonly string[]): boolean {
     const { effects, destructive, statements } = this.scope;
     const hasTriggers = touched.some((table) =>
-      [effects.oldCatalog, effects.catalog].some((each) => each.get(table)?.hasTriggers),
+      [effects.oldCatalog, effects.catalog].some((each) => triggersOf(each.get(table)).length > 0),
     );
     const isEmbedded = this.input.runs.some((run) => statementsSentBy(MIGRATION, run).some(({ isLocal }) => isLocal));
     return (
       isEmbedded ||
       destructive.some(({ table }) => table === ANY_TABLE || effects.oldCatalog.get(table)?.isView) ||
-      (hasTriggers && statements.some(({ tokens }) => !isKeyword(tokens[0], 'alter', 'create', 'drop')))
+      (hasTriggers && statements.some(({ isSchemaChange }) => !isSchemaChange))
     );
   }
 
@@ -181,19 +200,23 @@ export class RowCheck {
     for (const half of failing) await this.bisect(request, half);
   }
 
-  private async succeeds(rows: RowRequest): Promise<boolean> {
+  private async succeeds(request: RowRequest): Promise<boolean> {
+    const rows = this.passed.length === 0 ? request : { ...request, probed: [] };
     const { effects: first } = this.input;
     const observesLocks = first.locks !== undefined && this.passed.length === 0;
     const run = await this.input.run({ prefix: [], steps: [{ kind: 'migrate-rows', rows, observesLocks }] });
     const { effects, filled = [] } = run;
     // A tool whose history was not recognized may take the generated rows for applied migrations.
     const sendsSchemaChange = (each: RolloutRun): boolean =>
-      statementsSentBy(MIGRATION, each).some(({ template }) => /\balter\s/i.test(template));
+      statementsSentBy(MIGRATION, each).some(({ template }) =>
+        new StatementReader(new Map()).read(template).some(({ isAlteration }) => isAlteration),
+      );
     if (effects === undefined || (this.input.runs.some(sendsSchemaChange) && !sendsSchemaChange(run))) {
       this.failed.push(run);
       return false;
     }
     this.scope.add(run);
+    this.brokenWrites.push(...(run.brokenWrites ?? []));
     this.passed.push({ effects, filled });
     return true;
   }
@@ -221,9 +244,7 @@ export class RowCheck {
       // Without ids, only values can show that a column was dropped and added again.
       const mayBeReplaced =
         pair.old.id === undefined &&
-        scope
-          .statementsAbout({ table, column })
-          .some(({ tokens }) => tokens.some((token) => isKeyword(token, 'drop', 'select')));
+        scope.statementsAbout({ table, column }).some(({ mayReplaceColumns }) => mayReplaceColumns);
       return (
         mayBeReplaced || pair.columns.get(column)?.type !== pair.old.columns.find(({ name }) => name === column)?.type
       );
@@ -236,9 +257,9 @@ export class RowCheck {
   private report(touched: readonly string[], history: readonly string[]): RowReport {
     const { scope, passed } = this;
     const all = [scope, ...passed].map(({ effects }) => effects);
-    const observed: Omit<Loss, 'sql'>[] = all.flatMap(({ deleted, overwritten }) => [
+    const observed: Omit<Loss, 'sql' | 'triggers'>[] = all.flatMap(({ deleted, overwritten }) => [
       ...deleted.map((table) => ({ table })),
-      ...overwritten.filter((each) => !history.includes(each.table) && !this.isMaintained(each)),
+      ...overwritten.filter((each) => !history.includes(each.table)),
     ]);
     const isTested = (each: DestructiveStatement): boolean => {
       const isSole = !scope.destructive.some((other) => other.sql !== each.sql && includesObject([other], each));
@@ -254,7 +275,8 @@ export class RowCheck {
       touched,
       history,
       filled,
-      losses: distinct(observed).map((each) => ({ ...each, sql: this.causeOf(each) })),
+      losses: distinct(observed).map((each) => ({ ...each, ...this.causeOf(each) })),
+      brokenWrites: this.brokenWrites,
       untestedStatements: distinct([...scope.destructive, ...scope.filteredCopies()].filter((each) => !isTested(each))),
       untestedTables: distinct(this.untested),
       tightened: this.tightened.filter(
@@ -269,25 +291,14 @@ export class RowCheck {
     };
   }
 
-  /** A trigger that maintains a column, such as the time of the last update, does so in a backfill too. */
-  private isMaintained(column: SchemaObject): boolean {
+  private causeOf(loss: SchemaObject): Pick<Loss, 'sql' | 'triggers'> {
     const { scope } = this;
-    const has = (statements: readonly SqlStatement[], ...words: string[]): boolean =>
-      statements.some(({ tokens }) => tokens.some((token) => isKeyword(token, ...words)));
-    const own = scope.statementsOn(column.table);
-    const isBackfill = has(own, 'update') && !has(own, 'insert') && !scope.hasHiddenStatements;
-    const isChanged =
-      has(scope.statementsAbout(column), 'alter') ||
-      includesObject([...scope.destructive, ...scope.effects.replaced], column);
-    return scope.effects.oldCatalog.get(column.table)?.hasTriggers === true && isBackfill && !isChanged;
-  }
-
-  private causeOf(loss: SchemaObject): string | undefined {
-    const { scope } = this;
+    const direct = scope.destructive.find((each) => includesObject([each], loss));
+    if (direct) return { sql: direct.sql, triggers: [] };
     const [only, other] = scope.statementsAbout(loss);
-    return (
-      scope.destructive.find((each) => includesObject([each], loss))?.sql ?? (only && !other ? textOf(only) : undefined)
-    );
+    const mayFire = scope.hasHiddenStatements || scope.statements.some(({ isSchemaChange }) => !isSchemaChange);
+    const triggers = mayFire ? triggersNaming(loss, [scope.effects.oldCatalog, scope.effects.catalog]) : [];
+    return { sql: other ? undefined : only?.sql, triggers };
   }
 }
 

@@ -1,19 +1,13 @@
 /** Relates the statements of a migration to the tables of the old catalog. */
+
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
-import { isIdentifier, isKeyword, tokenize } from '../../../kernel/services/sql/tokens.ts';
+import { bareName } from '../../../kernel/services/sql/expressions.ts';
+import { type DataChange, type SqlStatement, StatementReader } from '../../../kernel/services/sql/script.ts';
 import { pairTables, resolveTable, rootOf, type TablePair } from '../model/catalog-identity.ts';
 import { unqualified } from '../model/conflicts.ts';
 import { includesObject, type MigrationEffects, type SchemaObject } from '../model/migration-effects.ts';
 import type { RolloutRun } from '../model/rollout-run.ts';
 import { type Exchange, exchangesOf } from '../model/schedule.ts';
-import {
-  type DataChange,
-  dataChangesOf,
-  filteredCopyOf,
-  type SqlStatement,
-  StatementReader,
-  textOf,
-} from './read-statements.ts';
 
 /** Stands for the table of a statement that computes its name. */
 export const ANY_TABLE = '*';
@@ -67,28 +61,22 @@ export class MigrationScope {
       : [];
     const newName = this.pairs.find((pair) => pair.table === table)?.newName ?? table;
     const names = [table, newName, ...partitions].map((name) => unqualified(name).toLowerCase());
-    return this.statements.filter(({ tokens }) =>
-      tokens.some((token) => isIdentifier(token) && names.includes(token.value)),
-    );
+    return this.statements.filter((statement) => names.some((name) => statement.names.has(name)));
   }
 
   /** The statements that name both the table and the column. */
   statementsAbout({ table, column }: SchemaObject): SqlStatement[] {
     const name = column?.toLowerCase();
-    return this.statementsOn(table).filter(
-      ({ tokens }) => name === undefined || tokens.some(({ value }) => value === name),
-    );
+    return this.statementsOn(table).filter(({ words }) => name === undefined || words.has(name));
   }
 
   /** A table that is rebuilt from some of its rows loses the others. A rename shows that the copy replaces the original. */
   filteredCopies(): DestructiveStatement[] {
-    const renames = this.statements
-      .filter(({ tokens }) => tokens.some((token) => isKeyword(token, 'rename')))
-      .map(textOf);
-    return this.statements.flatMap((statement) => {
-      const names = filteredCopyOf(statement) ?? [];
-      const isRebuild = new Set(names).size === 2 && renames.some((sql) => names.every((name) => mentions(sql, name)));
-      return isRebuild ? names.flatMap((table) => this.targetsOf({ table, sql: textOf(statement) })) : [];
+    const renames = this.statements.filter(({ isRename }) => isRename);
+    return this.statements.flatMap(({ sql, filteredCopy: names }) => {
+      const isRebuild =
+        new Set(names).size === 2 && renames.some(({ words }) => names.every((name) => words.has(bareName(name))));
+      return isRebuild ? names.flatMap((table) => this.targetsOf({ table, sql })) : [];
     });
   }
 
@@ -98,13 +86,21 @@ export class MigrationScope {
 
   isTouched(table: string): boolean {
     const isLocked = this.effects.locks?.statements.some(({ locks, work }) => locks.has(table) || work.has(table));
-    return isLocked || this.isAltered(table) || this.statementsOn(table).length > 0;
+    return isLocked || this.isAltered(table) || this.statementsOn(table).length > 0 || this.maySetSequenceOf(table);
+  }
+
+  /** A function of sequences gets the name of the sequence or of its table as a string. */
+  private maySetSequenceOf(table: string): boolean {
+    const names = this.effects.oldCatalog
+      .get(table)
+      ?.columns.flatMap(({ sequence }) => (sequence ? [sequence, table] : []));
+    return this.statements.some(({ words }) => names?.some((name) => words.has(bareName(name))));
   }
 
   private read(source: string, hasMetRows: boolean): void {
     if (this.seen.has(source) && !hasMetRows) return;
     const statements = this.reader.read(source);
-    const changes = statements.flatMap(dataChangesOf);
+    const changes = statements.flatMap((statement) => statement.changes);
     if (hasMetRows) for (const { sql } of changes) this.exercised.add(sql);
     if (this.seen.has(source)) return;
     this.seen.add(source);
@@ -124,6 +120,7 @@ export class MigrationScope {
         : [{ sql, table: ANY_TABLE, ...(column !== undefined && { column: /^\w/.test(column) ? column : ANY_TABLE }) }];
     }
     return resolveTable([...new Set([...oldCatalog.keys(), ...catalog.keys()])], name).flatMap((label) => {
+      if (oldCatalog.get(label)?.columns.length === 0) return [];
       if (oldCatalog.get(label)?.isView) return { sql, table: label, ...(column && { column }) };
       const pair = this.pairs.find(({ table, newName }) => [table, newName].includes(rootOf(oldCatalog, label)));
       if (pair === undefined || column === undefined) return pair ? { sql, table: pair.table } : [];
@@ -136,8 +133,4 @@ export class MigrationScope {
 
 export function statementsSentBy(actor: string, { events }: RolloutRun): Exchange[] {
   return exchangesOf(events).filter((each) => each.actor === actor && each.role === 'round-trip');
-}
-
-export function mentions(text: string, table: string): boolean {
-  return tokenize(text).some(({ value }) => value === unqualified(table).toLowerCase());
 }

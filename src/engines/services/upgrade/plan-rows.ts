@@ -1,18 +1,16 @@
 /** Chooses the tables and the edge rows for a migration, and the constraints that rows must satisfy for it to succeed. */
+
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Relation } from '../../../kernel/services/migration.ts';
-import { columnAt, columnsIn, isKeyword, literalsByColumn, quoteLiteral } from '../../../kernel/services/sql/tokens.ts';
+import { edgeValues, quoteLiteral } from '../../../kernel/services/sql/column-values.ts';
+import { columnsIn } from '../../../kernel/services/sql/expressions.ts';
 import { parentsOf, rootOf, type TablePair } from '../model/catalog-identity.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
 import { includesObject, type Tightening } from '../model/migration-effects.ts';
 import { queryOf } from '../oracles/catalog-changes.ts';
-import { edgeValues } from '../rows/column-values.ts';
 import type { MigrationScope } from './migration-scope.ts';
 
 const LITERALS_PER_COLUMN_MAX = 8;
-/** A statement with one of these words may compare columns with literals. */
-const CONDITIONS = ['select', 'update', 'delete', 'using', 'where'];
-const STRICT_TYPE = /^(?:(?:small|big)?int|numeric|decimal|double|real|float|bool|json|uuid|date|time|inet)/;
 
 /** The touched tables, the children to which a change may cascade, and all their parents. */
 export function tablesToFill({ effects, destructive, pairs }: MigrationScope, touched: readonly string[]): string[] {
@@ -34,13 +32,11 @@ export function tablesToFill({ effects, destructive, pairs }: MigrationScope, to
 /** Edge rows for the columns that the migration names, alters or copies. */
 export function edgeRowsOf(scope: MigrationScope, table: string, old: Relation): EdgeRow[] {
   const { replaced, tightened } = scope.effects;
-  const statements = scope.statementsOn(table).map(({ tokens }) => tokens);
-  const named = new Set(statements.flat().map(({ value }) => value));
+  const statements = scope.statementsOn(table);
   const rules = tightened.filter((rule) => rule.table === table);
   const isInvolved = (column: string): boolean =>
     scope.hasHiddenStatements ||
-    named.has('*') ||
-    named.has(column.toLowerCase()) ||
+    statements.some(({ usesAllColumns, words }) => usesAllColumns || words.has(column.toLowerCase())) ||
     includesObject(replaced, { table, column }) ||
     rules.some(({ columns }) => columns.includes(column));
   const keysOf = (kind: string): string[][] =>
@@ -50,15 +46,13 @@ export function edgeRowsOf(scope: MigrationScope, table: string, old: Relation):
     keysOf('foreign key'),
   ];
   const involved = old.columns.filter(({ name, isGenerated }) => !isGenerated && isInvolved(name));
-  const literals = statements.flatMap((tokens) =>
-    tokens.some((token) => isKeyword(token, ...CONDITIONS)) ? literalsByColumn(tokens, old.columns) : [],
-  );
+  const literals = statements.map(({ literalsOf }) => literalsOf(old.columns));
   const values = involved.flatMap((column): EdgeRow[] => {
     const { name, isNullable } = column;
     const own = literals.flatMap((each) => each.get(name) ?? []).slice(0, LITERALS_PER_COLUMN_MAX);
     // Other rows refer to a key, and a loop up to the highest possible id would not end.
     if (old.key.includes(name)) return [];
-    const edges = references.flat().includes(name) ? [] : edgeValues(column, own);
+    const edges = column.sequence || references.flat().includes(name) ? [] : edgeValues(column, own);
     return [...(isNullable ? [{ kind: 'null' } as const] : []), ...edges].map((edge) => ({
       table,
       columns: [name],
@@ -82,19 +76,27 @@ export function edgeRowsOf(scope: MigrationScope, table: string, old: Relation):
 /** A cast of a text column fails on other text, as a new type does. */
 export function castRules(scope: MigrationScope, { table, old }: TablePair): Tightening[] {
   const rules = new Map<string, Tightening>();
-  for (const { tokens } of scope.statementsOn(table))
-    for (const [index, token] of tokens.entries()) {
-      const isCast =
-        isKeyword(tokens[index + 1], '::') ||
-        (isKeyword(tokens[index + 1], 'as') && isKeyword(tokens[index - 2], 'cast'));
-      const [column, type = ''] = isCast ? [columnAt(token, old.columns), tokens[index + 2]?.value] : [];
-      if (column?.domain?.family !== 'text' || !STRICT_TYPE.test(type)) continue;
-      const query = `select cast(${column.sql} as ${type === 'double' ? 'float' : type}) from ${old.sql}`;
-      rules.set(column.name, { table, columns: [column.name], kind: 'type', detail: type, query, newType: { type } });
-    }
+  for (const { column: name, type } of scope.statementsOn(table).flatMap(({ casts }) => casts)) {
+    const column = old.columns.find((each) => each.name.toLowerCase() === name);
+    if (column?.domain?.family !== 'text') continue;
+    const query = `select cast(${column.sql} as ${type === 'double' ? 'float' : type}) from ${old.sql}`;
+    rules.set(column.name, { table, columns: [column.name], kind: 'type', detail: type, query, newType: { type } });
+  }
   for (const rule of scope.effects.tightened)
     if (rule.table === table && rule.kind === 'type') rules.delete(itemAt(rule.columns, 0));
   return [...rules.values()];
+}
+
+/** A new index refuses a long value. The index of its parent has already limited the values of a foreign key. */
+export function indexRules({ table, old, columns }: TablePair): Tightening[] {
+  const references = old.definitions.flatMap((each) => (each.kind === 'foreign key' && each.columns) || []);
+  return old.columns.flatMap(({ name, sql, indexedBytesMax, domain }): Tightening | [] => {
+    const limit = columns.get(name)?.indexedBytesMax;
+    if (!limit || indexedBytesMax || references.includes(name) || domain?.family !== 'text' || domain.size <= limit)
+      return [];
+    const query = `select * from ${old.sql} where octet_length(${sql}) > ${limit}`;
+    return { table, columns: [name], kind: 'value', detail: `more than about ${limit} compressed bytes`, query };
+  });
 }
 
 /** Whether the rule forbids the edge row. The writer evaluates checks and unique constraints itself. */

@@ -49,9 +49,18 @@ export function columnAt(token: Token | undefined, columns: readonly Column[]): 
   return isIdentifier(token) ? columns.find(({ name }) => name.toLowerCase() === token?.value) : undefined;
 }
 
-export function columnsIn(expression: string, columns: readonly Column[]): string[] {
-  const used = tokenize(expression).map((token) => columnAt(token, columns));
-  return columns.flatMap((column) => (used.includes(column) ? column.name : []));
+/** The values of all tokens in lowercase. A string may name an object, as in `setval('public.ids', 1)`. */
+export function wordsOf(tokens: readonly Token[]): Set<string> {
+  return new Set(
+    tokens.map(({ kind, value }) =>
+      kind === 'string'
+        ? value
+            .slice(value.lastIndexOf('.') + 1)
+            .replaceAll('"', '')
+            .toLowerCase()
+        : value,
+    ),
+  );
 }
 
 /** Assigns each literal to the column before it, with which it is probably compared. */
@@ -65,8 +74,4 @@ export function literalsByColumn(tokens: readonly Token[], columns: readonly Col
       literals.set(column.name, [...new Set([...(literals.get(column.name) ?? []), token.value])]);
   }
   return literals;
-}
-
-export function quoteLiteral(value: string): string {
-  return `'${value.replaceAll("'", "''")}'`;
 }

@@ -97,7 +97,7 @@ export interface StoreTimer {
 
 export interface Database
   extends Store,
-    Pick<Testbed, 'tables' | 'catalog' | 'write' | 'changes' | 'query' | 'isLocked'> {
+    Pick<Testbed, 'tables' | 'catalog' | 'write' | 'probeWrites' | 'changes' | 'query' | 'isLocked'> {
   /** Applies the files, in order, to the empty database. */
   loadSchema(paths: readonly string[], tool?: MigrationTool): Promise<void>;
   /** The program that applies the files to the database at the address in `variables`. The paths are absolute. */

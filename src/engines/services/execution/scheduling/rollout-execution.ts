@@ -7,7 +7,7 @@ import { APPLY_FILES } from '../../../../kernel/services/migration.ts';
 import { MIGRATION, parseReplicaName, replicaName } from '../../../../kernel/services/service-names.ts';
 import type { Testbed } from '../../../../kernel/services/testbed.ts';
 import type { AttemptRow } from '../../model/client-views.ts';
-import type { FilledTable } from '../../model/generated-rows.ts';
+import type { BrokenWrite, FilledTable } from '../../model/generated-rows.ts';
 import type { MigrationEffects } from '../../model/migration-effects.ts';
 import type { CheckResult, RolloutStep } from '../../model/rollout.ts';
 import type { SentRequest } from '../../model/rollout-run.ts';
@@ -22,7 +22,8 @@ import {
 import { withRequests } from '../../model/service-plan.ts';
 import { type UpgradePlan, type UserRequest, VERSIONS, type Version } from '../../model/upgrade-plan.ts';
 import { findViolation } from '../../oracles/run-checks.ts';
-import { fillTables } from '../../rows/fill-tables.ts';
+import { advanceSequences, fillTables } from '../../rows/fill-tables.ts';
+import { beginWriteCheck } from '../../rows/write-check.ts';
 import type { Session } from '../clients/build-request.ts';
 import type { Client } from '../clients/client.ts';
 import { logOf, runBackgroundWork, runClient, runRequests } from '../deployment/boot.ts';
@@ -62,6 +63,7 @@ export interface History {
   race?: ServiceRun;
   effects?: MigrationEffects;
   filled?: readonly FilledTable[];
+  brokenWrites?: readonly BrokenWrite[];
 }
 
 export interface ExecutionContext {
@@ -180,8 +182,11 @@ export class RolloutExecution {
     const supplied = await this.supplyRows(rows.tables);
     const tables = rows.tables.filter((table) => !supplied.includes(table));
     this.history.filled = await fillTables(testbed, catalog, { ...rows, tables });
+    await advanceSequences(testbed, catalog, rows.tables);
+    const checkWrites = await beginWriteCheck(testbed, catalog, rows.probed);
     const options = { observesLocks, generated: { catalog, tables: rows.tables } };
     this.history.effects = (await MigrationWatch.observe(testbed, options, () => this.migrate(MIGRATION))).effects();
+    this.history.brokenWrites = await checkWrites(this.history.effects.catalog);
   }
 
   /** Applies the user's rows, and returns the tables that got some. */

@@ -30,6 +30,7 @@ import { describeCatalog } from './describe-catalog.ts';
 import { adaptScripts, unsupportedCollation, unsupportedStatement } from './dump.ts';
 import { exportTables } from './export-tables.ts';
 import { mysqlLogin, resolveDatabase } from './login.ts';
+import { probeMariaDbWrites } from './probe-writes.ts';
 import { loadMysqlCodec } from './protocol.ts';
 import { type Baseline, copyMigratedTables, Rewinder, readMigrated } from './rewind.ts';
 import { allColumns, NAME, quote, type Run } from './schema.ts';
@@ -249,6 +250,10 @@ class MariaDb implements Database {
       (rows) => (Array.isArray(rows) ? rows.length : 0),
       (error: Error) => (error instanceof Inconclusive ? Promise.reject(error) : error.message),
     );
+  }
+
+  probeWrites(table: Relation): ReturnType<Database['probeWrites']> {
+    return probeMariaDbWrites(this.run, table);
   }
 
   changes(): ReturnType<Database['changes']> {

@@ -14,12 +14,23 @@ const DIALECT: Dialect = {
   matches: '~',
 };
 
+/** A B-tree entry has at most 2,704 bytes, including its header and its other columns. */
+const INDEXED_BYTES_MAX = `select 2600 from pg_index join pg_class i on i.oid = indexrelid join pg_am on pg_am.oid = i.relam
+  where indrelid = attrelid and attnum = any (indkey) and amname = 'btree' and attlen < 0 limit 1`;
+
+const SEQUENCE = `select seqrelid::regclass::text from pg_sequence
+  where typname in ('int2', 'int4', 'int8') and seqincrement > 0 and not seqcycle and seqrelid = to_regclass(case
+    when attidentity <> '' then pg_get_serial_sequence(attrelid::regclass::text, attname)
+    else (select substring(pg_get_expr(adbin, adrelid) from '^nextval[(]''([^'']*)''::regclass[)]$')
+      from pg_attrdef where (adrelid, adnum) = (attrelid, attnum)) end)`;
+
 /** A column of a domain is described by the base type and the constraints of that domain. */
 const COLUMNS = `
   select json_build_object('id', attnum, 'name', attname, 'sql', quote_ident(attname),
     'type', case typtype when 'd' then format_type(typbasetype, typtypmod) else format_type(atttypid, atttypmod) end,
     'isNullable', not (attnotnull or typnotnull), 'hasDefault', atthasdef or attidentity <> '' or typdefault is not null,
     'isGenerated', attgenerated <> '', 'isIdentity', attidentity = 'a',
+    'sequence', (${SEQUENCE}), 'indexedBytesMax', (${INDEXED_BYTES_MAX}),
     'labels', (select json_agg(quote_literal(enumlabel) order by enumsortorder) from pg_enum
       where atttypid >= 16384 and enumtypid in (atttypid, typelem, typbasetype)))
   from pg_attribute join pg_type on pg_type.oid = atttypid where attrelid = c.oid and attnum > 0 and not attisdropped order by attnum`;

@@ -33,6 +33,7 @@ import { adaptScript, asOneQuery, isDump, statementsOf, unsupportedDump } from '
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
+import { probePostgresWrites } from './probe-writes.ts';
 import { loadPostgresCodec, ServerFacts } from './protocol.ts';
 import { PostgresReplica } from './replica.ts';
 import { Rewinder } from './rewind.ts';
@@ -266,6 +267,10 @@ class Postgres implements Database {
       if (!(error instanceof DatabaseError)) throw error;
       return error.message;
     }
+  }
+
+  probeWrites(table: Relation): ReturnType<Database['probeWrites']> {
+    return probePostgresWrites(this.cluster, table);
   }
 
   changes(): ReturnType<Database['changes']> {

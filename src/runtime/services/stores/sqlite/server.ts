@@ -27,6 +27,7 @@ import { sqliteScope, withTransactions } from '../transaction-scope.ts';
 import { layoutOf, overwriteDatabase, readCommitted, replaceDatabase } from './database-file.ts';
 import { describeCatalog } from './describe-catalog.ts';
 import { exportTables } from './export-tables.ts';
+import { probeSqliteWrites } from './probe-writes.ts';
 import { type CodecContext, SqliteProtocol } from './protocol.ts';
 import { runQuery } from './query.ts';
 import { SHIM_SOURCES } from './shim-sources.generated.ts';
@@ -198,6 +199,10 @@ class Sqlite implements Database, CodecContext {
     } catch (error) {
       return (error as Error).message;
     }
+  }
+
+  probeWrites(table: Relation): ReturnType<Database['probeWrites']> {
+    return probeSqliteWrites(this.files.scratch, readCommitted(this.files.copy), table);
   }
 
   async changes(): ReturnType<Database['changes']> {

@@ -1,17 +1,39 @@
 /** Reads from the SQL of a migration which statements run, and which of them can delete or overwrite existing values. */
-import type { Catalog } from '../../../kernel/services/migration.ts';
-import { isIdentifier, isKeyword, type Token, tokenize } from '../../../kernel/services/sql/tokens.ts';
+import type { Catalog, Column } from '../migration.ts';
+import { bareName } from './expressions.ts';
+import { isIdentifier, isKeyword, literalsByColumn, type Token, tokenize, wordsOf } from './tokens.ts';
 
 /** After these words, UPDATE, DELETE and TRUNCATE name an event, a privilege or a lock. */
 const NO_COMMAND = ['on', 'for', 'before', 'after', 'of', 'or', 'grant', 'revoke', ',', '.'];
 const MODIFIERS = ['only', 'table', 'ignore', 'low_priority', 'or', 'replace', 'abort', 'fail', 'rollback'];
 const ROUTINES = ['function', 'procedure', 'trigger', 'rule', 'event'];
 const DYNAMIC_SQL = /^\s*(?:alter|create|delete|drop|insert|truncate|update|with)\s/i;
+/** A statement with one of these words may compare columns with literals. */
+const CONDITIONS = ['select', 'update', 'delete', 'using', 'where'];
+const STRICT_TYPE = /^(?:(?:small|big)?int|numeric|decimal|double|real|float|bool|json|uuid|date|time|inet)/;
 
+/** All names are in lowercase. */
 export interface SqlStatement {
-  /** The text in which the tokens have their positions. */
-  readonly source: string;
-  readonly tokens: readonly Token[];
+  /** On one line, and without comments. */
+  readonly sql: string;
+  /** Its identifiers. */
+  readonly names: ReadonlySet<string>;
+  /** Its identifiers, and the names in its strings. */
+  readonly words: ReadonlySet<string>;
+  readonly isSchemaChange: boolean;
+  /** It changes the definition of an existing object. */
+  readonly isAlteration: boolean;
+  readonly isRename: boolean;
+  /** It drops or copies something. */
+  readonly mayReplaceColumns: boolean;
+  readonly usesAllColumns: boolean;
+  readonly changes: readonly DataChange[];
+  /** The target and the source of a statement that copies only some rows. */
+  readonly filteredCopy: readonly string[];
+  /** Its casts to a type that refuses some text. */
+  readonly casts: readonly { readonly column: string; readonly type: string }[];
+  /** The literals with which its conditions compare each of these columns. */
+  readonly literalsOf: (columns: readonly Column[]) => ReadonlyMap<string, readonly string[]>;
 }
 
 /** A deletion from a table, or an assignment to one of its columns. Names are as written, in lowercase. */
@@ -27,8 +49,7 @@ export class StatementReader {
   private readonly routines = new Map<string, string>();
 
   constructor(catalog: Catalog) {
-    for (const [label, { body }] of catalog)
-      if (body) this.routines.set(label.replaceAll(/\(.*|[^(]*\./g, '').toLowerCase(), body);
+    for (const [label, { body }] of catalog) if (body) this.routines.set(bareName(label), body);
   }
 
   read(source: string): SqlStatement[] {
@@ -51,7 +72,7 @@ export class StatementReader {
         ...(isDynamic ? strings.filter((text) => DYNAMIC_SQL.test(text)) : []),
         ...this.takeCalled(tokens),
       ];
-      return [{ source, tokens }, ...inner.flatMap((body) => this.read(body))];
+      return [describe(source, tokens), ...inner.flatMap((body) => this.read(body))];
     });
   }
 
@@ -70,7 +91,7 @@ export class StatementReader {
 }
 
 /** The semicolons between BEGIN and END of a routine do not end its definition. */
-function splitStatements(tokens: readonly Token[]): Token[][] {
+export function splitStatements(tokens: readonly Token[]): Token[][] {
   const statements: Token[][] = [];
   let [current, blocks]: [Token[], number] = [[], 0];
   for (const [index, token] of tokens.entries()) {
@@ -91,15 +112,42 @@ function routineKeyword(tokens: readonly Token[]): number {
   return isKeyword(tokens[index], ...ROUTINES) ? index : -1;
 }
 
-export function textOf({ source, tokens }: SqlStatement): string {
+function describe(source: string, tokens: readonly Token[]): SqlStatement {
+  const has = (...keywords: string[]): boolean => tokens.some((token) => isKeyword(token, ...keywords));
+  const sql = textOf(source, tokens);
+  return {
+    sql,
+    names: wordsOf(tokens.filter(isIdentifier)),
+    words: wordsOf(tokens),
+    isSchemaChange: isKeyword(tokens[0], 'alter', 'create', 'drop'),
+    isAlteration: has('alter'),
+    isRename: has('rename'),
+    mayReplaceColumns: has('drop', 'select'),
+    usesAllColumns: has('*'),
+    changes: dataChangesOf(tokens).map((change) => ({ ...change, sql })),
+    filteredCopy: filteredCopyOf(tokens),
+    casts: castsOf(tokens),
+    literalsOf: (columns) => literalsByColumn(has(...CONDITIONS) ? tokens : [], columns),
+  };
+}
+
+function castsOf(tokens: readonly Token[]): SqlStatement['casts'] {
+  return tokens.flatMap((token, index) => {
+    const [next, type = ''] = [tokens[index + 1], tokens[index + 2]?.value];
+    const isCast = isKeyword(next, '::') || (isKeyword(next, 'as') && isKeyword(tokens[index - 2], 'cast'));
+    if (!isCast || !isIdentifier(token) || !STRICT_TYPE.test(type)) return [];
+    return { column: token.value, type };
+  });
+}
+
+function textOf(source: string, tokens: readonly Token[]): string {
   return tokens
     .map(({ start, end }, index) => (start > (tokens[index - 1]?.end ?? start) ? ' ' : '') + source.slice(start, end))
     .join('');
 }
 
-export function dataChangesOf(statement: SqlStatement): DataChange[] {
-  const { tokens } = statement;
-  const changes = tokens.flatMap((token, index): Omit<DataChange, 'sql'>[] => {
+function dataChangesOf(tokens: readonly Token[]): Omit<DataChange, 'sql'>[] {
+  return tokens.flatMap((token, index): Omit<DataChange, 'sql'>[] => {
     if (!isKeyword(token, 'replace', 'delete', 'truncate', 'update')) return [];
     const [previous, next] = [tokens[index - 1], tokens[index + 1]];
     const end = tokens.findIndex(({ depth }, at) => at > index && depth < token.depth);
@@ -123,24 +171,20 @@ export function dataChangesOf(statement: SqlStatement): DataChange[] {
       column,
     }));
   });
-  return changes.map((change) => ({ ...change, sql: textOf(statement) }));
 }
 
-/** The target and the source of a statement that copies only some rows. */
-export function filteredCopyOf({ tokens }: SqlStatement): string[] | undefined {
+function filteredCopyOf(tokens: readonly Token[]): string[] {
   const find = (...words: string[]): number =>
     tokens.findIndex((token) => token.depth === 0 && isKeyword(token, ...words));
   const positions = [find('into', 'table'), find('from')];
-  return [...positions, find('where', 'limit')].includes(-1)
-    ? undefined
-    : positions.map((index) => nameAt(tokens, index + 1));
+  return [...positions, find('where', 'limit')].includes(-1) ? [] : positions.map((index) => nameAt(tokens, index + 1));
 }
 
 /** Omits an assignment that can only replace NULL. */
 function assignedColumns(tokens: readonly Token[], depth: number): { column: string; alias: Token | undefined }[] {
   const [head = [], condition = []] = splitAt(tokens, depth, 'where');
   const conjuncts = conjunctsOf(condition, depth);
-  const wordsOf = (part: readonly Token[]): string =>
+  const phraseOf = (part: readonly Token[]): string =>
     part
       .flatMap((token, index) =>
         isKeyword(token, '(', ')', '.') || isKeyword(part[index + 1], '.') ? [] : token.value,
@@ -154,8 +198,8 @@ function assignedColumns(tokens: readonly Token[], depth: number): { column: str
     const value = splitAt(right, depth, 'from')[0] ?? [];
     const isOneCall = value.filter((token) => token.depth === depth).length === 3;
     const keepsValues = (column: string): boolean =>
-      conjuncts.some((part) => wordsOf(part) === `${column} is null`) ||
-      (isOneCall && ['coalesce', 'ifnull'].some((name) => wordsOf(value).startsWith(`${name} ${column} ,`)));
+      conjuncts.some((part) => phraseOf(part) === `${column} is null`) ||
+      (isOneCall && ['coalesce', 'ifnull'].some((name) => phraseOf(value).startsWith(`${name} ${column} ,`)));
     return names.flatMap(({ value: column }) => (keepsValues(column) ? [] : { column, alias }));
   });
 }

@@ -1,8 +1,7 @@
 /** Derives values from the type of a column. Each is a text, which every store converts to that type. */
-import { itemAt } from '../../../kernel/invariant.ts';
-import type { Column } from '../../../kernel/services/migration.ts';
-import { tokenize } from '../../../kernel/services/sql/tokens.ts';
-import type { EdgeRow } from '../model/generated-rows.ts';
+import { itemAt } from '../../invariant.ts';
+import type { Column } from '../migration.ts';
+import { tokenize } from './tokens.ts';
 
 /** Seeds and migrations usually insert lower ids. */
 const FIRST_NUMBER = 1_001;
@@ -93,7 +92,7 @@ export function seriesFromLiterals(column: Type, literals: readonly string[]): S
 }
 
 /** The extremes of the type, and the values at and around the literals with which the migration compares the column. */
-export function edgeValues(column: Type, literals: readonly string[]): Required<Pick<EdgeRow, 'kind' | 'value'>>[] {
+export function edgeValues(column: Type, literals: readonly string[]): { kind: 'limit' | 'value'; value: string }[] {
   const { type } = parseType(column);
   const values = literals.flatMap((literal) => {
     if (type.startsWith('json')) return (literal.match(/\w+/) ?? []).map((key) => `{"${key}": "${word(0)}"}`);
@@ -188,4 +187,17 @@ function textSeries(size: number): Series[] {
     (index) => `https://example.com/${letters(index)}`,
   ];
   return [word, ...short, ...formats].filter((series) => series(0).length <= size);
+}
+
+export function literalOf(value: string | null, { type, isSpatial }: Column): string {
+  if (value === null) return 'null';
+  if (isSpatial) return `st_geomfromtext(${quoteLiteral(value)})`;
+  // SQLite does not convert text to a blob.
+  if (/^blob$/i.test(type))
+    return `x'${[...new TextEncoder().encode(value)].map((byte) => byte.toString(16).padStart(2, '0')).join('')}'`;
+  return `${/^bit\(\d+\)$/.test(type) ? 'b' : ''}${quoteLiteral(value)}`;
+}
+
+export function quoteLiteral(value: string): string {
+  return `'${value.replaceAll("'", "''")}'`;
 }

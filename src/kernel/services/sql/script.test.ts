@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dataChangesOf, StatementReader } from './read-statements.ts';
+import { StatementReader } from './script.ts';
 
 test.each([
   ['delete from only "App".users u using b', 'app.users'],
@@ -21,6 +21,6 @@ test.each([
   ['alter table a add foreign key (x) references b on update set null on delete cascade; select 1 for update', ''],
   ["-- delete from a\ncomment on table a is 'delete from a'; revoke delete, truncate on a from b", ''],
 ])('%s', (sql, expected) => {
-  const changes = new StatementReader(new Map()).read(sql).flatMap(dataChangesOf);
+  const changes = new StatementReader(new Map()).read(sql).flatMap((statement) => statement.changes);
   expect(changes.map(({ table, column }) => (column ? `${table}.${column}` : table)).join(' ')).toBe(expected);
 });
