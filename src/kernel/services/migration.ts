@@ -1,6 +1,6 @@
 /** The catalog of the SQL databases, and the locks of each statement of a migration. */
 
-/** The command `[APPLY_FILES, schema, ...files]` applies files of a schema with the store's own client, as their tool would. */
+/** The command `[APPLY_FILES, tool, ...files]` applies SQL files with the store's own client, as that tool would. */
 export const APPLY_FILES = 'apply-sql';
 
 /** The tables and views, by the name that checks and reports use. Any other object is a view without columns. */

@@ -205,6 +205,10 @@ export const REASON_CODES = {
       'A table could not be filled, the migration failed on ordinary generated rows, or a statement that deletes or overwrites changed none.',
     fix: 'Supply rows with `upgrade.rows`, or list the id under `upgrade.accepted`.',
   },
+  'upgrade/unknown_tool': {
+    cause: 'The tool of a folder is unknown, and a transaction around each file changes the result.',
+    fix: 'Name it, as in `postgres: { schema: migrations/, tool: sqlx }`.',
+  },
   'upgrade/locks_not_judged': {
     cause: 'With `--strict` or `large_tables`, a lock was not observed or a listed table does not exist.',
     fix: 'Correct the name, or review the statement and run without those settings.',

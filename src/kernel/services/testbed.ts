@@ -14,7 +14,7 @@ import type { ReasonCode } from './reason-codes.ts';
 import type { RoundTrip } from './statement.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
 import type { TestbedReuse } from './testbed-reuse.ts';
-import type { LoadedFile, OldVersion, SchemaChange, VersionComparison } from './versions.ts';
+import type { LoadedFile, OldVersion, SchemaChange, SchemaFiles, VersionComparison } from './versions.ts';
 
 /** A list of words, or a line that a shell runs if it has shell syntax. */
 export type ServiceCommand = string | readonly string[];
@@ -118,7 +118,8 @@ export interface StoreSpec extends StoreTraits {
   readonly addresses?: readonly string[] | undefined;
   /** The file of an embedded store. */
   readonly path?: string | undefined;
-  readonly schema?: { readonly file: string } | { readonly command: ServiceCommand } | undefined;
+  /** `before` is the absolute path of a SQL file that runs first. */
+  readonly schema?: ((SchemaFiles | { readonly command: ServiceCommand }) & { readonly before?: string }) | undefined;
 }
 
 /** Canned responses by `/path` or `METHOD /path`, in which `*` matches any text. */
@@ -426,7 +427,11 @@ export interface TestbedServices {
   readProject(testFile: string): Promise<{ readonly project: Project; readonly name: string }>;
   prepareOldVersion(request: OldVersionRequest): Promise<OldVersion>;
   /** `schema` is a file or a folder, relative to `directory`. */
-  compareSchema(old: OldVersion, directory: string, schema: string): Promise<SchemaChange>;
+  compareSchema(
+    old: OldVersion,
+    owner: Pick<TestbedSpec, 'directory' | 'env' | 'stores'>,
+    schema: SchemaFiles,
+  ): Promise<SchemaChange>;
   compareVersions(
     old: OldVersion,
     loaded: readonly LoadedFile[],

@@ -12,18 +12,46 @@ export interface OldVersion {
   readonly unmergedFiles?: readonly string[];
 }
 
-/** The tools whose folders of SQL files have a recognizable layout. */
-export type MigrationTool = 'Prisma' | 'Flyway' | 'Drizzle' | 'golang-migrate';
+/** In the order in which they may claim a file. The last two stand for any other tool. */
+export const MIGRATION_TOOLS = [
+  'drizzle',
+  'prisma',
+  'flyway',
+  'goose',
+  'dbmate',
+  'supabase',
+  'sqlx',
+  'golang-migrate',
+  'autocommit',
+  'transaction',
+] as const;
+export type MigrationTool = (typeof MIGRATION_TOOLS)[number];
+
+export interface SchemaFiles {
+  /** The path of a folder ends with a slash. */
+  readonly file: string;
+  readonly tool?: MigrationTool | undefined;
+}
 
 /** The files of a schema that differ between the versions. */
 export interface SchemaChange {
-  readonly tool: MigrationTool | undefined;
-  /** The files that a deployment applies, in their order. */
-  readonly pending: readonly { readonly path: string; readonly sql: string }[];
+  readonly tool: MigrationTool;
+  /** The name of the tool in a sentence. Absent if it was neither named nor recognized. */
+  readonly title: string | undefined;
+  /** Describes the files that the tool applies. */
+  readonly naming: string;
+  /** The tool is unknown, and a transaction around each file could change the result. */
+  readonly isAmbiguous: boolean;
+  /** The files that a deployment applies, in their order. `refusal` is the reason why the tool fails on one. */
+  readonly pending: readonly { readonly path: string; readonly sql: string; readonly refusal: string | undefined }[];
   /** The applied migrations that the new version lacks. */
   readonly lacking: readonly string[];
-  /** The first new file that the tool does not list as a migration. */
-  readonly ignored: string | undefined;
+  /** The files that the test does not apply. The tool applies only `code`, which is a migration in another language. */
+  readonly skipped: readonly {
+    readonly path: string;
+    readonly kind: 'misnamed' | 'stray' | 'code';
+    readonly isNew: boolean;
+  }[];
   /** The first new file whose version is taken, and the first whose version is not above all applied ones. */
   readonly duplicate: string | undefined;
   readonly outOfOrder: string | undefined;

@@ -274,7 +274,8 @@ function createTestbedServices(host: Host): TestbedServices {
     readProject: async (testFile) => (await import('../services/project-folder.ts')).readProject(testFile, host.scope),
     prepareOldVersion: async (request) =>
       (await import('../services/upgrade/old-version.ts')).prepareOldVersion(request, host),
-    compareSchema: async (...input) => (await import('../services/upgrade/old-version.ts')).compareSchema(...input),
+    compareSchema: async (...input) =>
+      (await import('../services/migration-tools/compare-schema.ts')).compareSchema(...input),
     compareVersions: async (...input) =>
       (await import('../services/upgrade/compare-versions.ts')).compareVersions(...input),
     findText: async (...input) => (await import('../files/find-text.ts')).findText(...input),

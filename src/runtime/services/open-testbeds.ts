@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../kernel/services/testbed.ts';
-import type { LoadedFile } from '../../kernel/services/versions.ts';
+import type { LoadedFile, SchemaFiles } from '../../kernel/services/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../files/find-program.ts';
 import { ownInputs } from '../files/own-inputs.ts';
 import { resolveUserPath } from '../files/user-path.ts';
@@ -18,9 +18,9 @@ import { envFilesIn, readSecrets } from './host/isolation/variables.ts';
 import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
 import { readProc } from './host/proc-files.ts';
 import { areSharedWith, signaturesOf } from './inputs/traced-files.ts';
+import { schemaFiles } from './migration-tools/schema-folder.ts';
 import { ProcessTestbed } from './process-testbed.ts';
 import { Recorder } from './recorder.ts';
-import { schemaFiles } from './schema-files.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
 import type { SharedMigrations } from './stores/store-sets.ts';
@@ -118,22 +118,21 @@ function settingFiles(spec: TestbedSpec): string[] {
   return [spec, ...Object.values(spec.services ?? {})].flatMap(({ directory, stores }) => [
     ...envFilesIn(directory),
     ...Object.values(stores).flatMap(({ path }) => (path === undefined ? [] : resolveUserPath(directory, path))),
+    ...Object.values(stores).flatMap(({ schema }) => schema?.before ?? []),
   ]);
 }
 
 /** The schema files of each version, and the lists of their folders. */
 function schemaPaths(spec: TestbedSpec): string[] {
-  const pathsOf = (directory: string, name: string): string[] => {
-    const path = resolve(directory, name);
-    const files = existsSync(path) ? schemaFiles(directory, name).map((file) => resolve(directory, file)) : [];
+  const pathsOf = (directory: string, schema: SchemaFiles): string[] => {
+    const path = resolve(directory, schema.file);
+    const files = existsSync(path) ? schemaFiles(directory, schema).map((file) => resolve(directory, file)) : [];
     return isDirectory(path) ? [`${path}/`, ...files.flatMap((file) => [file, `${dirname(file)}/`])] : files;
   };
   return [spec, spec.upgrade?.old ?? []].flat().flatMap((version) =>
     [spec, ...Object.values(spec.services ?? {})].flatMap(({ directory, stores }) => {
       const folder = resolve(version.directory, relative(spec.directory, directory));
-      return Object.values(stores).flatMap(({ schema }) =>
-        schema && 'file' in schema ? pathsOf(folder, schema.file) : [],
-      );
+      return Object.values(stores).flatMap(({ schema }) => (schema && 'file' in schema ? pathsOf(folder, schema) : []));
     }),
   );
 }
@@ -141,7 +140,10 @@ function schemaPaths(spec: TestbedSpec): string[] {
 function requireFiles(spec: TestbedSpec, host: Host, env: NodeJS.ProcessEnv): void {
   const mapped = withFileVariables(env, spec, () => '');
   for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, mapped);
-  for (const name of Object.keys(spec.stores)) requireSchemaFile(name, spec, host);
+  for (const [name, { schema }] of Object.entries(spec.stores)) {
+    if (schema?.before) requireSchemaFile(`${name}.before`, { file: schema.before }, spec, host);
+    if (schema && 'file' in schema) requireSchemaFile(name, schema, spec, host);
+  }
 }
 
 function requireFolder(service: string, directory: string, { scope }: Host): void {
@@ -155,13 +157,11 @@ function requireFolder(service: string, directory: string, { scope }: Host): voi
   });
 }
 
-function requireSchemaFile(name: string, { stores, directory }: TestbedSpec, { scope }: Host): void {
-  const schema = stores[name]?.schema;
-  if (schema === undefined || !('file' in schema)) return;
-  const paths = schemaFiles(directory, schema.file).map((file) => resolve(directory, file));
+function requireSchemaFile(name: string, schema: SchemaFiles, { directory }: TestbedSpec, { scope }: Host): void {
+  const paths = schemaFiles(directory, schema).map((file) => resolve(directory, file));
   if (paths.length > 0 && paths.every((path) => isFile(path) && isAllowed(path, scope))) return;
   fail(scope.isConfined ? 'program/not_allowed' : 'file/unreadable', {
-    message: `there is no such schema file${scope.isConfined ? ' in the directory that the operator allowed' : ''}`,
+    message: `there is no such schema file${schema.tool && paths.length === 0 ? ` for the tool ${schema.tool}` : ''}${scope.isConfined ? ' in the directory that the operator allowed' : ''}`,
     path: `field ${name}`,
     received: renderReceived(schema.file),
     expected:

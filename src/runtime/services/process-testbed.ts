@@ -21,6 +21,7 @@ import type {
   TestbedSpec,
 } from '../../kernel/services/testbed.ts';
 import type { TestbedReuse } from '../../kernel/services/testbed-reuse.ts';
+import { MIGRATION_TOOLS } from '../../kernel/services/versions.ts';
 import type { ProcessSpec } from '../processes/start-process.ts';
 import { FunctionTracer } from './changes/function-tracer.ts';
 import { Endpoints } from './endpoints.ts';
@@ -33,8 +34,8 @@ import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
+import { readScript } from './migration-tools/read-scripts.ts';
 import { Proxies } from './proxy/proxies.ts';
-import { readSchemaFolder } from './schema-files.ts';
 import { requireVirtualTime } from './stores/store.ts';
 import { type SharedMigrations, StoreSets } from './stores/store-sets.ts';
 import { StubSet } from './stubs/stub-set.ts';
@@ -432,10 +433,10 @@ export class ProcessTestbed implements Testbed {
     if (typeof command === 'string' || command[0] !== APPLY_FILES) return launcher.userProcess(command, variables);
     const { directory } = launcher.spec;
     const env = launcher.environmentOf(variables);
+    const tool = MIGRATION_TOOLS.find((name) => name === command[1]) ?? 'autocommit';
     const client = this.stores.databaseOf(this.endpoints.of(actor).service).scriptClient(
-      command.slice(2).map((path) => resolve(directory, path)),
+      command.slice(2).map((path) => readScript(launcher.spec, tool, resolve(directory, path))),
       { ...variables, SQLITE_PATH: env.SQLITE_PATH ?? '' },
-      readSchemaFolder(directory, command[1] ?? '').tool,
     );
     return { ...client, directory, env, signals: 'tree' };
   }

@@ -30,6 +30,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
   const checks = await checksOf(file, directory, services);
   const stores = storeSpecsOf(
     file,
+    directory,
     checks.some((check) => 'sql' in check),
   );
   const requests = [...setup, ...actions.flatMap((action) => [...(action.setup ?? []), ...action.requests])];

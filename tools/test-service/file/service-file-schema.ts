@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { TOPOLOGY_MS } from '../../../src/engines/services/model/service-plan.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
+import { MIGRATION_TOOLS } from '../../../src/kernel/services/versions.ts';
 import { STORE_NAMES, STORES, type StoreName } from '../../../src/runtime/services/stores/catalog.ts';
 import { SECONDS_MAX, testRequestSchema } from '../../testing/schema.ts';
 import { isolationFields } from '../isolation.ts';
@@ -170,20 +171,31 @@ const checks = z
   .record(text, z.union([text, z.strictObject({ run: command }), z.strictObject({ module: text })]))
   .default({});
 const database = z.union([z.boolean(), text, z.array(scalar).min(1)]).default(false);
+const schemaSettings = {
+  tool: z.enum(MIGRATION_TOOLS).optional().describe('The tool that applies the folder; by default it is recognized.'),
+  before: text.optional().describe('A SQL file that runs first, with the objects that your platform provides.'),
+};
+const sqlDatabase = z
+  .union([
+    ...database.unwrap().options,
+    z.strictObject({ schema: command.describe('A .sql file, a folder or a migration command.'), ...schemaSettings }),
+  ])
+  .default(false);
 const embeddedDatabase = z
   .union([
     ...database.unwrap().options,
     z.strictObject({
       path: text.optional().describe('The file that the service opens; default a new one at SQLITE_PATH.'),
       schema: command.optional().describe('A .sql file or a migration command; default the content of the file.'),
+      ...schemaSettings,
     }),
   ])
   .default(false);
 const stores = Object.fromEntries(
   STORE_NAMES.map((key) => {
     const { isEmbedded, isSql, hasSeed, description } = STORES[key];
-    const server = isSql || hasSeed ? database : z.boolean().default(false);
-    return [key, (isEmbedded ? embeddedDatabase : server).describe(description)];
+    if (isSql) return [key, (isEmbedded ? embeddedDatabase : sqlDatabase).describe(description)];
+    return [key, (hasSeed ? database : z.boolean().default(false)).describe(description)];
   }),
 ) as Record<StoreName, typeof embeddedDatabase>;
 const address = z

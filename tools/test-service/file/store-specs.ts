@@ -1,5 +1,5 @@
 /** Reads the keys of a test file that name stores. */
-import type { ServiceCommand, StoreSpec, StoreTraits, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
+import type { ServiceCommand, StoreSpec, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
 import { formatAddress, isUnixSocket, parseAddress } from '../../../src/runtime/services/host/isolation/addresses.ts';
 import {
   DEFAULT_SQL_STORE,
@@ -12,7 +12,7 @@ import type { ServiceFile } from './service-file-schema.ts';
 
 type StoreKeys = Pick<ServiceFile, StoreName | 'redirect'> & Partial<Pick<ServiceFile, 'services'>>;
 
-export function storeSpecsOf(file: StoreKeys, hasSqlChecks: boolean): TestbedSpec['stores'] {
+export function storeSpecsOf(file: StoreKeys, directory: string, hasSqlChecks: boolean): TestbedSpec['stores'] {
   const needsDefault = hasSqlChecks && !STORE_NAMES.some((name) => file[name] && STORES[name].isSql);
   const names = STORE_NAMES.filter((name) => file[name] || (needsDefault && name === checkStoreOf(file)));
   const absent = STORE_NAMES.find((name) => file.redirect?.[name] !== undefined && !file[name]);
@@ -22,7 +22,10 @@ export function storeSpecsOf(file: StoreKeys, hasSqlChecks: boolean): TestbedSpe
     names.map((name) => {
       const { description: _description, start: _start, ...traits } = STORES[name];
       const addresses = [file.redirect?.[name] ?? []].flat().map((text) => withPort(text, traits.address.port));
-      return [name, { ...traits, isExposed: file[name] !== false, addresses, ...contentOf(file[name], traits) }];
+      return [
+        name,
+        { ...traits, isExposed: file[name] !== false, addresses, ...contentOf(name, file[name], directory) },
+      ];
     }),
   );
 }
@@ -48,12 +51,27 @@ function checkStoreOf(file: StoreKeys): string {
 }
 
 function contentOf(
+  name: StoreName,
   value: ServiceFile[StoreName],
-  { isSql, isEmbedded }: StoreTraits,
+  directory: string,
 ): Pick<StoreSpec, 'path' | 'schema'> {
+  const { isSql, isEmbedded } = STORES[name];
   if (typeof value === 'boolean') return {};
-  if (typeof value === 'object' && !Array.isArray(value))
-    return { path: value.path, schema: value.schema === undefined ? undefined : schemaOf(value.schema) };
+  if (typeof value === 'object' && !Array.isArray(value)) {
+    const { path, tool, before } = value;
+    const schema = value.schema === undefined ? undefined : schemaOf(value.schema);
+    if (tool && !(schema && 'file' in schema && schema.file.endsWith('/')))
+      reject(
+        `${name}.tool`,
+        'a tool applies a folder',
+        value.schema,
+        'a schema that ends with a slash, e.g. migrations/',
+      );
+    if (before && !schema) reject(`${name}.before`, 'the store has no schema', before, 'schema beside before');
+    // The path is absolute, because the old version of an upgrade may lack the file.
+    const first = before && { before: before.startsWith('/') ? before : `${directory}/${before}` };
+    return { path, schema: schema && { ...schema, ...(tool && { tool }), ...first } };
+  }
   if (isEmbedded && typeof value === 'string' && /^\S+\.(?:db3?|sqlite3?)$/i.test(value)) return { path: value };
   return { schema: isSql ? schemaOf(value) : { command: value } };
 }

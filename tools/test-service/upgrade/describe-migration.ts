@@ -48,6 +48,7 @@ const RISKS: Readonly<
   deleted: [(names) => `The migration deletes rows of ${names}`, 'that is intended'],
   overwritten: [(names) => `The migration overwrites ${names}`, 'that is intended'],
   unwritable: [(names) => `The migration breaks ${names}`, 'that is intended'],
+  skipped: [(paths) => `The test did not apply the new ${paths}`, 'that is intended'],
   unordered: [
     (tool) => `By default, ${tool} does not apply a migration that is older than an applied one`,
     'your deployment applies it anyway',

@@ -3,9 +3,8 @@
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import type { Order, UpgradePlan, UpgradeSettings } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import { APPLY_FILES } from '../../../src/kernel/services/migration.ts';
-import type { ServiceCommand, StoreSpec, TestbedServices, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
-import type { OldVersion, SchemaChange } from '../../../src/kernel/services/versions.ts';
+import type { TestbedServices } from '../../../src/kernel/services/testbed.ts';
+import type { OldVersion } from '../../../src/kernel/services/versions.ts';
 import type { TestRequest } from '../../testing/schema.ts';
 import type { ResolvedFile } from '../file/load-environment.ts';
 import { loadPlan } from '../file/load-plan.ts';
@@ -13,7 +12,15 @@ import type { ServiceFile } from '../file/service-file-schema.ts';
 import { FILE_NAME, loadRecording } from '../scan/load-recording.ts';
 import type { RecordingInput } from '../scan/replay-recording.ts';
 import type { ServiceRequest } from '../schema.ts';
-import { describePending, requireDeployable } from './pending-files.ts';
+import { describePending, newSkippedFiles, requireDeployable } from './pending-files.ts';
+import {
+  type Changes,
+  compareSchemas,
+  migrationsOf,
+  schemasOf,
+  transactionalOf,
+  withTools,
+} from './plan-migrations.ts';
 
 /** A plan needs an action and a service for it. The recording replaces the action, and without requests neither runs. */
 const PLACEHOLDER = { actions: [{ get: '/' }], never: {}, finally: {} };
@@ -30,6 +37,8 @@ export interface UpgradeInput {
   /** The revision of `since`, or else the old version. */
   readonly base: OldVersion;
   readonly settings: UpgradeSettings;
+  /** Present if a folder's tool is unknown: the migrations with transactions, and the setting that names the tool. */
+  readonly transactional: (Pick<UpgradePlan, 'migrations'> & { readonly setting: string }) | undefined;
   /** The test files and the recording, which apply to both versions. */
   readonly testFiles: readonly string[];
   readonly notes: readonly string[];
@@ -51,7 +60,10 @@ export async function loadUpgrade(
   const order = parseOrder(steps);
   const { directory } = source;
   const old = await services.prepareOldVersion({ directory, from, install });
-  const { migrations, folders } = await migrationsOf(plan.testbed, migrate, old, services);
+  const compared = await compareSchemas(plan.testbed, old, services);
+  const changes: Changes = migrate === undefined ? compared : new Map();
+  const migrations = migrate === undefined ? migrationsOf(plan.testbed, changes) : [{ command: migrate, save: {} }];
+  const folders = [...changes.values()];
   for (const folder of folders) requireDeployable(folder, from);
   if (migrations.length === 0 && order.migration === 'last')
     rejectUpgrade(
@@ -60,7 +72,7 @@ export async function loadUpgrade(
       steps,
       'upgrade.migrate, or an order without migrate',
     );
-  if (!hasRequests && ownersOf(plan.testbed).every(([, { stores }]) => schemaOf(stores) === undefined))
+  if (!hasRequests && schemasOf(plan.testbed).length === 0)
     rejectUpgrade(
       'actions',
       'an upgrade needs requests or a migration',
@@ -74,7 +86,8 @@ export async function loadUpgrade(
     from,
     source,
     file,
-    plan,
+    plan: { ...plan, testbed: withTools(plan.testbed, changes) },
+    transactional: transactionalOf(plan.testbed, changes),
     recording: recording || undefined,
     old,
     base: since === from ? old : await services.prepareOldVersion({ directory, from: since, install }),
@@ -82,7 +95,8 @@ export async function loadUpgrade(
       order,
       migrations,
       scripts: applied.map(({ sql }) => sql),
-      outOfOrder: folders.flatMap(({ tool, outOfOrder: path }) => (tool && path ? { tool, path } : [])),
+      outOfOrder: folders.flatMap(({ title: tool, outOfOrder: path }) => (tool && path ? { tool, path } : [])),
+      skipped: folders.flatMap(newSkippedFiles),
       rowsFile: await findRows(file.upgrade?.rows, directory, services),
       usesSchemaCommand: migrate === undefined && applied.length === 0,
       untestedTables,
@@ -123,33 +137,6 @@ async function planOf(
   return { ...plan, testbed: { ...testbed, commands }, processes: new Map(), workers: [], setup: [], actions: [] };
 }
 
-/** By default, the command of each database runs again, and a folder of SQL files gets its new ones. */
-async function migrationsOf(
-  testbed: TestbedSpec,
-  migrate: ServiceCommand | undefined,
-  old: OldVersion,
-  services: TestbedServices,
-): Promise<Pick<UpgradePlan, 'migrations'> & { readonly folders: readonly SchemaChange[] }> {
-  const folders: SchemaChange[] = [];
-  const migrations: UpgradePlan['migrations'][number][] = [];
-  for (const [service, { stores, directory }] of ownersOf(testbed)) {
-    const schema = schemaOf(stores);
-    if (schema && 'command' in schema) migrations.push({ command: schema.command, service, save: {} });
-    if (schema === undefined || 'command' in schema) continue;
-    const folder = await services.compareSchema(old, directory, schema.file);
-    const files = folder.pending.map(({ path }) => path);
-    folders.push(folder);
-    if (files.length > 0) migrations.push({ command: [APPLY_FILES, schema.file, ...files], service, save: {} });
-  }
-  return migrate === undefined
-    ? { migrations, folders }
-    : { migrations: [{ command: migrate, save: {} }], folders: [] };
-}
-
-function ownersOf(testbed: TestbedSpec): (readonly [string | undefined, Pick<TestbedSpec, 'stores' | 'directory'>])[] {
-  return [[undefined, testbed], ...Object.entries(testbed.services ?? {})];
-}
-
 /** The value of `upgrade.order` that gives this order. */
 export function formatOrder({ migration, hasWorkersFirst }: Order, plan: UpgradePlan): string[] {
   const code = hasWorkersFirst ? ['workers', 'service'] : ['service'];
@@ -183,10 +170,4 @@ function parseOrder(steps: readonly string[]): Order {
       '[migrate, service], [service, migrate] or [stop, migrate, service], with workers before or after service',
     );
   return { migration: isOffline ? 'offline' : isLast ? 'last' : 'first', hasWorkersFirst: code === 'workers,service' };
-}
-
-/** The SQL database takes precedence, because the command of another store is usually a seed. */
-function schemaOf(all: TestbedSpec['stores']): StoreSpec['schema'] {
-  const stores = Object.values(all).filter(({ schema }) => schema !== undefined);
-  return (stores.find(({ isSql }) => isSql) ?? stores[0])?.schema;
 }

@@ -3,7 +3,8 @@ import { fail } from '../../../src/kernel/failure.ts';
 import type { SchemaChange } from '../../../src/kernel/services/versions.ts';
 import { listOf } from './describe-migration.ts';
 
-export function requireDeployable({ tool, lacking, edited, ignored, duplicate }: SchemaChange, from: string): void {
+export function requireDeployable(change: SchemaChange, from: string): void {
+  const { title, naming, lacking, edited, skipped, duplicate, pending } = change;
   if (lacking.length > 0) rejectBehind(from, lacking);
   if (edited !== undefined)
     fail('input/invalid', {
@@ -13,16 +14,24 @@ export function requireDeployable({ tool, lacking, edited, ignored, duplicate }:
       expected: 'the command that migrates, e.g. migrate: psql -v ON_ERROR_STOP=1 -f migration.sql',
       nextStep: 'In a folder of migrations, put the change into a new file.',
     });
-  if (ignored !== undefined)
+  const misnamed = skipped.find(({ kind, isNew }) => isNew && kind === 'misnamed');
+  if (misnamed)
     fail('input/invalid', {
-      message: `${tool} would ignore a new migration`,
-      received: ignored,
-      expected: tool === 'Drizzle' ? 'an entry in meta/_journal.json' : 'a name such as V2__add_plan.sql',
-      nextStep: tool === 'Drizzle' ? 'Create the file with drizzle-kit generate --custom.' : 'Rename the file.',
+      message: `${title} would ignore or refuse a new migration`,
+      received: misnamed.path,
+      expected: naming,
+      nextStep: 'Correct that, or move the file out of the folder.',
+    });
+  const refused = pending.find(({ refusal }) => refusal);
+  if (refused)
+    fail('input/invalid', {
+      message: `${title} would refuse a new migration`,
+      received: refused.path,
+      nextStep: `The file fails because ${refused.refusal}.`,
     });
   if (duplicate !== undefined)
     fail('input/invalid', {
-      message: `${tool} would refuse two migrations with one version`,
+      message: `${title} would refuse two migrations with one version`,
       received: duplicate,
       expected: 'a version that no other file has',
       nextStep: 'Give the new file the next free version.',
@@ -39,12 +48,30 @@ export function rejectBehind(from: string, lacking: readonly string[]): never {
   });
 }
 
-export function describePending({ tool, pending }: SchemaChange): string[] {
-  if (pending.length === 0) return [];
-  const applied = `The migration applied ${listOf(pending.map(({ path }) => path))}`;
+export function newSkippedFiles({
+  title = 'quorate',
+  naming,
+  skipped,
+}: SchemaChange): { path: string; reason: string }[] {
+  return skipped
+    .filter(({ isNew }) => isNew)
+    .map(({ path, kind }) => ({
+      path,
+      reason: kind === 'code' ? 'a program needs a migration command' : `${title} expects ${naming}`,
+    }));
+}
+
+export function describePending({ title, isAmbiguous, pending, skipped }: SchemaChange): string[] {
+  const earlier = skipped.flatMap(({ path, isNew }) => (isNew ? [] : path));
+  const words = [
+    listOf(pending.map(({ path }) => path)),
+    title && `as ${title} does`,
+    isAmbiguous && 'both with and without a transaction, because its tool is unknown',
+  ];
   return [
-    tool
-      ? `${applied} as ${tool} does.`
-      : `${applied} without adding a transaction: if your tool adds one, set upgrade.migrate.`,
+    pending.length === 0 ? '' : `The migration applied ${words.filter(Boolean).join(' ')}.`,
+    earlier.length === 0
+      ? ''
+      : `The schema omits ${listOf(earlier)}, which ${title ?? 'quorate'} does not read as SQL migrations.`,
   ];
 }

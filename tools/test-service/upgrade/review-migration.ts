@@ -33,7 +33,8 @@ export interface Risk
     | 'unwritable'
     | 'untested'
     | 'missing'
-    | 'unordered';
+    | 'unordered'
+    | 'skipped';
   /** The kind of a removed definition. Requests cannot show that nothing needs it. */
   readonly part?: DefinitionChange['kind'];
   /** The statement could cause this loss, but changed no value in the test. */
@@ -128,6 +129,7 @@ function risksOf(record: UpgradeRecord, effects: MigrationEffects): Omit<Risk, '
     ['unwritable', unwritable ?? []],
     ['untested', rows?.untestedTables ?? []],
     ['missing', missing],
+    ['skipped', plan.skipped?.map(({ path, reason }) => ({ table: path, detail: reason })) ?? []],
     ['unordered', plan.outOfOrder?.map(({ tool, path }) => ({ table: tool, detail: path })) ?? []],
   ];
   return groups.flatMap(([kind, objects]) => objects.map((each) => ({ ...each, kind })));

@@ -21,6 +21,10 @@ import { Inconclusive, type IsolatedTestbeds, type TestbedServices } from '../..
 import type { OldVersion, VersionComparison } from '../../../src/kernel/services/versions.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
+import {
+  rejectMissingExtension,
+  rejectMissingObject,
+} from '../../../src/runtime/services/stores/postgres/missing-object.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import type { ResolvedFile } from '../file/load-environment.ts';
@@ -40,7 +44,7 @@ import { rejectBehind } from './pending-files.ts';
 import { reportUpgrade } from './report.ts';
 import { acceptedIds, reviewMigration } from './review-migration.ts';
 import { blameOldVersion, UpgradeTestbeds } from './upgrade-testbeds.ts';
-import type { UpgradeResult } from './verdict.ts';
+import { type ObservedResult, outcomeOf, type UpgradeResult } from './verdict.ts';
 
 const ARGUMENTS = [
   'file',
@@ -97,9 +101,17 @@ class UpgradeSession {
   private readonly execution: ExecutorOptions;
   /** It has the recorded requests once they have been replayed. */
   private plan: ServicePlan;
+  /** The call has reached its time limit, or was interrupted. */
+  private isStopped = false;
   private saved: SavedSearch<UpgradeCheckpoint> | undefined;
 
-  constructor(input: UpgradeInput, request: UpgradeRequest, context: TestContext, services: TestbedServices) {
+  constructor(
+    input: UpgradeInput,
+    request: UpgradeRequest,
+    context: TestContext,
+    services: TestbedServices,
+    execution = executorOptions(context.programs, request.reference),
+  ) {
     this.input = input;
     this.request = request;
     this.context = context;
@@ -107,19 +119,42 @@ class UpgradeSession {
     this.plan = input.plan;
     this.testbeds = new UpgradeTestbeds(services, input.file);
     this.recordedSecrets = [...(input.source.maskedValues ?? [])];
-    this.execution = executorOptions(context.programs, request.reference);
+    this.execution = execution;
     this.result = { from: input.from, depth: input.settings.depth, since: request.since, requests: 0, notReplayed: [] };
   }
 
+  /** A folder of an unknown tool first runs with transactions. Both sessions share the ledger and the seconds. */
   async run(): Promise<TestReport> {
+    const { input, request, context, result } = this;
+    const { seconds = input.file.seconds ?? Infinity } = request;
+    if (input.transactional === undefined) {
+      await this.explore(seconds);
+      return this.report();
+    }
+    const { migrations, setting } = input.transactional;
+    const settings = { ...input.settings, migrations };
+    const first = new UpgradeSession({ ...input, settings }, request, context, this.services, this.execution);
+    await first.explore(seconds / 2);
+    if (first.isStopped) {
+      first.result.record = undefined;
+      return first.report();
+    }
+    result.transactional = { outcome: outcomeOf(first.observed()), setting };
+    await this.explore(seconds / 2);
+    await (result.obstacle || first.result.obstacle ? first.saved?.save(undefined) : first.saved?.discard());
+    return this.report();
+  }
+
+  private async explore(seconds: number): Promise<void> {
     const { input, context, result, testbeds } = this;
     this.saved = await this.openSaved();
     const stopListening = onStop(context, (reason = 'interrupt') => {
       result.obstacle = { code: 'search/stopped', message: STOPS[reason] };
+      this.isStopped = true;
       testbeds.close();
     });
     try {
-      await testbeds.using(testbedOf(this.upgradePlan, 'old'), (old) => this.check(old));
+      await testbeds.using(testbedOf(this.upgradePlan, 'old'), (old) => this.check(old, seconds));
     } catch (error) {
       if (error instanceof Inconclusive) result.obstacle ??= { code: error.code, message: error.message };
       else if (result.obstacle === undefined) throw error;
@@ -134,10 +169,28 @@ class UpgradeSession {
         input.settings.migrations[0]?.command,
         'a command that only applies the pending migrations, without the seed',
       );
-    if (this.unmerged.length > 0 && result.record?.runs.some(({ abort }) => abort?.step === 'migration'))
-      rejectBehind(input.from, this.unmerged);
+    const abort = result.record?.runs.find((run) => run.abort?.step === 'migration')?.abort;
+    if (abort) this.requireProductionLike(this.mask(abort.output));
     if (result.record) await this.review(result.record);
-    return this.report();
+  }
+
+  /** A failure of the migration is no violation if only the test lacks a file, an extension or a platform object. */
+  private requireProductionLike(output: string): void {
+    const { from, settings } = this.input;
+    if (this.unmerged.length > 0) rejectBehind(from, this.unmerged);
+    rejectMissingExtension(output);
+    if (settings.migrations.some(({ command }) => command[1] === 'supabase'))
+      rejectMissingObject(output, settings.scripts?.join('\n') ?? '', 'supabase');
+  }
+
+  private get mask(): Mask {
+    return createSecretMask([...this.testbeds.opened.flatMap((each) => each.secrets()), ...this.recordedSecrets]);
+  }
+
+  private observed(): ObservedResult {
+    const { opened } = this.testbeds;
+    const escapes = opened.flatMap((testbeds) => testbeds.escapes());
+    return maskDeep({ ...this.result, escapes, isIsolated: opened.every(({ isIsolated }) => isIsolated) }, this.mask);
   }
 
   private get upgradePlan(): UpgradePlan {
@@ -162,9 +215,9 @@ class UpgradeSession {
    * The new version gets stores of its own, so that a failure on old data cannot count as an intended change. The old
    * version runs beside it, but its errors come second: only they can be due to the export.
    */
-  private async check(testbeds: IsolatedTestbeds): Promise<void> {
+  private async check(testbeds: IsolatedTestbeds, seconds: number): Promise<void> {
     const { input, request, context, result } = this;
-    const { seconds = input.file.seconds ?? Infinity, schedules = Infinity, threads = TESTBEDS_DEFAULT_MAX } = request;
+    const { schedules = Infinity, threads = TESTBEDS_DEFAULT_MAX } = request;
     const shared = new ExecutorContext(this.execution);
     const first = testbeds.open();
     first.catch(() => {});
@@ -236,16 +289,11 @@ class UpgradeSession {
     const { input, request, result } = this;
     const { opened } = this.testbeds;
     const { record, review, obstacle } = result;
-    const mask = createSecretMask([...opened.flatMap((testbeds) => testbeds.secrets()), ...this.recordedSecrets]);
-    const observed = {
-      escapes: opened.flatMap((testbeds) => testbeds.escapes()),
-      isIsolated: opened.every(({ isIsolated }) => isIsolated),
-    };
-    const destination = input.recording && this.destinationOf(mask);
+    const destination = input.recording && this.destinationOf(this.mask);
     const upgrade = { ...input.file.upgrade, from: result.from };
     const identities = record ? identify(record, upgrade, this.plan, destination) : [];
-    const report = reportUpgrade(maskDeep({ ...result, ...observed }, mask), request, identities);
-    const occurred = acceptedIds(record, review);
+    const report = reportUpgrade(this.observed(), request, identities);
+    const occurred = [...acceptedIds(record, review), ...(result.transactional?.outcome.accepted ?? [])];
     const isComplete = record !== undefined && obstacle === undefined && report.verdict === 'holds';
     const stale = isComplete ? this.accepted.filter((id) => !occurred.includes(id)) : [];
     if (obstacle === undefined) await this.saved?.discard();
@@ -268,7 +316,15 @@ class UpgradeSession {
     const { checkpoints, outputPaths = [] } = this.context;
     const name = source.name.split('/').at(-1);
     const slot = checkpoints?.slot(
-      JSON.stringify(['service upgrade 1', source.directory, name, from, request.scan, request.reference]),
+      JSON.stringify([
+        'service upgrade 1',
+        source.directory,
+        name,
+        from,
+        request.scan,
+        request.reference,
+        settings.migrations.map(({ command }) => command[1] === 'transaction'),
+      ]),
     );
     return (
       slot &&

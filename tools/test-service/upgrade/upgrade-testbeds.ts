@@ -53,7 +53,10 @@ export function blameOldVersion(error: unknown): never {
   throw new FailureError({
     ...error.failure,
     message: `${error.failure.message} (in the old version)`,
+    // The remedy for a missing extension or platform object applies to both versions.
     nextStep:
-      'The commands and the setup must work in both versions. A revision has only its committed files, so build the others with upgrade: { install: COMMAND }.',
+      error.failure.path === 'field postgres'
+        ? error.failure.nextStep
+        : 'The commands and the setup must work in both versions. A revision has only its committed files, so build the others with upgrade: { install: COMMAND }.',
   });
 }

@@ -1,4 +1,5 @@
 /** The verdict of an upgrade, with the safe order and the result of a rollback. */
+
 import { workOf } from '../../../src/engines/services/model/schedule.ts';
 import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
@@ -20,6 +21,7 @@ import type { Reason } from '../../../src/kernel/services/reason-codes.ts';
 import type { Escape } from '../../../src/kernel/services/testbed.ts';
 import type { VersionComparison } from '../../../src/kernel/services/versions.ts';
 import { type VerdictStatus, violated, withNotes } from '../../../src/kernel/verdict.ts';
+import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeIncomplete } from '../report/describe-run.ts';
 import {
   describeRisks,
@@ -34,12 +36,14 @@ import { describeFailure } from './describe-upgrade.ts';
 import { formatOrder } from './load-upgrade.ts';
 import { buildRequirement, upgradeNotes, upgradeRequirements } from './requirements.ts';
 import { acceptedIds, type MigrationReview, openRisks } from './review-migration.ts';
+import { joinModes, type Outcome } from './transaction-modes.ts';
 
 const ROLLBACKS: Readonly<Record<VerdictStatus, string>> = {
   holds: 'The code can be rolled back.',
   violated: 'The code cannot be rolled back after the upgrade.',
   unknown: '',
 };
+const ERROR_LENGTH_MAX = 160;
 const NO_REVIEW: MigrationReview = { risks: [], locks: [], blocking: [] };
 const UNTESTED_CODE = 'The code was not tested, because the test has no requests.';
 
@@ -55,6 +59,8 @@ export interface UpgradeResult {
   /** Absent after an early obstacle. */
   versions?: VersionComparison;
   review?: MigrationReview | undefined;
+  /** The result with a transaction around each file, if a folder's tool is unknown. */
+  transactional?: { readonly outcome: Outcome; readonly setting: string } | undefined;
   /** The number of requests that the new version has served alone. */
   requests: number;
   notReplayed: readonly string[];
@@ -78,6 +84,37 @@ export interface Advice {
 }
 
 export function upgradeVerdict(result: ObservedResult): CodedVerdict {
+  const { transactional, obstacle } = result;
+  const verdict = verdictOfMode(result);
+  if (transactional === undefined || (obstacle && verdict.verdict === 'unknown')) return verdict;
+  return joinModes(verdict, outcomeOf(result), transactional.outcome, transactional.setting);
+}
+
+export function outcomeOf(result: ObservedResult): Outcome {
+  const { record, review = NO_REVIEW } = result;
+  const { verdict, summary } = verdictOfMode(result);
+  const risks = record ? openRisks(review, record, record.plan.order) : [];
+  const failures = record ? failuresOf(record.deployment, record) : [];
+  const error = failures[0]?.trial.run.abort?.output.match(/\berror\b.*/i)?.[0];
+  const sentences = [
+    ...failures.map(({ text }) => text),
+    ...(error ? [`It reports "${oneLine(error, ERROR_LENGTH_MAX)}".`] : []),
+    ...summarizeBlocking(review.blocking.filter(({ isFailure }) => isFailure)),
+    ...describeRisks(risks),
+  ];
+  return {
+    verdict,
+    problems: risks
+      .map(({ id }) => id)
+      .sort()
+      .join(),
+    text: verdict === 'holds' ? 'The upgrade holds.' : sentences.join(' ') || summary,
+    warnings: summarizeBlocking(review.blocking.filter(({ isAccepted }) => !isAccepted)),
+    accepted: acceptedIds(record, review),
+  };
+}
+
+function verdictOfMode(result: ObservedResult): CodedVerdict {
   const { record, obstacle, escapes, review = NO_REVIEW } = result;
   const { runs = [], resumed = 0 } = record ?? {};
   const evidence = {
@@ -160,7 +197,14 @@ function rollbackNotes(result: ObservedResult, record: UpgradeRecord, failures: 
 /** An order or a rollback counts as safe only under the requirements of `holds`. An accepted finding may break the rollback. */
 export function adviceOf(result: ObservedResult, record: UpgradeRecord): Advice {
   const { plan } = record;
-  const isExercised = (order: Order): boolean => requirementsOf(result, record, order).every(({ isMet }) => isMet);
+  // The advice must not rest on the mode without transactions alone.
+  const other = result.transactional?.outcome.verdict ?? 'holds';
+  const isContested =
+    other !== 'holds' &&
+    statusOf(record.deployment) === 'holds' &&
+    !result.review?.blocking.some(({ isFailure }) => isFailure);
+  const isExercised = (order: Order): boolean =>
+    !isContested && requirementsOf(result, record, order).every(({ isMet }) => isMet);
   // The rollouts of an order with downtime are a part of every other order.
   const needsDowntime = result.review?.blocking.some(({ isFailure }) => isFailure);
   const order: Order | null | undefined =

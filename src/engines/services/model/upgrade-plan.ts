@@ -38,6 +38,8 @@ export interface UpgradePlan {
   readonly scripts?: readonly string[];
   /** The pending files that their tool skips or refuses by default, because a later version has been applied. */
   readonly outOfOrder?: readonly { readonly tool: string; readonly path: string }[];
+  /** The new files of a folder that the test does not apply. */
+  readonly skipped?: readonly { readonly path: string; readonly reason: string }[];
   /** A SQL file with rows for the old schema. The tables that it fills get no generated rows. */
   readonly rowsFile?: string | undefined;
   /** Those commands also create the schema of a new database. */
@@ -56,6 +58,7 @@ export type UpgradeSettings = Pick<
   | 'scripts'
   | 'rowsFile'
   | 'outOfOrder'
+  | 'skipped'
   | 'usesSchemaCommand'
   | 'order'
   | 'untestedTables'

@@ -90,8 +90,20 @@ export class StatementReader {
   }
 }
 
+/** Whether the text ends outside all strings, comments, parentheses and bodies of routines. */
+export function isCompleteScript(sql: string): boolean {
+  const tokens = tokenize(`${sql}\n; select`);
+  const isCut = tokens.some(({ kind, start }) => kind === 'symbol' && /^(?:'|\/\*[^!]|\$\w*\$)/.test(sql.slice(start)));
+  return !isCut && splitStatements(tokens).at(-1)?.length === 1;
+}
+
+/** Whether the text defines a routine whose body has semicolons outside of quotes. */
+export function hasCompoundBody(sql: string): boolean {
+  return splitStatements(tokenize(sql)).some((tokens) => tokens.some((token) => isKeyword(token, ';')));
+}
+
 /** The semicolons between BEGIN and END of a routine do not end its definition. */
-export function splitStatements(tokens: readonly Token[]): Token[][] {
+function splitStatements(tokens: readonly Token[]): Token[][] {
   const statements: Token[][] = [];
   let [current, blocks]: [Token[], number] = [[], 0];
   for (const [index, token] of tokens.entries()) {

@@ -2,7 +2,6 @@
 
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Inputs } from '../../../kernel/services/project-state.ts';
@@ -12,8 +11,9 @@ import type { StoreSpec } from '../../../kernel/services/testbed.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
 import { FunctionLog } from '../host/sources/function-log.ts';
 import { FileTrace, LOG } from '../inputs/traced-files.ts';
-import { readSchemaFolder, schemaFiles } from '../schema-files.ts';
-import { type Database, readSchema, type Store } from './store.ts';
+import { schemaScripts } from '../migration-tools/read-scripts.ts';
+import { sqlOf } from './script.ts';
+import type { Database, Store } from './store.ts';
 
 /** Raise it when the content of an image changes. */
 const IMAGE_FORMAT = 5;
@@ -35,12 +35,14 @@ export function migrationKey(launcher: Launcher, stores: readonly Store[]): stri
   const { directory, env, actors, stubs, isolation } = launcher.spec;
   const hash = createHash('sha256').update(canonicalJson([IMAGE_FORMAT, stores.map(({ version }) => version)]));
   for (const schema of schemasOf(launcher)) {
+    const sql = schemaScripts(launcher.spec, schema)
+      .map((script) => sqlOf(script))
+      .join('');
+    if (OUTSIDE_INPUT.test(sql)) return undefined;
+    hash.update(sql, 'latin1');
     if ('file' in schema) {
-      const bytes = Buffer.concat(
-        schemaFiles(directory, schema.file).map((file) => readSchema(resolve(directory, file))),
-      );
-      if (schema.file.endsWith('toc.dat') || OUTSIDE_INPUT.test(bytes.toString('latin1'))) return undefined;
-      hash.update(directory).update(bytes);
+      if (schema.file.endsWith('toc.dat')) return undefined;
+      hash.update(directory);
       continue;
     }
     const hasExternalServers = [isolation?.ports, isolation?.hosts, isolation?.sockets].some((list) => list?.length);
@@ -86,14 +88,9 @@ async function applySchema(
   { launcher, stores, database, variables }: Migration,
   isTraced: boolean,
 ): Promise<Migrated | undefined> {
-  if ('file' in schema) {
-    const { files, tool } = readSchemaFolder(launcher.spec.directory, schema.file);
-    await database?.loadSchema(
-      files.map(({ path }) => path),
-      tool,
-    );
-    return launcher.isolation.recorded().length > 0 ? undefined : { inputs: [], hasSecret: false };
-  }
+  const scripts = schemaScripts(launcher.spec, schema);
+  if (scripts.length > 0) await database?.loadSchema(scripts);
+  if ('file' in schema) return launcher.isolation.recorded().length > 0 ? undefined : { inputs: [], hasSecret: false };
   const spec = launcher.userProcess(schema.command, variables);
   const trace = new FileTrace(spec);
   const onFile: FileTrace['onFile'] = (path, ...access) => {

@@ -8,7 +8,7 @@ import { readLayer } from '../host/files/layers.ts';
 import type { Variables } from '../host/launcher.ts';
 import { areUnchanged, signaturesOf } from '../inputs/traced-files.ts';
 import { mayReadChangedVariable, variableDigests } from '../inputs/variables.ts';
-import { schemaFiles } from '../schema-files.ts';
+import { schemaFiles } from '../migration-tools/schema-folder.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
 import { explainFullDisk } from './disk-space.ts';
 import { migrate, migrationKey, schemasOf } from './migration.ts';
@@ -65,7 +65,7 @@ export class StoreSet {
     const { launcher } = this.context;
     const inputs = this.key === undefined ? undefined : this.loaded?.inputs;
     const files = schemasOf(launcher).flatMap((schema) =>
-      'file' in schema ? schemaFiles(launcher.spec.directory, schema.file) : [],
+      [schema.before ?? [], 'file' in schema ? schemaFiles(launcher.spec.directory, schema) : []].flat(),
     );
     return inputs && [...inputs, ...signaturesOf(files.map((file) => resolve(launcher.spec.directory, file)))];
   }

@@ -1,14 +1,11 @@
 /** The interface of a private store, and the steps that all stores share at startup. */
 
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import type { Duplex } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
-import { gunzipSync } from 'node:zlib';
 import { attempt, fail } from '../../../kernel/failure.ts';
 import type { LockTrace } from '../../../kernel/services/migration.ts';
 import type { BrokerMessage, Exit, Revert, Row, Testbed, Unsupported } from '../../../kernel/services/testbed.ts';
-import type { MigrationTool } from '../../../kernel/services/versions.ts';
-import { encodingOf } from '../../files/text-decoder.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from '../host/activity.ts';
@@ -16,6 +13,7 @@ import type { VirtualClock } from '../host/clock/virtual-clock.ts';
 import { failOnExit, type Launcher, type Variables } from '../host/launcher.ts';
 import type { CreateProtocol, Protocol, StandbyFilter } from '../proxy/protocol.ts';
 import type { Login } from './login.ts';
+import type { Script } from './script.ts';
 
 export interface Store {
   readonly name: string;
@@ -99,9 +97,9 @@ export interface Database
   extends Store,
     Pick<Testbed, 'tables' | 'catalog' | 'write' | 'probeWrites' | 'changes' | 'query' | 'isLocked'> {
   /** Applies the files, in order, to the empty database. */
-  loadSchema(paths: readonly string[], tool?: MigrationTool): Promise<void>;
+  loadSchema(scripts: readonly Script[]): Promise<void>;
   /** The program that applies the files to the database at the address in `variables`. The paths are absolute. */
-  scriptClient(paths: readonly string[], variables: Variables, tool?: MigrationTool): ScriptClient;
+  scriptClient(scripts: readonly Script[], variables: Variables): ScriptClient;
   /** Recognizes a limitation of the server in the output of a failed migration command. */
   readonly findUnsupported?: (output: string) => Unsupported | undefined;
   /** Describes the tables of a service's own database. */
@@ -143,11 +141,6 @@ export const OBSTACLES = {
   settings: "a schedule changed the server's settings",
   mismatch: 'the data differed from the snapshot after a reset',
 };
-/** dbmate, goose and sql-migrate keep both directions of a migration in one file. */
-const UP_MARKER = /^(?:\s*--.*\r?\n)*?\s*-- *(?:migrate:|\+goose |\+migrate )up\b/i;
-const DOWN_SECTION = /^-- *(migrate:|\+goose |\+migrate )down\b[\s\S]*?(?=^-- *\1up\b|(?![\s\S]))/gim;
-/** Drizzle ends a statement here, even without a semicolon. */
-const BREAKPOINT = /;?--> statement-breakpoint/g;
 const CLOCK_PROBE_MS = 600_000;
 const CONNECT_INTERVAL_MS = 5;
 
@@ -168,24 +161,6 @@ export function installedProgram(
     received: `no ${names.join(' or ')} in PATH`,
     nextStep: `Install it (${install}). It need not be running: quorate starts a private server.`,
   });
-}
-
-/** Returns the file without gzip compression, a byte order mark and down migrations. UTF-16 becomes UTF-8. */
-export function readSchema(path: string): Buffer {
-  const raw = decompress(readFileSync(path));
-  const hasMark = /^(?:fffe|feff|efbbbf)/.test(raw.toString('hex', 0, 3));
-  const bytes = hasMark ? Buffer.from(new TextDecoder(encodingOf(raw)).decode(raw)) : raw;
-  const text = bytes.toString('latin1');
-  const up = UP_MARKER.test(text) ? text.replace(DOWN_SECTION, '') : text;
-  return Buffer.from(up.replace(BREAKPOINT, ';'), 'latin1');
-}
-
-function decompress(bytes: Buffer): Buffer {
-  try {
-    return gunzipSync(bytes);
-  } catch {
-    return bytes;
-  }
 }
 
 /** Keeps the testbed busy during a query of quorate's own, whose failure concerns only the caller. */

@@ -1,4 +1,5 @@
 /** Compares the files that the processes of an upgrade have loaded with the files that have changed. */
+
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { LoadedFile, OldVersion, VersionComparison } from '../../../kernel/services/versions.ts';
@@ -8,8 +9,8 @@ import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
 import { isByproduct } from '../inputs/traced-files.ts';
-import { UP_MIGRATION } from '../schema-files.ts';
-import { readSchema } from '../stores/store.ts';
+import { readUpMigration } from '../migration-tools/read-scripts.ts';
+import { UP_MIGRATION } from '../migration-tools/tool.ts';
 import { LOCK_FILE, MANIFEST, packageFolders } from './old-version.ts';
 import { Repository } from './repository.ts';
 import { INCIDENTAL, VersionPair } from './version-pair.ts';
@@ -61,7 +62,7 @@ export async function compareVersions(
     unread: loads.unread.map(shown),
     migrationFiles: migrationFiles.sort((a, b) => Number(isAdded(b)) - Number(isAdded(a))).map(shown),
     migrationScripts: migrationFiles.flatMap((name) =>
-      isAdded(name) && UP_MIGRATION.test(basename(name)) ? readSchema(join(newRoot, name)).toString() : [],
+      isAdded(name) && UP_MIGRATION.test(basename(name)) ? readUpMigration(join(newRoot, name)) : [],
     ),
     unbuilt,
   };

@@ -16,15 +16,13 @@ import {
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import type { Exit, OldVersionRequest, ServiceCommand } from '../../../kernel/services/testbed.ts';
-import type { OldVersion, SchemaChange } from '../../../kernel/services/versions.ts';
+import type { OldVersion } from '../../../kernel/services/versions.ts';
 import { isAllowed, isDirectory, isFile } from '../../files/find-program.ts';
 import { writableCache } from '../../files/user-cache.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
 import { failOnExit, type Host, resolveCommand } from '../host/launcher.ts';
-import { compareNumerically, type MigrationFile, readSchemaFolder } from '../schema-files.ts';
-import { readSchema } from '../stores/store.ts';
 import { failOnRevision, Repository } from './repository.ts';
 import { haveSameContent } from './version-pair.ts';
 
@@ -33,41 +31,6 @@ export const LOCK_FILE = /(?:\.lockb?|-lock\.(?:json|yaml)|npm-shrinkwrap\.json|
 export const MANIFEST = /(?:^|\/)(?:package\.json|pyproject\.toml|Gemfile|composer\.json)$/;
 const PACKAGE_FOLDERS = ['node_modules', 'vendor'];
 const UNUSED_MS_MAX = 2 * 24 * 3_600_000;
-
-export function compareSchema(old: OldVersion, directory: string, schema: string): SchemaChange {
-  const counterpart = resolve(old.root, relative(old.newRoot, realpathSync(directory)));
-  if (!existsSync(resolve(counterpart, schema)))
-    fail('input/invalid', {
-      message: `the old version has no ${schema}`,
-      path: 'field upgrade.from',
-      received: counterpart,
-      nextStep: 'Create the schema with a file or a command that both versions have.',
-    });
-  const [earlier, { tool, files, ignored }] = [
-    readSchemaFolder(counterpart, schema),
-    readSchemaFolder(directory, schema),
-  ];
-  const isIn = (list: readonly MigrationFile[], { path }: MigrationFile): boolean =>
-    list.some((each) => each.path === path);
-  const sqlOf = (root: string, { path }: MigrationFile): string =>
-    isFile(resolve(root, path)) ? readSchema(resolve(root, path)).toString().replaceAll('\r\n', '\n') : '';
-  const added = files.filter((file) => !isIn(earlier.files, file));
-  const edited = files.filter((file) => !added.includes(file) && sqlOf(counterpart, file) !== sqlOf(directory, file));
-  const pending = files.filter(
-    (file) => added.includes(file) || file.repeats === 'always' || (file.repeats && edited.includes(file)),
-  );
-  const orderOf = (a: MigrationFile, b: MigrationFile): number =>
-    a !== b && a.version && b.version ? compareNumerically(a.version, b.version) : 1;
-  return {
-    tool,
-    pending: pending.map((file) => ({ path: file.path, sql: sqlOf(directory, file) })),
-    lacking: earlier.files.flatMap((file) => (file.repeats || isIn(files, file) ? [] : file.path)),
-    ignored: ignored?.find((path) => !earlier.ignored?.includes(path)),
-    duplicate: added.find((file) => tool !== 'Drizzle' && files.some((each) => orderOf(file, each) === 0))?.path,
-    outOfOrder: added.find((file) => earlier.files.some((each) => orderOf(file, each) <= 0))?.path,
-    edited: edited.find(({ repeats }) => !repeats)?.path,
-  };
-}
 
 export async function prepareOldVersion(request: OldVersionRequest, host: Host): Promise<OldVersion> {
   const { from, install } = request;

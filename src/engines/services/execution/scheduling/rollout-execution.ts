@@ -198,7 +198,7 @@ export class RolloutExecution {
       this.newScheduler(),
       plan.migrations[0]?.service,
     ];
-    const request = { command: [APPLY_FILES, plan.rowsFile, plan.rowsFile], service, save: {} };
+    const request = { command: [APPLY_FILES, 'autocommit', plan.rowsFile], service, save: {} };
     await runClient(scheduler, MIGRATION, [request], this.sessionOf(undefined));
     if (!scheduler.attempts[0]?.ok)
       fail('input/invalid', {

@@ -1,10 +1,11 @@
 /** A private MariaDB server in a temporary folder, for services that use MySQL's protocol. */
 
 import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, join } from 'node:path';
 import { type Connection, createConnection, type QueryError } from 'mysql2/promise';
 import { invariant } from '../../../../kernel/invariant.ts';
 import type { Relation } from '../../../../kernel/services/migration.ts';
+import { hasCompoundBody } from '../../../../kernel/services/sql/script.ts';
 import type { Revert } from '../../../../kernel/services/testbed.ts';
 import { Inconclusive, type Observations, type Row, type Table } from '../../../../kernel/services/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
@@ -13,13 +14,13 @@ import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import { DiskServer } from '../disk-server.ts';
 import type { Login } from '../login.ts';
+import { type Script, sqlOf } from '../script.ts';
 import {
   type Database,
   type ExportedTable,
   installedProgram,
   OBSTACLES,
   programVersion,
-  readSchema,
   type ScriptClient,
   type StoreContext,
   tracked,
@@ -141,25 +142,23 @@ class MariaDb implements Database {
     await this.start([`--init-file=${script}`]);
   }
 
-  async loadSchema(paths: readonly string[]): Promise<void> {
+  async loadSchema(files: readonly Script[]): Promise<void> {
     const { launcher } = this.context;
-    const { directory, env } = launcher.spec;
-    const texts = paths.map((path) => readSchema(resolve(directory, path)).toString('latin1'));
-    const { setup, scripts } = adaptScripts(texts, Object.values(env).map(String));
+    const { setup, scripts } = adaptScripts(files.map(textOf), Object.values(launcher.spec.env).map(String));
     if (setup !== undefined) await this.run(setup);
     const parts = scripts.map((script) => `${script}${END_OF_FILE}connect ${NAME}\n`);
     const spec = { ...this.clientProgram('mariadb', [NAME]), input: Buffer.from(parts.join(''), 'latin1') };
     const exit = await this.context.activity.limit('The schema', launcher.start('The schema', spec));
     if (exit.isSuccess) return;
     const { index, output } = locateError(parts, exit.output);
-    const [path = '', script = ''] = [paths[index], scripts[index]];
+    const [path = '', script = ''] = [files[index]?.path, scripts[index]];
     throw (
       unsupportedStatement(path, script, output) ?? failOnExit(`The schema ${path}`, { ...exit, output }, SCHEMA_REMEDY)
     );
   }
 
-  scriptClient(paths: readonly string[], { MYSQL_PORT, MYSQL_PASSWORD }: Variables): ScriptClient {
-    const texts = paths.map((path) => readSchema(path).toString('latin1'));
+  scriptClient(files: readonly Script[], { MYSQL_PORT, MYSQL_PASSWORD }: Variables): ScriptClient {
+    const texts = files.map(textOf);
     const { command } = this.clientProgram('mariadb', [`--port=${MYSQL_PORT}`, `--password=${MYSQL_PASSWORD}`, NAME]);
     return { command, input: Buffer.from(adaptScripts(texts, []).scripts.join(END_OF_FILE), 'latin1') };
   }
@@ -347,6 +346,13 @@ class MariaDb implements Database {
     });
     return rows as Result[];
   };
+}
+
+/** The client splits the body of a routine at its semicolons, whereas a tool sends the text to the server as it is. */
+function textOf(script: Script): string {
+  const sql = sqlOf(script);
+  if (!/\bbegin\b/i.test(sql) || /^\s*delimiter\s/im.test(sql) || !hasCompoundBody(sql)) return sql;
+  return `delimiter $quorate$\n${script.sections.map((section) => section.sql).join('\n$quorate$\n')}`;
 }
 
 /** Finds the part of the client's input that failed, and makes the line number in the output relative to it. */

@@ -35,6 +35,10 @@ const OMITTED = new RegExp(
 const OPTIONAL = /^(?:DROP |ALTER TABLE .* DROP |SELECT pg_catalog\.lo_unlink|SET \w+ = |CREATE SCHEMA "?public"?;)/;
 const TOLERATED =
   'undefined_object or undefined_table or undefined_function or invalid_schema_name or duplicate_schema';
+export const NON_TRANSACTIONAL =
+  /^(?:(?:create|drop) (?:database|tablespace|subscription|(?:unique )?index concurrently)|alter system|vacuum|discard all|reindex (?:.* )?(?:schema|database|system|concurrently))\b/i;
+/** A transaction cannot use the enum value that it adds. The other statements cannot run in one. */
+const NEEDS_COMMIT = /^(?:alter type .* add value|alter table .* concurrently|do .*\bcommit|call)\b/i;
 
 export function isDump(text: string): boolean {
   return DUMP.test(text);
@@ -52,6 +56,21 @@ export function adaptScript(text: string): string {
 /** The statements of a script, each on one line. */
 export function statementsOf(text: string): string[] {
   return [...splitScript(text)].filter(isStatement).map(collapse);
+}
+
+export function fitsTransaction(text: string): boolean {
+  return !statementsOf(text).some((sql) => NON_TRANSACTIONAL.test(sql) || NEEDS_COMMIT.test(sql));
+}
+
+/** Whether the script is one statement that behaves the same inside and outside a transaction block. */
+export function isSingleTransaction(text: string): boolean {
+  const [only = '', other] = statementsOf(text);
+  const isOrdinary = /^(?:(?:create|alter|drop) (?:table|(?:unique )?index|view)|insert|update|delete) /i.test(only);
+  return other === undefined && isOrdinary && fitsTransaction(only);
+}
+
+export function hasClientCommand(text: string): boolean {
+  return text.includes('\\') && [...splitScript(text)].some((part) => part.startsWith('\\'));
 }
 
 /** psql sends statements that end with `\;` together with the next one. */

@@ -6,33 +6,32 @@ import { DatabaseError } from 'pg-protocol';
 import { invariant } from '../../../../kernel/invariant.ts';
 import type { Relation } from '../../../../kernel/services/migration.ts';
 import type { Observations, Revert, Row } from '../../../../kernel/services/testbed.ts';
-import type { MigrationTool } from '../../../../kernel/services/versions.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import type { Login } from '../login.ts';
+import { type Script, withTransactions } from '../script.ts';
 import {
   type Database,
   type ExportedTable,
   type ForeignTable,
   programVersion,
-  readSchema,
   SCHEMA_REMEDY,
   type ScriptClient,
   type StoreContext,
   tracked,
   withArguments,
 } from '../store.ts';
-import { fitsTransaction, postgresScope, withTransactions } from '../transaction-scope.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { LIST_DEFAULT_LEVELS, LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { describeCatalog } from './describe-catalog.ts';
-import { adaptScript, asOneQuery, isDump, statementsOf, unsupportedDump } from './dump.ts';
+import { adaptScript, asOneQuery, fitsTransaction, isDump, unsupportedDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
+import { rejectMissingExtension, rejectMissingObject } from './missing-object.ts';
 import { probePostgresWrites } from './probe-writes.ts';
 import { loadPostgresCodec, ServerFacts } from './protocol.ts';
 import { PostgresReplica } from './replica.ts';
@@ -67,6 +66,7 @@ export async function startPostgres(context: StoreContext): Promise<Database> {
 
 class Postgres implements Database {
   readonly name = 'postgres';
+  readonly findUnsupported = rejectMissingExtension;
   readonly port: number;
   readonly version: string;
   readonly replica: PostgresReplica | undefined;
@@ -129,35 +129,37 @@ class Postgres implements Database {
   }
 
   /** These files have been applied in production, so one that cannot run in a transaction gets none. Each has its own session. */
-  async loadSchema(paths: readonly string[], tool?: MigrationTool): Promise<void> {
+  async loadSchema(scripts: readonly Script[]): Promise<void> {
     const files: Record<'path' | 'text' | 'copy', string>[] = [];
-    for (const path of paths) {
-      const text = await this.readScript(path);
-      files.push({ path, text, copy: this.adaptedCopy(path, text) });
+    const args: string[] = [];
+    for (const script of scripts) {
+      if (args.length > 0) args.push(...asCommand(`\\connect ${DATABASE} ${USER}`));
+      for (const section of script.sections) {
+        const text = await this.unpack(script.path, section.sql);
+        const copy = this.adaptedCopy(script, text);
+        const scope = section.scope !== 'statement' && fitsTransaction(text) ? 'file' : 'statement';
+        files.push({ path: script.path, text, copy });
+        args.push(...withTransactions([{ scope, parts: ['-f', copy] }], asCommand));
+      }
     }
-    const args = files.flatMap(({ text, copy }, index) => {
-      const scope = tool && fitsTransaction(statementsOf(text)) ? 'file' : 'statement';
-      const session = index === 0 ? [] : asCommand(`\\connect ${DATABASE} ${USER}`);
-      return [...session, ...withTransactions([{ scope, parts: ['-f', copy] }], asCommand)];
-    });
     await this.runClient('psql', [...PSQL, ...args], (output) => {
-      const failed = files.findLast(({ copy }) => output.includes(`${normalize(copy)}:`));
-      return failed && unsupportedDump(failed.path, failed.text, output);
+      const { path = '', text = '' } = files.findLast(({ copy }) => output.includes(`${normalize(copy)}:`)) ?? {};
+      return unsupportedDump(path, text, output) ?? rejectMissingExtension(output) ?? rejectMissingObject(output, text);
     });
   }
 
-  scriptClient(paths: readonly string[], { DATABASE_URL = '' }: Variables, tool?: MigrationTool): ScriptClient {
-    const files = paths.map((path) => {
-      const text = readSchema(path).toString('latin1');
-      const scope = postgresScope(tool, path, statementsOf(text));
-      return { scope, parts: ['-f', this.adaptedCopy(path, text, scope === 'query')] };
-    });
+  scriptClient(scripts: readonly Script[], { DATABASE_URL = '' }: Variables): ScriptClient {
+    const files = scripts.flatMap((script) =>
+      script.sections.map(({ sql, scope }) => ({
+        scope,
+        parts: ['-f', this.adaptedCopy(script, sql, scope === 'query')],
+      })),
+    );
     const args = [...PSQL, '-d', DATABASE_URL, ...withTransactions(files, asCommand)];
     return { command: [...this.cluster.program('psql').command, ...args] };
   }
 
-  private async readScript(path: string): Promise<string> {
-    const text = readSchema(resolve(this.context.launcher.spec.directory, path)).toString('latin1');
+  private async unpack(path: string, text: string): Promise<string> {
     // The custom, directory and tar formats of pg_dump.
     if (!/^(?:PGDMP|toc\.dat\0)/.test(text)) return text;
     const copy = this.pathOfCopy(path);
@@ -166,11 +168,12 @@ class Postgres implements Database {
   }
 
   /** Returns the path itself if psql can read that. */
-  private adaptedCopy(path: string, text: string, isOneQuery = false): string {
+  private adaptedCopy({ path, isShared }: Script, text: string, isOneQuery = false): string {
     const adapted = Buffer.from(isOneQuery ? asOneQuery(adaptScript(text)) : adaptScript(text), 'latin1');
     // psql resolves these includes from the folder of the file.
     const hasIncludes = /^[ \t]*\\(?:ir|include_relative)\s/m.test(text) && /\.sql$/i.test(path) && !isDump(text);
-    if (hasIncludes || adapted.equals(readFileSync(resolve(this.context.launcher.spec.directory, path)))) return path;
+    const isUnchanged = !isShared && adapted.equals(readFileSync(resolve(this.context.launcher.spec.directory, path)));
+    if (hasIncludes || isUnchanged) return path;
     const copy = this.pathOfCopy(path);
     writeFileSync(copy, adapted);
     return copy;

@@ -6,24 +6,22 @@ import { fail, renderReceived } from '../../../../kernel/failure.ts';
 import type { Relation } from '../../../../kernel/services/migration.ts';
 import type { Revert } from '../../../../kernel/services/testbed.ts';
 import { Inconclusive, type Observations, type Row } from '../../../../kernel/services/testbed.ts';
-import type { MigrationTool } from '../../../../kernel/services/versions.ts';
 import { isAllowed, isFile } from '../../../files/find-program.ts';
 import { resolveUserPath } from '../../../files/user-path.ts';
 import { compileC } from '../../../native/compile-c.ts';
 import { programEnvironment } from '../../../processes/program-environment.ts';
 import type { Launcher, Variables } from '../../host/launcher.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
+import { type Script, sqlOf, withTransactions } from '../script.ts';
 import {
   type Database,
   type ExportedTable,
   installedProgram,
   OBSTACLES,
-  readSchema,
   SCHEMA_REMEDY,
   type ScriptClient,
   type StoreContext,
 } from '../store.ts';
-import { sqliteScope, withTransactions } from '../transaction-scope.ts';
 import { layoutOf, overwriteDatabase, readCommitted, replaceDatabase } from './database-file.ts';
 import { describeCatalog } from './describe-catalog.ts';
 import { exportTables } from './export-tables.ts';
@@ -98,34 +96,31 @@ class Sqlite implements Database, CodecContext {
       replaceDatabase(copy, readCommitted(realpathSync(path)));
   }
 
-  async loadSchema(paths: readonly string[]): Promise<void> {
+  async loadSchema(scripts: readonly Script[]): Promise<void> {
     withDatabase(this.files.copy, EMPTY_VERSION.content, (database) => {
-      for (const path of paths) this.loadFile(path, (sql) => database.exec(sql));
+      for (const script of scripts) this.loadFile(script, (sql) => database.exec(sql));
     });
   }
 
-  scriptClient(paths: readonly string[], { SQLITE_PATH = '' }: Variables, tool?: MigrationTool): ScriptClient {
+  scriptClient(scripts: readonly Script[], { SQLITE_PATH = '' }: Variables): ScriptClient {
     const { command } = installedProgram(this.context, SHELL, ['sqlite3'], this.context.launcher.host.folder('shell'));
-    const files = paths.map((path) => {
-      const text = readSchema(path).toString();
-      return { scope: sqliteScope(tool, path, text), parts: [text] };
-    });
-    // Prisma and better-sqlite3 enforce foreign keys, under which DROP TABLE cascades. The shell does not.
-    const settings = tool === 'Prisma' || tool === 'Drizzle' ? ['pragma foreign_keys = on'] : [];
+    const files = scripts.flatMap(({ sections }) => sections.map(({ sql, scope }) => ({ scope, parts: [sql] })));
+    const settings = scripts[0]?.enforcesForeignKeys ? ['pragma foreign_keys = on'] : [];
     const input = [...settings, ...withTransactions(files, (sql) => [sql]), ''].join('\n;\n');
-    return { command: [...command, '-bail', '-cmd', '.timeout 5000', SQLITE_PATH], input };
+    return {
+      command: [...command, '-bail', '-cmd', '.timeout 5000', SQLITE_PATH],
+      input: Buffer.from(input, 'latin1'),
+    };
   }
 
-  private loadFile(file: string, execute: (sql: string) => void): void {
+  private loadFile(script: Script, execute: (sql: string) => void): void {
     // The output of .schema includes this internal table, which no statement may create.
-    const sql = readSchema(resolve(this.context.launcher.spec.directory, file))
-      .toString()
-      .replace(/^CREATE TABLE sqlite_sequence\(name,seq\);/m, '');
+    const sql = sqlOf(script, 'utf8').replace(/^CREATE TABLE sqlite_sequence\(name,seq\);/m, '');
     try {
       execute(sql);
     } catch (error) {
       fail('input/invalid', {
-        message: `${file} did not load into SQLite`,
+        message: `${script.path} did not load into SQLite`,
         path: 'field sqlite',
         received: (error as Error).message,
         expected: 'SQL without dot-commands; extensions other than FTS5 need a migration command',
