@@ -23,6 +23,7 @@ import { inspectorChecks } from './inspector.ts';
 import { installChecks } from './install.ts';
 import { installPackages } from './install-packages.ts';
 import { linuxChecks } from './linux.ts';
+import { migrationToolChecks } from './migration-tools.ts';
 import { outboxChecks } from './outbox.ts';
 import { packageChecks } from './packages.ts';
 import { productChecks } from './products.ts';
@@ -54,6 +55,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   'service-timers': serviceTimerChecks,
   'store-bugs': storeBugChecks,
   'service-vendors': serviceVendorChecks,
+  'migration-tools': migrationToolChecks,
   outbox: outboxChecks,
   'two-phase-commit': twoPhaseCommitChecks,
   temporal: temporalChecks,

@@ -69,12 +69,13 @@ export function serviceSpecsOf(
         run,
         `its command, or a worker with service: ${service}`,
       );
-    const stores = storeSpecsOf(entry, false);
+    const root = folder?.startsWith('/') ? folder : [directory, folder ?? []].flat().join('/');
+    const stores = storeSpecsOf(entry, root, false);
     const migrations = Object.values(stores).flatMap(({ schema }) =>
       schema && 'command' in schema ? [schema.command] : [],
     );
     const spec = {
-      directory: folder?.startsWith('/') ? folder : [directory, folder ?? []].flat().join('/'),
+      directory: root,
       commands: [...own.map((each) => each.run), ...migrations],
       env: { ...file.env, ...env },
       stores,

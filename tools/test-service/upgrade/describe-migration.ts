@@ -189,8 +189,8 @@ export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview
   const waiting = locks.filter(({ blocks, hasLockTimeout }) => blocks !== 'schema changes' && !hasLockTimeout);
   const failing = failingValuesOf(record).map(({ target, value }) => `${value} in ${target}`);
   const unknown = unknownTables(record);
-  const replaced = effects.definitions.flatMap(({ table, name, kind, after, isRemoval }) =>
-    after === undefined || isRemoval || kind === 'column'
+  const replaced = effects.definitions.flatMap(({ table, name, kind, before, after = before, isRemoval }) =>
+    after === before || isRemoval || kind === 'column'
       ? []
       : nameOf({ table, ...(kind !== 'body' && { column: name }) }),
   );

@@ -12,7 +12,7 @@ insert into users values (1, 'ann@example.com', 30, 1, '7', 'a');`;
 /** Tests the migration alone, which is the second file of a folder. */
 function migrate(sql: string, document: object = {}, input: object = {}, store = 'postgres') {
   const project = (...files: string[]): string => {
-    const schema = store === 'sqlite' ? { schema: 'migrations/' } : 'migrations/';
+    const schema = { schema: 'migrations/', tool: 'autocommit' };
     const root = projectWith({ service: undefined, [store]: schema, ...document });
     mkdirSync(join(root, 'migrations'));
     for (const [index, text] of files.entries()) writeFileSync(join(root, 'migrations', `${index + 1}.sql`), text);

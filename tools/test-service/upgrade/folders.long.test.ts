@@ -1,5 +1,7 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { callerIn } from '../testdata/project.ts';
 import { folderProject, migrateFolder } from './testdata/migrate-folder.ts';
 
@@ -9,6 +11,7 @@ const journal = (...entries: [string, number][]): Record<string, string> => ({
   'meta/_journal.json': JSON.stringify({ entries: entries.map(([tag, when]) => ({ tag, when })) }),
 });
 const DRIZZLE = { 'z.sql': TABLE, ...journal(['z', 5]) };
+const GOOSE = { '1_a.sql': `-- +goose Up\n${TABLE}\n-- +goose Down\ndrop table a;` };
 const PRISMA = { '20250326162113_a/migration.sql': TABLE, '20260108_b/migration.sql': 'create index on a (n);' };
 const prisma = (version: string): Record<string, string> => ({
   ...PRISMA,
@@ -42,6 +45,12 @@ test.each<[string, Record<string, string>, Record<string, string>, string]>([
     { '2_b.up.sql': ADD, '10_c.up.sql': FILL, '11_d.up.sql': INDEX },
     'holds',
   ],
+  [
+    'goose has a transaction, also beside a stray file',
+    { ...GOOSE, 'old/V1__a.sql': TABLE },
+    { '2_b.sql': `-- +goose Up\n${INDEX}` },
+    'violated',
+  ],
   ['golang-migrate sends a file as one query', { '1_a.up.sql': TABLE }, { '2_b.up.sql': ADD + INDEX }, 'violated'],
 ])('%s', async (_, old, changes, expected) => {
   const { verdict, upgrade, summary } = await migrateFolder(old, changes);
@@ -67,6 +76,12 @@ test.each<[string, Record<string, string>, Record<string, string>]>([
   ['Drizzle would ignore', DRIZZLE, { 'y.sql': ADD }],
   ['journal is invalid', DRIZZLE, { 'meta/_journal.json': '<<<<<<< HEAD' }],
   ['Flyway would refuse', { 'V1__a.sql': TABLE }, { 'V1.0__b.sql': ADD }],
+  ['mixes transactional', { 'V1__a.sql': TABLE }, { 'V2__b.sql': ADD + INDEX }],
+  ['FLYWAY_PLACEHOLDERS_NAME', { 'V1__a.sql': TABLE }, { 'V2__b.sql': `select '$\{name}';` }],
+  ['byte order mark', { '1_a.up.sql': TABLE }, { '2_b.up.sql': `\uFEFF${ADD}` }],
+  ['StatementBegin', GOOSE, { '2_b.sql': '-- +goose Up\ndo $$ begin\nnull;\nend $$;' }],
+  ['needs auth.users', { '1.sql': 'create table a (id uuid references auth.users);' }, { '2.sql': ADD }],
+  ['needs the extension absent', { '1_a.up.sql': TABLE }, { '2_b.up.sql': 'create extension absent;' }],
   ['Flyway would ignore', { 'V1__a.sql': TABLE }, { 'V2_b.sql': ADD }],
 ])('bad input: %s', async (message, old, changes) => {
   await expect(migrateFolder(old, changes)).rejects.toThrow(message);
@@ -96,4 +111,46 @@ test.each(['db/', 'cat db/*.sql | psql -X'])('a branch without a migration of ma
     });
   const result = callerIn(cwd, false, 'test_service').resultOf({ upgrade_from: 'main' });
   expect(await result.then(({ summary }) => summary, String)).toContain('branch is behind main');
+});
+
+test('a file that the tool skips is reported, and does not change the tool', async () => {
+  const [old, changes] = [
+    { '1_a.up.sql': TABLE, 'notes.sql': 'nonsense' },
+    { '2_b.sql': ADD, '3_c.sql': FILL },
+  ];
+  const { verdict, summary } = await migrateFolder(old, changes, {}, 'sqlite');
+  expect([verdict, summary]).toEqual(['unknown', expect.stringMatching(/golang-migrate expects.*omits db\/notes.sql/)]);
+  const upgrade = { accepted: ['skipped:db/2_b.sql', 'skipped:db/3_c.sql'] };
+  expect(await migrateFolder(old, changes, { upgrade }, 'sqlite')).toMatchObject({ verdict: 'holds' });
+});
+
+test.each([
+  [INDEX, 'unknown', /tool: NAME.*cannot run inside a transaction.*Without: The upgrade holds.*upgrade\/unknown_tool/],
+  ['lock a;', 'unknown', /per file: The upgrade holds. Without: The migration fails/],
+  [ADD + FILL, 'holds', /With a transaction per file: The migration blocks/],
+  [ADD + ADD, 'violated', /both with and without a transaction/],
+])('an unknown tool gets both modes: %s', async (sql, verdict, summary) => {
+  expect(await migrateFolder({ '1.sql': TABLE }, { '2.sql': sql })).toMatchObject({
+    verdict,
+    summary: expect.stringMatching(summary),
+  });
+});
+
+test("the manual's example for Supabase supplies the object that the result names", async () => {
+  const page = readFileSync(new URL('../../../docs/services/migrations.md', import.meta.url), 'utf8');
+  const [, yaml = '', platform = ''] = /```yaml\n(.*supabase.*)\n```\s+```sql\n([^`]*)/.exec(page) ?? [];
+  const old = {
+    '../supabase/migrations/1_a.sql': `create table notes (id uuid default uuid_generate_v4(), owner uuid references auth.users);
+      create policy own on notes to authenticated using (owner = auth.uid());`,
+  };
+  const changes = {
+    '../platform.sql': platform,
+    '../supabase/migrations/2_b.sql':
+      "alter table notes add file text; insert into storage.buckets (id, name) values ('f', 'f');",
+  };
+  await expect(migrateFolder(old, changes, { postgres: 'supabase/migrations/' })).rejects.toThrow(
+    /storage.buckets.*before:/s,
+  );
+  const { verdict, summary } = await migrateFolder(old, changes, parse(yaml));
+  expect([verdict, summary]).toEqual(['holds', expect.stringContaining('as Supabase does')]);
 });

@@ -7,7 +7,12 @@ const tables = (...names: string[]): string =>
   names.map((name) => `create table ${name} (id int primary key, name varchar(40), credit numeric(12,4));`).join('\n');
 
 function migrate(schema: string, sql: string, upgrade: object = {}, store = 'postgres'): Promise<TestReport> {
-  return migrateFolder({ '1.sql': schema }, { '2.sql': sql }, { upgrade }, store);
+  return migrateFolder(
+    { '1.sql': schema },
+    { '2.sql': sql },
+    { upgrade, [store]: { schema: 'db/', tool: 'autocommit' } },
+    store,
+  );
 }
 
 function idsOf({ summary }: TestReport): string[] {
@@ -54,7 +59,7 @@ const SPECIFIC: Record<string, string> = {
       i inet not null, r tstzrange not null, b bytea not null, v tsvector not null, twice bigint generated always as (id * 2) stored) partition by range (day);
     create table rest_1 partition of rest for values from ('2031-01-01') to ('2032-01-01');`,
   mysql: `create table rest (id tinyint unsigned auto_increment primary key, e enum('a', 'b') not null, s set('x', 'y') not null,
-    f bit(1) not null, b binary(16) not null, y year not null, p point not null, t timestamp not null default now() on update now());`,
+    f bit(1) not null, b binary(16) not null, y year not null, p point not null, t timestamp not null default now());`,
   sqlite: 'create table rest (id integer primary key, b blob not null, r real not null, twice int as (id * 2)) strict;',
 };
 
@@ -154,12 +159,13 @@ test("a command's own history gets no rows, and its update is no loss", async ()
   expect([idsOf(report), report.upgrade!.migration!.deleted], report.summary).toEqual([['deleted:a'], ['a']]);
 });
 
-test('a backfill may fire the triggers of its table, and a deletion cascades', async () => {
+test('a loss through a trigger or a cascade is reported', async () => {
   const schema = `${tables('a', 'b')} create table child (b int references b on delete set null);
     create function bump() returns trigger language plpgsql as 'begin new.credit = 1; return new; end';
     create trigger bump before update on a for each row execute function bump();`;
   const report = await migrate(schema, 'alter table a add n int; update a set n = 1; delete from b;');
-  expect(idsOf(report)).toEqual(['deleted:b', 'overwritten:child.b']);
+  expect(idsOf(report)).toEqual(['deleted:b', 'overwritten:a.credit', 'overwritten:child.b']);
+  expect(report.summary).toContain('overwrites a.credit (through the trigger bump of a;');
 });
 
 test('on SQLite, a statement inside the transaction of a command is read from its file', async () => {
@@ -180,4 +186,64 @@ test('a wider type loses nothing, and a floating-point type gets a query for lar
     alter d type text, alter e type numeric(12,4), alter f type float8;`;
   const { verdict, upgrade, summary } = await migrate(schema, sql);
   expect([verdict, upgrade!.migration!.tightened.at(-1)?.target], summary).toEqual(['holds', 't.f']);
+});
+
+test('on MariaDB, ON UPDATE overwrites its column in a backfill', async () => {
+  const schema = 'create table a (id int primary key, edited datetime on update now());';
+  const { summary } = await migrate(schema, 'alter table a add n int; update a set n = 1;', {}, 'mysql');
+  expect(summary).toContain('overwrites a.edited (through the trigger on_update(edited) of a;');
+});
+
+function trigger(store: string, table: string, event: string, sql: string): string {
+  const head = `create trigger on_${table} after ${event} on ${table} for each row`;
+  if (store !== 'postgres') return `${head} begin ${sql}; end;`;
+  return `create function on_${table}() returns trigger language plpgsql as $$ begin ${sql}; return null; end $$;
+    ${head} execute function on_${table}();`;
+}
+
+test('a part that is gone or disabled is a removal, and a replaced one is only listed', async () => {
+  const schema = `${tables('a', 'b', 'c')} ${trigger('postgres', 'a', 'update', 'null')}
+    alter table a enable row level security, alter name set default 'x', add constraint parent foreign key (id) references b;
+    create policy own on a using (id = 1); grant select, insert on a to reader;
+    create materialized view m as select 1 as n; create unique index one on m (n);
+    create policy own on b using (id = 1); create index narrow on b (name); alter table b alter credit set default 1;
+    create index on c (name); alter table c alter name set default 'x', alter credit set not null;`;
+  const sql = `alter table a disable row level security, disable trigger all, alter name drop default;
+    drop policy own on a; revoke all on a from reader; drop index one;
+    alter policy own on b using (id = 2); drop index narrow; create index wide on b (name, id);
+    alter table b alter credit set default 2; alter table c drop name; alter table c rename credit to debit;`;
+  const report = await migrate(schema, sql, { accepted: ['removed:a.grant()'] });
+  const removed = ['a.default(name)', 'a.on_a', 'a.own', 'a.parent', 'a.row_security', 'c.credit', 'c.name', 'm.one'];
+  expect(idsOf(report)).toEqual(removed.map((name) => `removed:${name}`));
+  expect(report.summary).toContain('redefines b.default(credit), b.narrow and b.own.');
+});
+
+test.each(STORES)('on %s, a write is reported if only the migration has broken it', async (store) => {
+  const child = (action: string): string => `create table child (e int, foreign key (e) references e (id) ${action});`;
+  const schema = `${tables(...'abcdefg')} create table log (n int); ${child('on delete cascade')}
+    ${trigger(store, 'a', 'update', 'insert into log values (1)')} ${trigger(store, 'd', 'insert', 'insert into log values (1, 2, 3)')}`;
+  const sql = `alter table log add m int; alter table d add n int;
+    alter table f add g int references g (id); update f set g = id;
+    create table copy as select * from child; drop table child; ${child('')} insert into child select * from copy;
+    ${trigger(store, 'b', 'insert', 'delete from absent')} ${trigger(store, 'c', 'delete', 'delete from absent')}
+    ${store === 'postgres' ? 'update log set m = 1; alter table log alter m set not null;' : ''}`;
+  const report = await migrate(schema, sql, { accepted: ['required:log.m'] }, store);
+  expect(idsOf(report), report.summary).toEqual(
+    ['a.update', 'b.insert', 'c.delete', 'e.delete'].map((name) => `unwritable:${name}`),
+  );
+});
+
+test('a sequence must continue above its column, and a default must satisfy its check', async () => {
+  const schema = `${tables('a', 'b', 'e')} create table c (id serial); create table d (id serial primary key);
+    alter table e alter credit set default 0;`;
+  const sql = `alter table a alter id add generated always as identity; alter table b alter id add generated always as identity;
+    select setval(pg_get_serial_sequence('b', 'id'), max(id)) from b; alter sequence c_id_seq restart;
+    alter table d add n int; alter table e add check (credit <> 0) not valid;`;
+  expect(idsOf(await migrate(schema, sql))).toEqual(['a', 'c', 'e'].map((name) => `unwritable:${name}.insert`));
+});
+
+test('a new B-tree on unbounded text gets a query', async () => {
+  const schema = 'create table a (x text, y text unique, z text, v varchar(99));';
+  const { upgrade } = await migrate(schema, 'create index on a (x, y, v); create index on a using hash (z);');
+  expect(upgrade!.migration!.failing_values).toMatchObject([{ query: 'select * from a where octet_length(x) > 2600' }]);
 });

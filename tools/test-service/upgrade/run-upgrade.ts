@@ -15,6 +15,7 @@ import { type Reference, runReference } from '../../../src/engines/services/upgr
 import { type UpgradeCheckpoint, UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
+import { APPLY_FILES } from '../../../src/kernel/services/migration.ts';
 import { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
 import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/services/secret-mask.ts';
 import { Inconclusive, type IsolatedTestbeds, type TestbedServices } from '../../../src/kernel/services/testbed.ts';
@@ -258,7 +259,7 @@ class UpgradeSession {
   /** Whether the new version has loaded no change, so that the rollouts could show nothing. */
   private async isUnchanged(): Promise<boolean> {
     const { input, result, testbeds } = this;
-    if (testbeds.opened.some(({ isIsolated }) => !isIsolated)) return false;
+    if (input.settings.skipped?.length || testbeds.opened.some(({ isIsolated }) => !isIsolated)) return false;
     const versions = await this.compareWith(input.base);
     if (versions.hasChange || versions.hasRemoval) return false;
     [result.versions, result.record] = [versions, undefined];
@@ -276,12 +277,25 @@ class UpgradeSession {
 
   private async review(record: UpgradeRecord): Promise<void> {
     const { result, services, input } = this;
-    result.versions = await this.compareWith(input.old, true);
-    const { unread, migrationFiles } = result.versions;
+    const versions = await this.compareWith(input.old, true);
+    const { unread, migrationFiles } = versions;
+    // A client may get a pending file as a copy or as its input, and then no process loads the file.
+    const applied = input.settings.migrations.flatMap(({ command }) =>
+      command[0] === APPLY_FILES ? command.slice(2) : [],
+    );
+    result.versions = {
+      ...versions,
+      hasChange: versions.hasChange || applied.length > 0,
+      unread: unread.filter((path) => !applied.includes(path)),
+    };
     result.review = reviewMigration(record, this.accepted);
     for (const each of result.review?.blocking ?? [])
       each.source =
-        (await services.findText(input.source.directory, [...migrationFiles, ...unread], each.locks[0]?.sql ?? '')) ??
+        (await services.findText(
+          input.source.directory,
+          [...migrationFiles, ...applied, ...unread],
+          each.locks[0]?.sql ?? '',
+        )) ??
         (migrationFiles[0] && `${migrationFiles[0]}:1`);
   }
 

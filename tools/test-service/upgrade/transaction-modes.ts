@@ -3,6 +3,12 @@ import { type CodedVerdict, unknownBecause } from '../../../src/kernel/services/
 import { MIGRATION_TOOLS } from '../../../src/kernel/services/versions.ts';
 import { type VerdictStatus, withNotes } from '../../../src/kernel/verdict.ts';
 
+export interface Advice {
+  /** Empty if every order has failed, and undefined if that is undecided. */
+  readonly safeOrder: string[] | undefined;
+  readonly rollback: VerdictStatus;
+}
+
 /** The result in one mode. */
 export interface Outcome {
   readonly verdict: VerdictStatus;
@@ -13,6 +19,7 @@ export interface Outcome {
   /** The sentences about blocking statements that fail nothing. */
   readonly warnings: readonly string[];
   readonly accepted: readonly string[];
+  readonly advice: Advice | undefined;
 }
 
 /** `verdict` and `plain` are the result without transactions. `setting` shows how the test file names the tool. */

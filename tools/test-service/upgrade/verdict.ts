@@ -36,7 +36,7 @@ import { describeFailure } from './describe-upgrade.ts';
 import { formatOrder } from './load-upgrade.ts';
 import { buildRequirement, upgradeNotes, upgradeRequirements } from './requirements.ts';
 import { acceptedIds, type MigrationReview, openRisks } from './review-migration.ts';
-import { joinModes, type Outcome } from './transaction-modes.ts';
+import { type Advice, joinModes, type Outcome } from './transaction-modes.ts';
 
 const ROLLBACKS: Readonly<Record<VerdictStatus, string>> = {
   holds: 'The code can be rolled back.',
@@ -77,12 +77,6 @@ export interface Failure {
   readonly text: string;
 }
 
-export interface Advice {
-  /** Empty if every order has failed, and undefined if that is undecided. */
-  readonly safeOrder: string[] | undefined;
-  readonly rollback: VerdictStatus;
-}
-
 export function upgradeVerdict(result: ObservedResult): CodedVerdict {
   const { transactional, obstacle } = result;
   const verdict = verdictOfMode(result);
@@ -111,6 +105,7 @@ export function outcomeOf(result: ObservedResult): Outcome {
     text: verdict === 'holds' ? 'The upgrade holds.' : sentences.join(' ') || summary,
     warnings: summarizeBlocking(review.blocking.filter(({ isAccepted }) => !isAccepted)),
     accepted: acceptedIds(record, review),
+    advice: record && adviceOfMode(result, record),
   };
 }
 
@@ -194,17 +189,20 @@ function rollbackNotes(result: ObservedResult, record: UpgradeRecord, failures: 
   ];
 }
 
-/** An order or a rollback counts as safe only under the requirements of `holds`. An accepted finding may break the rollback. */
+/** With an unknown tool, only the advice that is right in both modes remains. */
 export function adviceOf(result: ObservedResult, record: UpgradeRecord): Advice {
+  const own = adviceOfMode(result, record);
+  const other = result.transactional ? result.transactional.outcome.advice : own;
+  return {
+    safeOrder: own.safeOrder?.join() === other?.safeOrder?.join() ? own.safeOrder : undefined,
+    rollback: own.rollback === other?.rollback ? own.rollback : 'unknown',
+  };
+}
+
+/** An order or a rollback counts as safe only under the requirements of `holds`. An accepted finding may break the rollback. */
+function adviceOfMode(result: ObservedResult, record: UpgradeRecord): Advice {
   const { plan } = record;
-  // The advice must not rest on the mode without transactions alone.
-  const other = result.transactional?.outcome.verdict ?? 'holds';
-  const isContested =
-    other !== 'holds' &&
-    statusOf(record.deployment) === 'holds' &&
-    !result.review?.blocking.some(({ isFailure }) => isFailure);
-  const isExercised = (order: Order): boolean =>
-    !isContested && requirementsOf(result, record, order).every(({ isMet }) => isMet);
+  const isExercised = (order: Order): boolean => requirementsOf(result, record, order).every(({ isMet }) => isMet);
   // The rollouts of an order with downtime are a part of every other order.
   const needsDowntime = result.review?.blocking.some(({ isFailure }) => isFailure);
   const order: Order | null | undefined =

@@ -7,8 +7,8 @@ import type { DefinitionChange } from '../model/migration-effects.ts';
 type Kind = Definition['kind'];
 type Match = (old: Definition, current: Definition) => boolean;
 
-/** Columns and unique constraints have their own comparison, and a comment has no effect. */
-const ONLY_LISTED: readonly Kind[] = ['column', 'unique', 'comment'];
+/** Columns have their own comparison, and a comment has no effect. */
+const ONLY_LISTED: readonly Kind[] = ['column', 'comment'];
 /** The kinds that can replace a part under another name. Tools generate these names from the definition. */
 const SUCCESSORS: Partial<Record<Kind, readonly Kind[]>> = {
   index: ['index', 'unique'],
@@ -67,10 +67,10 @@ function pairParts(before: readonly Definition[], after: readonly Definition[]):
   return successors;
 }
 
-/** The removal of a column covers its parts. */
-function isLost(part: Definition, successor: Definition | undefined, { columns }: Relation): boolean {
+/** The removal of a column covers its parts. The unique constraints of a table have their own comparison. */
+function isLost(part: Definition, successor: Definition | undefined, { columns, isView }: Relation): boolean {
   if (part.isDisabled) return false;
   if (successor) return successor.isDisabled === true;
   const hasColumns = (part.columns ?? []).every((name) => columns.some((column) => column.name === name));
-  return hasColumns && !ONLY_LISTED.includes(part.kind);
+  return hasColumns && (part.kind === 'unique' ? isView : !ONLY_LISTED.includes(part.kind));
 }
