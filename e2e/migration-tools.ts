@@ -4,6 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { attempt } from '../src/kernel/failure.ts';
 import { APPLY_FILES } from '../src/kernel/services/migration.ts';
 import type { Exit, Testbed } from '../src/kernel/services/testbed.ts';
@@ -129,7 +130,16 @@ class Comparison {
   }
 
   private async apply(tool: RealName, paths: readonly string[]): Promise<Exit> {
-    APPLY;
+    const { testbed } = this;
+    let exit: Exit | undefined;
+    testbed.start('A', [APPLY_FILES, tool, ...paths], (result) => {
+      exit = result;
+    });
+    while (exit === undefined) {
+      for (const trip of testbed.held()) trip.release('deliver', () => {});
+      await setTimeout(1);
+    }
+    return exit;
   }
 
   /** One line per definition and row. A transaction is identified by its first row in the log. */

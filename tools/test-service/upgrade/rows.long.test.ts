@@ -207,7 +207,7 @@ test('a part that is gone or disabled is a removal, and a replaced one is only l
     create policy own on a using (id = 1); grant select, insert on a to reader;
     create materialized view m as select 1 as n; create unique index one on m (n);
     create policy own on b using (id = 1); create index narrow on b (name); alter table b alter credit set default 1;
-    create index on c (name); alter table c alter name set default 'x', alter credit set not null;`;
+    create index on c (name); alter table c alter name set default 'x', alter credit set default 1;`;
   const sql = `alter table a disable row level security, disable trigger all, alter name drop default;
     drop policy own on a; revoke all on a from reader; drop index one;
     alter policy own on b using (id = 2); drop index narrow; create index wide on b (name, id);
@@ -221,7 +221,7 @@ test('a part that is gone or disabled is a removal, and a replaced one is only l
 test.each(STORES)('on %s, a write is reported if only the migration has broken it', async (store) => {
   const child = (action: string): string => `create table child (e int, foreign key (e) references e (id) ${action});`;
   const schema = `${tables(...'abcdefg')} create table log (n int); ${child('on delete cascade')}
-    ${trigger(store, 'a', 'update', 'insert into log values (1)')} ${trigger(store, 'd', 'insert', 'insert into log values (1, 2, 3)')}`;
+    ${trigger(store, 'a', 'update', 'insert into log values (1)')} ${trigger(store, 'd', 'update', 'insert into log values (1, 2, 3)')}`;
   const sql = `alter table log add m int; alter table d add n int;
     alter table f add g int references g (id); update f set g = id;
     create table copy as select * from child; drop table child; ${child('')} insert into child select * from copy;

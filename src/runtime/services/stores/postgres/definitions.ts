@@ -32,6 +32,8 @@ const COLUMNS = `
     lateral (values
       ('column', 'column', format_type(atttypid, atttypmod)),
       ('option', 'collate', case when attcollation not in (0, 100) then 'COLLATE ' || attcollation::regcollation end),
+      ('option', 'tuning', nullif(concat_ws(' ', 'STATISTICS ' || nullif(attstattarget, -1), attoptions,
+        (select 'STORAGE ' || attstorage::text from pg_type where oid = atttypid and typstorage <> attstorage)), '')),
       ('not null', 'not_null', case when attnotnull then 'NOT NULL' end),
       ('default', 'default', case
         when attidentity = 'a' then 'GENERATED ALWAYS AS IDENTITY'
@@ -97,13 +99,18 @@ const RELATIONS = `
     ) part (kind, name, text) where c.oid ${USER_OID} and relkind not in ('i', 't')
   union all select oid, 'option', split_part(setting, '=', 1), setting, null, setting ~* '^security_.*=(f|of|n|0)'
   from pg_class, unnest(reloptions) setting where oid ${USER_OID}
+  union all select indrelid, 'option', 'cluster', 'CLUSTER ON ' || indexrelid::regclass, null, false
+  from pg_index where indisclustered
   union all select prrelid, 'option', format('publication(%s)', pubname), 'PUBLICATION ' || pubname, null, false
   from pg_publication_rel join pg_publication p on p.oid = prpubid`;
 
+/** Everybody may call a new function, so one that is dropped and created again loses its REVOKE. */
 const FUNCTIONS = `
   select p.oid, part.*, null, false from pg_proc p, lateral (
       select 'body', 'definition', pg_get_functiondef(p.oid) where prokind <> 'a'
       union all select 'option', 'security_definer', 'SECURITY DEFINER' where prosecdef
+      union all select 'option', 'revoke(public)', 'REVOKE EXECUTE FROM public'
+        where not has_function_privilege('public', p.oid, 'execute')
       union all select 'option', split_part(setting, '=', 1), 'SET ' || setting from unnest(proconfig) setting) part
   where p.oid ${USER_OID}
     and not exists (select from pg_depend where classid = p.tableoid and objid = p.oid and deptype = 'e')`;
