@@ -12,6 +12,7 @@ import (
 	_ "github.com/golang-migrate/migrate/v4/database/postgres"
 	_ "github.com/golang-migrate/migrate/v4/database/sqlite3"
 	_ "github.com/golang-migrate/migrate/v4/source/file"
+	_ "github.com/jackc/pgx/v5/stdlib"
 	"github.com/pressly/goose/v3"
 )
 
@@ -34,7 +35,7 @@ func runMigrate(store, address, folder string) error {
 }
 
 func runGoose(store, address, folder string) error {
-	driver := map[string]string{"postgres": "postgres", "sqlite": "sqlite3"}[store]
+	driver := map[string]string{"postgres": "pgx", "sqlite": "sqlite3"}[store]
 	if err := goose.SetDialect(driver); err != nil {
 		return err
 	}

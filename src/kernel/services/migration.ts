@@ -153,6 +153,9 @@ export type Operation =
 export interface ObservedStatement {
   readonly sql: string;
   readonly operations: readonly Operation[];
+  readonly isQuery?: boolean;
+  /** The words of a statement that may use rows, which include its tables. */
+  readonly rowSources?: readonly string[];
   /** Equal for the statements of one transaction. */
   readonly transaction: string;
   readonly hasLockTimeout: boolean;

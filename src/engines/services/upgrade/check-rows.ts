@@ -7,8 +7,7 @@ import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { APPLY_FILES, type LockTrace } from '../../../kernel/services/migration.ts';
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
-import { mentions } from '../../../kernel/services/sql/expressions.ts';
-import { StatementReader } from '../../../kernel/services/sql/script.ts';
+import { bareName, mentions } from '../../../kernel/services/sql/expressions.ts';
 import { parentsOf, resolveTable } from '../model/catalog-identity.ts';
 import {
   type BrokenWrite,
@@ -17,6 +16,7 @@ import {
   ORDINARY_ROWS,
   type RowRequest,
 } from '../model/generated-rows.ts';
+import { mentions as hasWord } from '../model/meaning.ts';
 import {
   includesObject,
   type MigrationEffects,
@@ -151,10 +151,7 @@ export class RowCheck {
       },
     );
     return candidates.filter((table) =>
-      idle.some(
-        ({ template }) =>
-          mentions(template, table) && (compared.has(table) ? /^select\b/i : /^insert\b/i).test(template),
-      ),
+      idle.some((each) => hasWord(each, bareName(table)) && each.verb === (compared.has(table) ? 'query' : 'insert')),
     );
   }
 
@@ -207,11 +204,12 @@ export class RowCheck {
     const run = await this.input.run({ prefix: [], steps: [{ kind: 'migrate-rows', rows, observesLocks }] });
     const { effects, filled = [] } = run;
     // A tool whose history was not recognized may take the generated rows for applied migrations.
-    const sendsSchemaChange = (each: RolloutRun): boolean =>
-      statementsSentBy(MIGRATION, each).some(({ template }) =>
-        new StatementReader(new Map()).read(template).some(({ isAlteration }) => isAlteration),
-      );
-    if (effects === undefined || (this.input.runs.some(sendsSchemaChange) && !sendsSchemaChange(run))) {
+    const hasAltered = ({ oldCatalog, catalog }: MigrationEffects): boolean =>
+      JSON.stringify([...oldCatalog]) !== JSON.stringify([...catalog]);
+    if (
+      effects === undefined ||
+      (this.scope.statements.some(({ isAlteration }) => isAlteration) && hasAltered(first) && !hasAltered(effects))
+    ) {
       this.failed.push(run);
       return false;
     }

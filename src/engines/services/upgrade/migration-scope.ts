@@ -41,14 +41,13 @@ export class MigrationScope {
   add(run: RolloutRun): void {
     const { scripts } = this;
     for (const exchange of statementsSentBy(MIGRATION, run)) {
-      const { multiline, text, template, isLocal, isBatch, hasEffect, writes = [], target } = exchange;
-      if (target.endsWith('mongodb') && !hasEffect && /^(?:delete|update) /.test(template))
+      const { verb, multiline, text, template, isLocal, isBatch, hasEffect, writes = [], target } = exchange;
+      if (target.endsWith('mongodb') && !hasEffect && (verb === 'delete' || verb === 'update'))
         for (const table of writes)
-          this.destructive.push({ table, sql: template, ...(template.startsWith('update') && { column: ANY_TABLE }) });
+          this.destructive.push({ table, sql: template, ...(verb === 'update' && { column: ANY_TABLE }) });
       if (!/postgres$|mysql$|sqlite$/.test(target)) continue;
       this.hasHiddenStatements ||= isLocal === true && scripts.length === 0;
-      const hasMetRows =
-        scripts.length === 0 && hasEffect === true && !isLocal && !isBatch && /^update\b/i.test(template);
+      const hasMetRows = scripts.length === 0 && hasEffect === true && !isLocal && !isBatch && verb === 'update';
       for (const source of isLocal && scripts.length > 0 ? scripts : [multiline ?? text]) this.read(source, hasMetRows);
     }
   }

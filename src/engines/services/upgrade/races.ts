@@ -4,27 +4,27 @@ import type { LockTrace } from '../../../kernel/services/migration.ts';
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
 import { isOpaque, resourcesOf, unqualified } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
+import { mentions, onlyEndsTransaction } from '../model/meaning.ts';
 import { type Exchange, labelOf, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { branchesOf, type Space } from '../search/branching.ts';
 
 /** The first iterations of a loop, such as a backfill, stand for the others. */
 const ITERATIONS_MAX = 2;
-/** It only repeats the writes of its transaction, except in an embedded store. */
-const BARE_COMMIT = /^\s*commit[\s;]*$/i;
 
 /** The statements that change data or the schema, or would do so if the tables had other rows. */
 export function writesOf(work: readonly Exchange[]): Exchange[] {
+  // A commit only repeats the writes of its transaction, except in an embedded store.
   return work.filter(
-    ({ isRead, isLocal, template, hasEffect, writes }) =>
-      !isRead && (isLocal || !BARE_COMMIT.test(template)) && (hasEffect || writes?.length),
+    (each) => !each.isRead && (each.isLocal || !onlyEndsTransaction(each)) && (each.hasEffect || each.writes?.length),
   );
 }
 
-/** Whether the statement uses one of the tables or keys. A change of the schema has their names only in its text. */
+/** Whether the statement uses one of the tables or keys. A change of the schema has their names only in its words. */
 export function touches(statement: Exchange, names: readonly string[]): boolean {
-  const own = isOpaque(statement) ? statement.template.split(/\W+/) : resourcesOf(statement);
-  return names.some((name) => own.includes(name));
+  return names.some((name) =>
+    isOpaque(statement) ? mentions(statement, name) : resourcesOf(statement).includes(name),
+  );
 }
 
 /**
@@ -36,11 +36,10 @@ export function isPlainSchemaChange(trace: LockTrace | undefined, work: readonly
   const used = new Set(work.flatMap(resourcesOf).map(unqualified));
   const isUsed = (name: string): boolean => used.has(unqualified(name));
   const locks = new Set<string>();
-  for (const { sql, operations, transaction, locks: held, work: scanned } of trace.statements) {
-    const mayCopyRows = operations.includes('query') || /^do\b/i.test(sql);
-    const usesRows = [...scanned.keys()].some(isUsed) || (mayCopyRows && sql.split(/\W+/).some(isUsed));
+  for (const { isQuery, rowSources = [], transaction, locks: held, work: scanned } of trace.statements) {
+    const usesRows = [...scanned.keys(), ...rowSources].some(isUsed);
     // A mere read gives no request a conflict.
-    if (usesRows && !/^select\b/i.test(sql)) return false;
+    if (usesRows && !isQuery) return false;
     for (const [table, mode] of held) if (isUsed(table)) locks.add(`${transaction} ${table} ${mode}`);
   }
   return locks.size <= 1;
@@ -83,14 +82,14 @@ function accessesOf(work: readonly Exchange[], writes: readonly Exchange[]): Map
   const accesses = new Map<Exchange, string>();
   const held = new Map<number | undefined, string[]>();
   for (const statement of work) {
-    const { connection, template, isInTransaction } = statement;
+    const { connection, verb, isInTransaction } = statement;
     const earlier = held.get(connection) ?? [];
     const tables = resourcesOf(statement).filter((name) =>
       writes.some((write) => mayConflict({ ...statement, reads: [name], writes: [] }, write)),
     );
     const locked = [...new Set([...earlier, ...tables])];
     if (writes.some((write) => mayConflict(statement, write)))
-      accesses.set(statement, `${/\w+/.exec(template)?.[0].toLowerCase()} ${tables.at(0)} ${locked.join()}`);
+      accesses.set(statement, `${verb} ${tables.at(0)} ${locked.join()}`);
     held.set(connection, isInTransaction ? locked : []);
   }
   return accesses;

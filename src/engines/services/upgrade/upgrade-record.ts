@@ -3,6 +3,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
+import { commandsOf } from '../model/meaning.ts';
 import type { MigrationEffects } from '../model/migration-effects.ts';
 import type { RolloutRun } from '../model/rollout-run.ts';
 import { type Exchange, labelOf, workOf } from '../model/schedule.ts';
@@ -15,7 +16,6 @@ import { boundariesOf, type References, runsOf } from './references.ts';
 
 /** Raise it when the keys of the rollouts change. */
 const FORMAT = 2;
-const SCHEMA_CHANGE = /^\s*(?:alter|create|drop)\b/im;
 
 export interface Trial {
   /** `unknown` if a failure did not recur, or if a race missed its preemption. */
@@ -89,7 +89,7 @@ export class UpgradeRecord {
   get isPlainSchemaChange(): boolean {
     const { plan, effects, references } = this;
     const hasRoutine = [...this.migration.values()].some(
-      ({ template, routines }) => routines && /^select\b/i.test(template),
+      (each) => each.routines && commandsOf(each).some(({ verb }) => verb === 'query'),
     );
     return (
       plan.depth === 'quick' && !hasRoutine && isPlainSchemaChange(effects?.locks, runsOf(references).flatMap(workOf))
@@ -122,7 +122,7 @@ export class UpgradeRecord {
     for (const write of writesOf(workOf(run))) if (write.actor === MIGRATION) this.migration.set(labelOf(write), write);
     const usual = this.references.old.first.startup.map(labelOf);
     this.startupMigration ??= run.startup.find(
-      (each) => SCHEMA_CHANGE.test(each.template) && !usual.includes(labelOf(each)),
+      (each) => commandsOf(each).some(({ verb }) => verb === 'schema') && !usual.includes(labelOf(each)),
     );
     const isInformative = this.informative.has(JSON.stringify(run.schedule.rollout));
     return isInformative || size < this.migration.size || startup !== this.startupMigration;

@@ -1,4 +1,5 @@
-/** dbmate 2, which sends each up section of a file as one query. */
+/** dbmate 2.36, which sends the up section of a file as one query. */
+import { statementsOf } from '../stores/postgres/dump.ts';
 import { hasMarker, type Parsed, type Source, type Tool, versioned } from './tool.ts';
 
 const SECTION_START = /^(?=--\s*migrate:(?:up|down)(?!\S))/m;
@@ -14,16 +15,26 @@ export const DBMATE: Tool = {
   byteOrderMark: 'none',
 };
 
-function parse({ text }: Source): Parsed {
+function parse({ text, store }: Source): Parsed {
   const blocks = text.split(SECTION_START).flatMap((sql) => {
     const [, direction, options = ''] = MARKER.exec(sql) ?? [];
     return direction || sql.replaceAll(/--.*/g, '').trim() ? { sql, direction, options } : [];
   });
-  const isValid = /^(?:up;down;)+$/.test(blocks.map(({ direction }) => `${direction};`).join(''));
-  return {
-    sections: blocks.flatMap(({ sql, direction, options }) =>
-      direction === 'down' ? [] : { sql, scope: /\stransaction:false\b/.test(options) ? 'query' : 'file' },
-    ),
-    refusal: isValid ? undefined : 'a marker is missing. Begin with -- migrate:up, and follow it with -- migrate:down',
-  };
+  const sections = blocks.flatMap(({ sql, direction, options }): Parsed['sections'] =>
+    direction === 'down' ? [] : [{ sql, scope: /\stransaction:false\b/.test(options) ? 'query' : 'file' }],
+  );
+  // The manual allows several pairs of markers, but dbmate then records the version twice, and fails.
+  if (blocks.map(({ direction }) => direction).join() !== 'up,down')
+    return { sections, refusal: 'its markers are invalid. Begin with one -- migrate:up, and add one -- migrate:down' };
+  if (store === 'postgres' && sections.some(({ sql, scope }) => scope === 'file' && endsTransaction(sql)))
+    return {
+      sections,
+      refusal: "it ends dbmate's transaction. Remove its COMMIT, or add transaction:false to the marker",
+    };
+  return { sections };
+}
+
+function endsTransaction(sql: string): boolean {
+  const last = statementsOf(sql).findLast((each) => /^(?:begin|start transaction|commit)\b/i.test(each));
+  return /^commit/i.test(last ?? '');
 }

@@ -126,6 +126,8 @@ class Trace {
     this.statements.push({
       sql,
       operations: statement.operations,
+      isQuery: /^select\b/i.test(sql),
+      rowSources: statement.isBlock || statement.operations.includes('query') ? [...new Set(sql.split(/\W+/))] : [],
       transaction: after.locks[0]?.[2] ?? '',
       hasLockTimeout: after.hasLockTimeout,
       ...effects,

@@ -46,6 +46,8 @@ export interface ScriptStatement {
   readonly concurrentTable?: string | undefined;
   /** TRUNCATE replaces the files of its tables without reading them. */
   readonly isTruncate?: boolean;
+  /** It fails outside a transaction block, and a query with probes would be such a block. */
+  readonly needsTransaction?: boolean;
   /** It may run further statements, each of which takes its own locks. */
   readonly isBlock?: boolean;
   /** The indexes through which it changes an unbounded number of rows. With an inequality, a unique index is among them. */
@@ -101,6 +103,7 @@ function classify(sql: string, tree: object): ScriptStatement {
     ...statement,
     probe: 'inside',
     isTruncate: type === 'TruncateStmt',
+    needsTransaction: type === 'LockStmt' || type === 'DeclareCursorStmt',
     isBlock: type === 'DoStmt' || type === 'SelectStmt',
     unboundedIndexes: ROW_CHANGE.test(type)
       ? INEQUALITY.test(JSON.stringify(root))

@@ -42,6 +42,7 @@ export class ProbingConnection extends Duplex {
   private fromServer: Buffer = Buffer.alloc(0);
   private hasStarted = false;
   private awaitsRefusal = false;
+  private isInTransaction = false;
   /** Its probe follows the next `Sync`. */
   private standalone: ScriptStatement | undefined;
 
@@ -109,7 +110,8 @@ export class ProbingConnection extends Duplex {
       ? prober.parse(text.toString())
       : [{ sql: text.toString('latin1'), probe: 'unobserved', operations: [] }];
     const [first] = statements;
-    if (statements.length === 1 && first?.probe === 'after') return [message, ...this.probeAfter(first)];
+    const mustRunAlone = first?.probe === 'after' || (first?.needsTransaction && !this.isInTransaction);
+    if (statements.length === 1 && mustRunAlone) return [message, ...this.probeAfter(first)];
     const parts = statements.map((statement) => {
       if (statement.probe === 'unobserved') prober.onStatement(statement);
       if (statement.probe !== 'inside') {
@@ -183,6 +185,7 @@ export class ProbingConnection extends Duplex {
   private isHidden({ type, body }: Frame): boolean {
     const { expected } = this;
     if (type === 'N') return this.prober.onNotice(messageOf(body));
+    if (type === 'Z') this.isInTransaction = body.string(1) !== 'I';
     // After an error, the server skips everything up to its next `ReadyForQuery`.
     if (type === 'Z') while (expected.length > 0 && expected[0]?.ends !== 'Z') expected.shift();
     const [next] = expected;
