@@ -69,6 +69,8 @@ export interface FileUsage extends Pick<VersionComparison, 'unbuilt'> {
   readonly unloaded: readonly string[];
   /** The other changed files. */
   readonly unread: readonly string[];
+  /** The unread files of the service that are neither documentation nor hidden. A retry or a race may still read them. */
+  readonly dormant?: readonly string[];
 }
 
 export interface FunctionRange {

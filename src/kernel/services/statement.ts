@@ -88,6 +88,8 @@ export interface Statement extends Meaning {
   readonly isRead: boolean;
   /** The level of its transaction. Absent if the store has only one. */
   readonly isolation?: IsolationLevel;
+  /** The value of `PRAGMA foreign_keys` for a write, if its connection has set one. */
+  readonly foreignKeys?: string;
   /** The client of an action calls the stub, as a customer who pays does. */
   readonly isFromClient?: true;
   /** The step runs inside one process, so it has no network faults. Only a commit reveals what a transaction changed. */

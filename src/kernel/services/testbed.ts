@@ -7,7 +7,7 @@
 import type { Json } from '../canonical-json.ts';
 import type { UserModule } from '../user-module.ts';
 import type { BaseRevision, ChangeTracer } from './code-change.ts';
-import type { MigrationProbes } from './migration.ts';
+import type { Catalog, MigrationProbes } from './migration.ts';
 import type { Project } from './project.ts';
 import type { ProjectState } from './project-state.ts';
 import type { ReasonCode } from './reason-codes.ts';
@@ -390,6 +390,8 @@ export interface TestbedClock {
 /** The content of the stores, and the calls to the stubs. */
 export interface TestbedData extends MigrationProbes {
   readonly spec: TestbedSpec;
+  /** The counterpart of `catalog` for the document stores. */
+  collections(): Promise<Catalog>;
   calls(): readonly CallRow[];
   /** Reads the stores' views, by default all. The views of a store that the test lacks are empty. */
   views(names?: readonly string[]): Promise<Views>;

@@ -363,6 +363,10 @@ export class ProcessTestbed implements Testbed {
     return this.stores.tables(names);
   }
 
+  collections(): ReturnType<Testbed['collections']> {
+    return this.stores.collections();
+  }
+
   catalog(): ReturnType<Testbed['catalog']> {
     return this.stores.catalog();
   }

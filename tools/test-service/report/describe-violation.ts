@@ -27,6 +27,7 @@ const TITLES: Readonly<
   expiring: 'An expiring key has a value that no serial order gives it',
   leak: 'A response has the data of another request',
   response: 'A response matches no serial order',
+  'early-response': 'A response precedes its commit, so the next request misses its effect',
   regression: 'The serial result changed',
   incompatible: 'The versions are incompatible',
   hang: 'A request hangs',

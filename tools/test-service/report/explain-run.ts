@@ -79,7 +79,7 @@ export function describeRace(run: ServiceRun, checks: readonly Check[]): string 
 }
 
 function describeConflict(
-  { anomaly, statements, staleRead }: Conflict,
+  { anomaly, statements, staleRead, earlyResponse }: Conflict,
   steps: readonly Step[],
 ): TestReport['conflict'] {
   const numberOf = (exchange: Exchange): number => steps.find(({ event }) => event === exchange)?.number ?? 0;
@@ -95,6 +95,8 @@ function describeConflict(
     text = `The write of step ${numberOf(first)} outlived the kill, and nothing completed or undid it`;
   if (anomaly === 'deadlock')
     text = `${first.actor} and ${second.actor} waited for locks, and ${second.target} aborted ${second.actor}`;
+  if (earlyResponse !== undefined)
+    text = `${second.actor} responded at step ${numberOf(earlyResponse)}, but committed only at step ${numberOf(second)}`;
   if (staleRead !== undefined) {
     const { resource, next, heldCommit } = staleRead;
     const verb = next.verb === 'call' ? `called ${next.target}` : 'wrote';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DataSample, Exchange, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
 import type { Check, ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
-import { isNearMatch, tablesOf } from '../../../src/engines/services/oracles/check-inputs.ts';
+import { isNearMatch } from '../../../src/engines/services/oracles/check-inputs.ts';
 import { Coverage } from '../../../src/engines/services/oracles/coverage.ts';
 import { findObstacle } from '../../../src/engines/services/search/incomplete.ts';
 import { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
@@ -14,6 +14,7 @@ import {
   sqlCheck,
   statement,
 } from '../../../src/engines/services/testdata/runs.ts';
+import { tablesOf } from '../../../src/kernel/services/sql/check-query.ts';
 import type { Row } from '../../../src/kernel/services/testbed.ts';
 import { describeUnused } from '../../../src/kernel/verdict.ts';
 import { serviceRequirements, unusedServiceInput } from './requirements.ts';
@@ -243,16 +244,18 @@ test('the first run can show that no result could be trusted', () => {
 
 test.each<[Partial<Exchange>, string | undefined, boolean]>([
   [{ routines: ['move()'] }, 'Races inside move() were not tested', false],
-  [{ isBatch: true, template: 'update a; update b' }, 'ran as one step', false],
-  [
-    { isBatch: true, verb: 'commit', template: 'delete from a; insert into b select 1; commit' },
-    'ran as one step',
-    true,
-  ],
-  [{ isBatch: true, verb: 'commit', template: 'insert into b select 1; commit', splitPoints: [2] }, undefined, false],
+  [{ template: 'update a; update b' }, 'ran as one step', false],
+  [{ template: 'delete from a; insert into b select 1; commit' }, 'ran as one step', true],
+  [{ template: 'insert into b select 1; commit', splitPoints: [2] }, undefined, false],
 ])('what runs as one step is named, or withholds holds: %j', (fields, note, isWithheld) => {
   const plan = planWith();
-  const record = recordOf(plan, [write('t', { ...fields, choice: { rivals: ['B'], siblings: [], isFree: false } })]);
+  const record = recordOf(plan, [
+    write('t', {
+      ...statement('A', fields.template ?? 'insert', 't'),
+      ...fields,
+      choice: { rivals: ['B'], siblings: [], isFree: false },
+    }),
+  ]);
   expect(coverageNotes(plan, record.coverage).find((each) => each.startsWith('Races'))).toEqual(
     note && expect.stringContaining(note),
   );

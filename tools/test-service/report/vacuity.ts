@@ -1,11 +1,12 @@
 /** Detects a test that passed without exercising its actions or checks, and describes what a passing test exercised. */
 
 import { type Check, programOf, type ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
-import { literalsOf, readsView, tablesOf } from '../../../src/engines/services/oracles/check-inputs.ts';
+import { literalsOf, readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
 import { ANY_TABLE, type Coverage } from '../../../src/engines/services/oracles/coverage.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
+import { tablesOf } from '../../../src/kernel/services/sql/check-query.ts';
 
 const CALLS_MAX = 6;
 export const STANDBY_REMEDY = 'to test races between the copies of a worker, give each a message or a partition';

@@ -42,6 +42,8 @@ export function describeHarm(run: ServiceRun, { checks }: ServicePlan, subject: 
   const damage = mainDamage(run, damageOf(run, conflict), subject);
   const evidence = oneLine(damage ? describeDamage(damage) : (rowsOf(violation)[0] ?? ''), ROW_LENGTH_MAX);
   const [kind, clients, read] = [kindOf(violation), describeClients(run), describeRead(conflict)];
+  if (violation.kind === 'early-response')
+    return `a response precedes its commit, so the next request misses its effect (${evidence})`;
   if (kind === 'deadlock') return describeDeadlock(violation, conflict);
   if (run.unwritten?.length)
     return `${CONSEQUENCES[kind]} (${evidence}), without its writes to ${oneLine(formatList(run.unwritten), ROW_LENGTH_MAX)}`;

@@ -32,7 +32,8 @@ export function openForReplay(
 
 /** A table lock that a process still holds would block the query. */
 export async function readCatalog({ testbed }: Executor): Promise<Catalog> {
-  return (await testbed.isLocked()) ? new Map() : testbed.catalog();
+  const tables = (await testbed.isLocked()) ? [] : await testbed.catalog();
+  return new Map([...tables, ...(await testbed.collections())]);
 }
 
 /** `onRequests` is called before the replay, whose messages may quote them. */

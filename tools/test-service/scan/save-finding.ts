@@ -285,7 +285,9 @@ function oracleOf(
 ): object {
   const checksOf = (when: string): object | undefined => {
     const queries = plan.checks.flatMap((check) =>
-      check.when === when && 'sql' in check ? [[check.name, check.sql]] : [],
+      check.when === when && 'sql' in check && !run.schedule.waived?.includes(check.name)
+        ? [[check.name, check.sql]]
+        : [],
     );
     return queries.length === 0 ? undefined : Object.fromEntries(queries);
   };

@@ -1,8 +1,8 @@
 /** Runs the base revision. It starts only if the cache lacks an answer that the scan is likely to need. */
+
 import { type Behavior, behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
 import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
-import type { Symptom } from '../../../src/engines/services/findings/cause.ts';
 import type { ServiceSchedule } from '../../../src/engines/services/model/schedule.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
@@ -12,6 +12,7 @@ import { Player } from '../../../src/engines/services/recording/replay.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
 import { type BaseResult, BaseSearch, occursIn } from '../../../src/engines/services/scan/baseline.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
+import type { BaseAnswer, Sighting } from '../../../src/engines/services/scan/scan-record.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { type Failure, FailureError } from '../../../src/kernel/failure.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
@@ -122,12 +123,12 @@ export class Base {
   /** Undefined if the revision does not run, or the budget has ended. */
   async occurs(
     subject: ScanCase,
-    symptom: Symptom,
+    sighting: Sighting,
     options: SearchContext,
     schedule?: ServiceSchedule,
-  ): Promise<boolean | undefined> {
+  ): Promise<BaseAnswer | undefined> {
     const key = keyOf(subject);
-    const known = (): boolean | undefined => occursIn(this.results?.cases[key], symptom);
+    const known = (): BaseAnswer | undefined => occursIn(this.results?.cases[key], sighting);
     return (
       known() ??
       this.enqueue(async () => {
@@ -141,11 +142,11 @@ export class Base {
         const plan = { ...options.plan, testbed: executor.testbed.spec };
         const search = this.searches.get(key) ?? new BaseSearch(subject, { ...options, plan, steps });
         this.searches.set(key, search);
-        const result = await search.lookFor(executor, symptom, schedule);
+        const result = await search.lookFor(executor, sighting, schedule);
         // A case may be undecided by chance, so the next call tries it again.
         const cases = { ...results.cases, ...(result.end !== 'undecided' && { [key]: result }) };
         await this.save({ ...results, cases });
-        return occursIn(result, symptom);
+        return occursIn(result, sighting);
       })
     );
   }

@@ -129,7 +129,7 @@ export class ChangeReview {
         };
         return false;
       },
-      occursInBase: (subject, symptom, schedule) => this.base.occurs(subject, symptom, options, schedule),
+      occursInBase: (subject, sighting, schedule) => this.base.occurs(subject, sighting, options, schedule),
       describeExisting: (run, { checks }) => describeViolation(maskDeep(run, this.context.mask), checks),
     };
   }
@@ -137,7 +137,7 @@ export class ChangeReview {
   /** A race, a fault or a late job may have run code that the replay did not. */
   async onSearched(executor: Executor): Promise<void> {
     await this.readCoverage(executor);
-    const usage = this.result?.unloaded.length ? await this.readUsage() : undefined;
+    const usage = this.result?.unloaded.length || this.result?.dormant?.length ? await this.readUsage() : undefined;
     this.result &&= { ...this.result, ...usage, ...this.untested(usage ?? this.result) };
   }
 

@@ -1,10 +1,12 @@
 /** Turns the differences of two replays into one line each. */
-import { ANY_DATA } from '../../../src/engines/services/changes/behavior.ts';
+
 import {
   type AccessDifference,
   type BehaviorDifference,
   dataOf,
 } from '../../../src/engines/services/changes/compare-behavior.ts';
+import type { SchemaDifference } from '../../../src/engines/services/changes/schema-parts.ts';
+import { ANY_DATA } from '../../../src/engines/services/model/conflicts.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
@@ -93,14 +95,8 @@ function isCommit(difference: BehaviorDifference): boolean {
 
 function lineOf(difference: BehaviorDifference, request = ''): Line {
   switch (difference.kind) {
-    case 'constraint': {
-      const { data, before, after } = difference;
-      return {
-        kind: 'constraint',
-        data: [data],
-        parts: ['The schema of', after ? `now has ${after}` : `no longer has ${before}`],
-      };
-    }
+    case 'constraint':
+      return { kind: 'constraint', data: [difference.data], parts: describeDefinition(difference) };
     case 'column': {
       const { data, before, after } = difference;
       const text = after ? `now has the column ${after}` : `no longer has the column ${before}`;
@@ -118,6 +114,14 @@ function lineOf(difference: BehaviorDifference, request = ''): Line {
   }
 }
 
+function describeDefinition({ before, after }: SchemaDifference): Line['parts'] {
+  const { kind, name, text } = itemAt([after ?? [], before ?? []].flat(), 0);
+  const title = kind === 'body' ? 'a definition' : name.startsWith(kind) ? name : `${kind} ${name}`;
+  if (before && after) return ['The schema of', `has ${title} ${describeEdit(before.text, after.text)}`];
+  const verb = after ? 'now has' : 'no longer has';
+  return kind === 'body' ? [`The schema ${verb}`] : ['The schema of', `${verb} ${title}: ${quote([text])}`];
+}
+
 function lineOfAccess({ kind, before, after }: AccessDifference, request: string): Line {
   const access = itemAt([after ?? [], before ?? []].flat(), 0);
   const subject = access.job === undefined ? request : `A job of ${request}`;
@@ -128,6 +132,13 @@ function lineOfAccess({ kind, before, after }: AccessDifference, request: string
       return [`${subject} ${verb}`, 'with another script'];
     if (kind === 'statement') return [`${subject} ${verb}`, describeEdit(before.name, after.name)];
     if (kind === 'values') return [`${subject} ${verb}`, 'with other values'];
+    if (kind === 'order' && before.followsResponse !== after.followsResponse)
+      return [`${subject} now ${verb}`, `${after.followsResponse ? 'after' : 'before'} its response`];
+    if (before.foreignKeys !== after.foreignKeys)
+      return [
+        `${subject} now uses`,
+        `with foreign_keys = ${after.foreignKeys ?? 'default'} instead of ${before.foreignKeys ?? 'default'}`,
+      ];
     if (kind === 'order') return [`${subject} uses`, 'in another order'];
     if (before.isInTransaction === after.isInTransaction)
       return [`${subject} now uses`, `at the isolation level ${after.isolation} instead of ${before.isolation}`];
@@ -148,10 +159,13 @@ function describeEdit(before: string, after: string): string {
   const [old, current] = [before.split(/\s+/), after.split(/\s+/)];
   while (old.length > 0 && old[0] === current[0]) for (const words of [old, current]) words.shift();
   while (old.length > 0 && old.at(-1) === current.at(-1)) for (const words of [old, current]) words.pop();
-  const quote = (words: readonly string[], text = words.join(' ')): string =>
-    `\`${text.length > EXCERPT_LENGTH_MAX ? `${text.slice(0, EXCERPT_LENGTH_MAX)}…` : text}\``;
   if (current.length === 0) return old.length === 0 ? 'with other white space' : `without ${quote(old)}`;
   if (old.length > 0 && Math.max(before.length, after.length) <= EXCERPT_LENGTH_MAX)
     return `with ${quote([after])} instead of ${quote([before])}`;
   return `with ${quote(current)}${old.length === 0 ? '' : ` instead of ${quote(old)}`}`;
+}
+
+function quote(words: readonly string[]): string {
+  const text = words.join(' ');
+  return `\`${text.length > EXCERPT_LENGTH_MAX ? `${text.slice(0, EXCERPT_LENGTH_MAX)}…` : text}\``;
 }

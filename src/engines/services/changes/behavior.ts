@@ -1,29 +1,29 @@
 /** Summarizes the replay of one revision as plain JSON for a cache. Statements are masked, and values are hashed. */
 
-import type { Catalog, Constraint } from '../../../kernel/services/migration.ts';
+import type { Catalog } from '../../../kernel/services/migration.ts';
 import type { Mask } from '../../../kernel/services/secret-mask.ts';
 import type { IsolationLevel } from '../../../kernel/services/statement.ts';
-import { isOpaque, unqualified } from '../model/conflicts.ts';
+import { ANY_DATA, isOpaque, unqualified } from '../model/conflicts.ts';
 import { statementName } from '../model/masks.ts';
 import { clausesOf, lockingClauseOf, onlyEndsTransaction } from '../model/meaning.ts';
 import type { Exchange } from '../model/schedule.ts';
 import { distinctiveLines } from '../model/source-lines.ts';
 import { unlocked } from '../plans/locks.ts';
 import type { Step } from '../recording/step.ts';
-import { type ColumnChange, hashOf, TIME, type ValueReader, type Values, valueReaderOf } from './replay-values.ts';
-
-/** The data of a statement that may access anything. */
-export const ANY_DATA = '*';
+import { type ColumnChange, TIME, type ValueReader, type Values, valueReaderOf } from './replay-values.ts';
+import { type SchemaPart, schemaPartsOf } from './schema-parts.ts';
 
 export interface Access {
   /** A statement with a locking clause is a `lock` and a `read`. */
   readonly kind: 'lock' | 'read' | 'write' | 'call' | 'commit';
-  /** Its sender, if it followed the response. */
+  /** Its sender, if a job sent it. */
   readonly job?: string;
   readonly name: string;
   readonly values: Values;
   readonly reads: readonly string[];
   readonly writes: readonly string[];
+  readonly followsResponse?: true;
+  readonly foreignKeys?: string;
   readonly isInTransaction?: true;
   readonly isolation?: IsolationLevel;
   /** The digests of its server-side scripts. */
@@ -41,7 +41,7 @@ export interface RequestBehavior extends Pick<Step, 'number' | 'status'> {
 export interface Behavior {
   readonly requests: readonly RequestBehavior[];
   readonly columns: readonly Omit<ColumnChange, 'values'>[];
-  readonly constraints: readonly { readonly data: string; readonly text: string }[];
+  readonly definitions: readonly SchemaPart[];
 }
 
 interface Naming {
@@ -74,29 +74,26 @@ export function behaviorOf(
     );
     return { number, status, accesses, rows: rowsOf(dataOf) };
   });
-  const constraints = [...catalog].flatMap(([name, { constraints: own, hasTriggers, body }]) =>
-    [...own.map(textOf), hasTriggers ? 'a trigger' : [], body ? `the body ${hashOf(body)}` : []]
-      .flat()
-      .map((text) => ({ data: unqualified(name.replace(/\(.*/s, '')), text: mask(text) })),
-  );
   const columns = [...catalog].flatMap(([name, relation]) =>
     relation.columns.map((each) => ({ data: unqualified(name), column: each.name })),
   );
-  return { requests, columns, constraints };
+  return { requests, columns, definitions: schemaPartsOf(catalog, mask) };
 }
 
-function accessesOf({ work, jobs }: Step, { mask, dataOf, valuesOf, lineOf }: Naming): Access[] {
+function accessesOf({ work, trailing = [], jobs }: Step, { mask, dataOf, valuesOf, lineOf }: Naming): Access[] {
   const nameOf = ({ template, verb }: Exchange): string =>
     statementName({ verb, template: mask(template.replace(TIME, '?')) });
   const dataIn = (resources: readonly string[] = []): string[] => [...new Set(resources.map(dataOf))].sort();
   return work.flatMap((exchange): Access[] => {
-    const { actor, isolation, isInTransaction, isRead, verb, routines = [] } = exchange;
+    const { actor, isolation, foreignKeys, isInTransaction, isRead, verb, routines = [] } = exchange;
     const named = isOpaque(exchange) ? { reads: [ANY_DATA], writes: isRead ? [] : [ANY_DATA] } : exchange;
     const [reads, writes] = [dataIn([...(named.reads ?? []), ...routines]), dataIn(named.writes)];
     if (reads.length + writes.length === 0) return [];
     const scripts = clausesOf(exchange).flatMap(({ script }) => script ?? []);
     const common = {
       ...(jobs.includes(exchange) && { job: actor }),
+      ...(trailing.includes(exchange) && { followsResponse: true as const }),
+      ...(foreignKeys && { foreignKeys }),
       ...(isInTransaction && { isInTransaction }),
       ...(isolation && { isolation }),
       ...(scripts.length > 0 && { script: scripts.join() }),
@@ -113,10 +110,4 @@ function accessesOf({ work, jobs }: Step, { mask, dataOf, valuesOf, lineOf }: Na
       { ...common, kind: 'read', ...read, reads: [...new Set([...reads, ...writes])].sort(), writes: [] },
     ];
   });
-}
-
-function textOf(constraint: Constraint): string {
-  const text = `${constraint.kind} (${constraint.expressions.join(', ')})`;
-  if (constraint.kind === 'foreign key') return `${text} references ${constraint.parent}`;
-  return constraint.kind === 'unique' && constraint.predicate ? `${text} where ${constraint.predicate}` : text;
 }

@@ -1,7 +1,8 @@
 /** Selects and orders the cases that a scan of a change searches. */
+import { ANY_DATA } from '../model/conflicts.ts';
 import { PASS, type ScanCase } from '../plans/cases.ts';
 import { isGet, type Step } from '../recording/step.ts';
-import { type Access, ANY_DATA, type Behavior } from './behavior.ts';
+import { type Access, type Behavior } from './behavior.ts';
 import type { ChangedCode } from './changed-code.ts';
 import type { BehaviorDifference } from './compare-behavior.ts';
 
@@ -52,8 +53,9 @@ export function boundOfChange(
   });
   const own = candidates.filter((each) => isOwn(each) && each.tier !== TIER.pairs);
   // A request that wrote nothing in the replay has no own case, although it may write in a race.
-  const needsPairs = (step: Step): boolean =>
-    code.isRunBy(step) && (isGet(step) ? own.length === 0 : own.every(({ first }) => first.number !== step.number));
+  const lacksOwnCase = (step: Step): boolean =>
+    isGet(step) ? own.length === 0 : own.every(({ first }) => first.number !== step.number);
+  const needsPairs = (step: Step): boolean => code.isRunBy(step) && (lacksOwnCase(step) || hidesStatements(step));
   const optional = candidates.filter(
     (each) => !hasAllPairs && each.tier === TIER.pairs && !stepsOf(each).some(needsPairs),
   );
@@ -65,6 +67,11 @@ export function boundOfChange(
 /** The answer changes once a run has taken the changed branches of its requests. */
 export function hasUntakenBranch(subject: ScanCase, code: Code): boolean {
   return stepsOf(subject).some((step) => code.hasUntakenBranch(step));
+}
+
+/** An embedded store shows only the first statement of a transaction, so equal replays prove nothing about the others. */
+function hidesStatements({ work }: Step): boolean {
+  return work.some(({ isLocal, isRead }) => isLocal && !isRead);
 }
 
 /** A case of a single operation. */
@@ -92,7 +99,8 @@ function meetsOnDifference({ first, second = first }: ScanCase, { base, current,
     });
     return union(
       differences.flatMap((each): Footprint[] => {
-        if (each.kind === 'constraint' || each.kind === 'column') return [limitedTo(each.data)];
+        if (each.kind === 'constraint') return each.reach.map(limitedTo);
+        if (each.kind === 'column') return [limitedTo(each.data)];
         if (each.kind === 'rows') return each.number <= step.number ? [limitedTo(each.data)] : [];
         if (each.number !== step.number) return [];
         return each.kind === 'status' ? [all] : [each.before ?? [], each.after ?? []].flat();

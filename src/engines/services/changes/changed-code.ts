@@ -25,14 +25,15 @@ export class ChangedCode {
   /** A file whose change may affect every request. */
   readonly sharedFile: string | undefined;
 
-  constructor(observation: CodeObservation, { used, unloaded }: FileUsage) {
+  constructor(observation: CodeObservation, { used, unloaded, dormant = [] }: FileUsage) {
     const { files, coverage, replays } = observation;
     this.observation = observation;
     this.calls = replays.map((steps) => new Set(steps.flatMap(({ calls = [] }) => calls)));
     this.edited = files.flatMap(({ syntax }) => syntax?.functions.filter(({ edit }) => edit) ?? []);
     this.sharedFile =
       files.find((file) => coverage.files.has(file.path) && this.isShared(file))?.path ??
-      [...used, ...unloaded].find((path) => !coverage.files.has(path));
+      [...used, ...unloaded].find((path) => !coverage.files.has(path)) ??
+      files.find(({ path, kind }) => kind === 'data' && dormant.includes(path))?.path;
   }
 
   isRunBy(step: Calls): boolean {

@@ -1,8 +1,10 @@
 /** Lists the differences between the replays of two revisions. */
+
 import { groupBy } from '../../../kernel/group-by.ts';
-import { subtract } from '../oracles/state-difference.ts';
-import { type Access, ANY_DATA, type Behavior } from './behavior.ts';
+import { ANY_DATA } from '../model/conflicts.ts';
+import { type Access, type Behavior } from './behavior.ts';
 import { type ColumnChange, type Matcher, matcherOf } from './replay-values.ts';
+import { compareSchemas, type SchemaDifference } from './schema-parts.ts';
 
 /** `before` or `after` is absent for something that only one revision has. */
 interface Sides<Value> {
@@ -20,7 +22,7 @@ export type BehaviorDifference =
   | ({ readonly kind: 'status'; readonly number: number } & Sides<number>)
   | { readonly kind: 'rows'; readonly number: number; readonly data: string }
   | ({ readonly kind: 'column'; readonly data: string } & Sides<string>)
-  | ({ readonly kind: 'constraint'; readonly data: string } & Sides<string>);
+  | SchemaDifference;
 
 export function compareBehavior(base: Behavior, current: Behavior): BehaviorDifference[] {
   const matches = matcherOf(
@@ -49,11 +51,8 @@ export function compareBehavior(base: Behavior, current: Behavior): BehaviorDiff
     const accesses = compareAccesses(before.accesses.filter(mayConflict), after.accesses.filter(mayConflict), matches);
     return [...accesses.map((each) => ({ ...each, number })), ...rows];
   });
-  const only = (own: Behavior, other: Behavior): Behavior['constraints'] =>
-    subtract(own.constraints, other.constraints, JSON.stringify);
   return [
-    ...only(base, current).map(({ data, text }) => ({ kind: 'constraint', data, before: text }) as const),
-    ...only(current, base).map(({ data, text }) => ({ kind: 'constraint', data, after: text }) as const),
+    ...compareSchemas(base.definitions, current.definitions),
     ...dropped.map(({ data, column }) => ({ kind: 'column', data, before: column }) as const),
     ...added.map(({ data, column }) => ({ kind: 'column', data, after: column }) as const),
     ...ofRequests,
@@ -107,7 +106,8 @@ function compareAccesses(
     const hasMoved = own.job === undefined && order.shift() !== partner;
     if (own.name !== partner.name || own.script !== partner.script) return 'statement';
     if (own.isInTransaction !== partner.isInTransaction || own.isolation !== partner.isolation) return 'transaction';
-    if (hasMoved) return 'order';
+    if (own.foreignKeys !== partner.foreignKeys) return 'transaction';
+    if (hasMoved || own.followsResponse !== partner.followsResponse) return 'order';
     return matches(partner.values, own.values) ? undefined : 'values';
   };
   return [

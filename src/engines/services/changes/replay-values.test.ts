@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Step } from '../recording/step.ts';
+import { stepWith } from '../testdata/runs.ts';
 import { matcherOf, valueReaderOf } from './replay-values.ts';
 
 function valuesOf(cells: readonly string[]) {
-  const [first, ...copies] = cells.map(
-    (cell) => ({ work: [], delta: { added: [{ resource: 'notes', row: { cell } }], removed: [] } }) as unknown as Step,
+  const [first, ...copies] = cells.map((cell) =>
+    stepWith({ delta: { added: [{ source: 'notes', resource: 'notes', row: { cell } }], removed: [] } }),
   );
   return valueReaderOf(first!, copies, String).rowsOf(String)[0]!.values;
 }

@@ -40,6 +40,7 @@ const KINDS: Readonly<Record<Anomaly['kind'], FindingKind>> = {
   state: 'race',
   refusal: 'race',
   regression: 'race',
+  'early-response': 'race',
   acknowledgement: 'both-succeed',
   partial: 'partial-write',
   expiring: 'stale-cache',
@@ -110,7 +111,7 @@ export function causeOf(run: ServiceRun, plan: ServicePlan, shown: Cause['operat
   ].flat();
   const symptom = { kind, operations: names, details: [...new Set(details)].sort() };
 
-  const { statements: [read] = [], staleRead } = conflict ?? {};
+  const { statements: [read, second] = [], staleRead, earlyResponse } = conflict ?? {};
   const resource = staleRead && maskValues(staleRead.resource);
   // A stale read of a session, which every request renews, would merge different bugs.
   const isCause =
@@ -139,7 +140,11 @@ export function causeOf(run: ServiceRun, plan: ServicePlan, shown: Cause['operat
     symptom,
     operations: shown,
     subject: maskIds(
-      failed?.writes?.[0] ?? damaged ?? endpointOf(violation, plan)?.split(' ')[0] ?? resource ?? names.join(),
+      (earlyResponse ? second : failed)?.writes?.[0] ??
+        damaged ??
+        endpointOf(violation, plan)?.split(' ')[0] ??
+        resource ??
+        names.join(),
     ),
     data: [...new Set(data)],
     keys: [...keys, symptom].map((key) => JSON.stringify(key)),

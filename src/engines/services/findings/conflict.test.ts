@@ -133,7 +133,7 @@ test.each<[object, string[]]>([
   const events = [
     a('select', {}, 'shop.orders'),
     a('insert', FAILED, 'order'),
-    a('set', {}, 'Cart:1'),
+    a('update', {}, 'Cart:1'),
     a('POST', CALL, 'api'),
   ];
   const run = runWith(events, { violation: { kind: 'check', check: '', when: 'never', rows: [], ...fields } });

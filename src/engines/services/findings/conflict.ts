@@ -4,6 +4,7 @@
  */
 
 import { resourcesOf } from '../model/conflicts.ts';
+import { findOvertaker, lateCommitsOf } from '../model/late-commits.ts';
 import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
 import { clausesOf, isLockingRead, isQuery, mentions, modifiesRows, onlyEndsTransaction } from '../model/meaning.ts';
 import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../model/schedule.ts';
@@ -22,6 +23,8 @@ export interface Conflict {
   readonly anomaly: (typeof ANOMALIES)[number] | undefined;
   /** For a stale read: the read, and the write that it missed. */
   readonly statements: readonly [Exchange, Exchange];
+  /** The response that preceded the commit of the second statement. */
+  readonly earlyResponse?: Exchange;
   readonly staleRead?: {
     readonly resource: string;
     /** The write with which the reader continued. */
@@ -52,6 +55,7 @@ export function findConflict(run: ServiceRun, checked: ReadonlySet<string>): Con
   const steps = stepsOf(run);
   if (errorsOf(run.violation).some(({ code }) => code === 'deadlock')) return findDeadlock(steps);
   if (run.violation?.kind === 'partial') return findInterruption(run);
+  if (run.violation?.kind === 'early-response') return findOvertakenCommit(exchangesOf(run.events));
   const canOverlap = deviations.some((each) => !isFault(each) || each.kind === 'pause');
   const stale = canOverlap ? findStaleRead(steps, checked) : undefined;
   if (stale?.staleRead !== undefined && checked.has(stale.staleRead.resource)) return stale;
@@ -95,9 +99,11 @@ function failedTables(exchanges: readonly Exchange[], log: ServiceRun['log']): r
   return [...written, ...(findStoreError(exchanges)?.writes ?? [])];
 }
 
-/** The writes that followed a stale read of one of the `checked` tables. */
-export function staleWrites(run: ServiceRun, checked: ReadonlySet<string>): Exchange[] {
-  return [...staleReads(stepsOf(run))].flatMap(({ resource, next }) => (checked.has(resource) ? next.exchange : []));
+/** The stale reads of the `checked` tables, each with the write that followed it. */
+export function stalePairs(run: ServiceRun, checked: ReadonlySet<string>): Record<'read' | 'write', Exchange>[] {
+  return [...staleReads(stepsOf(run))].flatMap(({ resource, read, next }) =>
+    checked.has(resource) ? { read: read.exchange, write: next.exchange } : [],
+  );
 }
 
 function stepsOf({ events }: ServiceRun): Step[] {
@@ -123,6 +129,15 @@ function findInterruption({ events }: ServiceRun): Conflict | undefined {
   const write = exchanges.find(({ fault }) => fault === 'kill');
   const response = exchanges.findLast(({ role, actor }) => role === 'response' && actor === write?.actor);
   return write && response && { anomaly: undefined, statements: [write, response] };
+}
+
+function findOvertakenCommit(exchanges: readonly Exchange[]): Conflict | undefined {
+  for (const late of lateCommitsOf(exchanges)) {
+    const read = findOvertaker(late, exchanges);
+    if (read !== undefined)
+      return { anomaly: undefined, statements: [read, late.commit], earlyResponse: late.response };
+  }
+  return undefined;
 }
 
 function findDeadlock(steps: readonly Step[]): Conflict | undefined {

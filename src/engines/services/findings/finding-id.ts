@@ -11,7 +11,7 @@ import type { ServicePlan } from '../model/service-plan.ts';
 import { differencesOf } from '../model/violation.ts';
 import { identityOf, routeOf } from '../recording/step.ts';
 import { checkIdOf, type FindingKind, type Symptom } from './cause.ts';
-import { checkedResources, staleWrites } from './conflict.ts';
+import { checkedResources, stalePairs } from './conflict.ts';
 
 const SUBJECT_LENGTH_MAX = 40;
 const HASH_LENGTH = 7;
@@ -64,7 +64,7 @@ export function broadIdsOf(run: ServiceRun, plan: ServicePlan, kind: FindingKind
   // The documents of all collections had the name of their view.
   const subjects = [routes.join(), 'quorate.mongodb', ...differencesOf(violation).map(({ source }) => source)];
   return [
-    ...[...writes, ...(violation?.kind === 'error' ? [] : staleWrites(run, checked))].map(
+    ...[...writes, ...(violation?.kind === 'error' ? [] : stalePairs(run, checked).map(({ write }) => write))].map(
       ({ name, writes: [resource = ''] = [] }) => idOf(maskValues(resource), name),
     ),
     ...subjects.map((subject) => idOf(maskValues(subject), routes)),

@@ -2,6 +2,9 @@
 import type { Statement } from '../../../kernel/services/statement.ts';
 import type { Exchange } from './schedule.ts';
 
+/** The data of a statement that may access anything. */
+export const ANY_DATA = '*';
+
 type Access = Pick<Statement, 'reads' | 'writes'>;
 
 export function isOpaque({ reads, writes }: Access): boolean {

@@ -65,6 +65,9 @@ export interface Deviation {
   readonly isOptional?: boolean | undefined;
 }
 
+/** Stands for the check that no request fails or deadlocks. */
+export const RACE_ERRORS = 'race errors';
+
 export interface ServiceSchedule {
   readonly order: readonly string[];
   readonly deviations: readonly Deviation[];
@@ -82,6 +85,8 @@ export interface ServiceSchedule {
   readonly isExact?: true;
   /** The deviations are at statements that a process sends only for its first request. */
   readonly isCold?: true;
+  /** The checks that are known to fail. The run continues past them. */
+  readonly waived?: readonly string[];
   /** In an upgrade, the order and the deviations apply to the step of this rollout that races with the migration. */
   readonly rollout?: Rollout;
 }

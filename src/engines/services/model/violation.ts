@@ -43,9 +43,19 @@ export interface Mismatch {
    * - `expiring`: an expiring key has another value.
    * - `leak`: a response has a value that belongs in the response to another request.
    * - `response`: a response differs in any other way.
+   * - `early-response`: a request misses the effect of one whose response preceded it.
    * - `regression`: a serial order differs from the result that the test file remembers.
    */
-  readonly kind: 'state' | 'refusal' | 'partial' | 'acknowledgement' | 'expiring' | 'leak' | 'response' | 'regression';
+  readonly kind:
+    | 'state'
+    | 'refusal'
+    | 'partial'
+    | 'acknowledgement'
+    | 'expiring'
+    | 'leak'
+    | 'response'
+    | 'early-response'
+    | 'regression';
   readonly differences: readonly Difference[];
   /** For `acknowledgement`: the status with which the serial order refuses the request. */
   readonly refusedWith?: number | undefined;

@@ -32,6 +32,26 @@ export function compareOutcomes(
   return { kind: 'state', differences };
 }
 
+/** Requests that did not overlap must get the responses of their order, and a refusal is no exception. */
+export function compareInRealTime(
+  own: Outcome,
+  references: readonly Outcome[],
+  isMinor: (difference: Difference) => boolean,
+): Mismatch | undefined {
+  const [differences = []] = references
+    .map((each) =>
+      [
+        ...itemDifference(
+          subtract(own.responses, each.responses, contentOf),
+          subtract(each.responses, own.responses, contentOf),
+        ),
+        ...stateDifference(own, each),
+      ].filter((difference) => !isMinor(difference)),
+    )
+    .sort((a, b) => a.length - b.length);
+  return differences.length === 0 ? undefined : { kind: 'early-response', differences };
+}
+
 function compareValues(
   own: Outcome,
   references: readonly Outcome[],

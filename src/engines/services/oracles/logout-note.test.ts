@@ -3,7 +3,7 @@ import type { Row } from '../../../kernel/services/testbed.ts';
 import type { Outcome } from '../model/outcome.ts';
 import type { Step } from '../recording/step.ts';
 import { usageOf } from '../recording/usage.ts';
-import { planWith } from '../testdata/runs.ts';
+import { planWith, stepWith } from '../testdata/runs.ts';
 import { noteOf } from './notes.ts';
 
 const [EARLIER, NOW] = ['2030-01-01T08:00:00Z', '2030-01-01T09:00:00Z'];
@@ -12,7 +12,7 @@ const item = (source: string, row: Row) => ({ source, resource: source, row });
 
 function noteFor(refusedWith: number, delta: Step['delta']): string | undefined {
   const headers = [`Bearer e30.${Buffer.from(`{"sid":"${SESSION}"}`).toString('base64url')}.signature`];
-  const usage = usageOf([{ request: {}, cookies: [], work: [], headers, delta } as unknown as Step]);
+  const usage = usageOf([stepWith({ headers, delta })]);
   const violation = { kind: 'acknowledgement', when: 'serial', differences: [], refusedWith } as const;
   return noteOf({ violation, events: [], outcome: delta as Outcome }, planWith({ usage }));
 }

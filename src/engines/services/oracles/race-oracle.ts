@@ -2,12 +2,14 @@
 
 import { formatList } from '../../../kernel/format.ts';
 import { isWebhookRequest, movesWebhook } from '../model/deviations.ts';
+import { findOvertaker, lateCommitsOf } from '../model/late-commits.ts';
 import { subjectOf } from '../model/outcome.ts';
 import {
   backgroundWorkOf,
   exchangesOf,
   isFault,
   isPassed,
+  RACE_ERRORS,
   type ServiceRun,
   type ServiceSchedule,
   topologyFaultOf,
@@ -100,7 +102,8 @@ export class RaceOracle implements Oracle {
     const { plan, emit } = this.context;
     const { schedule, unanswered, realTimePrograms } = run;
     const failing = (violation: Violation): ServiceRun => ({ ...run, violation, pending: undefined });
-    const failure = run.violation ?? this.raceErrors.judge(run) ?? this.topologyErrors.judge(run);
+    const error = schedule.waived?.includes(RACE_ERRORS) ? undefined : this.raceErrors.judge(run);
+    const failure = run.violation ?? error ?? this.topologyErrors.judge(run);
     if (failure !== undefined) return failing(failure);
     if (unanswered !== undefined && realTimePrograms.length === 0 && !schedule.deviations.some(isFault))
       return failing({ kind: 'hang', when: 'serial', actors: unanswered });
@@ -114,11 +117,13 @@ export class RaceOracle implements Oracle {
       findRetry(run, plan) ?? [],
       findInterruption(run, plan, [...this.referencesOf(run).runs.values()]) ?? [],
     ].flat();
-    const comparison = await this.referencesOf(run).outcomes.judge(
+    const overlapping = await this.referencesOf(run).outcomes.judge(
       sample,
       { ...inquiry, suspect: inquiry.suspect?.outcome },
       jobRules,
     );
+    const isSerializable = (overlapping?.mismatch?.kind ?? 'response') === 'response';
+    const comparison = (isSerializable && (await this.compareRealTime(run, sample, inquiry))) || overlapping;
     const { mismatch, isUnrepeatable } = comparison ?? {};
     // Only the author of a test knows whether a stale cache is a bug. A scan reports it, so that it can be accepted.
     const isDoubtful = mismatch?.kind === 'expiring' && plan.usage === undefined && !plan.isStrict;
@@ -144,6 +149,20 @@ export class RaceOracle implements Oracle {
       pendingCode: 'check/not_compared',
       pending: `the final state depended on the timing of a webhook (${subjects}); add a check that says which states are right`,
     };
+  }
+
+  /** Returns a comparison only if a request has overtaken an acknowledged commit, and that made a difference. */
+  private async compareRealTime(run: ServiceRun, sample: Sample, inquiry: Inquiry): Promise<Comparison | undefined> {
+    const { usage, actions } = this.context.plan;
+    const exchanges = run.schedule.deviations.some(isFault) ? [] : exchangesOf(run.events);
+    for (const late of lateCommitsOf(exchanges, usage?.incidental)) {
+      const pair = [late.response.actor, findOvertaker(late, exchanges)?.actor ?? ''] as const;
+      if (!pair.every((name) => actions.some(({ actor }) => actor === name))) continue;
+      const experiments = { ...inquiry, suspect: inquiry.suspect?.outcome };
+      const comparison = await this.referencesOf(run).outcomes.judgeRealTime(sample, pair, experiments);
+      if (comparison?.mismatch !== undefined) return comparison;
+    }
+    return undefined;
   }
 
   /** With one webhook and two requests, it runs whole either at once or last. Returns the mismatch with both timings. */

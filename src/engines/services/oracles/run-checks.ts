@@ -1,5 +1,7 @@
 /** Evaluates the checks of a test file. A check that cannot run is an error in the input, never a violation. */
+
 import { fail } from '../../../kernel/failure.ts';
+import { hasNoColumns, withAllColumns } from '../../../kernel/services/sql/check-query.ts';
 import type { Observations, Row, ServiceCommand, TestbedData } from '../../../kernel/services/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
 import type { ServiceRun } from '../model/schedule.ts';
@@ -11,7 +13,6 @@ import { withLazyTables } from './lazy-tables.ts';
 
 const ROWS_MAX = 10;
 const ITERATIONS_MAX = 100_000_000;
-const NO_COLUMNS = /^\s*select\s+(?=from\b)/i;
 /** The columns that a report shows. */
 const KEY_COLUMNS = {
   calls: ['actor', 'method', 'path', 'key', 'replayed', 'body'],
@@ -56,11 +57,12 @@ async function runQuery(
   if (typeof rows === 'string')
     failCheck(check, rows, check.sql, `one query over your tables, quorate.${[...shown.keys()].join(', quorate.')}`);
   if (rows.length === 0) return undefined;
-  if (!NO_COLUMNS.test(check.sql)) return rows.map((row) => JSON.stringify(row));
+  if (!hasNoColumns(check.sql)) return rows.map((row) => JSON.stringify(row));
   // A query without columns has no values to show, so the report has its whole rows, or else the rows that it aggregates.
   const views = [...shown.keys()].filter((view) => readsView(check, view));
-  const whole = await testbed.query(check.sql.replace(NO_COLUMNS, 'select * '), observations);
-  if (typeof whole !== 'string' && !/\bhaving\b/i.test(check.sql))
+  const widened = withAllColumns(check.sql);
+  const whole = widened && (await testbed.query(widened, observations));
+  if (typeof whole === 'object')
     return whole.map((row) => JSON.stringify(views.includes('calls') ? { ...row, headers: undefined } : row));
   return views.flatMap((view) =>
     (observations[view] ?? []).map(

@@ -9,7 +9,7 @@ import { type Answer, CALLS, type Item, type Outcome, responseShape, subjectOf, 
 import { isFault, type ServiceSchedule, topologyFaultOf } from '../model/schedule.ts';
 import { type ServicePlan, serialOrders } from '../model/service-plan.ts';
 import { type Difference, differencesOf, type Mismatch } from '../model/violation.ts';
-import { closestState, compareOutcomes, successesOf } from './compare-outcomes.ts';
+import { closestState, compareInRealTime, compareOutcomes, successesOf } from './compare-outcomes.ts';
 import { applyJobRules, type JobRule } from './jobs/job-rule.ts';
 import { type InexactFields, Normalizer } from './normalizer.ts';
 import { isMinorDifference } from './notes.ts';
@@ -116,6 +116,19 @@ export class SerialOutcomes {
         countsOf((each) => each.isOk && isUsual(each)),
         experiments,
       )) ?? comparison
+    );
+  }
+
+  /** Compares only with the orders in which `first` precedes `second`. The two may be requests of one actor. */
+  async judgeRealTime(
+    sample: Sample,
+    [first, second]: readonly [string, string],
+    experiments: Experiments,
+  ): Promise<Comparison | undefined> {
+    const orders = this.ordersOf(sample.schedule).filter(({ order }) => order.indexOf(first) <= order.indexOf(second));
+    if (orders.length === 0) return undefined;
+    return this.refine(sample, orders, experiments, (own, references) =>
+      compareInRealTime(own, references, this.isMinor),
     );
   }
 

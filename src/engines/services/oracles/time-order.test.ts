@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { statement } from '../testdata/runs.ts';
+import { statementOf } from '../../../runtime/services/stores/mongodb/commands.ts';
+import { exchangeOf, statement } from '../testdata/runs.ts';
 import { timeOrdersOf } from './time-order.ts';
 
 const at = (ms: number) => `2030-01-01 00:00:00.00${ms}+00`;
@@ -12,12 +13,13 @@ const DELTA = {
 test.each([
   ['select from mails, readers where mails.sent > readers.seen', true],
   [`select from mails where "mails"."sent" >= '${at(1)}'`, true],
-  [`find mails {"sent":{"$gt":"${at(1)}"}}`, true],
+  [{ find: 'mails', filter: { sent: { $gt: at(1) } } }, true],
   [`select from mails where sent > '${at(9)}'`, false],
   ['select from mails, readers where sent <> seen', false],
   ["select sent->>'seen' from mails, readers", false],
 ])('%s compares the two times: %s', (text, isCompared) => {
-  const read = { ...statement('A', text, 'mails'), reads: ['mails', 'readers'] };
+  const sent = typeof text === 'string' ? statement('A', text, 'mails') : exchangeOf('A', statementOf(text)!);
+  const read = { ...sent, reads: ['mails', 'readers'] };
   const order = timeOrdersOf(DELTA, [read]).find(({ column }) => column === 'seen');
   expect(order).toEqual(
     isCompared ? { source: 'readers', column: 'seen', other: 'mails.sent', before: 0, after: 1 } : undefined,

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import type { Exchange } from '../model/schedule.ts';
 import { usageOf } from '../recording/usage.ts';
+import { statement } from '../testdata/runs.ts';
 import { planCases } from './cases.ts';
 
 /** Each request is a user, a path, the table that it writes or the tables that it reads (`?a?b`), and the variable that it saves. */
 function pairsOf(...requests: readonly string[]): string[] {
   const steps = requests.map((line, index) => {
     const [authorization = '', path = '', table = '', saved] = line.split(' ');
-    const write: Partial<Exchange> = { target: 'store', name: table, hasEffect: true, writes: [table] };
+    const write = statement('A', `update ${table}`, table);
     const reads = table
       .split('?')
       .slice(1)
-      .map((name): Partial<Exchange> => ({ target: 'store', name, isRead: true, reads: [name] }));
+      .map((name) => statement('A', `select from ${name}`, name));
     const request = { method: 'POST', path, headers: { authorization }, save: saved ? { [saved]: 'id' } : {} };
     return {
       number: index + 1,
@@ -20,7 +20,7 @@ function pairsOf(...requests: readonly string[]): string[] {
       cookies: [],
       jobs: [],
       delta: { added: [], removed: [] },
-      work: (reads.length > 0 ? reads : [write]) as Exchange[],
+      work: reads.length > 0 ? reads : [write],
     };
   });
   return planCases(steps, {

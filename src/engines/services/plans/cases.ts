@@ -191,6 +191,14 @@ class CasePlanner {
         const { prelude, needsFirst } = this.preludeOf(first, second, second.request);
         const cases: ScanCase[] = [];
         const job = { kind: 'job', operations: { A: [a, b] }, first, second, prelude, pass: PASS.other } as const;
+        // Any other request meets a late commit in its race with the first.
+        if (
+          needsFirst &&
+          !isJobRival &&
+          conflicts(effectsOf(first.trailing ?? []), second.work) &&
+          addRival(`next ${kind}`, second)
+        )
+          cases.push({ ...job, name: `${b} right after ${a}` });
         if (isJobRival && addRival(`job ${kind}`, second)) cases.push({ ...job, name: `${b} and the job of ${a}` });
         if (isLateRival && this.planned.add(`late ${this.operationOf(first)} ${kind}`) === 1)
           cases.push({ ...job, name: `${b} and a late job of ${a}`, isLate: true, pass: PASS.last });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Step } from '../recording/step.ts';
+import { stepWith } from '../testdata/runs.ts';
 import { changedRows } from './changed-rows.ts';
 
 test('a row keeps its name through the updates between two requests', () => {
@@ -10,7 +10,7 @@ test('a row keeps its name through the updates between two requests', () => {
     { removed: item(2, 'new'), added: item(2, 'paid') },
     { removed: item(1, 'paid'), added: item(1, 'sent') },
     { removed: item(1, 'sent'), added: [] },
-  ].map((delta) => ({ delta }) as unknown as Step);
+  ].map((delta) => stepWith({ delta }));
   const rows = [...changedRows(steps, []).values()].map((names) => [...names].map((name) => JSON.parse(name)[1]));
   const [first, second] = [1, 2].map((id) => [{ id, state: 'new' }]);
   expect(rows).toEqual([[], first, second, first, first]);

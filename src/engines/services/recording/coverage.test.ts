@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { stepWith } from '../testdata/runs.ts';
 import { missingOperations } from './coverage.ts';
 import { writingOperations } from './openapi.ts';
-import type { Step } from './step.ts';
 
 const PATHS = {
   '/users/{id}': { get: {}, put: {}, delete: {} },
@@ -27,7 +27,12 @@ test.each([
     ['POST', '/api/v1/files/$name.json?a=/b', 201],
     ['DELETE', '/api/v1/admin/users/1', 200],
     ['POST', '/api/v1/orders', 403],
-  ].map(([method, path, status]) => ({ request: { method, path }, status }) as Step);
+  ].map(([method, path, status]) =>
+    stepWith({
+      request: { method: String(method), path: String(path), headers: {}, save: {} },
+      status: Number(status),
+    }),
+  );
   expect(missingOperations(writingOperations(document, 'api.yaml'), steps)).toEqual([
     'PUT /users/{id}',
     'DELETE /users/{id}',

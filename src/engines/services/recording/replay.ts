@@ -130,6 +130,10 @@ export class Player {
     const { session, response, problem } = await runClient(scheduler, 'A', [request], this.session);
     this.session = session;
     const own = workOf(scheduler);
+    const responded = scheduler.events.findLastIndex(
+      (each) => each.kind === 'exchange' && each.role === 'response' && each.actor === 'A',
+    );
+    const trailing = workOf({ events: scheduler.events.slice(responded) }).filter(({ actor }) => actor === 'A');
     const writesFiles = supervisor.testbed.fileWrites() > fileWrites;
     const hasEffect = effectsOf(own).length > 0;
     let delta = hasEffect ? await this.readChanges() : NO_CHANGE;
@@ -165,6 +169,7 @@ export class Player {
       delta: delta ?? NO_CHANGE,
       writesFiles,
       calls: await supervisor.testbed.changeTracer?.takeCalls(),
+      trailing,
       jobs,
       work: [...own, ...jobs],
     };

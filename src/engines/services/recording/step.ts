@@ -33,7 +33,9 @@ export interface Step {
   readonly hasFailed?: true;
   /** The changed functions that the request and its jobs ran. */
   readonly calls?: readonly ChangedFunction[] | undefined;
-  /** The part of `work` that followed the response. */
+  /** The statements of `work` that the request's process sent after the response, without waiting. */
+  readonly trailing?: readonly Exchange[];
+  /** The part of `work` that followed those. */
   readonly jobs: readonly Exchange[];
   /** The round trips of the request and of its background jobs, without polling. */
   readonly work: readonly Exchange[];

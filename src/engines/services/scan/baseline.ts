@@ -1,17 +1,19 @@
 /** Searches the case of each violation on the base revision, to tell a new bug from one that the revision has too. */
+
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import type { Executor } from '../execution/executor.ts';
-import type { Symptom } from '../findings/cause.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
 import type { ScanCase } from '../plans/cases.ts';
+import { isAmong, type Race } from './race-identity.ts';
 import { Scan, type ScanOptions } from './scan.ts';
-import { baselineOf, type Finding, type ScanProgress } from './scan-record.ts';
+import type { BaseAnswer, Finding, ScanProgress, Sighting } from './scan-record.ts';
 
 export type Label = 'new' | 'existing';
 
-/** The symptoms that one case has shown on the revision, as fingerprints. */
+/** The confirmed violations of one case on the revision. */
 export interface BaseResult {
-  readonly symptoms: readonly string[];
+  /** By the fingerprint of their symptom. */
+  readonly races: Readonly<Record<string, readonly Race[]>>;
   /** `undecided` is the end of a case that the revision cannot run, such as one of a new route. */
   readonly end?: 'finished' | 'undecided' | undefined;
 }
@@ -19,8 +21,8 @@ export interface BaseResult {
 /** Each question continues the search where the previous one ended. */
 export class BaseSearch {
   private readonly scan: Scan<true>;
-  private readonly symptoms = new Set<string>();
-  private wanted = '';
+  private readonly races: Record<string, readonly Race[]> = {};
+  private wanted: Sighting | undefined;
   private preferred: string | undefined;
 
   /** `options` are those of the scan, with the plan of the revision. */
@@ -31,23 +33,25 @@ export class BaseSearch {
       accepted: [],
       isBaseline: true,
       resume: undefined,
-      hasBudget: () => options.hasBudget() && !this.symptoms.has(this.wanted),
+      hasBudget: () => options.hasBudget() && !(this.wanted && occursIn({ races: this.races }, this.wanted)),
       isPreferred: (schedule) => statementKeyOf(schedule) === this.preferred,
       describe: () => true,
       onEvent: (event) => {
-        if (event.type === 'violation') this.symptoms.add(fingerprint(event.cause.symptom));
+        if (event.type !== 'violation' || event.cause.race === undefined) return;
+        const key = fingerprint(event.cause.symptom);
+        this.races[key] = [...(this.races[key] ?? []), event.cause.race];
       },
     });
   }
 
   /** An existing bug mostly shows in the same `schedule` as in the work tree. */
-  async lookFor(executor: Executor, symptom: Symptom, schedule?: ServiceSchedule): Promise<BaseResult> {
+  async lookFor(executor: Executor, sighting: Sighting, schedule?: ServiceSchedule): Promise<BaseResult> {
     this.preferred = schedule && statementKeyOf(schedule);
-    this.wanted = fingerprint(symptom);
+    this.wanted = sighting;
     await this.scan.work(executor);
     const { finished, undecided } = this.scan.progress;
     const end = undecided.length > 0 ? 'undecided' : 'finished';
-    return { symptoms: [...this.symptoms], ...(finished.length > 0 && { end }) };
+    return { races: { ...this.races }, ...(finished.length > 0 && { end }) };
   }
 }
 
@@ -57,15 +61,20 @@ function statementKeyOf({ order, deviations }: ServiceSchedule): string {
 }
 
 /** Undefined if the search has not gone far enough. */
-export function occursIn(result: BaseResult | undefined, symptom: Symptom): boolean | undefined {
-  return result?.symptoms.includes(fingerprint(symptom)) || (result?.end && false);
+export function occursIn(result: BaseResult | undefined, { symptom, race }: Sighting): BaseAnswer | undefined {
+  const known = result?.races[fingerprint(symptom)] ?? [];
+  const occurs = race ? isAmong(race, known) : known.length > 0;
+  return occurs || result?.end ? { occurs, hasSymptom: known.length > 0 } : undefined;
 }
 
-/** A finding is new if the revision lacks any of its symptoms. */
+/** A finding is new if the revision lacks any of its symptoms or races. */
 export function labelOf(
   { symptoms }: Pick<Finding<unknown>, 'symptoms'>,
   progress: Pick<ScanProgress<unknown>, 'baseline'>,
 ): Label | undefined {
-  const results = symptoms.map((symptom) => baselineOf(progress, symptom)?.occurs);
+  const results = symptoms.flatMap((symptom) => {
+    const entries = progress.baseline?.filter((each) => fingerprint(each.symptom) === fingerprint(symptom)) ?? [];
+    return entries.length === 0 ? [undefined] : entries.map(({ occurs }) => occurs);
+  });
   return results.includes(false) ? 'new' : results.includes(undefined) ? undefined : 'existing';
 }

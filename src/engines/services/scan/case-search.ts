@@ -18,7 +18,7 @@ import { isGet, type Step } from '../recording/step.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { incompleteCode, interleavingRequirements } from '../search/incomplete.ts';
 import { type RaceOptions, RaceSearch, type Repetition } from '../search/race-search.ts';
-import { delayOfJob, hasWritingRefusal, lateWritesOf, mayWriteBeforeJob } from './preconditions.ts';
+import { delayOfJob, hasLateCommit, hasWritingRefusal, lateWritesOf, mayWriteBeforeJob } from './preconditions.ts';
 
 /** A request is repeated this often in search of a limit, which finds those of up to ten. */
 export const REPEATS_MAX = 12;
@@ -134,7 +134,8 @@ export class CaseSearch {
       ? executor.mayHaveJobs(first) || executor.maySkipJobs(first)
       : mergingOf(subject) !== 'requests' || Boolean(first.sleptMs);
     const isReader = subject.kind === 'job' && subject.second !== undefined && isGet(subject.second);
-    if (isReader && !mayWriteBeforeJob(first, search.plan)) throw new Inapplicable();
+    if (isReader && !mayWriteBeforeJob(first, search.plan) && !hasLateCommit(first, search.plan))
+      throw new Inapplicable();
     const runs = await search.runSerialOrders(executor, first);
     if (!runs?.length) throw new Undecided('search/diverged', 'its serial order did not repeat');
     if (
@@ -238,6 +239,7 @@ export class CaseSearch {
         (this.racesJobs || !involvesJob(schedule, plan)) &&
         !context.isCovered(schedule),
       isKnown: (run) => context.isKnown(run, plan),
+      isTolerated: (run) => !context.failsScan(run, plan),
       isPreferred: context.isPreferred,
       excuses: context.excuses,
       onViolation: context.onViolation,

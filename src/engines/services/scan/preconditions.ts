@@ -2,6 +2,7 @@
 
 import { WAIT_MS } from '../execution/time/state-merging.ts';
 import { affects, isDurable } from '../model/conflicts.ts';
+import { lateCommitsOf } from '../model/late-commits.ts';
 import { maskValues } from '../model/masks.ts';
 import { type Exchange, effectsOf, exchangesOf, type ServiceRun, workOf } from '../model/schedule.ts';
 import { isWebhook, type ServicePlan } from '../model/service-plan.ts';
@@ -25,6 +26,10 @@ export function mayWriteBeforeJob(run: ServiceRun, plan: ServicePlan): boolean {
   const own = all.filter(({ actor }) => actor === 'A');
   const last = own.slice(own.findLastIndex(({ role }) => role === 'request'));
   return all.some(({ actor }) => isWebhook(actor)) || last.some((each) => isDurable(each) && isMain(each, plan));
+}
+
+export function hasLateCommit({ events }: ServiceRun, { usage }: ServicePlan): boolean {
+  return lateCommitsOf(exchangesOf(events), usage?.incidental).length > 0;
 }
 
 /** Whether a refused copy has changed what the successful one writes too, as when it releases the other's lock. */

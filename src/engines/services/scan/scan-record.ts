@@ -9,6 +9,7 @@ import type { Violation } from '../model/violation.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';
 import type { NoteReason } from '../oracles/notes.ts';
 import type { SearchRecord } from '../search/search-record.ts';
+import type { Race } from './race-identity.ts';
 
 export interface Finding<Details> extends Pick<Cause, 'subject' | 'rank' | 'read'> {
   readonly kind: FindingKind;
@@ -25,11 +26,21 @@ export interface Occurrence extends Pick<Cause, 'symptom' | 'subject'> {
   readonly case: string;
 }
 
-/** A symptom with its first case, and whether the base revision has it too. */
-export interface BaselineEntry {
+/** A violation as two revisions compare it. Checkpoints of earlier versions lack the `race`. */
+export interface Sighting {
   readonly symptom: Symptom;
+  readonly race?: Race | undefined;
+}
+
+export interface BaseAnswer {
+  readonly occurs: boolean;
+  /** The base has the symptom, though perhaps from another race. */
+  readonly hasSymptom: boolean;
+}
+
+/** A sighting with its first case, and the answer of the base revision once it has one. */
+export interface BaselineEntry extends Sighting, Partial<BaseAnswer> {
   readonly index: number;
-  occurs?: boolean | undefined;
 }
 
 export interface ScanProgress<Details> {
@@ -57,7 +68,7 @@ export interface ScanProgress<Details> {
   /** The routines and batches that ran as one step. */
   singleSteps: string[];
   baseline?: BaselineEntry[] | undefined;
-  /** The unconfirmed violations that the base revision has too. Their details are their text. */
+  /** The violations that the base revision has too, and has confirmed. Their details are their text. */
   existing?: Finding<string>[];
   /** Only a checkpoint has them. */
   readonly idleDays?: IdleDays | undefined;
@@ -66,7 +77,7 @@ export interface ScanProgress<Details> {
 export type ScanEvent<Details> = { readonly index: number } & (
   | { readonly type: 'schedule'; readonly hasFault: boolean; readonly covers: string | undefined }
   /** A violation has `details` unless it is known. */
-  | { readonly type: 'violation'; readonly cause: Cause; readonly details?: Details }
+  | { readonly type: 'violation'; readonly cause: Cause & Sighting; readonly details?: Details }
   | { readonly type: 'existing'; readonly cause: Cause; readonly text: string }
   | { readonly type: 'accepted'; readonly cause: Cause; readonly id: string }
   | { readonly type: 'note'; readonly cause: Cause; readonly reason: NoteReason; readonly violation: Violation }
@@ -97,9 +108,13 @@ export function isKnown({ findings }: ScanProgress<unknown>, cause: Cause): bool
 
 export function baselineOf(
   { baseline }: Pick<ScanProgress<unknown>, 'baseline'>,
-  symptom: Symptom,
+  { symptom, race }: Sighting,
 ): BaselineEntry | undefined {
-  return baseline?.find((each) => canonicalJson(each.symptom) === canonicalJson(symptom));
+  return baseline?.find(
+    (each) =>
+      canonicalJson(each.symptom) === canonicalJson(symptom) &&
+      canonicalJson(each.race ?? null) === canonicalJson(race ?? null),
+  );
 }
 
 export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: ScanEvent<Details>): void {
@@ -115,8 +130,8 @@ export function applyScanEvent<Details>(progress: ScanProgress<Details>, event: 
       break;
     case 'violation':
       addViolation(progress, event.cause, event.index, event.details);
-      if (progress.baseline && lacks(progress.baseline, event.cause))
-        progress.baseline.push({ symptom: event.cause.symptom, index: event.index });
+      if (progress.baseline && !baselineOf(progress, event.cause))
+        progress.baseline.push({ symptom: event.cause.symptom, race: event.cause.race, index: event.index });
       break;
     case 'existing':
       progress.existing ??= [];

@@ -7,6 +7,7 @@ import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason } from '../../../kernel/services/reason-codes.ts';
 import { Obstructed } from '../../../kernel/services/testbed.ts';
+import { TIER } from '../changes/change-bound.ts';
 import { PreludeError } from '../execution/deployment/service-deployment.ts';
 import type { Executor } from '../execution/executor.ts';
 import { type Cause, causeOf, type Symptom } from '../findings/cause.ts';
@@ -19,13 +20,16 @@ import { digestOf, isRaceWithItself, PASS, type ScanCase } from '../plans/cases.
 import type { SearchEvent } from '../search/events.ts';
 import { scheduleKey } from '../search/frontier.ts';
 import { type CaseContext, CaseSearch, Inapplicable, Undecided } from './case-search.ts';
+import { raceOf } from './race-identity.ts';
 import {
   applyScanEvent,
+  type BaseAnswer,
   baselineOf,
   emptyProgress,
   isKnown,
   type ScanEvent,
   type ScanProgress,
+  type Sighting,
 } from './scan-record.ts';
 
 /** The schedules of a visit. Most races show in the first two, and no case gets its tenth before `rest`. */
@@ -43,7 +47,7 @@ export interface ChangeOracle {
   /** Is asked before each visit to a case. */
   isRequired(subject: ScanCase, executor: Executor): Promise<boolean>;
   /** Undefined if the base revision cannot answer. `schedule` has shown the symptom in the work tree. */
-  occursInBase(subject: ScanCase, symptom: Symptom, schedule?: ServiceSchedule): Promise<boolean | undefined>;
+  occursInBase(subject: ScanCase, sighting: Sighting, schedule?: ServiceSchedule): Promise<BaseAnswer | undefined>;
   describeExisting(run: ServiceRun, plan: ServicePlan): string;
 }
 
@@ -51,7 +55,7 @@ export interface ScanOptions<Details>
   extends Pick<CaseContext, 'plan' | 'steps' | 'faults' | 'hasBudget' | 'isPreferred'> {
   readonly cases: readonly ScanCase[];
   readonly accepted: readonly string[];
-  /** The scan only collects the symptoms of a base revision, and confirms none. */
+  /** The scan collects the violations of a base revision, none of which fails it. */
   readonly isBaseline?: boolean;
   readonly change?: ChangeOracle | undefined;
   /** The scan verifies one finding, and reports no other. */
@@ -108,16 +112,22 @@ export class Scan<Details> {
       });
     }
     // An earlier call may have ended before the base had answered.
-    for (const { symptom, index } of this.progress.baseline ?? []) await this.askBase(symptom, index);
+    for (const entry of this.progress.baseline ?? []) await this.askBase(entry, entry.index);
   }
 
-  private async askBase(symptom: Symptom, index: number, schedule?: ServiceSchedule): Promise<void> {
+  private async askBase({ symptom, race }: Sighting, index: number, schedule?: ServiceSchedule): Promise<void> {
     const { progress, options } = this;
-    if (baselineOf(progress, symptom)?.occurs !== undefined) return;
-    const occurs = await options.change?.occursInBase(itemAt(options.cases, index), symptom, schedule);
-    const entry = baselineOf(progress, symptom);
-    if (entry !== undefined) entry.occurs ??= occurs;
-    else if (occurs !== undefined) progress.baseline?.push({ symptom, index, occurs });
+    const sighting = { symptom, race };
+    if (baselineOf(progress, sighting)?.occurs !== undefined) return;
+    const answer = await options.change?.occursInBase(itemAt(options.cases, index), sighting, schedule);
+    const entry = baselineOf(progress, sighting);
+    if (entry === undefined) progress.baseline?.push({ ...sighting, index, ...answer });
+    else if (entry.occurs === undefined) Object.assign(entry, answer);
+  }
+
+  private causeOf(run: ServiceRun, plan: ServicePlan, { operations }: ScanCase): Cause & Sighting {
+    const { change, isBaseline } = this.options;
+    return { ...causeOf(run, plan, operations), ...((change ?? isBaseline) && { race: raceOf(run) }) };
   }
 
   private readonly hasBudget = (): boolean => !this.hasFailed && this.options.hasBudget();
@@ -181,15 +191,18 @@ export class Scan<Details> {
       hasBudget: this.hasBudget,
       isCovered: (schedule) => progress.covered.includes(`${index} ${keyOf(schedule)}`),
       onViolation: async (run, plan) => {
-        const cause = options.change && causeOf(run, plan, subject.operations);
-        if (cause && !this.isTolerated(cause, run, plan)) await this.askBase(cause.symptom, index, run.schedule);
+        if (options.change === undefined) return;
+        const cause = this.causeOf(run, plan, subject);
+        // Other statements may give an accepted symptom a second cause.
+        const mayBeNew = subject.tier === TIER.differing || this.acceptanceOf(cause, run, plan) === undefined;
+        if (mayBeNew) await this.askBase(cause, index, run.schedule);
       },
       isKnown: (run, plan) => {
-        const cause = causeOf(run, plan, subject.operations);
+        const cause = this.causeOf(run, plan, subject);
         return this.isTolerated(cause, run, plan) || isKnown(progress, cause);
       },
       excuses: (run, plan, isConfirmed) => options.others?.claim(run, plan, subject.operations, isConfirmed) ?? false,
-      failsScan: (run, plan) => !this.isTolerated(causeOf(run, plan, subject.operations), run, plan),
+      failsScan: (run, plan) => !options.isBaseline && !this.isTolerated(this.causeOf(run, plan, subject), run, plan),
       onEvent: (event, plan) => this.onSearchEvent(index, event, plan, keyOf),
       ignore: (reason) => this.emit({ type: 'ignored', index, reason }),
     };
@@ -197,7 +210,7 @@ export class Scan<Details> {
   }
 
   private onSearchEvent(index: number, event: SearchEvent, plan: ServicePlan, keyOf: typeof scheduleKey): void {
-    const { name, operations } = itemAt(this.options.cases, index);
+    const subject = itemAt(this.options.cases, index);
     if (event.type === 'schedule' && event.candidate !== undefined) {
       const { run, candidate, isLeaf } = event;
       const isDecided = isLeaf && (isPassed(run) || run.violation !== undefined);
@@ -206,31 +219,39 @@ export class Scan<Details> {
     }
     if (event.type !== 'finding' && event.type !== 'recurrence' && event.type !== 'note') return;
     const { run } = event;
-    const cause = causeOf(run, plan, operations);
+    const cause = this.causeOf(run, plan, subject);
     const id = this.acceptanceOf(cause, run, plan);
     if (id !== undefined) this.emit({ type: 'accepted', index, cause, id });
     else if (event.type === 'note' && run.violation)
       this.emit({ type: 'note', index, cause, reason: event.reason, violation: run.violation });
-    else if (this.options.change && baselineOf(this.progress, cause.symptom)?.occurs)
+    else if (this.options.change && baselineOf(this.progress, cause)?.occurs)
       this.emit({ type: 'existing', index, cause, text: this.options.change.describeExisting(run, plan) });
-    else if (event.type === 'finding' && !isKnown(this.progress, cause))
-      this.emit({
-        type: 'violation',
-        index,
-        cause,
-        details: this.options.describe(cause, { ...event, plan }, name),
-      });
-    else this.emit({ type: 'violation', index, cause });
+    else {
+      const isNew = event.type === 'finding' && !isKnown(this.progress, cause);
+      const described = isNew && { details: this.options.describe(cause, { ...event, plan }, subject.name) };
+      this.emit({ type: 'violation', index, cause, ...described });
+      const symptom = this.furtherSymptomOf(cause);
+      if (symptom !== undefined) this.emit({ type: 'violation', index, cause: { ...cause, symptom } });
+    }
   }
 
   /** Such a violation does not fail the scan, so it needs no confirmation. */
-  private isTolerated(cause: Cause, run: ServiceRun, plan: ServicePlan): boolean {
-    const isExisting = this.options.isBaseline || baselineOf(this.progress, cause.symptom)?.occurs;
-    return isExisting || this.acceptanceOf(cause, run, plan) !== undefined;
+  private isTolerated(cause: Cause & Sighting, run: ServiceRun, plan: ServicePlan): boolean {
+    return baselineOf(this.progress, cause)?.occurs === true || this.acceptanceOf(cause, run, plan) !== undefined;
   }
 
-  private acceptanceOf({ symptom, subject }: Cause, run: ServiceRun, plan: ServicePlan): string | undefined {
+  /** An id that covers a race of the base does not accept a new race with the same symptom. That one gets this symptom too. */
+  private furtherSymptomOf(sighting: Sighting): Symptom | undefined {
+    const { occurs, hasSymptom } = baselineOf(this.progress, sighting) ?? {};
+    const { symptom } = sighting;
+    return hasSymptom && !occurs ? { ...symptom, details: [...symptom.details, 'another race'] } : undefined;
+  }
+
+  private acceptanceOf(cause: Cause & Sighting, run: ServiceRun, plan: ServicePlan): string | undefined {
+    const { symptom, subject } = cause;
     const { accepted } = this.options;
+    const further = this.furtherSymptomOf(cause);
+    if (further !== undefined) return accepted.find((id) => covers(id, further));
     if (accepted.length === 0) return undefined;
     const broad = broadIdsOf(run, plan, symptom.kind);
     // A broad id also covers the later violations of its kind in the same case.

@@ -1,11 +1,13 @@
 /** Compares a search that skips equivalent schedules with one that runs them all, on a store with rows and transactions. */
+
 import { expect, test } from 'vitest';
 import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import { meaningOf } from '../../../runtime/services/stores/sql-meaning.ts';
-import type { Deviation, Exchange, ServiceRun } from '../model/schedule.ts';
+import { type Deviation, type Exchange, exchangesOf, type ServiceEvent } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
+import { deviation, runWith, statement } from '../testdata/runs.ts';
 import { Equivalence } from './equivalence.ts';
 
 const START_MS = 1_800_000_000_000;
@@ -104,7 +106,7 @@ let uuids = 0;
 
 /** Read committed, with row locks and a clock that each step moves. It shares no code with the reduction. */
 class Database {
-  readonly events: object[] = [];
+  readonly events: ServiceEvent[] = [];
   readonly data: Record<string, number> = {};
   readonly clients: Record<string, ReturnType<Database['connect']>>;
   hasDeadlock = false;
@@ -136,13 +138,13 @@ class Database {
     client.isDone = client.rest.length === 0;
   }
 
-  private step(exchange: object): number {
+  private step(exchange: Exchange): number {
     this.events.push(exchange);
     return ++this.nowMs;
   }
 
   private connect(actor: string, request: Request) {
-    const waiting = undefined as object | undefined;
+    const waiting = undefined as Exchange | undefined;
     const own: Record<string, number> = {};
     const mine = { time: 0, id: 0, uuid: `00000000-0000-4000-8000-a${String(++uuids).padStart(11, '0')}` };
     const state = { sent: 0, lastStepMs: 0, stepMs: 0, isOpen: false, isDone: false };
@@ -222,18 +224,10 @@ class Database {
   }
 }
 
-function message(actor: string, role: string) {
-  return {
-    kind: 'exchange',
-    actor,
-    role,
-    target: 'db',
-    name: role,
-    text: role,
-    atMs: 0,
-    isSignificant: true,
-    connection: 1,
-  };
+const MESSAGE = statement('', 'message', '');
+
+function message(actor: string, role: Exchange['role']): Exchange {
+  return { ...MESSAGE, actor, role, name: role, text: role };
 }
 
 /** Without `point`, the order is serial. */
@@ -243,16 +237,16 @@ function simulate(requests: Record<string, Request>, order: string[], point?: nu
   const position = fingerprint(`${first} ${point}`);
   const deviations = point === undefined ? [] : [{ kind: 'switch', position, first: [second] } as unknown as Deviation];
   database.run(first, point);
-  if (point !== undefined) database.events.push({ kind: 'deviation' });
+  if (point !== undefined) database.events.push(deviation('switch'));
   for (let turn = 0; turn < 20; turn++) database.run(order[(turn + 1) % 2]!);
   const { data, clients, hasDeadlock, events, nameOf, nowMs } = database;
   const rows = Object.entries(data);
-  const added = rows.map(([[resource], value]) => ({ resource, row: { value } }));
-  const outcome = { added, startMs: START_MS, endMs: nowMs + 1 };
+  const added = rows.map(([[resource = ''], value]) => ({ source: resource, resource, row: { value } }));
+  const outcome = { added, removed: [], expiring: [], responses: [], serials: {}, startMs: START_MS, endMs: nowMs + 1 };
   const result = hasDeadlock
     ? 'deadlock'
     : JSON.stringify([rows.map(([key, value]) => `${key} ${nameOf(value)}`).sort(), clients.A!.seen, clients.B!.seen]);
-  return { result, run: { schedule: { order, deviations }, events, outcome } as unknown as ServiceRun };
+  return { result, run: runWith(events, { schedule: { order, deviations }, outcome }) };
 }
 
 function accesses(kinds: readonly Kind[], keys: string): Operation[] {
@@ -282,7 +276,7 @@ function compare(requests: Record<string, Request>, isDescending: boolean) {
     serial.map(({ run }) => run),
   );
   const all = orders.flatMap((order, index) =>
-    (serial[index]!.run.events as Exchange[])
+    exchangesOf(serial[index]!.run.events)
       .filter(({ actor, role }) => actor === order[0] && role === 'round-trip')
       .map((_, point) => simulate(requests, order, point)),
   );

@@ -10,6 +10,7 @@
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
+import { lateCommitsOf } from '../model/late-commits.ts';
 import { maskTimesAndTokens } from '../model/masks.ts';
 import { clausesOf, insertsConstants, isQuery, mayHaveVerb } from '../model/meaning.ts';
 import { exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
@@ -73,6 +74,8 @@ export class Equivalence {
     // Writes to different tables do not commute if the service compares their times.
     const ordersTimes = runs.some(({ outcome }) => outcome?.timeOrders?.length);
     if (actions.length !== 2 || sharesProcesses || ordersTimes || ![...steps].every(isSequential)) return;
+    // The order of a response and a commit matters, although they commute.
+    if (runs.some(({ events }) => lateCommitsOf(exchangesOf(events), plan.usage?.incidental).length > 0)) return;
     for (const { actor } of actions) {
       const [first, last] = [workAt(0, actor), workAt(1, actor)];
       if (first === undefined || last === undefined) return;
@@ -129,9 +132,14 @@ export class Equivalence {
     isSpaced,
     isExact,
     isCold,
+    waived,
   }: ServiceSchedule): { readonly order: Order; readonly point: number } | undefined {
     const order = this.orders.get(actor);
-    if (order === undefined || deviation === undefined || (second ?? isShared ?? isSpaced ?? isExact ?? isCold))
+    if (
+      order === undefined ||
+      deviation === undefined ||
+      (second ?? isShared ?? isSpaced ?? isExact ?? isCold ?? waived)
+    )
       return undefined;
     const { kind, position, first, pauseMs } = deviation;
     if ((kind !== 'switch' && kind !== 'split') || first?.[0] !== rival || pauseMs !== undefined) return undefined;

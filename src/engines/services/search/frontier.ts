@@ -54,7 +54,7 @@ export function childPath(parent: string, index: number): string {
 }
 
 /** Identifies a schedule across runs, shards and machines. */
-export function scheduleKey({ order, isShared, isSpaced, deviations, rollout }: ServiceSchedule): string {
+export function scheduleKey({ order, isShared, isSpaced, deviations, waived, rollout }: ServiceSchedule): string {
   const steps = deviations.map(({ kind, position, first }) => ({ kind, position, first }));
-  return fingerprint({ order, isShared, isSpaced, steps, ...rollout }).slice(0, 12);
+  return fingerprint({ order, isShared, isSpaced, steps, ...(waived && { waived }), ...rollout }).slice(0, 12);
 }

@@ -8,6 +8,7 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import { isDurable, isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { isOutage } from '../model/deviations.ts';
+import { lateCommitsOf } from '../model/late-commits.ts';
 import { maskValues } from '../model/masks.ts';
 import { isQuery } from '../model/meaning.ts';
 import {
@@ -62,6 +63,8 @@ interface Context {
   /** It is the actor's first access to a table or key that some actor writes. */
   readonly isFirstAccess: boolean;
   readonly isFirstWriteOfTransaction: boolean;
+  /** A response has already acknowledged this commit. */
+  readonly isLateCommit: boolean;
   /** The actor has no later work. */
   readonly isLast: boolean;
 }
@@ -122,6 +125,7 @@ export class Likelihood {
     // A worker can notice a request only after that has published something.
     const isNotified = actions.some(({ actor }) => actor === exchange.actor) && this.plan.workers.includes(rival);
     if (isNotified) return context.followsDurableWrite || (verb === 'commit' && hasEffect) ? 1 : undefined;
+    if (context.isLateCommit) return 1;
     if (!context.hasAccessed) return undefined;
     if (verb === 'commit') return hasEffect ? 2 : undefined;
     if (context.isReadModifyWrite || verb === 'subscribe' || (verb === 'call' && !isRead)) return 1;
@@ -178,6 +182,7 @@ export class Likelihood {
 
   private contextsOfActor(exchanges: readonly Exchange[]): [Exchange, Context][] {
     const [accessed, read, iterations] = [new Set<string>(), new Set<string>(), new Counter()];
+    const late = lateCommitsOf(exchanges, this.plan.usage?.incidental);
     let start = 0;
     const writing = new Set<number | undefined>();
     return exchanges.map((exchange, index) => {
@@ -198,6 +203,7 @@ export class Likelihood {
         isReadModifyWrite: writes.filter((name) => read.delete(name)).length > 0,
         isFirstAccess: shared.some((name) => !accessed.has(name)),
         isFirstWriteOfTransaction: isUncommitted && !writing.has(connection),
+        isLateCommit: late.some(({ commit }) => commit === exchange),
         isLast: next?.role !== 'round-trip',
       };
       for (const name of shared) accessed.add(name);

@@ -35,7 +35,7 @@ function planOf(
     ...each,
     position: String(index),
     choice:
-      each.choice.rivals.length > 0
+      each.choice.rivals.length + each.choice.siblings.length > 0
         ? each.choice
         : { rivals: each.actor === 'A' ? [rival] : [], siblings: [], isFree: index === 0 },
   }));
@@ -133,7 +133,7 @@ test('two iterations stand for a loop, one outage for a store, and a subquery ma
 test('a script may write the key that a cache fill has read', () => {
   const { reads: _, writes: __, ...script } = statement('B', 'eval', '');
   const fill = [CHECKOUT[0]!, statement('A', 'get price', 'price'), statement('A', 'update cache', 'cache')];
-  expect([fill, [...fill, script]].map((each) => points(planOf(each, []).likely))).toEqual(['', 'set cache']);
+  expect([fill, [...fill, script]].map((each) => points(planOf(each, []).likely))).toEqual(['', 'update cache']);
 });
 
 const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'declare', 'queues')];

@@ -9,8 +9,8 @@ import { A_DAY, type JudgedRun, Runner, type RunnerOptions } from '../execution/
 import type { Executor } from '../execution/executor.ts';
 import { QUIET_MS_MAX } from '../execution/time/progress.ts';
 import { subjectOf } from '../model/outcome.ts';
-import { isPassed, type ServiceRun, type ServiceSchedule, topologyFaultOf } from '../model/schedule.ts';
-import type { ServicePlan } from '../model/service-plan.ts';
+import { isPassed, RACE_ERRORS, type ServiceRun, type ServiceSchedule, topologyFaultOf } from '../model/schedule.ts';
+import type { Check, ServicePlan } from '../model/service-plan.ts';
 import { differencesOf } from '../model/violation.ts';
 import type { Oracle } from '../oracles/oracle.ts';
 import type { Equivalence } from './equivalence.ts';
@@ -35,6 +35,8 @@ export interface SearchOptions extends Pick<RunnerOptions, 'merging' | 'isFirstU
   readonly isPreferred?: ((schedule: ServiceSchedule) => boolean) | undefined;
   /** Makes the search continue after a finding. A known violation is not confirmed. */
   readonly isKnown?: (run: ServiceRun) => boolean;
+  /** Such a violation fails nothing, so its schedule runs again and continues past it. */
+  readonly isTolerated?: (run: ServiceRun) => boolean;
   /** Precedes `isKnown`, both before and after the confirmation. */
   readonly onViolation?: ((run: ServiceRun, plan: ServicePlan) => Promise<void>) | undefined;
   /** Makes a violation count as a pass. It is asked before the confirmation, and again after it. */
@@ -152,11 +154,25 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
     if (run.pending === undefined && run.missed.length === 0) this.equivalence?.add(run);
     frontier.isTruncated ||= options.depth === 'quick' || !options.hasBudget(COST_MAX, this.started);
     const costMax = frontier.isTruncated ? Math.max(1, candidate.cost) : COST_MAX;
-    const children =
+    const branches =
       planner && isPassed(run) && run.missed.length === 0 ? planner.childrenOf(run, candidate, costMax) : [];
+    const children = [...branches, ...this.continuationOf(candidate, run)];
     this.add(children);
     const isLeaf = children.every(({ stage }) => stage > record.lastStage);
     this.emit({ type: 'schedule', run, cost: candidate.cost, index, candidate, isLeaf });
+  }
+
+  /** A known bug must not hide another one in the same schedule. */
+  private continuationOf(candidate: Candidate, run: JudgedRun): Candidate[] {
+    const { checks } = this.plan;
+    if (run.stoppedBy === undefined || (run.violation !== undefined && !this.options.isTolerated?.(run))) return [];
+    const waived = [...(candidate.schedule.waived ?? []), run.stoppedBy];
+    // One call cannot be both lost and duplicated.
+    const topicOf = (check: Check): string | undefined => ('endpoint' in check ? check.endpoint : check.name);
+    const settled = checks.filter(({ name }) => waived.includes(name)).map(topicOf);
+    const hasOtherOracle =
+      run.stoppedBy === RACE_ERRORS ? checks.length === 0 : checks.some((each) => !settled.includes(topicOf(each)));
+    return hasOtherOracle ? [{ ...candidate, schedule: { ...candidate.schedule, waived } }] : [];
   }
 
   private removeEquivalent(): void {

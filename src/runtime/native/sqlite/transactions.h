@@ -17,6 +17,8 @@ struct connection {
   struct busy_handler *busy_handler;
   int socket, is_wal_file, owes_result, may_write, must_fail, has_snapshot, will_retry;
   uint32_t snapshot;
+  /* Empty, or "=" and the value of PRAGMA foreign_keys. */
+  char foreign_keys[8];
 };
 #define CONNECTION(file) ((struct connection *)(file)->methods)
 
@@ -32,7 +34,7 @@ static char exchange(struct connection *connection, const char *kind, const char
     while (connect(connection->socket, (struct sockaddr *)&address, sizeof address) < 0 && errno == EINTR) continue;
   }
   char message[MESSAGE_BYTES];
-  snprintf(message, sizeof message, "%s %s", kind, text);
+  snprintf(message, sizeof message, "%s%s %s", kind, connection->foreign_keys, text);
   send(connection->socket, message, strlen(message) + 1, MSG_NOSIGNAL);
   for (size_t length = 0; length == 0 || message[length - 1];) {
     ssize_t count = recv(connection->socket, message + length, sizeof message - length, 0);
@@ -193,6 +195,8 @@ static int shim_control(struct file *file, int operation, void *argument) {
   if (operation == FCNTL_BUSYHANDLER) connection->busy_handler = argument;
   if (operation == FCNTL_PRAGMA && !strcasecmp(pragma[1], "locking_mode") && pragma[2] && !strcasecmp(pragma[2], "exclusive"))
     exchange(connection, "unsupported", "PRAGMA locking_mode = EXCLUSIVE");
+  if (operation == FCNTL_PRAGMA && !strcasecmp(pragma[1], "foreign_keys") && pragma[2] && !strchr(pragma[2], ' '))
+    snprintf(connection->foreign_keys, sizeof connection->foreign_keys, "=%s", pragma[2]);
   return connection->real->control(file, operation, argument);
 }
 

@@ -13,6 +13,7 @@ import { INCIDENTAL, VersionPair } from '../upgrade/version-pair.ts';
 
 /** The languages whose programs load their sources at run time, and may do so only in a rare branch. */
 const LANGUAGES = [/\.py$/, /\.[cm]?jsx?$/, /\.[cm]?tsx?$/, /\.rb$/, /\.php$/, /\.p[lm]$/, /\.lua$/, /\.sh$/];
+const HIDDEN = /(?:^|\/)\./;
 
 /** The names are relative to `root`. */
 export interface ChangedNames {
@@ -62,7 +63,16 @@ export async function usageOf(change: ChangedNames, paths: readonly string[] | u
   const shown = (name: string): string => relative(directory, join(root, name));
   const unbuilt = await findUnbuilt(old ?? versions.old, loads, used.length > 0, shown);
   const runsBuild = outputs.some((name) => loaded.has(name));
-  return { used, unloaded, unread: runsBuild ? [] : unread.filter((name) => !unloaded.includes(name)), unbuilt };
+  const dormant = unread.filter(
+    (name) => !MARKDOWN.test(name) && !HIDDEN.test(name) && isInUsedProject(join(root, name), directory, traced),
+  );
+  return {
+    used,
+    unloaded,
+    dormant,
+    unread: runsBuild ? [] : unread.filter((name) => !unloaded.includes(name)),
+    unbuilt,
+  };
 }
 
 /** A monorepo has other projects beside the folder of the test. One counts if a process has used any path in it. */

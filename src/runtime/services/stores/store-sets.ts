@@ -153,6 +153,15 @@ export class StoreSets {
     return catalog;
   }
 
+  async collections(): Promise<Catalog> {
+    const catalog = new Map<string, Relation>();
+    for (const [service, set] of [[undefined, this.shared] as const, ...this.services])
+      for (const store of set.all)
+        for (const [name, collection] of (await store.describeCollections?.()) ?? [])
+          catalog.set(prefixOf(service) + name, collection);
+    return catalog;
+  }
+
   async observeLocks(hasGeneratedRows: boolean): Promise<() => LockTrace | undefined> {
     const ends: (readonly [Service, () => LockTrace])[] = [];
     for (const [service, { locks }] of this.databases)

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import type { Duplex } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import { attempt, fail } from '../../../kernel/failure.ts';
-import type { LockTrace } from '../../../kernel/services/migration.ts';
+import type { Catalog, LockTrace } from '../../../kernel/services/migration.ts';
 import type { BrokerMessage, Exit, Revert, Row, Testbed, Unsupported } from '../../../kernel/services/testbed.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
@@ -48,6 +48,7 @@ export interface Store {
   evict?(): Promise<boolean>;
   /** Reads one of the views that the catalog declares. */
   readView?(name: string): Promise<Row[]>;
+  describeCollections?(): Promise<Catalog>;
   /** Ends every blocking read as if it had timed out. */
   unblock?(): Promise<void>;
   /** Makes the server compare the timeouts of a blocked connection with the clock. Without it, they use real time. */

@@ -17,6 +17,7 @@ import {
   isFault,
   isPassed,
   omitsFuture,
+  RACE_ERRORS,
   type Scope,
   waitedMsOf,
   workOf,
@@ -61,6 +62,8 @@ export interface RunnerOptions extends Pick<ExecuteOptions, 'isFirstUse'> {
 
 export interface JudgedRun extends ServiceRun {
   readonly isFresh: boolean;
+  /** The check that ended the run or its evaluation, also if the failure is only a note. */
+  readonly stoppedBy?: string | undefined;
   /** The events on processes that had not handled these requests, if they may differ. */
   readonly coldEvents?: ServiceRun['events'];
   /** The schedule failed under jumps, and its points do not exist under the exact clock. This order must be searched instead. */
@@ -226,7 +229,8 @@ export class Runner {
     });
     // A serial order has exceeded the scope, so the oracle had nothing to compare with.
     if (this.exceeded.has(JSON.stringify(result.scope))) return this.runAndJudge(executor, schedule, options);
-    return { ...judged, isFresh, ...(all[0] && all[0] !== result && { coldEvents: all[0].events }) };
+    const stoppedBy = judged.violation?.kind === 'error' ? RACE_ERRORS : result.violation?.check;
+    return { ...judged, isFresh, stoppedBy, ...(all[0] && all[0] !== result && { coldEvents: all[0].events }) };
   }
 
   private learn(serial: ServiceRun): void {

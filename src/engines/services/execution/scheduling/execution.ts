@@ -9,7 +9,6 @@ import {
   type Deviation,
   type Exchange,
   exchangesOf,
-  isFault,
   isMatch,
   isTopologyFault,
   type Scope,
@@ -112,7 +111,7 @@ export class Execution {
     this.guard = new ScopeGuard(this.scheduler, options.scope);
     this.restarts = new Restarts(supervisor, this.scheduler);
     this.injector = new Injector(this.scheduler, this.restarts);
-    this.completion = new Completion(this.scheduler, this.restarts, schedule.deviations.some(isFault), {
+    this.completion = new Completion(this.scheduler, this.restarts, schedule, {
       horizonMs: options.horizonMs,
       isPartial: options.use === 'prefix',
     });

@@ -2,7 +2,8 @@
 import { formatList } from '../../../../kernel/format.ts';
 import { maskTimesAndTokens } from '../../model/masks.ts';
 import type { StoredData } from '../../model/outcome.ts';
-import type { ServiceRun } from '../../model/schedule.ts';
+import { isFault, type ServiceRun, type ServiceSchedule } from '../../model/schedule.ts';
+import type { Check } from '../../model/service-plan.ts';
 import type { Violation } from '../../model/violation.ts';
 import { readStoredData } from '../../oracles/read-outcome.ts';
 import { findViolation } from '../../oracles/run-checks.ts';
@@ -40,6 +41,7 @@ export class Completion {
   private readonly restarts: Restarts;
   private readonly quietMs: { readonly check: number; readonly end: number };
   private readonly horizonMs: number;
+  private readonly checks: readonly Check[];
   private safeAt = -1;
   private final: Evaluation | undefined;
   private hasPassed = false;
@@ -52,12 +54,13 @@ export class Completion {
   constructor(
     scheduler: Scheduler,
     restarts: Restarts,
-    hasFault: boolean,
+    { deviations, waived = [] }: ServiceSchedule,
     { horizonMs, isPartial }: { readonly horizonMs: number; readonly isPartial?: boolean },
   ) {
     this.scheduler = scheduler;
     this.restarts = restarts;
-    this.quietMs = QUIET_MS[hasFault ? 'withFault' : 'withoutFault'];
+    this.checks = scheduler.plan.checks.filter(({ name }) => !waived.includes(name));
+    this.quietMs = QUIET_MS[deviations.some(isFault) ? 'withFault' : 'withoutFault'];
     this.horizonMs = isPartial ? horizonMs : Math.max(horizonMs, this.quietMs.end);
   }
 
@@ -71,8 +74,8 @@ export class Completion {
 
   /** A command is too slow for every step, and runs with the `finally` checks. */
   async checkSafety(): Promise<End | undefined> {
-    const { plan, testbed, progress, writes } = this.scheduler;
-    const checks = plan.checks.filter((check) => check.when === 'never' && !('command' in check));
+    const { testbed, progress, writes } = this.scheduler;
+    const checks = this.checks.filter((check) => check.when === 'never' && !('command' in check));
     const version = progress.version + writes;
     if (checks.length === 0 || version === this.safeAt || (await testbed.isLocked())) return undefined;
     this.safeAt = version;
@@ -127,8 +130,8 @@ export class Completion {
   }
 
   private async evaluate(): Promise<void> {
-    const { plan, testbed, progress, writes, effects } = this.scheduler;
-    const checks = plan.checks.toSorted((a, b) => Number(a.when === 'finally') - Number(b.when === 'finally'));
+    const { testbed, progress, writes, effects } = this.scheduler;
+    const checks = this.checks.toSorted((a, b) => Number(a.when === 'finally') - Number(b.when === 'finally'));
     const violation = await findViolation(checks, testbed, this.scheduler);
     this.final = { version: progress.version, writes, effects, stepMs: progress.nextStepMs('idle'), violation };
     if (checks.length > 0) return;

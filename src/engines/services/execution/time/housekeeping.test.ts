@@ -162,11 +162,11 @@ function progressOf(replies: readonly (string | number)[], text: string, jumpMs:
 const COUNTING = [...Array(30).keys()];
 
 test.each([
-  ['a repeated reply', [1, 1, 1], 'set', 0, [1, 1, 0, 2]],
+  ['a repeated reply', [1, 1, 1], 'put', 0, [1, 1, 0, 2]],
   ['an alternating reply', COUNTING.map((n) => n % 2), 'get', 9, [6, 6, 0, 1]],
-  ['a loop', COUNTING, 'set', 0, [30, 30, 0, 0]],
-  ['an endless retry', COUNTING, 'set', 9, [20, 20, 9, 1]],
-  ['a delayed write', [1, 1, 1, 2, 3], 'set', 9, [3, 3, 27, 0]],
+  ['a loop', COUNTING, 'put', 0, [30, 30, 0, 0]],
+  ['an endless retry', COUNTING, 'put', 9, [20, 20, 9, 1]],
+  ['a delayed write', [1, 1, 1, 2, 3], 'put', 9, [3, 3, 27, 0]],
   ['late maintenance', COUNTING, 'get jobs', 3_600_000, [1, 0, 0, 1]],
   ['a poll', ['none', 'none', 'job'], 'get jobs', 0, [1, 0, 0, 0]],
 ])('the progress, work, longest delay and repetitions of %s', (_, replies, text, jumpMs, expected) => {

@@ -63,7 +63,9 @@ function interruptingRequest(events: readonly ServiceEvent[], workers: readonly 
   const request = start < 0 ? [] : workIn(start).filter(isClient);
   if (new Set(request.map(({ actor }) => actor)).size !== 1) return [];
 
-  const resumed = events.findIndex((event, index) => index > held && request.includes(event as Exchange));
+  const resumed = events.findIndex(
+    (event, index) => index > held && event.kind === 'exchange' && request.includes(event),
+  );
   const worker = [hold.deviation.actor, ...(hold.deviation.first ?? [])].find((actor) => workers.includes(actor));
   const hasRival = effectsOf(workIn(held, resumed)).some(({ actor, isRoutine }) => actor !== worker && !isRoutine);
   const hasCommit = (work: readonly Exchange[]): boolean => work.filter(isClient).some(isDurable);

@@ -1,8 +1,10 @@
 /** A private MongoDB replica set with one member. It runs in real time, so its own timers are switched off. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { deserialize, serialize } from 'node:v8';
+import type { Catalog } from '../../../../kernel/services/migration.ts';
 import type { Revert, Row } from '../../../../kernel/services/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
@@ -20,6 +22,7 @@ import {
 import { MongoClient } from './client.ts';
 import { type Collection, Collections, definitionOf, type State } from './collections.ts';
 import { toJson } from './commands.ts';
+import { describeCatalog } from './describe-catalog.ts';
 import { Operations } from './operations.ts';
 import { MongoProtocol } from './protocol.ts';
 import { deleteExpired } from './ttl-monitor.ts';
@@ -174,6 +177,10 @@ class MongoDb implements Store {
       this.rows.set(collection, rows);
       return rows;
     });
+  }
+
+  async describeCollections(): Promise<Catalog> {
+    return describeCatalog(await this.collections.read());
   }
 
   private async findRedefined(): Promise<Collection | undefined> {

@@ -3,7 +3,7 @@
  *
  * `read SQL`, `begin SQL` (the first read of a longer transaction), `write SQL` and `commit` ask for permission, and the
  * echo grants it. The SQL may be empty. The process then performs the step itself, and reports `done RESULT_CODE`.
- * `try-commit` is a commit that a reader could make fail.
+ * `try-commit` is a commit that a reader could make fail. After PRAGMA foreign_keys, a kind has that value, as in `write=on`.
  */
 import { Transform } from 'node:stream';
 import type { Statement } from '../../../../kernel/services/statement.ts';
@@ -50,7 +50,7 @@ export class SqliteProtocol implements Protocol {
   }
 
   readRequest(bytes: Buffer): Request | undefined {
-    const { length, kind, text } = parseMessage(bytes);
+    const { length, kind, text, foreignKeys } = parseMessage(bytes);
     if (length === 0) return undefined;
     const request = { bytes: bytes.subarray(0, length), expectsReply: kind !== 'done' };
     if (kind === 'unsupported')
@@ -60,7 +60,8 @@ export class SqliteProtocol implements Protocol {
     if (kind !== 'done') this.requested = kind;
     if (kind === 'try-commit') return { ...request, statement: { ...COMMIT, canFail: true } };
     if (kind === 'done' || this.isHarmlessPragma(kind, text)) return request;
-    return { ...request, statement: kind === 'commit' ? COMMIT : statementOf(kind, text, this.context.latest) };
+    const statement = kind === 'commit' ? COMMIT : statementOf(kind, text, this.context.latest);
+    return { ...request, statement: kind === 'write' && foreignKeys ? { ...statement, foreignKeys } : statement };
   }
 
   readMessage(bytes: Buffer): ServerMessage | undefined {
@@ -116,9 +117,10 @@ export class SqliteProtocol implements Protocol {
   }
 }
 
-function parseMessage(bytes: Buffer): { readonly length: number; readonly kind: string; readonly text: string } {
+function parseMessage(bytes: Buffer): Record<'kind' | 'foreignKeys' | 'text', string> & { readonly length: number } {
   const [space, end] = [bytes.indexOf(' '), bytes.indexOf(0)];
-  return { length: end + 1, kind: bytes.toString('utf8', 0, space), text: bytes.toString('utf8', space + 1, end) };
+  const [kind = '', foreignKeys = ''] = bytes.toString('utf8', 0, space).toLowerCase().split('=');
+  return { length: end + 1, kind, foreignKeys, text: bytes.toString('utf8', space + 1, end) };
 }
 
 /** Only the first statement of a transaction is visible, so a longer one may read any table. */

@@ -1,0 +1,24 @@
+rows:
+  - name: a unique index
+    routes:
+      start: "await mongo().collection('users').createIndex({ mail: 1 }, { unique: GUARD });"
+      join: |
+        if (await mongo().collection('users').findOne({ mail: 'a' })) return 409;
+        await window();
+        await mongo().collection('users').insertOne({ mail: 'a' });
+    guard: ['true', 'false']
+    requests: [{ post: /join }]
+    force: { first: join, second: join, harm: both }
+    difference: no longer has unique mail_1
+  - name: a version in the filter
+    routes:
+      start: &stock "await mongo().collection('stock').updateOne({ _id: 1 }, { $setOnInsert: { n: 1 } }, { upsert: true });"
+      sell: |
+        const { n } = await mongo().collection('stock').findOne();
+        if (n < 1) return 409;
+        await window();
+        if (!(await mongo().collection('stock').updateOne(GUARD, { $inc: { n: -1 } })).matchedCount) return 409;
+    guard: ['{ _id: 1, n }', '{ _id: 1 }']
+    requests: [{ post: /sell }]
+    force: { first: sell, second: sell, harm: both }
+    difference: writes stock
