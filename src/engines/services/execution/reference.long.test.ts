@@ -45,6 +45,7 @@ const SEARCHES = {
   'a scan': scanOf(''),
   'a scan of single requests': scanOf('twice'),
   'a scan with polls in the web process': scanOf('twice', { background: ownPoll }),
+  'a scan of pairs with polls in the web process': scanOf(' and ', { background: ownPoll }),
 };
 
 const ALL = ['a test', 'a check', 'a scan'] as const;
@@ -69,6 +70,11 @@ describe.each<[string, readonly (keyof typeof SEARCHES)[], StatementKind[], Work
   ['a fragile worker', ['a fault search'], ['enqueueOnError', 'add', 'guard'], 'fragile'],
   ['a repair job', ['a scan'], ['increment'], 'sweeper'],
   ['a debounce timer', ['a scan', 'a scan with polls in the web process'], ['debounce'], 'pair'],
+  [
+    'a timer that only a race sets',
+    ['a scan of pairs with polls in the web process'],
+    ['timerOnConflict', 'add', 'guard'],
+  ],
   ['polls at random intervals', ['a scan of single requests'], ['enqueue', 'enqueueOnConflict'], 'jittery'],
 ])('with %s', (_, searches, kinds, worker) => {
   test.for(searches)('%s has the result of the reference mode', async (name) => {

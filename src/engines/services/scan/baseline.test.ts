@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Symptom } from '../findings/cause.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
 import type { Routine } from '../testdata/memory-testbed.ts';
 import { prepareScan } from '../testdata/scan-in-memory.ts';
 import { BaseSearch, occursIn } from './baseline.ts';
 import { Scan } from './scan.ts';
+import type { Sighting } from './scan-record.ts';
 
 /** Only the last key can lose an update. */
 function* update(): Routine {
@@ -14,20 +14,23 @@ function* update(): Routine {
 
 test('the base first tries the schedule that has failed in the work tree', async () => {
   const { options, executor, ledger } = await prepareScan([update]);
-  const questions: [Symptom, ServiceSchedule | undefined][] = [];
+  const questions: [Sighting, ServiceSchedule | undefined][] = [];
   await new Scan({
     ...options,
     change: {
       isRequired: async () => true,
       describeExisting: () => '',
-      occursInBase: async (_, symptom, schedule) => questions.push([symptom, schedule]) > 0,
+      occursInBase: async (_, sighting, schedule) => ({
+        occurs: questions.push([sighting, schedule]) > 0,
+        hasSymptom: true,
+      }),
     },
   }).work(executor);
-  const [symptom, failing] = questions.at(-1)!;
+  const [sighting, failing] = questions.at(-1)!;
   const countSchedules = async (schedule?: ServiceSchedule) => {
     ledger.events.length = 0;
-    const result = await new BaseSearch(options.cases[0]!, options).lookFor(executor, symptom, schedule);
-    expect(occursIn(result, symptom)).toBe(true);
+    const result = await new BaseSearch(options.cases[0]!, options).lookFor(executor, sighting, schedule);
+    expect(occursIn(result, sighting)?.occurs).toBe(true);
     return ledger.events.filter(({ type, purpose }) => type === 'run' && purpose === 'schedule').length;
   };
   expect(await countSchedules()).toBeGreaterThan(1);

@@ -78,6 +78,11 @@ const STATEMENTS = {
     yield ['push', from];
     yield ['spawn', steps(['sleep', 5 * MINUTE], ['push', `${slot}x${value}`])(process)];
   },
+  /** Only a race sets the timer, and the request sends the same statements as without one. */
+  *timerOnConflict(process, _, to) {
+    const seen = yield ['get', to];
+    if (seen !== (yield ['push', to])) yield ['spawn', steps(['sleep', 1_000], ['set', to, seen])(process)];
+  },
   *enqueue() {
     yield ['set', 'jobs', 1];
   },

@@ -9,7 +9,7 @@ const INSERT = statement('A', 'insert', 'orders');
 const response = (status: number) => statement('A', 'to /', '', { role: 'response', hasEffect: false, status });
 
 test.each<[string, Exchange[], Exchange[], string?]>([
-  ['warm', [READ, WRITE], [WRITE, READ]],
+  ['cold', [READ, WRITE], [WRITE, READ]],
   ['warm', [INSERT, { ...READ, task: 9 }], [READ, { ...INSERT, task: 9 }]],
   ['did not send "insert"', [INSERT, READ], [READ, INSERT]],
   ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],

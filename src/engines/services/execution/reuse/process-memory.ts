@@ -24,13 +24,11 @@ interface Step {
   readonly route: string;
   /** Identifies the step in a repetition of its run. */
   readonly slot: string;
-  /** Identifies it in any run, by its route and statement. */
+  /** Identifies it in any run, by its route and statement. The preceding read tells two equal writes apart. */
   readonly id: string;
   /** Adds the preceding step, which tells the branches of a handler apart. */
   readonly branch: string;
 }
-
-type Places = ReadonlyMap<string, { readonly task: number; readonly index: number }>;
 
 export interface Trace {
   readonly exchanges: readonly Exchange[];
@@ -43,8 +41,6 @@ export interface Discrepancy {
   readonly processes: readonly string[];
   /** Whether another run differs from the first in the same way. */
   readonly isIn: (run: Trace) => boolean;
-  /** Whether another run lacks any essential write of the first. */
-  readonly lacksWrite: (run: Trace) => boolean;
 }
 
 /** A restart of the `sender` or of `all` processes removes the discrepancy, or it is no result of their memory. */
@@ -57,8 +53,16 @@ interface Memory {
   readonly isInSender: boolean;
 }
 
+/** Makes the slots of two runs comparable. */
+interface Alignment {
+  /** Their requests overlap. */
+  readonly overlaps?: boolean;
+  /** The ids of the steps that only one of them has. */
+  readonly unstable?: ReadonlySet<string>;
+}
+
 interface Difference {
-  readonly overlaps: boolean;
+  readonly alignment: Alignment;
   readonly before: readonly Step[];
   readonly lacking: readonly Step[];
   /** The first essential step that only the first run has, and that only the second has. */
@@ -133,30 +137,23 @@ export class ProcessMemory {
 
   /** The first difference of a repetition that timing could explain too, and that would cost restarts. */
   discrepancyOf(first: Trace, second: Trace, plan: ServicePlan): Discrepancy | undefined {
-    const { overlaps, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
+    const { alignment, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
     const step = skipped ?? added ?? lacking.find(({ route }) => route === '');
-    const writes = before.filter((each) => each.isWrite && isEssential(each, before, plan));
-    const lacks = ({ exchanges }: Trace, steps: readonly Step[]): boolean =>
-      missingFrom(this.stepsOf(exchanges, plan, overlaps), before, overlaps).some((each) => steps.includes(each));
-    const lacksWrite = (run: Trace): boolean => lacks(run, writes);
     if (step === undefined)
       return first.end === second.end
         ? undefined
-        : { processes: [...plan.processes.keys()], isIn: ({ end }) => end !== first.end, lacksWrite };
+        : { processes: [...plan.processes.keys()], isIn: ({ end }) => end !== first.end };
     const same = [step, ...before].filter(({ exchange }) => labelOf(exchange) === labelOf(step.exchange));
     return {
       processes: same.map(processOf),
-      isIn: (run) =>
-        step === added
-          ? this.stepsOf(run.exchanges, plan, overlaps).some(({ slot }) => slot === step.slot)
-          : lacks(run, [step]),
-      lacksWrite,
+      isIn: ({ exchanges }) =>
+        this.stepsOf(exchanges, plan, alignment).some(({ slot }) => slot === step.slot) === (step === added),
     };
   }
 
   /** `blame` is the result of the control, if the runs have a discrepancy. */
   compare(first: Trace, second: Trace, plan: ServicePlan, isSerial: boolean, blame: Blame = 'all'): void {
-    const { overlaps, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
+    const { alignment, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
     for (const { isWrite, exchange } of before)
       if (isWrite && !isOpaque(exchange)) this.writes.set(labelOf(exchange), exchange);
     // The steps after an essential one may be missing as its consequence.
@@ -169,7 +166,7 @@ export class ProcessMemory {
       if (!step.isWrite) this.cachedReads.set(step.id, { ...step, exchange, isSole });
     }
     // The branches leave out the first-use steps, which have just changed.
-    const steps = this.stepsOf(first.exchanges, plan, overlaps);
+    const steps = this.stepsOf(first.exchanges, plan, alignment);
     const reason = blame !== 'chance' && describeDifference(skipped, added, first.end === second.end);
     const doubtful = new Set(reason ? lacking.map(({ exchange }) => labelOf(exchange)) : []);
     // An interleaving may differ by chance, which must not condemn a step that most runs have.
@@ -202,7 +199,7 @@ export class ProcessMemory {
 
   /** A clause, if a process is unfit for another run once this work is undone. */
   obstacleOf(work: readonly Exchange[], plan: ServicePlan): string | undefined {
-    const [unknown] = this.unexaminedWritesOf(work, plan, 'id');
+    const [unknown] = this.unexaminedWritesOf(work, plan);
     return (
       this.memoryOf(work, plan) ?? (unknown && `process ${processOf(unknown)} may remember ${quote(unknown.exchange)}`)
     );
@@ -214,8 +211,7 @@ export class ProcessMemory {
     if (memories.some(({ isInSender }) => !isInSender)) return [...plan.processes.keys()];
     // Two copies of a worker share the numbers of their steps.
     const copies = work.filter((each) => memories.some(({ exchange }) => labelOf(exchange) === labelOf(each)));
-    // A run with a remembered step is not repeated, so its new branches stay unexamined.
-    const unexamined = this.unexaminedWritesOf(work, plan, memories.length > 0 ? 'branch' : 'id');
+    const unexamined = this.unexaminedWritesOf(work, plan);
     return [...copies.map((exchange) => ({ exchange })), ...unexamined].map(processOf);
   }
 
@@ -242,31 +238,35 @@ export class ProcessMemory {
     });
   }
 
-  private unexaminedWritesOf(work: readonly Exchange[], plan: ServicePlan, key: 'id' | 'branch'): Step[] {
+  private unexaminedWritesOf(work: readonly Exchange[], plan: ServicePlan): Step[] {
     const steps = this.stepsOf(work, plan);
-    return steps.filter((step) => step.isWrite && !this.examined.has(step[key]) && isEssential(step, steps, plan));
+    return steps.filter((step) => step.isWrite && !this.examined.has(step.id) && isEssential(step, steps, plan));
   }
 
   private differenceOf(first: Trace, second: Trace, plan: ServicePlan): Difference {
     const overlaps = [first, second].some(hasOverlappingRequests);
-    const before = this.stepsOf(first.exchanges, plan, overlaps);
-    const after = this.stepsOf(second.exchanges, plan, overlaps);
+    const [cold = [], warm = []] = [first, second].map(({ exchanges }) => this.stepsOf(exchanges, plan));
+    const alignment = {
+      overlaps,
+      unstable: new Set([...onlyIn(cold, warm), ...onlyIn(warm, cold)].map(({ id }) => id)),
+    };
+    const [before = [], after = []] = [first, second].map(({ exchanges }) => this.stepsOf(exchanges, plan, alignment));
     for (const { exchange } of after) if (exchange.isLocal) this.recurring.add(labelOf(exchange));
     // Overlapping threads also race between their steps, so a familiar read or a denied lock may be missing by chance.
-    const lacking = missingFrom(after, before, overlaps).filter(
+    const lacking = onlyIn(before, after).filter(
       ({ isWrite, exchange }) => isWrite || !overlaps || !this.recurring.has(labelOf(exchange)),
     );
     const skipped = lacking.find((step) => isEssential(step, before, plan));
-    const slots = new Set(before.map(({ slot }) => slot));
-    const added = after.find((step) => !slots.has(step.slot) && isEssential(step, after, plan));
-    return { overlaps, before, lacking, skipped, added };
+    const added = onlyIn(after, before).find((step) => isEssential(step, after, plan));
+    return { alignment, before, lacking, skipped, added };
   }
 
   /** Any process may take a job, so all work outside the requests shares one scope. */
-  private stepsOf(work: readonly Exchange[], { testbed }: ServicePlan, overlaps = false): Step[] {
+  private stepsOf(work: readonly Exchange[], { testbed }: ServicePlan, { overlaps, unstable }: Alignment = {}): Step[] {
     const [requests, counts] = [new Counter(), new Counter()];
     const open = new Map<string, { readonly route: string; readonly scope: string }>();
     const previous = new Map<string | number, string>();
+    const reads = new Map<number, string[]>();
     return work.flatMap((exchange) => {
       const { actor, role, task, status, hasEffect, isRead } = exchange;
       if (role === 'request')
@@ -278,8 +278,17 @@ export class ProcessMemory {
       if (scope === '' && this.housekeeping().isBookkeeping(exchange)) return [];
       const isWrite = hasEffect === true && !isRead;
       const label = role === 'response' ? status : labelOf(exchange);
-      const count = Math.min(counts.add(`${scope} ${isWrite} ${label}`), isWrite ? Infinity : scope ? READS_MAX : 1);
-      const id = `${testbed.upgrade?.oldActors.includes(actor)} ${route} ${label} ${count}`;
+      const earlier = (isWrite && reads.get(task)) || [];
+      const countMax = isWrite ? Infinity : scope ? READS_MAX : 1;
+      const idAfter = (read: string | undefined, use: 'id' | 'slot'): string => {
+        const count = Math.min(counts.add(`${use} ${scope} ${isWrite} ${label} ${read}`), countMax);
+        return `${testbed.upgrade?.oldActors.includes(actor)} ${route} ${label} ${count} ${read}`;
+      };
+      const id = idAfter(
+        earlier.findLast((each) => !this.firstUse.has(each)),
+        'id',
+      );
+      if (isRead) reads.set(task, [...(reads.get(task) ?? []), id]);
       const branch = `${previous.get(scope || task)} ${isWrite} ${id}`;
       if (!this.firstUse.has(id)) previous.set(scope || task, id);
       // The threads of one process wait for each other unseen in an embedded store, so either action may get a step.
@@ -288,7 +297,10 @@ export class ProcessMemory {
       const slot =
         exchange.isLocal && (scope || overlaps)
           ? `${shared} ${Math.min(counts.add(shared), isWrite ? Infinity : 2 * READS_MAX)}`
-          : `${scope} ${isWrite} ${id}`;
+          : `${scope} ${isWrite} ${idAfter(
+              earlier.findLast((each) => !unstable?.has(each)),
+              'slot',
+            )}`;
       return { exchange, isWrite, route, id, branch, slot };
     });
   }
@@ -318,28 +330,9 @@ function routeKeyOf({ name }: Exchange): string {
   return maskValues(name.replace(/\?.*/s, ''));
 }
 
-/**
- * The `steps` that a repetition lacks. A later write with the same text can take the slot of an omitted one. It then follows
- * a read that the omitted write preceded. Only the order within a task counts, because that of concurrent steps varies.
- */
-function missingFrom(repetition: readonly Step[], steps: readonly Step[], overlaps: boolean): Step[] {
-  const [before, after] = [placesOf(steps), placesOf(repetition)];
-  const reads = steps.filter(({ isWrite, exchange }) => !isWrite && exchange.role !== 'response');
-  const isReplaced = ({ isWrite, exchange, slot }: Step): boolean =>
-    isWrite &&
-    !(overlaps && exchange.isLocal) &&
-    reads.some((read) => precedes(before, slot, read.slot) && precedes(after, read.slot, slot));
-  return steps.filter((step) => !after.has(step.slot) || isReplaced(step));
-}
-
-/** The first occurrence of each slot. */
-function placesOf(steps: readonly Step[]): Places {
-  return new Map(steps.map(({ slot, exchange: { task } }, index) => [slot, { task, index }] as const).toReversed());
-}
-
-function precedes(places: Places, first: string, second: string): boolean {
-  const [a, b] = [places.get(first), places.get(second)];
-  return a !== undefined && b !== undefined && a.task === b.task && a.index < b.index;
+function onlyIn(steps: readonly Step[], others: readonly Step[]): Step[] {
+  const slots = new Set(others.map(({ slot }) => slot));
+  return steps.filter(({ slot }) => !slots.has(slot));
 }
 
 /** A process may declare a queue or renew a session at its first request. No oracle and no other step reads that. */

@@ -176,7 +176,7 @@ export class ProcessReuse {
   /** Tells process memory from timing and chance: used processes keep showing it, and fresh ones do not. */
   private async control<Result>(
     work: Work<Result>,
-    { processes, isIn, lacksWrite }: Discrepancy,
+    { processes, isIn }: Discrepancy,
   ): Promise<{ readonly blame: Blame; readonly latest?: Observed<Result> | undefined }> {
     const request = { ...work.request, purpose: 'repetition' } as const;
     let latest: Observed<Result> | undefined;
@@ -192,8 +192,7 @@ export class ProcessReuse {
         this.undone = [];
         await this.prepare({ ...request, isFirstUse: blame === 'all' }, processes);
         latest = await this.observe(work, 'a control of a discrepancy on restarted processes');
-        // The memory of the sender may have hidden that of another process.
-        if (isIn(latest) || (blame === 'sender' && lacksWrite(latest))) break;
+        if (isIn(latest)) break;
         if (runs === CONTROL_RUNS) return { blame, latest };
       }
     return { blame: 'chance', latest };

@@ -1,0 +1,74 @@
+import { expect, test, vi } from 'vitest';
+import { scanIn } from '../testdata/project.ts';
+import { GUARDS, type Guard, GuardProject } from './testdata/guard-project.ts';
+
+const SCAN = { scan: 'requests.yaml' };
+const SINCE = { ...SCAN, since: 'HEAD' };
+const rowOf = (name: string) => GUARDS.find((row) => row.name === name)!;
+const idsOf = ({ scan }: Awaited<ReturnType<typeof scanIn>>) => scan.findings.map(({ id }) => id);
+
+/** Both updates have the same statements, as those of an ORM do. */
+const twoAccounts = (guard: Guard['guard']) =>
+  new GuardProject({
+    ...rowOf('postgres: a row lock'),
+    guard,
+    schema: 'create table accounts (id int primary key, balance int); insert into accounts values (1, 100), (2, 0);',
+    routes: {
+      withdraw: `const [columns, lock] = GUARD;
+        for (const [id, amount, clause] of [[1, -30, lock], [2, 1, '']]) {
+          await sql('begin');
+          const [{ balance }] = await sql('select ' + columns + ' from accounts where id = ' + id + clause);
+          await sql('update accounts set balance = ' + (balance + amount) + ' where id = ' + id);
+          await sql('commit');
+        }`,
+    },
+  });
+
+test('an accepted race hides no new race on the same column, and the new id accepts that', async () => {
+  const project = twoAccounts(["['balance', ' for update']", "['balance', '']"]);
+  const known = idsOf(await scanIn(project.directory, SCAN));
+  project.accept(known);
+  project.setGuard(false);
+  const added = idsOf(await scanIn(project.directory, SINCE));
+  expect(new Set([...known, ...added]).size).toBe(2);
+  project.setGuard(true);
+  project.accept(added);
+  project.setGuard(false);
+  expect((await scanIn(project.directory, SINCE)).verdict).toBe('holds');
+});
+
+test('an edited read does not make an existing race new', async () => {
+  const project = twoAccounts(["['balance', ' for update']", "['id, balance', ' for update']"]);
+  project.setGuard(false);
+  const { verdict, scan } = await scanIn(project.directory, SINCE);
+  expect([verdict, scan.since?.existing.length]).toEqual(['holds', 1]);
+});
+
+test('a mail that the base repeats hides no repeated charge after it', async () => {
+  const row = rowOf('postgres: an idempotency key');
+  const pay = row.routes.pay!.replace("await post('BANK'", "await post('MAIL'); $&");
+  const project = new GuardProject({ ...row, routes: { pay }, test: { ...row.test, stubs: ['mail', 'bank'] } });
+  project.setGuard(false);
+  expect(idsOf(await scanIn(project.directory, SINCE))).toEqual([expect.stringMatching(/^duplicate-effect-bank/)]);
+});
+
+test.each([
+  ['holds', "respond(202); await sql('delete from notes')"],
+  ['holds', "await sql('insert into notes values (2)'); respond(200); await sql('delete from notes')"],
+  ['violated', "respond(200); await sql('delete from notes')"],
+])('work after the response %s: %s', async (expected, remove) => {
+  const row = rowOf('sqlite: a commit before the response');
+  const project = new GuardProject({ ...row, routes: { ...row.routes, remove } });
+  expect((await scanIn(project.directory, { ...SCAN, only: 'GET /show' })).verdict).toBe(expected);
+});
+
+test('the debug log explains each run', async ({ onTestFinished }) => {
+  vi.stubEnv('QUORATE_LOG', 'debug');
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => void vi.unstubAllEnvs().restoreAllMocks());
+  await scanIn(new GuardProject(rowOf('redis: a condition in a script')).directory, SCAN);
+  const lines = write.mock.calls.map(([line]) => JSON.parse(String(line)));
+  const [preparation, run] = lines.filter(({ purpose }) => purpose === 'schedule');
+  expect(preparation.msg).toBe('reused the processes and a snapshot');
+  expect(run.msg).toMatch(/^A sends POST \/deposit .*switch of A at "redis EVAL balance"; clock jumps; ended /);
+});
