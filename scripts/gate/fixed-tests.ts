@@ -38,6 +38,8 @@ const FEATURES: readonly Selection[] = [
   service('scan/consequences', 'cancel has a finding', 'cache has a finding'),
   service('review/review', 'a finding is verified'),
   service('since/since', 'fails only for the findings that the change has added'),
+  service('guards/guards', 'a level in BEGIN a scan holds', 'sqlite: a commit before the response a scan holds'),
+  service('guards/known-bugs', 'a mail that the base repeats'),
   service('search', 'mysql a lost update', 'mysql row locks', 'a failure replays'),
   service('warm-testbeds', 'a warm call starts no process'),
   service('replica-lag', 'a stale response holds'),

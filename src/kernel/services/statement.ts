@@ -5,6 +5,7 @@
  * `error-after-effect` is for a `call`: it executes, and the caller gets a gateway error.
  * `saved-error` needs `canSaveError`: the call executes, and it and every retry with its idempotency key get a 500.
  * `hold-response` is for a call to a stub: it executes, and its response is held next.
+ * `admit-readers` needs `canAdmitReaders`: the commit stays held, but without the lock that blocks readers.
  * `splitAfter` is one of the `splitPoints`: that many statements execute, and unless one fails, the others are held next.
  */
 export type Fate =
@@ -16,7 +17,8 @@ export type Fate =
   | 'defer-commit'
   | 'error-after-effect'
   | 'saved-error'
-  | 'hold-response';
+  | 'hold-response'
+  | 'admit-readers';
 
 /**
  * - `query`: a read, which may also take locks.
@@ -102,6 +104,7 @@ export interface Statement extends Meaning {
   readonly writes?: readonly string[];
   /** The statement may write, and would commit implicitly. A call to a stub commits by releasing its idempotency key. */
   readonly canDeferCommit?: true;
+  readonly canAdmitReaders?: true;
   readonly canSaveError?: true;
   /** The round trip has several SQL statements that can affect other sessions. */
   readonly isBatch?: true;

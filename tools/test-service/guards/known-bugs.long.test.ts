@@ -67,7 +67,7 @@ test('the debug log explains each run', async ({ onTestFinished }) => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => void vi.unstubAllEnvs().restoreAllMocks());
   await scanIn(new GuardProject(rowOf('redis: a condition in a script')).directory, SCAN);
-  const lines = write.mock.calls.map(([line]) => JSON.parse(String(line)));
+  const lines = write.mock.calls.flatMap(([line]) => (line.length > 0 ? JSON.parse(String(line)) : []));
   const [preparation, run] = lines.filter(({ purpose }) => purpose === 'schedule');
   expect(preparation.msg).toBe('reused the processes and a snapshot');
   expect(run.msg).toMatch(/^A sends POST \/deposit .*switch of A at "redis EVAL balance"; clock jumps; ended /);

@@ -63,8 +63,8 @@ interface Context {
   /** It is the actor's first access to a table or key that some actor writes. */
   readonly isFirstAccess: boolean;
   readonly isFirstWriteOfTransaction: boolean;
-  /** A response has already acknowledged this commit. */
-  readonly isLateCommit: boolean;
+  /** It is the first statement after a response that precedes its commit. */
+  readonly followsEarlyResponse: boolean;
   /** The actor has no later work. */
   readonly isLast: boolean;
 }
@@ -125,7 +125,7 @@ export class Likelihood {
     // A worker can notice a request only after that has published something.
     const isNotified = actions.some(({ actor }) => actor === exchange.actor) && this.plan.workers.includes(rival);
     if (isNotified) return context.followsDurableWrite || (verb === 'commit' && hasEffect) ? 1 : undefined;
-    if (context.isLateCommit) return 1;
+    if (context.followsEarlyResponse) return 1;
     if (!context.hasAccessed) return undefined;
     if (verb === 'commit') return hasEffect ? 2 : undefined;
     if (context.isReadModifyWrite || verb === 'subscribe' || (verb === 'call' && !isRead)) return 1;
@@ -203,7 +203,7 @@ export class Likelihood {
         isReadModifyWrite: writes.filter((name) => read.delete(name)).length > 0,
         isFirstAccess: shared.some((name) => !accessed.has(name)),
         isFirstWriteOfTransaction: isUncommitted && !writing.has(connection),
-        isLateCommit: late.some(({ commit }) => commit === exchange),
+        followsEarlyResponse: late.some(({ statements }) => statements[0] === exchange),
         isLast: next?.role !== 'round-trip',
       };
       for (const name of shared) accessed.add(name);

@@ -12,6 +12,7 @@ struct connection {
   /* The file points to this member, which is how a method finds the others. */
   struct io_methods methods;
   const struct io_methods *real;
+  struct file *file;
   const struct api *api;
   void **handle;
   struct busy_handler *busy_handler;
@@ -25,6 +26,12 @@ struct connection {
 /* The connection of this process that has the write lock. */
 static struct connection *writer;
 THREAD_LOCAL int skips_sleeps, was_held;
+
+/* Returns a held COMMIT to the moment before its exclusive lock. It has written no page yet. */
+static void admit_readers(struct connection *connection) {
+  connection->real->unlock(connection->file, SHARED_LOCK);
+  connection->real->lock(connection->file, RESERVED_LOCK);
+}
 
 /* Returns the first character of the answer. quorate closes the socket only when it ends the process. */
 static char exchange(struct connection *connection, const char *kind, const char *text) {
@@ -40,6 +47,10 @@ static char exchange(struct connection *connection, const char *kind, const char
     ssize_t count = recv(connection->socket, message + length, sizeof message - length, 0);
     if (count > 0) length += count;
     else if (count == 0 || errno != EINTR) _exit(1);
+    while (length > 0 && message[0] == '!') {
+      memmove(message, message + 1, --length);
+      admit_readers(connection);
+    }
   }
   return message[0];
 }
@@ -105,7 +116,8 @@ static int after_exclusive_lock(struct connection *connection) {
   void *statement = writer == connection && !connection->owes_result ? running_statement(connection) : NULL;
   if (!statement || !api->stmt_readonly(statement) || !api->get_autocommit(*connection->handle)) return SQLITE_OK;
   hold(connection, "try-commit");
-  return is_granted(connection) ? SQLITE_OK : report(connection, SQLITE_BUSY);
+  int has_lock = connection->real->lock(connection->file, EXCLUSIVE_LOCK) == SQLITE_OK;
+  return has_lock && is_granted(connection) ? SQLITE_OK : report(connection, SQLITE_BUSY);
 }
 
 static void after_write(struct connection *connection) {
@@ -212,7 +224,7 @@ static int shim_close(struct file *file) {
 static int attach_shim(struct file *file, const struct api *api, int is_wal_file) {
   struct connection *connection = malloc(sizeof *connection);
   if (!connection) return SQLITE_NOMEM;
-  *connection = (struct connection){.methods = *file->methods, .real = file->methods, .api = api, .socket = -1, .is_wal_file = is_wal_file};
+  *connection = (struct connection){.methods = *file->methods, .real = file->methods, .file = file, .api = api, .socket = -1, .is_wal_file = is_wal_file};
   connection->methods.close = shim_close;
   connection->methods.write = shim_write;
   connection->methods.lock = shim_lock;

@@ -197,6 +197,7 @@ export class Link {
       ...(splitPoints && { splitPoints }),
     };
     return this.roundTrip(offered, (fate, onReply) => {
+      if (fate === 'admit-readers') return void this.client.write(protocol.admitReaders ?? '');
       this.heldRequest = undefined;
       this.queue.splice(0, requests.length);
       if (fate === 'lose-request') return this.cut();

@@ -116,6 +116,8 @@ export interface Protocol<Own extends Request = Request> {
   demote?(): StandbyFilter<Own>;
   /** A request that the server answers with a transient error. */
   readonly failing?: Own;
+  /** The client gets these bytes for the fate `admit-readers`. */
+  readonly admitReaders?: Buffer;
   /** Replaces the TCP connection to the store's port. */
   readonly server?: Duplex;
   /** The client gets these bytes at each jump of the clock, or it would consider the server dead. */

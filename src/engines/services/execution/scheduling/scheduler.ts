@@ -166,6 +166,7 @@ export class Scheduler implements ClientContext {
       onDone?.(exchange);
     };
     if (point.role !== 'response') this.testbed.onStep?.(point.actor, callee ?? process);
+    else this.admitReaders(point.actor);
     release(fate, onReply, point.actor, callee, outcome);
     const awaitsReply = point.role === 'round-trip' && fate !== 'lose-request';
     if (!awaitsReply) {
@@ -221,6 +222,12 @@ export class Scheduler implements ClientContext {
 
   defer(actor: string): void {
     this.order = [...this.order.filter((each) => each !== actor), actor];
+  }
+
+  /** The response was sent before a held commit took its lock, so the client's next request can precede that lock too. */
+  private admitReaders(actor: string): void {
+    for (const point of this.arrivals.values())
+      if (point.actor === actor && point.canAdmitReaders) point.release('admit-readers', () => {});
   }
 
   /** Services may call each other at startup, so a call waits for its callee only for a while. */

@@ -38,6 +38,7 @@ export interface CodecContext {
 export class SqliteProtocol implements Protocol {
   readonly server = new Transform({ transform: (bytes, _, done) => process.nextTick(done, null, bytes) });
   readonly failing: Request = { bytes: Buffer.from('fail \0'), expectsReply: true };
+  readonly admitReaders = Buffer.from('!');
   isInTransaction = false;
   hasTableLocks = false;
   private step = '';
@@ -58,7 +59,7 @@ export class SqliteProtocol implements Protocol {
         `The service uses ${text}, under which transactions cannot be scheduled: remove it for this test.`,
       );
     if (kind !== 'done') this.requested = kind;
-    if (kind === 'try-commit') return { ...request, statement: { ...COMMIT, canFail: true } };
+    if (kind === 'try-commit') return { ...request, statement: { ...COMMIT, canFail: true, canAdmitReaders: true } };
     if (kind === 'done' || this.isHarmlessPragma(kind, text)) return request;
     const statement = kind === 'commit' ? COMMIT : statementOf(kind, text, this.context.latest);
     return { ...request, statement: kind === 'write' && foreignKeys ? { ...statement, foreignKeys } : statement };
