@@ -25,8 +25,6 @@ export interface Relation {
   readonly root?: string | null;
   /** The partition keys of a root, each followed by the bounds of its partitions. */
   readonly partitioning?: string | null;
-  /** A write may change more than it names, through a trigger, a rule or ON UPDATE. */
-  readonly hasTriggers?: boolean;
   /** The source of a function or a procedure. */
   readonly body?: string;
   /** The `sql` of the shorter signatures that a function serves through its default arguments. */

@@ -12,7 +12,16 @@ function observed(
 ): ObservedStatement {
   const work = new Map(scanned ? [[scanned, 'scan' as const]] : []);
   const operations = sql.startsWith('update') ? (['query'] as const) : [];
-  return { sql, operations, transaction, hasLockTimeout: false, locks: new Map(Object.entries(locks)), work };
+  const rowSources = operations.flatMap(() => sql.split(' '));
+  return {
+    sql,
+    operations,
+    rowSources,
+    transaction,
+    hasLockTimeout: false,
+    locks: new Map(Object.entries(locks)),
+    work,
+  };
 }
 
 const LOCKED = { users: 'ACCESS EXCLUSIVE' } as const;

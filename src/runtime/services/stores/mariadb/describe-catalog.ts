@@ -50,7 +50,6 @@ export async function describeCatalog(run: Run): Promise<Catalog> {
     catalog.set(label, {
       sql: qualify(db, owner),
       isView: Boolean(isView),
-      hasTriggers: definitions.some(({ kind }) => kind === 'trigger'),
       definitions,
       columns: columns.map(columnOf),
       key: own.flatMap(({ id, name }) => (id === 'PRIMARY' ? name : [])),

@@ -57,7 +57,6 @@ const PARTITIONING = `
 const DESCRIBE = `
   select json_build_object('oid', c.oid, 'id', c.oid, 'sql', c.oid::regclass::text, 'isView', relkind not in ('r', 'p'),
     'root', nullif(pg_partition_root(c.oid)::oid, c.oid), 'partitioning', (${PARTITIONING}),
-    'hasTriggers', relhasrules or exists (select from pg_trigger where tgrelid = c.oid and not tgisinternal),
     'key', ${namesOf('c.oid', "(select conkey from pg_constraint where conrelid = c.oid and contype = 'p')", 'attname')},
     'columns', array(${COLUMNS}), 'constraints', array(${CONSTRAINTS}))
   from ${APPLICATION_RELATIONS} and relkind in ('r', 'p', 'v', 'm', 'f') order by c.oid::regclass::text`;

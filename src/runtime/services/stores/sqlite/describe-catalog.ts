@@ -31,7 +31,6 @@ export function describeCatalog(database: Database): Catalog {
     catalog.set(name, {
       sql: quote(name),
       isView: type !== 'table',
-      hasTriggers: definitions.some(({ kind }) => kind === 'trigger'),
       definitions,
       columns: columns.map((column) => ({
         name: column.name,
