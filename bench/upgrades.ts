@@ -2,12 +2,12 @@
 import { runParts } from './run-parts.ts';
 import { withTestCommand } from './run-test-command.ts';
 import type { Topic } from './topic.ts';
-import { compareRules } from './upgrades/compare-rules.ts';
+import { compareIncidents, compareRules } from './upgrades/compare-rules.ts';
 import { confirmLocks } from './upgrades/confirm-locks.ts';
 import { confirmRows } from './upgrades/confirm-rows.ts';
 import { scanWith } from './upgrades/scan-upgrade.ts';
 
-const PARTS = { rules: compareRules, locks: confirmLocks, rows: confirmRows };
+const PARTS = { rules: compareRules, incidents: compareIncidents, locks: confirmLocks, rows: confirmRows };
 
 export const upgrades: Topic = {
   name: 'upgrades',

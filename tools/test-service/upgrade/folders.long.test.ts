@@ -115,8 +115,8 @@ test.each(['db/', 'cat db/*.sql | psql -X'])('a branch without a migration of ma
 
 test('a file that the tool skips is reported, and does not change the tool', async () => {
   const [old, changes] = [
-    { '1_a.up.sql': TABLE, 'notes.sql': 'nonsense' },
-    { '2_b.sql': ADD, '3_c.sql': FILL },
+    { '1_a.up.sql': TABLE, 'notes.sql': 'nonsense', 'undo/1.sql': '' },
+    { '2_b.sql': ADD, '3_c.sql': FILL, 'undo/2.sql': '' },
   ];
   const { verdict, summary } = await migrateFolder(old, changes, {}, 'sqlite');
   expect([verdict, summary]).toEqual(['unknown', expect.stringMatching(/golang-migrate expects.*omits db\/notes.sql/)]);

@@ -1,6 +1,6 @@
 /** Compares the files of a schema between two versions, and finds the reasons why its tool would not deploy them. */
 import { existsSync, realpathSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import type { TestbedSpec } from '../../../kernel/services/testbed.ts';
 import type { OldVersion, SchemaChange, SchemaFiles } from '../../../kernel/services/versions.ts';
@@ -37,6 +37,11 @@ export function compareSchema(
     .filter(({ path }) => isFile(resolve(directory, path)))
     .map(({ path }) => readScript(owner, tool, path))
     .map((script) => ({ path: script.path, sql: sqlOf(script, 'utf8'), refusal: script.refusal }));
+  // A subfolder that already had only skipped files, such as one for rollbacks, may get more.
+  const isInSideFolder = ({ path }: MigrationFile): boolean => {
+    const isSibling = (other: MigrationFile): boolean => dirname(other.path) === dirname(path);
+    return earlier.skipped.some(isSibling) && !files.some(isSibling);
+  };
   // MariaDB commits at each schema change.
   const isSensitive = (sql: string): boolean =>
     'sqlite' in stores || ('postgres' in stores && !isSingleTransaction(sql));
@@ -47,7 +52,7 @@ export function compareSchema(
     isAmbiguous: known === undefined && pending.some(({ sql }) => isSensitive(sql)),
     pending,
     lacking: earlier.files.flatMap((file) => (file.repeats || isIn(files, file) ? [] : file.path)),
-    skipped: skipped.map((file) => ({ ...file, isNew: !isIn(earlier.skipped, file) })),
+    skipped: skipped.map((file) => ({ ...file, isNew: !isIn(earlier.skipped, file) && !isInSideFolder(file) })),
     duplicate: added.find((file) => !allowsEqualVersions && files.some((each) => orderOf(file, each) === 0))?.path,
     outOfOrder: added.find((file) => !allowsOutOfOrder && earlier.files.some((each) => orderOf(file, each) <= 0))?.path,
     edited: edited.find(({ repeats }) => !repeats)?.path,

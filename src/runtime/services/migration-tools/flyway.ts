@@ -61,6 +61,8 @@ function parse(source: Source): Parsed {
   let refusal: string | undefined;
   if (new Set(outside).size > 1 && env.FLYWAY_MIXED !== 'true' && setting('executeInTransaction') === undefined)
     refusal = 'it mixes transactional and non-transactional statements. Split it, or set FLYWAY_MIXED: true in env';
+  if (store === 'sqlite' && /^\s*begin\s*;/im.test(text) && /^\s*commit\b/im.test(text))
+    refusal = 'Flyway reads its BEGIN as the start of a block. Remove BEGIN and COMMIT';
   const replaces = (setting('placeholderReplacement') ?? env.FLYWAY_PLACEHOLDER_REPLACEMENT) !== 'false';
   const sql = withCallbacks(source).replace(PLACEHOLDER, (match, name: string) => {
     if (!replaces) return match;
