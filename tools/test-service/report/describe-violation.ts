@@ -45,6 +45,7 @@ const NOTES: Readonly<Record<NoteReason, string>> = {
   'unsent-call': 'a kill can leave an outside call unsent, but changes no other data',
   'job-in-progress': 'a request ran between two transactions of a job. May the work that the job had begun remain?',
   'job-retried': 'a job was retried, and only its record of the attempts differs',
+  'job-compensated': 'a customer acted at a vendor too late, and the service made another call. Does that undo it?',
   'job-failed': 'a job recorded a failed call, and did not run again. Must anything be undone or sent again?',
   'stalled-process': 'a process that stalls for longer than its lock overwrites the next holder',
   compensated: 'another call may compensate for the fault',

@@ -65,7 +65,7 @@ export interface Mismatch {
   readonly damage?: readonly Difference[];
 }
 
-export type JobBehavior = 'job-in-progress' | 'job-retried';
+export type JobBehavior = 'job-in-progress' | 'job-retried' | 'job-compensated';
 
 /** A row that only one side has, or that both have with different fields. */
 export interface Difference extends Pick<Item, 'source' | 'resource'> {

@@ -38,13 +38,13 @@ export function noteOfEffect(run: ServiceRun, once: ServiceRun): NoteReason | un
   return hasRecordedFailure(run, once, isLost) ? 'job-failed' : undefined;
 }
 
-function outsideEffects({ calls }: ServiceRun): CallRow[] {
+export function outsideEffects({ calls }: ServiceRun): CallRow[] {
   return calls.filter(
     ({ replayed, status, method }) => !replayed && Number(status) < 400 && !/^(?:GET|HEAD)$/.test(method),
   );
 }
 
-function endpointOf({ stub, method, path }: CallRow): string {
+export function endpointOf({ stub, method, path }: CallRow): string {
   return `${stub} ${method} ${maskValues(path).replaceAll('?', '*')}`;
 }
 

@@ -20,6 +20,10 @@ function noteFor(refusedWith: number, delta: Step['delta']): string | undefined 
 test.each<[number, Row, Row, string | undefined]>([
   [401, { keys: '["a", "b"]' }, { keys: '["b"]' }, 'idempotent'],
   [401, { keys: ['a', 'b'], at: EARLIER }, { keys: ['b'], at: NOW }, 'idempotent'],
+  [401, { active: true }, { active: false }, 'idempotent'],
+  [401, { active: 1, at: EARLIER }, { active: 0, at: NOW }, 'idempotent'],
+  [401, { active: true, cents: 0 }, { active: false, cents: 500 }, undefined],
+  [403, { eligible: true }, { eligible: false }, undefined],
   [401, { used: false }, { used: true }, undefined],
   [401, { used_at: null }, { used_at: NOW }, undefined],
   [401, { key: 'a' }, { key: null }, 'idempotent'],

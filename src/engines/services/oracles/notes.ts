@@ -99,7 +99,7 @@ function isIdempotent(
   return endsSession && itemDifference(added, removed).every(isRevocation);
 }
 
-/** A deletion, or an update that only removes values or renews times. A new flag or time may mark a one-time token as used. */
+/** A deletion, or an update that only removes values, clears flags or renews times. A new flag may mark a token as used. */
 function isRevocation({ serial: before, fields }: Difference): boolean {
   if (before === undefined) return false;
   const wordsOf = (text: string): string[] => text.match(/[\p{L}\w]+/gu) ?? [];
@@ -108,6 +108,7 @@ function isRevocation({ serial: before, fields }: Difference): boolean {
   const known = ['null', ...fields.flatMap(({ serial }) => wordsOf(textOf(serial)))];
   return fields.every(({ got, serial }) => {
     const isRenewed = [got, serial].every((value) => asTimeMs(textOf(value)) !== undefined);
-    return isRenewed || wordsOf(textOf(got)).every((word) => known.includes(word));
+    const isCleared = ['true,false', '1,0'].includes([serial, got].map(textOf).join());
+    return isRenewed || isCleared || wordsOf(textOf(got)).every((word) => known.includes(word));
   });
 }

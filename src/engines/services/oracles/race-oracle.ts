@@ -17,6 +17,7 @@ import {
 import type { SerialResult, ServicePlan } from '../model/service-plan.ts';
 import type { Mismatch, Violation } from '../model/violation.ts';
 import { noteOfEffect } from './effects.ts';
+import { findCompensation } from './jobs/compensation.ts';
 import { findInterruption } from './jobs/interruption.ts';
 import { findRetry } from './jobs/retry.ts';
 import { type NoteReason, noteOf } from './notes.ts';
@@ -113,9 +114,11 @@ export class RaceOracle implements Oracle {
     // An interrupted request may rightly be executed twice.
     if (fault === 'failover' || hasUnhandledStop(run)) return run;
 
+    const serialRuns = [...this.referencesOf(run).runs.values()];
     const jobRules = [
       findRetry(run, plan) ?? [],
-      findInterruption(run, plan, [...this.referencesOf(run).runs.values()]) ?? [],
+      findInterruption(run, plan, serialRuns) ?? [],
+      findCompensation(run, plan, serialRuns) ?? [],
     ].flat();
     const overlapping = await this.referencesOf(run).outcomes.judge(
       sample,

@@ -120,7 +120,7 @@ function tableOf(name: string): string {
 }
 
 /** Whether all serial orders agree on a value that the run lacks. */
-function contradictsAll(change: Change, own: Outcome, references: readonly Outcome[]): boolean {
+export function contradictsAll(change: Change, own: Outcome, references: readonly Outcome[]): boolean {
   const isEqual = (other: Change): boolean => isSameColumn(change, other) && textOf(change.from) === textOf(other.from);
   return references.every((each) => stateDifference(own, each).flatMap(changesOf).some(isEqual));
 }

@@ -10,6 +10,8 @@ import { type Change, changesOf } from './writes.ts';
 
 export interface JobRule {
   readonly behavior: JobBehavior;
+  /** Whether the run may be compared with this serial outcome. By default, it may with any. */
+  appliesTo?(order: Outcome, own: Outcome): boolean;
   /** Whether the behavior explains a change from some serial outcome to the run's own. The outcomes are normalized. */
   explains(change: Change, own: Outcome, references: readonly Outcome[]): boolean;
 }
@@ -28,9 +30,10 @@ export function applyJobRules(
 ): Mismatch {
   const rule = rules.find((each) => explainsRun(each, own, references, plan));
   if (rule !== undefined) return { ...mismatch, explainedBy: rule.behavior };
-  if (rules.length === 0) return mismatch;
+  const general = rules.filter((each) => each.appliesTo === undefined);
+  if (general.length === 0) return mismatch;
   const isOpen = (difference: Difference): boolean =>
-    !rules.some((each) => explainsDifference(each, difference, { own, references }, plan));
+    !general.some((each) => explainsDifference(each, difference, { own, references }, plan));
   const openPartOf = (difference: Difference): Difference => ({
     ...difference,
     fields: difference.fields.filter((field) => isOpen({ ...difference, fields: [field] })),
@@ -47,10 +50,12 @@ export function applyJobRules(
 function explainsRun(rule: JobRule, own: Outcome, references: readonly Outcome[], plan: ServicePlan): boolean {
   const isExplained = (difference: Difference): boolean =>
     explainsDifference(rule, difference, { own, references }, plan);
-  const mismatch = compareOutcomes(own, references, isExplained);
+  const orders = references.filter((each) => rule.appliesTo?.(each, own) ?? true);
+  if (orders.length === 0) return false;
+  const mismatch = compareOutcomes(own, orders, isExplained);
   // Some requests succeed only while a job runs.
   if (mismatch?.kind === 'acknowledgement')
-    return mismatch.differences.every(({ resource }) => !references.flatMap(successesOf).includes(resource));
+    return mismatch.differences.every(({ resource }) => !orders.flatMap(successesOf).includes(resource));
   return mismatch?.kind === 'state' && mismatch.differences.every(isExplained);
 }
 
