@@ -186,6 +186,12 @@ describe('a scan since a revision', () => {
     expect((await resultOf(since)).scan.remarks.join()).toContain('With seconds, the scan adds 1 case');
   });
 
+  test('counts only the cases that it has searched', async () => {
+    const { resultOf, edit } = open();
+    edit('likes.cjs', 'total + 1', '1 + total');
+    expect((await resultOf({ ...since, only: 'POST /like twice' })).summary).toContain('It covered 1 case in which');
+  });
+
   test('reports a removed constraint', async () => {
     const { resultOf, edit } = open();
     edit('schema.sql', ' primary key', '');

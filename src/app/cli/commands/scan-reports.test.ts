@@ -76,6 +76,14 @@ test('the finding of an upgrade has its id, statement, source line and test in e
     expect(read(name)).toMatch(/drop column.*app\.py:7.*quorate test saved\.yaml.*unsafe-upgrade-1/s);
 });
 
+test('untested code is a warning at its line, which fails no test', async () => {
+  const untested = { not_run: ['refund (api/app.py:4)'], not_loaded: ['api/export.py'] };
+  await report('holds', { since: { revision: 'main', existing: [], not_compared: [], ...untested } });
+  expect(read('annotations')).toMatch(/^::warning file=api\/app.py,line=4,.*refund.*\n::warning file=api\/export.py,/);
+  expect(sarif()).toMatchObject({ invocations: [{ executionSuccessful: true }] });
+  expect(read('junit')).toContain('failures="0" errors="0"');
+});
+
 test('a blocking migration is a warning at its line, which fails no test', async () => {
   const blocking = [
     { id: 'blocking:users:1', text: 'It blocks.', safe_forms: ['Use CONCURRENTLY.'], source: '2.sql:3' },
