@@ -37,6 +37,13 @@ export const maskTimesAndTokens = memoizeByText((text): string =>
   maskTimes(text.replace(TOKEN, (word) => (/\d/.test(word) || isRandom(word) ? '?' : word))),
 );
 
+/** The first token of a row is usually its id, and a later one may be a lease. */
+export function maskAfterFirstToken(text: string): string {
+  return `${maskTimes(text)
+    .match(TOKEN)
+    ?.find((word) => maskTimesAndTokens(word) === '?')} ${maskTimesAndTokens(text)}`;
+}
+
 /** A random id can lack digits, but has more capitals than a camel-cased name. */
 function isRandom(word: string): boolean {
   return word.length >= 16 && /[a-z]/.test(word) && word.replaceAll(/[^A-Z]/g, '').length >= word.length / 4;

@@ -6,6 +6,7 @@ import { ProcessMemory } from './process-memory.ts';
 
 const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'declare', 'queues')];
 const INSERT = statement('A', 'insert', 'orders');
+const claim = (atMs: number) => ({ ...INSERT, isPoll: true, atMs });
 const response = (status: number) => statement('A', 'to /', '', { role: 'response', hasEffect: false, status });
 
 test.each<[string, Exchange[], Exchange[], string?]>([
@@ -13,6 +14,8 @@ test.each<[string, Exchange[], Exchange[], string?]>([
   ['warm', [INSERT, { ...READ, task: 9 }], [READ, { ...INSERT, task: 9 }]],
   ['did not send "insert"', [INSERT, READ], [READ, INSERT]],
   ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
+  ['warm', [claim(0), claim(60_000), claim(120_000)], [claim(0), claim(60_000)]],
+  ['did not send "insert"', [claim(0), claim(60_000)], []],
   ['cold', [READ, WRITE], [READ]],
   ['cold', [READ, WRITE], [WRITE]],
   ['cold', [{ ...READ, name: 'rollback', reads: [], writes: ['orders'] }, INSERT], [INSERT]],

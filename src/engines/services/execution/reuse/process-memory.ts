@@ -7,7 +7,7 @@
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
 import { affects, isOpaque } from '../../model/conflicts.ts';
 import { Counter } from '../../model/counter.ts';
-import { maskValues } from '../../model/masks.ts';
+import { maskTimesAndTokens, maskValues } from '../../model/masks.ts';
 import { type Exchange, labelOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import type { Housekeeping } from '../time/housekeeping.ts';
@@ -267,6 +267,7 @@ export class ProcessMemory {
     const open = new Map<string, { readonly route: string; readonly scope: string }>();
     const previous = new Map<string | number, string>();
     const reads = new Map<number, string[]>();
+    const isLaterRound = laterRounds();
     return work.flatMap((exchange) => {
       const { actor, role, task, status, hasEffect, isRead } = exchange;
       if (role === 'request')
@@ -276,6 +277,7 @@ export class ProcessMemory {
       if (role === 'response') open.delete(actor);
       // A queue may redeliver a periodic job that was unacknowledged in the snapshot.
       if (scope === '' && this.housekeeping().isBookkeeping(exchange)) return [];
+      if (scope === '' && role === 'round-trip' && isLaterRound(exchange)) return [];
       const isWrite = hasEffect === true && !isRead;
       const label = role === 'response' ? status : labelOf(exchange);
       const earlier = (isWrite && reads.get(task)) || [];
@@ -316,6 +318,18 @@ export class ProcessMemory {
 
 export function isRateLimited({ status }: Exchange): boolean {
   return status === 429;
+}
+
+/** Recognizes the repetitions of a recurring job. Their number depends on the timers, and on the process whose poll wins. */
+function laterRounds(): (exchange: Exchange) => boolean {
+  const firstMs = new Map<string, number>();
+  const polled = new Set<number>();
+  return ({ target, text, reply = '', atMs, isPoll, task }) => {
+    if (isPoll) polled.add(task);
+    const key = `${target} ${maskTimesAndTokens(text)} ${maskTimesAndTokens(reply)}`;
+    if (!firstMs.has(key)) firstMs.set(key, atMs);
+    return polled.has(task) && firstMs.get(key) !== atMs;
+  };
 }
 
 function hasOverlappingRequests({ exchanges }: Trace): boolean {

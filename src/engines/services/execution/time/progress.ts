@@ -4,9 +4,9 @@
  * growing steps.
  */
 import { Counter } from '../../model/counter.ts';
-import { maskTimes, maskTimesAndTokens, maskValues } from '../../model/masks.ts';
+import { maskAfterFirstToken, maskTimes, maskTimesAndTokens, maskValues } from '../../model/masks.ts';
 import { type Exchange, labelOf, type Message } from '../../model/schedule.ts';
-import { type Housekeeping, statementKeyOf } from './housekeeping.ts';
+import { type Housekeeping, POLL_WAIT_MS, statementKeyOf } from './housekeeping.ts';
 
 export const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -108,7 +108,7 @@ export class Progress {
       last?.exchange.isSignificant && last.exchange.atMs === exchange.atMs && last.exchange.text !== text;
     if (isOtherJob && !exchange.isRoutine) this.markAsWork(exchange);
     const isNew = !exchange.isRoutine && hasChanged && this.recurrences.add(`${statement} ${reply}`) <= RECURRENCES_MAX;
-    if (isNew && this.mayEndQuiet(exchange)) {
+    if (isNew && !this.isRecurringJob(exchange, rawReply) && this.mayEndQuiet(exchange)) {
       this.onProgress(exchange);
       if (exchange.hasEffect) this.longestDelayMs = Math.max(this.longestDelayMs, this.delayMs);
       return;
@@ -143,6 +143,12 @@ export class Progress {
   onWaitEnd(): void {
     this.quietMs = 0;
     this.delayMs = 0;
+  }
+
+  /** A job that reschedules itself forever is claimed with a new lease each time, and by any process. */
+  private isRecurringJob(exchange: Exchange, reply: string): boolean {
+    if (!exchange.isPoll || !exchange.hasEffect || this.quietMs <= POLL_WAIT_MS) return false;
+    return this.recurrences.add(`${labelOf(exchange)} ${maskAfterFirstToken(reply)}`) > RECURRENCES_MAX;
   }
 
   private mayEndQuiet(exchange: Exchange): boolean {
