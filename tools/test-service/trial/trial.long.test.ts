@@ -35,6 +35,7 @@ test('the draft gets the command, the secret, the store, the stub and the port t
     redirect: { redis: ['cache:6379'] },
     stubs: { rates: { host: ['api.rates.example:80'] } },
     port: tcp,
+    scan: { untested: 'report' },
     depth: 'quick',
   });
   expect(contacts()).toBe(0);
@@ -48,6 +49,7 @@ web.HTTPServer(("127.0.0.1", int(os.environ["PORT"])), web.BaseHTTPRequestHandle
   expect((await tryIn(directory)).file).toEqual({
     service: 'python3 server.py',
     sqlite: { path: 'shop.store' },
+    scan: { untested: 'report' },
     depth: 'quick',
   });
   expect(existsSync(join(directory, 'shop.store'))).toBe(false);

@@ -21,8 +21,10 @@ import { isAllowed, isDirectory, isFile } from '../../files/find-program.ts';
 import { writableCache } from '../../files/user-cache.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import { isWithin } from '../host/files/entries.ts';
+import { readText } from '../host/isolation/paths.ts';
 import { ENV_FILE } from '../host/isolation/variables.ts';
 import { failOnExit, type Host, resolveCommand } from '../host/launcher.ts';
+import { keepsPackages } from './locked-packages.ts';
 import { failOnRevision, Repository } from './repository.ts';
 import { haveSameContent } from './version-pair.ts';
 
@@ -147,14 +149,16 @@ async function runInstall(command: ServiceCommand, directory: string, root: stri
 }
 
 function requireSamePackages(
-  { directory, root, changedFiles }: OldVersion,
+  { directory, root, newRoot, changedFiles }: OldVersion,
   files: readonly string[],
   { scope }: Host,
 ): void {
   const applies = (name: string): boolean =>
     isWithin(dirname(join(root, name)), directory) || isWithin(directory, join(root, name));
   const pattern = files.some((name) => LOCK_FILE.test(name) && applies(name)) ? LOCK_FILE : MANIFEST;
-  const changed = changedFiles.find((name) => applies(name) && pattern.test(name));
+  const isShared = (name: string): boolean =>
+    keepsPackages(name, readText(join(root, name)), readText(join(newRoot, name)));
+  const changed = changedFiles.find((name) => applies(name) && pattern.test(name) && !isShared(name));
   if (changed === undefined) return;
   fail('input/conflict', {
     message: 'the old version cannot share the installed packages of the new one',
