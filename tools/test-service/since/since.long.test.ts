@@ -230,7 +230,7 @@ http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler)
     const script = await resultOf({ ...since, file: 'python.yaml' });
     expect([script.verdict, script.scan.since.differences[0].text]).toEqual([
       'holds',
-      expect.stringContaining('POST /other calls api with other values'),
+      expect.stringMatching(/^POST \/other calls api with other values \(app.py:\d+\)$/),
     ]);
   });
 

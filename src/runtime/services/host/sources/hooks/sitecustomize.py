@@ -232,7 +232,8 @@ def load_shadowed_module():
         sys.modules.setdefault(__name__, own)
 
 
-if LOG:
+# The function log adds a second copy of this module, which must not wrap the drivers again.
+if LOG and os.path.dirname(LOG) == os.path.dirname(__file__):
     sys.meta_path.insert(0, DriverFinder())
 if "FUNCTION_TRACE_LOG" in os.environ and sys.version_info >= (3, 8):
     __import__("quorate_function_hook")
