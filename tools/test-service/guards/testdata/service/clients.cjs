@@ -62,7 +62,7 @@ exports.post = async (stub, headers = {}) => {
 /** Calls a route with a SQL session, if the store has one. An error of the store is a conflict. */
 exports.handle = (route, context) => {
   const call = (sql) => route({ sql, ...context });
-  return (store in CONNECT ? exports.session(call, route.options) : call()).then(
+  return (store in CONNECT ? exports.session(call) : call()).then(
     (status) => status ?? 200,
     () => (process.env.BANK_URL ? 503 : 409),
   );

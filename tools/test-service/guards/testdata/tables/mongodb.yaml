@@ -22,3 +22,22 @@ rows:
     requests: [{ post: /sell }]
     force: { first: sell, second: sell, harm: both }
     difference: writes stock
+  - name: a transaction
+    routes:
+      start: *stock
+      sell: |
+        const own = mongo().client.startSession();
+        const options = GUARD;
+        own.startTransaction();
+        try {
+          if ((await mongo().collection('stock').findOne({}, options)).n < 1) return 409;
+          await window();
+          await mongo().collection('stock').updateOne({}, { $inc: { n: -1 } }, options);
+          await own.commitTransaction();
+        } finally {
+          await own.endSession();
+        }
+    guard: ['{ session: own }', '{}']
+    requests: [{ post: /sell }]
+    force: { first: sell, second: sell, harm: both }
+    difference: outside a transaction

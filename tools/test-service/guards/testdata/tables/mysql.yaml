@@ -55,3 +55,22 @@ rows:
     test: { faults: [kill] }
     force: { first: move, second: move, crash: true, harm: "(await sql('select sum(n) s from accounts'))[0].s < 100" }
     difference: outside a transaction
+  - <<: *checked-sale
+    name: an unsigned column
+    schema: create table stock (id int primary key, n int GUARD); insert into stock values (1, 1);
+    guard: [unsigned, '']
+    difference: unsigned
+  - name: ON UPDATE RESTRICT
+    schema: |
+      create table plans (price int primary key); insert into plans values (10);
+      create table contracts (price int, foreign key (price) references plans (price) on update GUARD);
+    routes:
+      raise: |
+        if ((await sql('select * from contracts')).length > 0) return 409;
+        await window();
+        await sql('update plans set price = 20');
+      sign: await sql('insert into contracts values (10)');
+    guard: [restrict, cascade]
+    requests: [{ post: /sign }, { post: /raise, status: 409 }]
+    force: { first: raise, second: sign, harm: both }
+    difference: CASCADE

@@ -142,3 +142,52 @@ rows:
     test: { workers: { mailer: node server.cjs worker } }
     force: { first: order, second: job, harm: "!(await sql('select * from orders'))[0].sent" }
     difference: in another order
+  - <<: *loans
+    name: a level of the database
+    schema: |
+      create table accounts (id int primary key, open bool); insert into accounts values (1, true);
+      create table loans (account int);
+      do $$ begin execute format('alter database %I set default_transaction_isolation = %L', current_database(), 'GUARD'); end $$;
+    routes:
+      borrow: |
+        await sql('begin');
+        if (!(await sql('select open from accounts where id = 1'))[0].open) return 409;
+        await window();
+        await sql('insert into loans values (1)');
+        await sql('commit');
+      close: |
+        await sql('begin');
+        if ((await sql('select from loans')).length > 0) return 409;
+        await sql('update accounts set open = false where id = 1');
+        await sql('commit');
+    guard: [serializable, read committed]
+  - name: a level in the options of the connection
+    schema: create table stock (n int); insert into stock values (1);
+    routes:
+      sell: |
+        return session(async (own) => {
+          await own('begin');
+          if ((await own('select n from stock'))[0].n < 1) return 409;
+          await window();
+          await own('update stock set n = n - 1');
+          await own('commit');
+        }, { options: 'GUARD' });
+    guard: ['-c default_transaction_isolation=repeatable\\ read', '']
+    requests: [{ post: /sell }]
+    force: { first: sell, second: sell, harm: both }
+    difference: read committed instead of repeatable read
+  - <<: *booking
+    name: an exclusion constraint
+    schema: create table bookings (room int, days int4range GUARD);
+    guard: [', exclude using gist (days with &&)', '']
+    difference: no longer has exclusion
+  - <<: *parent
+    name: NOT NULL under ON DELETE SET NULL
+    guard: [not null references accounts on delete set null, references accounts on delete set null]
+    difference: no longer has not null
+  - <<: *loans
+    name: the mode of a row lock
+    guard:
+      - await sql('begin'); await sql('select from accounts for update')
+      - await sql('begin'); await sql('select from accounts for key share')
+    difference: for key share

@@ -25,3 +25,16 @@ rows:
         await redis().del('lock');
     guard: ["'NX'", '']
     difference: writes lock
+  - <<: *deposit
+    name: WATCH
+    routes:
+      deposit: |
+        const own = redis().duplicate();
+        GUARD;
+        const balance = Number(await own.get('balance'));
+        await window();
+        const result = await own.multi().set('balance', balance + 10).exec();
+        own.disconnect();
+        if (!result) return 409;
+    guard: ["await own.watch('balance')", '']
+    difference: balance

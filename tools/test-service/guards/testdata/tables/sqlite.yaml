@@ -40,3 +40,28 @@ rows:
     requests: [{ post: /add }]
     force: { first: add, second: add, harm: "(await sql('select n from totals'))[0].n === 5" }
     difference: writes totals without `n +`
+  - name: BEGIN IMMEDIATE
+    schema: create table stock (n int); insert into stock values (1);
+    routes:
+      sell: |
+        const control = GUARD;
+        await control('begin immediate');
+        if ((await sql('select n from stock'))[0].n < 1) return 409;
+        await window();
+        await sql('update stock set n = n - 1');
+        await control('commit');
+    guard: [sql, String]
+    requests: [{ post: /sell }]
+    force: { first: sell, second: sell, harm: both }
+    difference: POST /sell now reads stock
+  - name: a trigger that aborts
+    schema: create table stock (n int); insert into stock values (1); GUARD
+    routes:
+      sell: |
+        if ((await sql('select n from stock'))[0].n < 1) return 409;
+        await window();
+        await sql('update stock set n = n - 1');
+    guard: ["create trigger floor before update on stock when new.n < 0 begin select raise(abort, 'empty'); end;", '']
+    requests: [{ post: /sell }]
+    force: { first: sell, second: sell, harm: both }
+    difference: no longer has trigger floor
