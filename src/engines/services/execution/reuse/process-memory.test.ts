@@ -7,6 +7,7 @@ import { ProcessMemory } from './process-memory.ts';
 const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'declare', 'queues')];
 const INSERT = statement('A', 'insert', 'orders');
 const claim = (atMs: number) => ({ ...INSERT, isPoll: true, atMs });
+const ROLLBACK = statement('A', 'rollback', '');
 const response = (status: number) => statement('A', 'to /', '', { role: 'response', hasEffect: false, status });
 
 test.each<[string, Exchange[], Exchange[], string?]>([
@@ -16,6 +17,8 @@ test.each<[string, Exchange[], Exchange[], string?]>([
   ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
   ['warm', [claim(0), claim(60_000), claim(120_000)], [claim(0), claim(60_000)]],
   ['did not send "insert"', [claim(0), claim(60_000)], []],
+  // A driver rolls back once more on a new connection.
+  ['cold', [ROLLBACK, READ, ROLLBACK, INSERT], [READ, ROLLBACK, INSERT]],
   ['cold', [READ, WRITE], [READ]],
   ['cold', [READ, WRITE], [WRITE]],
   ['cold', [{ ...READ, name: 'rollback', reads: [], writes: ['orders'] }, INSERT], [INSERT]],

@@ -22,6 +22,8 @@ interface Step {
   readonly isWrite: boolean;
   /** Empty outside a request. */
   readonly route: string;
+  /** Its route and label, which equal steps share. */
+  readonly statement: string;
   /** Identifies the step in a repetition of its run. */
   readonly slot: string;
   /** Identifies it in any run, by its route and statement. The preceding read tells two equal writes apart. */
@@ -57,7 +59,7 @@ interface Memory {
 interface Alignment {
   /** Their requests overlap. */
   readonly overlaps?: boolean;
-  /** The ids of the steps that only one of them has. */
+  /** The statements that one of them sends more often. */
   readonly unstable?: ReadonlySet<string>;
 }
 
@@ -77,6 +79,8 @@ export class ProcessMemory {
   private readonly remembered = new Map<string, Memory>();
   /** The ids of the other steps that a process makes only once, such as a cached read. */
   private readonly firstUse = new Set<string>();
+  /** The statements of those steps. Their numbers shift as a process warms up, so they identify no write. */
+  private readonly varying = new Set<string>();
   /** `isSole` marks a read without which the run does not use its store or stub. */
   private readonly cachedReads = new Map<string, Step & { readonly isSole: boolean }>();
   /** The statements that a repetition has sent to an embedded store. */
@@ -161,6 +165,7 @@ export class ProcessMemory {
       if (blame === 'chance' && step.route === '') continue;
       const isSole = second.exchanges.every(({ target }) => target !== step.exchange.target);
       this.firstUse.add(step.id);
+      this.varying.add(step.statement);
       // A rollback names the tables of its locks, but has no result to keep.
       const exchange = step.exchange.isRead && step.exchange.reads ? { ...step.exchange, writes: [] } : step.exchange;
       if (!step.isWrite) this.cachedReads.set(step.id, { ...step, exchange, isSole });
@@ -248,7 +253,7 @@ export class ProcessMemory {
     const [cold = [], warm = []] = [first, second].map(({ exchanges }) => this.stepsOf(exchanges, plan));
     const alignment = {
       overlaps,
-      unstable: new Set([...onlyIn(cold, warm), ...onlyIn(warm, cold)].map(({ id }) => id)),
+      unstable: new Set([...onlyIn(cold, warm), ...onlyIn(warm, cold)].map(({ statement }) => statement)),
     };
     const [before = [], after = []] = [first, second].map(({ exchanges }) => this.stepsOf(exchanges, plan, alignment));
     for (const { exchange } of after) if (exchange.isLocal) this.recurring.add(labelOf(exchange));
@@ -263,10 +268,10 @@ export class ProcessMemory {
 
   /** Any process may take a job, so all work outside the requests shares one scope. */
   private stepsOf(work: readonly Exchange[], { testbed }: ServicePlan, { overlaps, unstable }: Alignment = {}): Step[] {
-    const [requests, counts] = [new Counter(), new Counter()];
+    const [requests, counts, slots] = [new Counter(), new Counter(), new Counter()];
     const open = new Map<string, { readonly route: string; readonly scope: string }>();
     const previous = new Map<string | number, string>();
-    const reads = new Map<number, string[]>();
+    const reads: { readonly task: number; readonly statement: string; readonly id: string }[] = [];
     const isLaterRound = laterRounds();
     return work.flatMap((exchange) => {
       const { actor, role, task, status, hasEffect, isRead } = exchange;
@@ -280,17 +285,14 @@ export class ProcessMemory {
       if (scope === '' && role === 'round-trip' && isLaterRound(exchange)) return [];
       const isWrite = hasEffect === true && !isRead;
       const label = role === 'response' ? status : labelOf(exchange);
-      const earlier = (isWrite && reads.get(task)) || [];
+      const statement = `${testbed.upgrade?.oldActors.includes(actor)} ${route} ${label}`;
       const countMax = isWrite ? Infinity : scope ? READS_MAX : 1;
-      const idAfter = (read: string | undefined, use: 'id' | 'slot'): string => {
-        const count = Math.min(counts.add(`${use} ${scope} ${isWrite} ${label} ${read}`), countMax);
-        return `${testbed.upgrade?.oldActors.includes(actor)} ${route} ${label} ${count} ${read}`;
+      const idWithout = (omitted: ReadonlySet<string> | undefined, counter: Counter): string => {
+        const read = isWrite ? reads.findLast((each) => each.task === task && !omitted?.has(each.statement))?.id : '';
+        return `${statement} ${Math.min(counter.add(`${scope} ${label} ${read}`), countMax)} ${read}`;
       };
-      const id = idAfter(
-        earlier.findLast((each) => !this.firstUse.has(each)),
-        'id',
-      );
-      if (isRead) reads.set(task, [...(reads.get(task) ?? []), id]);
+      const id = idWithout(this.varying, counts);
+      if (isRead) reads.push({ task, statement, id });
       const branch = `${previous.get(scope || task)} ${isWrite} ${id}`;
       if (!this.firstUse.has(id)) previous.set(scope || task, id);
       // The threads of one process wait for each other unseen in an embedded store, so either action may get a step.
@@ -299,11 +301,8 @@ export class ProcessMemory {
       const slot =
         exchange.isLocal && (scope || overlaps)
           ? `${shared} ${Math.min(counts.add(shared), isWrite ? Infinity : 2 * READS_MAX)}`
-          : `${scope} ${isWrite} ${idAfter(
-              earlier.findLast((each) => !unstable?.has(each)),
-              'slot',
-            )}`;
-      return { exchange, isWrite, route, id, branch, slot };
+          : `${scope} ${isWrite} ${idWithout(unstable, slots)}`;
+      return { exchange, isWrite, route, statement, id, branch, slot };
     });
   }
 
