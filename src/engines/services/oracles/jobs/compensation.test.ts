@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CallRow, Row } from '../../../../kernel/services/testbed.ts';
+import type { Row } from '../../../../kernel/services/testbed.ts';
 import { CALLS, type Outcome, RESPONSES } from '../../model/outcome.ts';
 import type { Action } from '../../model/service-plan.ts';
 import { planWith, runWith } from '../../testdata/runs.ts';
@@ -24,7 +24,7 @@ function runOf(order: Row, paths: readonly string[]) {
     startMs: 0,
     endMs: 0,
   };
-  const calls = paths.map((path) => ({ stub: 'bank', method: 'POST', path, status: 200 }) as CallRow);
+  const calls = paths.map((path) => ({ stub: 'bank', method: 'POST', path, route: null, status: 200 }));
   return { ...runWith([]), outcome, calls };
 }
 
