@@ -80,6 +80,8 @@ function steadyStateReports(incident: Incident): readonly IncidentEvent[] {
     // The cluster may have been shut down when log collection ended.
     const isAtEndOfLogs = timeMs > untilMs - END_MS && (writers[about]?.lastMs ?? 0) > untilMs - END_MS;
     if (isStopping.has(node) || isAtEndOfLogs) return false;
+    // A request between two starting nodes can time out just after the first of them is ready.
+    if (timeMs < (readyAt[about] ?? Number.NEGATIVE_INFINITY) + START_MS && isStarting(node, timeMs)) return false;
     return (
       !isStarting(about, timeMs) &&
       timeMs >= (readyAt[about] ?? Number.NEGATIVE_INFINITY) &&

@@ -27,14 +27,22 @@ export function withCrashTimes<NodeFault extends Fault>(
     peerOf,
     incident.meter,
   );
+  const starts = indexByTimestamp(
+    incident.events.filter(({ type, node, about }) => type === 'process_started' && node === about),
+    ({ node }) => node,
+    incident.meter,
+  );
   return faults.map((fault) => {
     const { kind, node, fromMs, lastLineMs = fromMs } = fault;
     if (kind !== 'crash') return fault;
     // A connection that closes after the peers have lost the node does not date its crash.
     const reports = fault.evidence.filter((event) => event.node !== node);
     const untilMs = Math.min(fault.untilMs, ...reports.map(({ timeMs }) => timeMs + SILENCE_OVERLAP_MS));
+    // A peer that has restarted since the node's last line may have been down during the crash.
+    const isWitness = (closure: IncidentEvent): boolean =>
+      closure.details.kind !== 'refused' || !starts.has(closure.node, { fromMs: lastLineMs, untilMs: closure.timeMs });
     const [closed] = [hostOf(node, incident), UNNAMED]
-      .flatMap((peer) => closures.find(peer, { fromMs: lastLineMs - SAME_MOMENT_MS, untilMs }) ?? [])
+      .flatMap((peer) => closures.find(peer, { fromMs: lastLineMs - SAME_MOMENT_MS, untilMs }, isWitness) ?? [])
       .sort((a, b) => a.timeMs - b.timeMs);
     if (closed === undefined) return fault;
     const wasIdle = closed.timeMs - lastLineMs > SILENCE_OVERLAP_MS;

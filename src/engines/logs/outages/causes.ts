@@ -1,8 +1,8 @@
 /** Determines why a term ended. The leader's own log takes precedence over the reports of its peers. */
 
 import type { NodeFault } from '../analysis/node-faults.ts';
-import { around, type Span } from '../analysis/time-index.ts';
-import { DETECTION_MS, EDGE_MS, PAUSE_MIN_MS, SAME_LOSS_MS, TRANSFER_MS } from '../thresholds.ts';
+import { around, type Span, widened } from '../analysis/time-index.ts';
+import { DETECTION_MS, EDGE_MS, PAUSE_MIN_MS, SAME_LOSS_MS, SIMULTANEOUS_MS, TRANSFER_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Cluster, loggedBy } from './cluster.ts';
 import { crashOnset, lastRenewal, notBefore, onsetAt, silentOnset } from './onsets.ts';
@@ -119,7 +119,9 @@ function partition(term: Term, cluster: Cluster): Cause | undefined {
     if (wasUnanswered(node, around(term.untilMs, EDGE_MS), cluster)) return { ...onset, trigger: 'partition', node };
     return { ...onsetAt(onset.line, cluster), trigger: 'coordinator_lost', node };
   }
-  const isAlone = cluster.faultsIn(fault).every((each) => each === fault || each.kind !== 'partition');
+  const isAlone = cluster
+    .faultsIn(widened(fault, SIMULTANEOUS_MS))
+    .every((each) => each === fault || each.kind !== 'partition');
   if (cluster.members.size < 3 || (others.length === 0 && !isAlone)) return { ...onset, trigger: 'partition', node };
   // The leader still reached other replicas, so it committed until it was replaced.
   const replaced = { ...onsetAt(next ?? onset.line, cluster), earliestMs: startOf(onset), line: onset.line };

@@ -60,7 +60,9 @@ function failoverOf(term: Term, cluster: Cluster): LoggedOutage | undefined {
   const end = next && firstCommit(next, cluster);
   const untilMs = end === undefined ? term.untilMs : cluster.timeOf(end);
   const roles = { leaderBefore: leader, leaderAfter: next?.about, takeoverMs: next && cluster.timeOf(next) };
-  const outage = { ...cause, ...roles, system: cluster.system, end, untilMs };
+  // A new leader commits only when its synchronous replicas follow it, so the takeover gives no upper bound.
+  const earliestMs = cluster.lines.hasSynchronousSet ? undefined : cause.earliestMs;
+  const outage = { ...cause, ...roles, earliestMs, system: cluster.system, end, untilMs };
   if (next === undefined) return outage;
   if (matches(next, cluster.lines.resumes)) return withLossAtRestart(outage, next, cluster);
   return next.about === leader ? outage : { ...outage, loss: discardedWrites(term, cluster) };

@@ -38,6 +38,8 @@ function removalCause(removal: IncidentEvent, term: Term, cluster: Cluster): Cau
   if (lostStore !== undefined)
     return { estimatedMs: lostStore.timeMs, latestMs: timeMs, line: lostStore, trigger: 'partition', node };
   const onset = timeoutOnset(removal, cluster);
+  if (onset === undefined && fault?.kind === 'crash' && fault.fromMs < timeMs)
+    return { earliestMs: fault.lastLineMs ?? fault.fromMs, latestMs: timeMs, line: removal, trigger: 'crash', node };
   if (onset === undefined) return undefined;
   if (fault?.kind === 'crash' || fault?.kind === 'pause') return { ...onset, trigger: fault.kind, node };
   const isCutOff = faults.some((each) => each.kind === 'partition' && [each.node, ...each.apart].includes(node));
