@@ -61,6 +61,7 @@ test.each([
   ['consul', {}, [fault('crash', 'leader', 30)]],
   ['etcd', {}, [fault('partition', 'leader', 8, { direction: 'outbound' })]],
   ['etcd', {}, [fault('pause', 'n1', 8), fault('pause', 'n2', 8)]],
+  ['kafka', {}, [fault('partition', 'leader', 20, { from: ['controller'] })]],
   ['etcd', { timers: 'paper' }, [fault('crash', 'leader', 8)]],
   ['kafka', { 'process.roles': 'broker,controller' }, [fault('crash', 'leader', 20)]],
 ])('%s with %j and %j is not calibrated, and gets no time', async (system, settings, faults) => {

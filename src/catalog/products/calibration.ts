@@ -1,7 +1,7 @@
 /**
  * What a simulation may claim about a product. A calibrated fault gets a verdict and a time, an unmodeled fault gets
  * neither, and any other fault gets only a verdict.
- * bench/outages/simulator-score.long.test.ts compares every calibration with the measurements.
+ * bench/outages/simulator-score.long.test.ts compares every calibration with both sets of measurements.
  */
 import type { FaultTrait } from '../../engines/simulator/faults/fault-traits.ts';
 import type { FaultClass } from '../../engines/simulator/outages/fault-class.ts';
@@ -91,7 +91,8 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
   },
   kafka: {
     release: 'Kafka 4.1',
-    faults: [...COMMON, 'coordinator_lost'],
+    // After a leader loses its controller, the outage is the brokers' processing time, which the model lacks.
+    faults: COMMON,
     requires: { timers: 'kraft' },
     premise: fact(
       'https://github.com/apache/kafka/blob/trunk/metadata/src/main/java/org/apache/kafka/controller/ClusterControlManager.java',

@@ -94,11 +94,6 @@ function isFollowerFault(faultClass: FaultClass | undefined): boolean {
 
 function explainKafka(outage: SimulatedOutage, settings: Settings): Explanation | undefined {
   const { faultClass, median } = outage;
-  if (faultClass === 'coordinator_lost')
-    return {
-      cause: `the controller moves the leadership after broker.session.timeout.ms (${seconds(settings.session_ms)})`,
-      remedy: 'Keep the producers’ retries on, so that they find the new leader.',
-    };
   if (!isFollowerFault(faultClass))
     return failover(outage, 'the controller waits for', 'broker.session.timeout.ms', settings.session_ms);
   const subject = 'acks=all waits for the follower, which stays in the ISR for';
@@ -141,9 +136,14 @@ function explainPatroni(outage: SimulatedOutage, settings: Settings): Explanatio
 
 /** The cause without a time, for a fault that is not calibrated, such as an outage of the whole DCS. */
 export function explainDemotion(
-  { median: { stepDownMs, injected } }: SimulatedOutage,
+  { median: { stepDownMs, injected }, faultClass }: SimulatedOutage,
   settings: Settings,
 ): Explanation | undefined {
+  if (settings.timers === 'kraft' && faultClass === 'coordinator_lost')
+    return {
+      cause: 'the controller moves the leadership after broker.session.timeout.ms',
+      remedy: 'Keep the producers’ retries on, so that they find the new leader.',
+    };
   const isLeaderHit = injected.nodes.some((node) => node === injected.leader);
   if (settings.manager !== 'patroni' || stepDownMs === undefined || isLeaderHit) return undefined;
   return {

@@ -2,6 +2,7 @@
  * MongoDB's delays between an election and the first write, if the old primary is silent instead of killed.
  *
  * - Catch-up: the new primary waits until its heartbeat to the old one fails (`latestKnownOpTimeSinceHeartbeatRestart`).
+ *   A heartbeat that was pending at the election keeps its deadline (`prepareHeartbeatRequestV1`).
  * - Sync source: a secondary pulls the oplog from the old primary until its fetch has timed out twice
  *   (oplog_fetcher.cpp), and acknowledges nothing until then. All fetchers time out together, so the new primary's own
  *   timer stands for those of its secondaries.
@@ -26,6 +27,15 @@ const HEARTBEAT_TIMEOUT_MS = 10_000;
 const NETWORK_BUFFER_MS = 5000;
 const RETRIED_FIND_MS = 2000;
 const AWAIT_DATA_MS_MAX = 30_000;
+/** The default of heartbeatIntervalMillis. The first unanswered heartbeat starts within this time. */
+const HEARTBEAT_INTERVAL_MS = 2000;
+const PENDING_HEARTBEAT = timer(
+  'pending_heartbeat',
+  HEARTBEAT_TIMEOUT_MS,
+  HEARTBEAT_TIMEOUT_MS + HEARTBEAT_INTERVAL_MS,
+);
+/** The wait that each timer ends. */
+const WAITS: Readonly<Record<string, string>> = { fetch: 'fetch', catch_up: 'catch_up', pending_heartbeat: 'catch_up' };
 
 export function stepWithTakeover(
   before: Member,
@@ -35,10 +45,10 @@ export function stepWithTakeover(
   const { takeover = NO_TAKEOVER, config } = before;
   const isLeader = before.role === 'leader';
   if (input.kind === 'request' && isLeader && takeover.waits.length > 0) return redirect(before, input.request, null);
-  if (input.kind === 'timer' && (input.timer === 'fetch' || input.timer === 'catch_up'))
+  if (input.kind === 'timer' && input.timer in WAITS)
     return withTakeover(
       { state: before, outputs: [] },
-      { ...takeover, waits: takeover.waits.filter((name) => name !== input.timer) },
+      { ...takeover, waits: takeover.waits.filter((name) => name !== WAITS[input.timer]) },
     );
   const next = step(before, input);
   if (input.kind !== 'message') return withTakeover(next, takeover);
@@ -46,7 +56,7 @@ export function stepWithTakeover(
   if (message.kind === 'AppendEntries' && next.state.leader === from) {
     const ms = fetchTimeoutMs(config.electionTimeoutMinMs);
     const waits = config.writeCopies === 1 ? [] : ['fetch'];
-    return withTakeover(next, { source: from, waits }, timer('fetch', ms, ms + config.heartbeatMs));
+    return withTakeover(next, { source: from, waits }, timer('fetch', ms, ms + config.heartbeatMs), PENDING_HEARTBEAT);
   }
   if (from === takeover.source) return withTakeover(next, NO_TAKEOVER);
   if (isLeader || next.state.role !== 'leader' || takeover.source === null) return withTakeover(next, takeover);
@@ -54,8 +64,10 @@ export function stepWithTakeover(
   return withTakeover(next, { ...takeover, waits: [...takeover.waits, 'catch_up'] }, catchUp);
 }
 
-/** The shortest outage of majority writes after the primary falls silent. */
+/** The typical outage of majority writes after the primary falls silent. */
 export function silentTakeoverMs(electionTimeoutMs: Milliseconds): Milliseconds {
+  // After an early election, the pending heartbeat fails before the fetch does.
+  if (electionTimeoutMs < HEARTBEAT_TIMEOUT_MS) return fetchTimeoutMs(electionTimeoutMs);
   return Math.max(electionTimeoutMs + catchUpMs(electionTimeoutMs), fetchTimeoutMs(electionTimeoutMs));
 }
 

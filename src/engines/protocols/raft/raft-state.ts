@@ -215,6 +215,7 @@ export const TIMERS = [
   'transfer',
   'fetch',
   'catch_up',
+  'pending_heartbeat',
 ] as const;
 
 export function persist({ term, votedFor, log, isWiped }: RaftState): RaftOutput {
