@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { resolveProduct } from '../../src/catalog/products/catalog.ts';
 import { leaderOutage } from '../../src/catalog/products/leader-outage.ts';
 import { fitSettings } from '../../src/engines/elections/fitted-settings.ts';
-import { loadRecordings } from './recordings.ts';
+import { loadRecordings, RECORDING_SETS } from './recordings.ts';
 import { agrees, questionsOf, realLengths } from './simulator-score.ts';
 
-const questions = questionsOf(loadRecordings('set1')).filter(
+const questions = questionsOf(RECORDING_SETS.flatMap((set) => loadRecordings(set))).filter(
   ({ faultClass, recording }) => /^leader_(killed|paused)/.test(faultClass) && recording.id.includes('-faults'),
 );
 

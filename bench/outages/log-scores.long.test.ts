@@ -1,9 +1,9 @@
 /** Checks what the log interpreter states about real clusters against the faults that were injected into them. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type Check, checkLogs } from './log-scores.ts';
-import { loadLogs, loadRecordings } from './recordings.ts';
+import { loadLogs, loadRecordings, RECORDING_SETS } from './recordings.ts';
 
-describe.each(['set1'] as const)('%s', (set) => {
+describe.each(RECORDING_SETS)('%s', (set) => {
   let checks: readonly Check[] = [];
   beforeAll(() => {
     checks = loadRecordings(set).flatMap((recording) =>

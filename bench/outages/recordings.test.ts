@@ -1,9 +1,9 @@
 /** The committed recordings are complete, and the probe agrees with the servers' own logs. */
 import { expect, test } from 'vitest';
 import { drillsOf } from './drills.ts';
-import { loadLogs, loadRecordings } from './recordings.ts';
+import { loadLogs, loadRecordings, RECORDING_SETS } from './recordings.ts';
 
-test.each(['set1'] as const)('%s has the runs and faults of its drills', (set) => {
+test.each(RECORDING_SETS)('%s has the runs and faults of its drills', (set) => {
   const recordings = Object.fromEntries(loadRecordings(set).map((recording) => [recording.id, recording]));
   for (const { id, settings, seed, faults } of drillsOf(set))
     expect(recordings[id], id).toMatchObject({

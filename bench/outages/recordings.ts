@@ -6,8 +6,9 @@ import { brotliDecompressSync } from 'node:zlib';
 import type { Outage, OutageTrigger } from '../../src/kernel/outage.ts';
 
 export type RecordedProduct = 'etcd' | 'patroni' | 'mongodb' | 'valkey' | 'zookeeper' | 'kafka';
-/** `set1` is the calibration set. `set2` has other timeouts, cluster sizes and seeds, and is not recorded. */
-export type RecordingSet = 'set1' | 'set2';
+/** `set1` is the calibration set. `set2` has other timeouts, cluster sizes and seeds. */
+export const RECORDING_SETS = ['set1', 'set2'] as const;
+export type RecordingSet = (typeof RECORDING_SETS)[number];
 
 export interface Recording {
   /** The name of the run, and of its log folder. */

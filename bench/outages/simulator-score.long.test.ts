@@ -1,41 +1,38 @@
 import { expect, test } from 'vitest';
 import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
-import { loadRecordings } from './recordings.ts';
-import { questionsOf, scoreQuestion } from './simulator-score.ts';
+import { loadRecordings, RECORDING_SETS } from './recordings.ts';
+import { type Question, questionsOf, scoreQuestion } from './simulator-score.ts';
 
 /** The simulated median is 32% above these three rejoins. The six rejoins of a follower in the same run agree. */
-const KNOWN_MISS = 'etcd-faults leader_isolated';
+const KNOWN_MISS = 'set1 etcd-faults leader_isolated';
 
-const questions = questionsOf(loadRecordings('set1'));
-const rows = Object.entries(CALIBRATIONS).flatMap(([system, { faults, release }]) =>
-  faults.map((fault) => ({ system, fault, release })),
+const questions = RECORDING_SETS.flatMap((set) =>
+  questionsOf(loadRecordings(set)).map((each) => ({ ...each, name: `${set} ${each.recording.id} ${each.faultClass}` })),
 );
-const deviations = Object.entries(CALIBRATIONS).flatMap(([system, { deviation }]) =>
-  (deviation?.faults ?? []).map((fault) => ({ system, fault })),
-);
-const measured = (system: string, fault: string) =>
-  questions.filter((each) => each.system === system && each.faultClass === fault);
+const isCalibrated = ({ system, faultClass }: Question): boolean =>
+  CALIBRATIONS[system]?.faults.includes(faultClass) === true;
 
-/** Only etcd's outages vary so much that their median needs many runs. */
-const runsFor = (system: string): number => (system === 'etcd' ? 20 : 3);
+/** Only a rejoin without pre-vote varies so much that its median needs many runs. */
+function runsFor({ recording: { id, nodes }, faultClass }: Question): number {
+  if (id !== 'etcd-faults' || !/isolated|cut_link/.test(faultClass)) return 3;
+  return nodes.length === 3 ? 20 : 5;
+}
 
-test.each(rows)('$system agrees with the real cluster for $fault', async ({ system, fault, release }) => {
-  expect(measured(system, fault)).not.toEqual([]);
-  for (const question of measured(system, fault)) {
-    expect(question.recording.version).toContain(release.split(' ')[1]);
-    const score = await scoreQuestion(question, runsFor(system));
-    const isKnownMiss = `${question.recording.id} ${fault}` === KNOWN_MISS;
-    expect(score).toEqual({ ...score, agrees: !isKnownMiss, deniesHarm: false });
-    if (isKnownMiss) expect(score.simulatedS).toBeLessThan(1.3 * Math.max(...score.realS));
-  }
+test.each(Object.entries(CALIBRATIONS))('every entry of %s has measurements', (id, { faults, release, deviation }) => {
+  const own = questions.filter(({ system }) => system === id);
+  const harmful = own.filter((each) => each.faults.some(({ demoted }) => demoted));
+  expect(own.map(({ faultClass }) => faultClass)).toEqual(expect.arrayContaining([...faults]));
+  expect(harmful.map(({ faultClass }) => faultClass)).toEqual(expect.arrayContaining([...(deviation?.faults ?? [])]));
+  for (const { recording } of own) expect(recording.version).toContain(release.split(' ')[1]);
 });
 
-test.each(deviations)(
-  '$system gives no time for $fault, where the real leader was demoted',
-  async ({ system, fault }) => {
-    const harmful = measured(system, fault).filter(({ faults }) => faults.some(({ demoted }) => demoted));
-    expect(harmful).not.toEqual([]);
-    for (const question of harmful)
-      expect(await scoreQuestion(question, 1)).toMatchObject({ simulatedS: undefined, deniesHarm: false });
-  },
-);
+test.each(questions.filter(isCalibrated))('$name agrees with the real cluster', async (question) => {
+  const score = await scoreQuestion(question, runsFor(question));
+  const isKnownMiss = question.name === KNOWN_MISS;
+  expect(score, JSON.stringify(score)).toMatchObject({ agrees: !isKnownMiss, deniesHarm: false });
+  if (isKnownMiss) expect(score.simulatedS).toBeLessThan(1.3 * Math.max(...score.realS));
+});
+
+test.each(questions.filter((each) => !isCalibrated(each)))('$name gets no time, and denies no harm', async (each) => {
+  expect(await scoreQuestion(each, 1)).toMatchObject({ simulatedS: undefined, deniesHarm: false });
+});
