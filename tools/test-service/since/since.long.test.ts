@@ -121,17 +121,17 @@ describe('a scan since a revision', () => {
   test('follows a change through a build, and refuses a stale one', async () => {
     const files = {
       '.gitignore': 'node_modules\nlikes.cjs\n',
-      'likes.src': 'exports.like = async (sql) => {\n  await sql("update likes set total = total + 1");\n};',
+      'likes.ts': 'exports.like = async (sql) => {\n  await sql("update likes set total = total + 1");\n};',
     };
     const { root, edit, write, read } = createShop(files, {
-      upgrade: { install: `cp likes.src likes.cjs && ln -s ${process.cwd()}/node_modules .` },
+      upgrade: { install: `cp likes.ts likes.cjs && ln -s ${process.cwd()}/node_modules .` },
     });
     const { resultOf } = callerIn(root, false, 'test_service');
-    write('likes.cjs', read('likes.src'));
+    write('likes.cjs', read('likes.ts'));
     await setTimeout(20);
-    edit('likes.src', 'await', 'return');
-    expect((await resultOf(since)).summary).toContain('older than the changed likes.src');
-    write('likes.cjs', read('likes.src'));
+    edit('likes.ts', 'await', 'return');
+    expect((await resultOf(since)).summary).toContain('older than the changed likes.ts');
+    write('likes.cjs', read('likes.ts'));
     expect((await resultOf(since)).summary).toContain('2 cases in which a request that runs changed code');
   });
 

@@ -12,6 +12,20 @@ function* update(): Routine {
   yield ['set', 'c', 1 + (yield ['get', 'c'])];
 }
 
+test('a race with another symptom is existing only if the base has its pairs and all its damage', async () => {
+  const { options, executor } = await prepareScan([update]);
+  const symptomOf = (...details: string[]) => ({ kind: 'race' as const, operations: [], details });
+  const result = await new BaseSearch(options.cases[0]!, options).lookFor(executor, { symptom: symptomOf() });
+  const race = Object.values(result.races).flat()[0]!;
+  const otherRace = { ...race, pairs: [{ read: ['other'], write: ['other'] }] };
+  const sightings = [
+    { race, symptom: symptomOf('data.value') },
+    { race, symptom: symptomOf('data.value', 'data.more') },
+    { race: otherRace, symptom: symptomOf('data.value') },
+  ];
+  expect(sightings.map((each) => occursIn(result, each)?.occurs)).toEqual([true, false, false]);
+});
+
 test('the base first tries the schedule that has failed in the work tree', async () => {
   const { options, executor, ledger } = await prepareScan([update]);
   const questions: [Sighting, ServiceSchedule | undefined][] = [];

@@ -10,10 +10,14 @@ import type { BaseAnswer, Finding, ScanProgress, Sighting } from './scan-record.
 
 export type Label = 'new' | 'existing';
 
+interface BaseRace extends Race {
+  readonly damage?: readonly string[];
+}
+
 /** The confirmed violations of one case on the revision. */
 export interface BaseResult {
   /** By the fingerprint of their symptom. */
-  readonly races: Readonly<Record<string, readonly Race[]>>;
+  readonly races: Readonly<Record<string, readonly BaseRace[]>>;
   /** `undecided` is the end of a case that the revision cannot run, such as one of a new route. */
   readonly end?: 'finished' | 'undecided' | undefined;
 }
@@ -21,7 +25,7 @@ export interface BaseResult {
 /** Each question continues the search where the previous one ended. */
 export class BaseSearch {
   private readonly scan: Scan<true>;
-  private readonly races: Record<string, readonly Race[]> = {};
+  private readonly races: Record<string, readonly BaseRace[]> = {};
   private wanted: Sighting | undefined;
   private preferred: string | undefined;
 
@@ -39,7 +43,7 @@ export class BaseSearch {
       onEvent: (event) => {
         if (event.type !== 'violation' || event.cause.race === undefined) return;
         const key = fingerprint(event.cause.symptom);
-        this.races[key] = [...(this.races[key] ?? []), event.cause.race];
+        this.races[key] = [...(this.races[key] ?? []), { ...event.cause.race, damage: damageOf(event.cause.symptom) }];
       },
     });
   }
@@ -63,8 +67,17 @@ function statementKeyOf({ order, deviations }: ServiceSchedule): string {
 /** Undefined if the search has not gone far enough. */
 export function occursIn(result: BaseResult | undefined, { symptom, race }: Sighting): BaseAnswer | undefined {
   const known = result?.races[fingerprint(symptom)] ?? [];
-  const occurs = race ? isAmong(race, known) : known.length > 0;
+  // A partial fix leaves the same stale read and write, with a part of their damage.
+  const own = race?.pairs.length ? damageOf(symptom) : [];
+  const worse = Object.values(result?.races ?? {})
+    .flat()
+    .filter(({ damage }) => own.length > 0 && own.every((each) => damage?.includes(each)));
+  const occurs = race ? isAmong(race, [...known, ...worse]) : known.length > 0;
   return occurs || result?.end ? { occurs, hasSymptom: known.length > 0 } : undefined;
+}
+
+function damageOf({ kind, details }: Sighting['symptom']): string[] {
+  return details.map((each) => fingerprint([kind, each]));
 }
 
 /** A finding is new if the revision lacks any of its symptoms or races. */
