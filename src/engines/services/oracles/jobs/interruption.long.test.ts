@@ -62,6 +62,20 @@ const inSteps = (end: Step[]) =>
     yield* inOrder(...end)();
   };
 
+/** A cancellation undoes both calls of a finished job. A running job stops before its second call. */
+function* cancelOrUndo(): Routine {
+  if (yield update({ 'job.status': CANCELLED }, is(OPEN, ACTIVE))) return;
+  yield* inOrder(update({ 'job.status': CANCELLED }), ['call', '/recall'], ['call', '/void'])();
+}
+const twoCalls = (afterFirst: Step[], afterSecond: Step[]) =>
+  function* (): Routine {
+    yield CALL;
+    if ((yield read('status')) !== ACTIVE) return yield* inOrder(...afterFirst, RELEASE)();
+    yield ['call', '/ship'];
+    if (!(yield FINISH)) yield* inOrder(...afterSecond, RELEASE)();
+  };
+const VOID: Step = ['call', '/void'];
+
 async function judge(second: Program, work: () => Routine, claim: Values = {}, isStrict = false): Promise<string> {
   function* submit(): Routine {
     yield update({ 'job.status': OPEN, 'job.input': 7 });
@@ -81,6 +95,8 @@ test.each<Case>([
   ['stops and releases its lease', cancel, inOrder(CALL, FINISH, RELEASE)],
   ['can be cancelled only while it runs', request({ 'job.status': CANCELLED }, is(ACTIVE)), inOrder(FINISH)],
   ['compensates for its call', cancel, ifCancelled(['call', '/void'])],
+  ['stops between two steps', request({ 'job.status': CANCELLED }), twoCalls([], [])],
+  ['stops between two steps, and undoes the first', cancelOrUndo, twoCalls([VOID], [['call', '/recall'], VOID])],
   ['completes its current step', cancel, inSteps([FINISH, RELEASE])],
   ['has its reservation undone', restock(ACTIVE, DONE), inOrder(FINISH), { 'stock.count': plus(-1) }],
   [
@@ -109,6 +125,7 @@ test.each<Case>([
   ['overwrites the status after its steps', cancel, inSteps([OVERWRITE])],
   ['completes in a column of its own', cancel, inOrder(FINISH, update({ 'job.shipped': 1 }))],
   ['completes in a table of its own', cancel, inOrder(FINISH, RELEASE, update({ 'stock.count': plus(-1) }))],
+  ['stops between two steps, and keeps the first', cancelOrUndo, twoCalls([], [['call', '/recall'], VOID])],
   ['refunds again', cancel, ifCancelled(update(REFUND))],
   ['repeats its call', cancel, ifCancelled(CALL)],
   ['compensates twice', cancel, ifCancelled(['call', '/void'], ['call', '/void'])],

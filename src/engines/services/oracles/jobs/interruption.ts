@@ -5,7 +5,7 @@
 
 import { maskValues } from '../../model/masks.ts';
 import { CALLS, type Item, type Outcome } from '../../model/outcome.ts';
-import { effectsOf, type ServiceRun, workOf } from '../../model/schedule.ts';
+import { effectsOf, exchangesOf, type ServiceRun, workOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { baseName } from '../check-inputs.ts';
 import { isPastTime } from '../normalizer.ts';
@@ -32,7 +32,18 @@ export function findInterruption(
   const phases = workers.length > 0 ? phasesOf(run.events, workers) : undefined;
   if (phases === undefined) return undefined;
   const jobs = serialRuns.map((each) => workOf(each).filter(({ actor }) => workers.includes(actor)));
-  return new Interruption(phases, jobs.map(writesOf), Object.keys(testbed.stubs));
+  return new Interruption(phases, jobs.map(writesOf), Object.keys(testbed.stubs), serialRuns.flatMap(earlyCallsOf));
+}
+
+/** The endpoints that a job has called before the last request. These are its own steps, and undo nothing. */
+function earlyCallsOf(run: ServiceRun): string[] {
+  const exchanges = exchangesOf(run.events);
+  const earlier = exchanges.slice(
+    0,
+    exchanges.findLastIndex(({ role }) => role === 'request'),
+  );
+  const { length } = earlier.filter(({ verb }) => verb === 'call');
+  return run.calls.slice(0, length).map(({ stub, method, path }) => maskValues(`${stub} ${method} ${path}`));
 }
 
 /** The rows and counts that an undisturbed job adds in several commits. A count that its claim changes may be a status. */
@@ -54,6 +65,7 @@ class Interruption implements JobRule {
   private readonly writes: Readonly<Record<keyof Phases, readonly Write[]>>;
   private readonly steps: readonly Write[];
   private readonly stubs: readonly string[];
+  private readonly stepCalls: readonly string[];
   /** The rest of the job left the request's tables alone, so it cannot have overwritten anything. */
   private readonly hasStopped: boolean;
   /** The job's earlier changes to the tables that the request wrote too, such as the table of the jobs. */
@@ -62,11 +74,17 @@ class Interruption implements JobRule {
   private readonly hasYielded: boolean;
 
   /** `jobs` has the writes of the workers in each serial run. */
-  constructor(phases: Phases, jobs: readonly (readonly Write[])[], stubs: readonly string[]) {
+  constructor(
+    phases: Phases,
+    jobs: readonly (readonly Write[])[],
+    stubs: readonly string[],
+    stepCalls: readonly string[],
+  ) {
     const { request, after } = phases;
     this.writes = writesByPhase(phases);
     this.steps = jobs.flatMap(stepsOf);
     this.stubs = stubs;
+    this.stepCalls = stepCalls;
     this.hasStopped = !after.some((commit) => affectsAny(commit, request));
     // The changes of a statement that waited are recorded with the commit that released it.
     const waited = effectsOf(request).flatMap(({ wasBlocked, writes = [] }) => (wasBlocked ? writes : []));
@@ -89,7 +107,7 @@ class Interruption implements JobRule {
 
   private explainsCall(change: Change, own: Outcome, references: readonly Outcome[]): boolean {
     const isWhole = change.column === undefined;
-    if (isWhole && !references.some((each) => hasCallsOf(own, each, references))) return false;
+    if (isWhole && !references.some((each) => hasCallsOf(own, each, references, this.stepCalls))) return false;
     return (isWhole && change.from === null) || (this.hasStopped && !contradictsAll(change, own, references));
   }
 
@@ -138,15 +156,29 @@ function isAddition(change: Change, first: Write | undefined): boolean {
  * Whether the run made some of the order's calls, and otherwise only calls that no order has, which may compensate. If the
  * request also takes effect after the job, a missing endpoint may be the one that undoes the job.
  */
-function hasCallsOf(own: Outcome, order: Outcome, references: readonly Outcome[]): boolean {
+function hasCallsOf(
+  own: Outcome,
+  order: Outcome,
+  references: readonly Outcome[],
+  stepCalls: readonly string[],
+): boolean {
   const callsOf = ({ added }: Outcome): Item[] => added.filter(({ source }) => source === CALLS);
   const endpointOf = ({ row }: Item): string => maskValues(eraseIds(textOf(row.call ?? null)));
   const [made, usual] = [callsOf(own).map(endpointOf), references.flatMap(callsOf).map(endpointOf)];
   const extra = subtract(callsOf(own), callsOf(order), contentOf);
   const isTooLate = order.responses.some(({ isOk, writes }) => !isOk || writes.length === 0);
+  const expected = [...new Set(callsOf(order).map(endpointOf))];
+  const missing = expected.filter((each) => !made.includes(each));
+  // A stopped job skips the steps that an earlier request prevents too, and then need not undo them.
+  const skipped = missing.filter(
+    (each) => stepCalls.includes(each) && references.some((other) => !callsOf(other).map(endpointOf).includes(each)),
+  );
+  const undone = expected.filter((each) => !stepCalls.includes(each) && made.includes(each));
+  const begun = made.filter((each) => stepCalls.includes(each));
+  const undoesAll = undone.length >= begun.length && missing.length <= 2 * skipped.length;
   return (
     new Set(extra.map(contentOf)).size === extra.length &&
     extra.every((call) => !usual.includes(endpointOf(call))) &&
-    (isTooLate || callsOf(order).every((call) => made.includes(endpointOf(call))))
+    (isTooLate || missing.length === skipped.length || undoesAll)
   );
 }
