@@ -86,7 +86,13 @@ export async function runScan(
   const { base, notes } = await findBase(since, source, plan.testbed, services);
   if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
   const operations = await loadOpenApi(file, source.directory, services);
-  const selection = [only, shard, strict, request.reference && 'reference', base && { since }].filter(Boolean);
+  const selection = [
+    only,
+    shard,
+    strict,
+    request.reference && 'reference',
+    base && { since, commit: base.commit },
+  ].filter(Boolean);
   const key = JSON.stringify([
     'service scan 1',
     source.directory,
@@ -96,7 +102,7 @@ export async function runScan(
   ]);
   const inputsWithout = (earlierOutputs: readonly string[]): SearchInputs => ({
     ...services.projectState(source.environment, [...earlierOutputs, ...outputPaths]),
-    file: fingerprintInput(base ? [source.document, base.commit] : source.document, recording),
+    file: fingerprintInput(source.document, recording),
     faults: faults.join(),
   });
   const { seconds = file.seconds ?? SECONDS_DEFAULT, schedules = Infinity } = request;

@@ -47,6 +47,13 @@ test('times, random ids and reads of constant data are no difference', () => {
   expect(differences(before, "update seats set at = '2026-02-03 11:00:01.5', code = '9QWERT'")).toEqual([]);
 });
 
+test('a new join is one line', () => {
+  const script = 'select n from seats; update seats set n = 1';
+  expect(differences(script, script.replace('seats', 'seats cross join settings'))).toEqual([
+    'POST /holds reads seats and settings with `cross join settings`',
+  ]);
+});
+
 test('a read that only a fresh process sends counts as removed', () => {
   const script = 'select n from seats; update seats set n = 1';
   expect(differences(script, script, 'update seats set n = 1')).toEqual(['POST /holds no longer reads seats']);

@@ -99,6 +99,14 @@ function compareAccesses(
       if (partner !== undefined && unmatched.delete(partner)) partners.set(each, partner);
     }
   }
+  // A query that gains or loses a join still reads its other tables.
+  for (const each of after.filter((own) => own.kind === 'read' && !partners.has(own))) {
+    const partner = [...unmatched].find(
+      ({ kind, job, name, reads }) =>
+        kind === 'read' && job === each.job && name !== each.name && reads.some((data) => each.reads.includes(data)),
+    );
+    if (partner !== undefined && unmatched.delete(partner)) partners.set(each, partner);
+  }
   // Timers decide the order of two jobs, so only the request's own statements have one.
   const order = before.filter((each) => each.job === undefined && !unmatched.has(each));
   const kindOf = (own: Access, partner: Access | undefined): AccessDifference['kind'] | undefined => {

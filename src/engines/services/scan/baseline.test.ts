@@ -15,8 +15,13 @@ function* update(): Routine {
 test('a race with another symptom is existing only if the base has its pairs and all its damage', async () => {
   const { options, executor } = await prepareScan([update]);
   const symptomOf = (...details: string[]) => ({ kind: 'race' as const, operations: [], details });
-  const result = await new BaseSearch(options.cases[0]!, options).lookFor(executor, { symptom: symptomOf() });
-  const race = Object.values(result.races).flat()[0]!;
+  const found = await new BaseSearch(options.cases[0]!, options).lookFor(executor, { symptom: symptomOf() });
+  const race = {
+    ...Object.values(found.races).flat()[0]!,
+    pairs: [{ read: ['get'], write: ['set'] }],
+    statements: ['get', 'set'],
+  };
+  const result = { ...found, races: { another: [race] } };
   const otherRace = { ...race, pairs: [{ read: ['other'], write: ['other'] }] };
   const sightings = [
     { race, symptom: symptomOf('data.value') },
