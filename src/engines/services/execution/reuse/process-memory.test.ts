@@ -8,6 +8,7 @@ const [READ, WRITE] = [statement('A', 'select', 'orders'), statement('A', 'decla
 const INSERT = statement('A', 'insert', 'orders');
 const claim = (atMs: number) => ({ ...INSERT, isPoll: true, atMs });
 const ROLLBACK = statement('A', 'rollback', '');
+const REQUEST = statement('A', 'POST /', '', { role: 'request' });
 const response = (status: number) => statement('A', 'to /', '', { role: 'response', hasEffect: false, status });
 
 test.each<[string, Exchange[], Exchange[], string?]>([
@@ -18,7 +19,7 @@ test.each<[string, Exchange[], Exchange[], string?]>([
   ['warm', [claim(0), claim(60_000), claim(120_000)], [claim(0), claim(60_000)]],
   ['did not send "insert"', [claim(0), claim(60_000)], []],
   // A driver rolls back once more on a new connection.
-  ['cold', [ROLLBACK, READ, ROLLBACK, INSERT], [READ, ROLLBACK, INSERT]],
+  ['cold', [REQUEST, ROLLBACK, READ, ROLLBACK, INSERT], [REQUEST, READ, ROLLBACK, INSERT]],
   ['cold', [READ, WRITE], [READ]],
   ['cold', [READ, WRITE], [WRITE]],
   ['cold', [{ ...READ, name: 'rollback', reads: [], writes: ['orders'] }, INSERT], [INSERT]],
