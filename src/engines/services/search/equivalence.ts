@@ -12,7 +12,7 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import { isOpaque, resourcesOf } from '../model/conflicts.ts';
 import { lateCommitsOf } from '../model/late-commits.ts';
 import { maskTimesAndTokens } from '../model/masks.ts';
-import { clausesOf, insertsConstants, isQuery, mayHaveVerb } from '../model/meaning.ts';
+import { clausesOf, insertsConstants, isQuery, mayHaveVerb, onlyEndsTransaction } from '../model/meaning.ts';
 import { exchangesOf, labelOf, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
@@ -102,6 +102,9 @@ export class Equivalence {
       run.events.findIndex(({ kind }) => kind === 'deviation'),
     );
     if (place === undefined || work.some((each) => each.actor !== actor && each.actor !== rival)) return;
+    // The commit of an embedded store locks its file. That can stop the other request before any visible statement.
+    const { statement } = place.order.held[place.point / 2] ?? {};
+    if (statement?.isLocal && statement.verb === 'commit') return;
     const rest = work.slice(work.findIndex((each) => each.actor === rival));
     const end = rest.findIndex((each) => each.actor === actor);
     const turn = end < 0 ? rest : rest.slice(0, end);
@@ -198,7 +201,7 @@ export class Equivalence {
 
   /** `isComparable` is true if the serial orders show the data before and after the write, and no state lies between. */
   private observes(reader: Masked, writer: Masked, isComparable: () => boolean): boolean {
-    if (!hasWritten(writer) || reader.verb === 'commit') return false;
+    if (!hasWritten(writer) || onlyEndsTransaction(reader)) return false;
     const { first, last } = this.counterparts.get(reader) ?? {};
     const isUnaffected = [first, last].every((each) => each !== undefined && hasSameResult(reader, each));
     if (isUnaffected && isComparable()) return false;
@@ -260,12 +263,12 @@ function byOccurrence(statements: readonly Masked[]): Map<string, Masked> {
 function heldOf(statements: readonly Masked[]): Held[] {
   const open = new Map<number | undefined, Held[]>();
   return statements.map((statement, index) => {
-    const { connection, isInTransaction, isRead, verb } = statement;
+    const { connection, isInTransaction, isRead } = statement;
     const transaction = open.get(connection) ?? [];
     const transactionWrites = transaction[0]?.transactionWrites ?? [];
     const position = fingerprint(statement.position);
     const held = { statement, position, point: 2 * index, endPoint: 2 * statements.length - 1, transactionWrites };
-    if (!isRead && verb !== 'commit') transactionWrites.push(statement);
+    if (!isRead && !onlyEndsTransaction(statement)) transactionWrites.push(statement);
     open.set(connection, isInTransaction ? [...transaction, held] : []);
     if (!isInTransaction)
       for (const each of [...transaction, held]) each.endPoint = held.point + Number(transaction.length === 0);
@@ -281,7 +284,7 @@ function commitsOf(all: readonly Held[], statement: Masked): number[] {
 
 /** A foreign key locks the row that it refers to. If the keys are unknown, any two transactions can deadlock. */
 function mayBlock({ statement, transactionWrites }: Held, other: Masked): boolean {
-  if ([statement, other].some(({ isRead, verb }) => isRead || verb === 'commit')) return false;
+  if ([statement, other].some((each) => each.isRead || onlyEndsTransaction(each))) return false;
   // An insert that skips a conflicting row does not lock it.
   if (statement.hasEffect === false && insertsConstants(statement) && statement.clauses?.conflict === 'skip')
     return false;
@@ -293,8 +296,9 @@ function mayBlock({ statement, transactionWrites }: Held, other: Masked): boolea
   return statement.isInTransaction === true && (isAmong(statement.parents, other) || isAmong(other.parents, statement));
 }
 
-function hasWritten({ isRead, verb, hasEffect }: Masked): boolean {
-  return !isRead && verb !== 'commit' && hasEffect !== false;
+/** A batch that commits, such as MULTI with its EXEC, has writes of its own. */
+function hasWritten(statement: Masked): boolean {
+  return !statement.isRead && !onlyEndsTransaction(statement) && statement.hasEffect !== false;
 }
 
 function overlaps(reader: Masked, { writes = [] }: Masked): boolean {

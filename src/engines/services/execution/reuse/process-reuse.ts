@@ -65,7 +65,8 @@ export class ProcessReuse {
     const { plan, schedule, isFirstUse } = request;
     const { memory } = this.context;
     let start = await this.prepare(request);
-    let first = await this.observe(work, describeActions(plan), request.purpose);
+    const subject = request.purpose === 'replay' ? 'the recorded requests' : describeActions(plan);
+    let first = await this.observe(work, subject, request.purpose);
     // A limit in memory that has been reached refuses a repetition too, so only fresh processes reveal it.
     const isLimited = memory.hasReachedLimit(first.exchanges, plan);
     const isSuspect =
