@@ -190,6 +190,8 @@ export class ProcessTestbed implements Testbed {
   }
 
   alignTimers(): Promise<void> {
+    // This fires the pending timers before the next request.
+    this.isolation.files.store.requests.onJump(Infinity);
     return this.time.align();
   }
 
@@ -242,6 +244,7 @@ export class ProcessTestbed implements Testbed {
   async isListening(actor: string): Promise<boolean> {
     const endpoint = this.endpoints.of(actor);
     const host = await findListener(endpoint.port);
+    if (host !== undefined) this.isolation.files.store.requests.servers.add(actor);
     endpoint.host = host ?? endpoint.host;
     await this.activity.idle([actor]);
     return host !== undefined;
@@ -265,7 +268,7 @@ export class ProcessTestbed implements Testbed {
       .send(request, port, async (presented) => {
         const { steps } = this;
         const response = await sendRequest({ host, port }, request, watch, presented).finally(
-          store.requests.onRequest(actor),
+          store.requests.onRequest(),
         );
         store.onCookies(request.headers.cookie?.split(';') ?? [], response?.cookies ?? []);
         return { response, hasWork: this.steps > steps };

@@ -20,6 +20,7 @@ import { ToolchainFiles } from './toolchain-files.ts';
 
 const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW } = constants;
 const DATABASE_NAME = /\.(?:db3?|sqlite3?)$/i;
+const JOURNAL = /(?:-journal|-wal|-shm|\.wal)$/;
 const PSEUDO_FILE = /^\/(?:dev\/(?!shm(?:\/|$))|sys\/|proc\/)/;
 /** Each of these variables names a file in a folder that quorate shares with its libraries in the process. */
 const HOOK_VARIABLES = ['VIRTUAL_CLOCK', 'VIRTUAL_WALL_CLOCK', 'SOURCE_TRACE_LOG', 'FUNCTION_TRACE_LOG'];
@@ -279,10 +280,7 @@ export class FilePolicy implements FileCaches {
   private isListed(path: string): boolean {
     if (this.writable.length === 0) return false;
     // A journal must be where its database is.
-    const names = [path, this.portablePath(path)].flatMap((name) => [
-      name,
-      name.replace(/(?:-journal|-wal|-shm|\.wal)$/, ''),
-    ]);
+    const names = [path, this.portablePath(path)].flatMap((name) => [name, name.replace(JOURNAL, '')]);
     return this.writable.some((pattern) => names.some((name) => pattern.test(name)));
   }
 
@@ -317,7 +315,7 @@ export class FilePolicy implements FileCaches {
     const siblings = [...this.recorded.values()].filter(
       (each) => each.kind === kind && dirname(each.target) === dirname(target),
     );
-    const key = `${kind} ${target}`;
+    const key = `${kind} ${target.replace(JOURNAL, '')}`;
     if (siblings.length < ESCAPES_PER_FOLDER_MAX && !this.recorded.has(key)) this.recorded.set(key, access);
   }
 

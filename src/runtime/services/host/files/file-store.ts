@@ -187,16 +187,15 @@ export class FileStore {
   sharedFiles(): ReturnType<Sharing['sharedFiles']> {
     if (this.marks.schedule === undefined) return [];
     const opened = this.openForWriting((owner) => (this.served.get(owner)?.length ?? 0) > 1 && this.mayMap(owner));
-    for (const each of [...this.held, ...opened]) {
-      const { owner, location, flags } = each;
+    for (const { owner, location, flags } of [...this.held, ...opened]) {
       const file = canWrite(flags) && statOf(location)?.isFile() ? this.view.saveContent(location) : undefined;
       // A file that stays open only for writing is a log, such as a redirected output.
       const use = file ? (): Access[] => this.accessesOf(flags & O_RDWR ? flags : flags | O_APPEND, file) : 'read';
       if (!this.residents.has(owner)) continue;
-      // If a request has opened the file in this schedule, that access already counts as a client's.
-      const timerOf = opened.includes(each) ? owner : undefined;
-      for (const actor of this.served.get(owner) ?? [owner])
-        this.addUse(this.view.pathOf(location), actor, use, timerOf);
+      const path = this.view.pathOf(location);
+      // A timer may leave its file open.
+      const timerOf = file && this.sharing.timerPaths.has(path) && !this.startupPaths.has(path) ? owner : undefined;
+      for (const actor of this.served.get(owner) ?? [owner]) this.addUse(path, actor, use, timerOf);
     }
     return this.sharing.sharedFiles();
   }

@@ -4,13 +4,13 @@
 const QUIET_MS_MIN = 60_000;
 
 export class RequestActivity {
-  private readonly servers = new Set<string>();
+  /** The processes that listen for requests, unlike a worker. */
+  readonly servers = new Set<string>();
   private open = 0;
   private quietMs = 0;
 
   /** Returns the function to call at the end of the request. */
-  onRequest(process: string): () => void {
-    this.servers.add(process);
+  onRequest(): () => void {
     this.open += 1;
     return () => {
       this.open -= 1;

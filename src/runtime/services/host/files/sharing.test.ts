@@ -7,6 +7,7 @@ test.each<[Access, string | undefined, boolean]>([
   ['read', 'web-1', false],
   ['write', 'web-2', false],
   ['read', 'web-2', true],
+  ['examine', undefined, false],
   ['read', undefined, true],
 ])('the backup of a timer of web-1, with a %s by the timer of %s, is shared: %s', (access, timerOf, isShared) => {
   const sharing = new Sharing();
@@ -21,7 +22,8 @@ test('a request that sleeps, the work after its response and a worker are no tim
     requests.onJump(ms);
     return requests.runsTimer(process);
   };
-  const respond = requests.onRequest('web');
+  requests.servers.add('web');
+  const respond = requests.onRequest();
   expect(runsTimerAfter(90_000)).toBe(false);
   respond();
   expect([runsTimerAfter(1_000), runsTimerAfter(90_000), runsTimerAfter(0, 'worker')]).toEqual([false, true, false]);

@@ -21,8 +21,10 @@ export class Sharing {
   private readonly sessionIds = new Set<string>();
   /** These outlast a schedule, because the login is usually a part of the setup. */
   private readonly issuedIds = new Set<string>();
-  /** The processes whose timers have used each path, and the paths that anything else has used. */
+  /** The processes whose timers have used each path. */
   private readonly timerUses = new Map<string, Map<string, Set<Use>>>();
+  /** The paths that a timer, and that anything else, has opened or changed. A file may stay open for many schedules. */
+  readonly timerPaths = new Set<string>();
   private readonly clientPaths = new Set<string>();
   readonly logs = new RotatedLogs();
 
@@ -30,7 +32,8 @@ export class Sharing {
   add(path: string, actor: string, use: Use, timerOf?: string): void {
     addUse(this.uses, path, actor, use);
     if (timerOf !== undefined) addUse(this.timerUses, path, timerOf, use);
-    else this.clientPaths.add(use === 'list' ? `${path}/` : path);
+    if (use !== 'examine')
+      (timerOf === undefined ? this.clientPaths : this.timerPaths).add(use === 'list' ? `${path}/` : path);
   }
 
   /** Only a generated token that the service has issued is a session id. Another cookie may select shared data. */
@@ -41,7 +44,7 @@ export class Sharing {
   }
 
   clear(): void {
-    for (const each of [this.uses, this.timerUses, this.clientPaths, this.sessionIds]) each.clear();
+    for (const each of [this.uses, this.timerUses, this.sessionIds]) each.clear();
   }
 
   sharedFiles(): SharedFile[] {
@@ -74,7 +77,7 @@ export class Sharing {
     return family.length > 0 && !uses.flatMap(accessesOf).includes('read');
   }
 
-  /** Only timers use the file, as with a backup, and no process reads what another has written. */
+  /** Only timers open the file, as with a backup, and no process reads what another has written. */
   private isOutputOfTimers(path: string): boolean {
     if (this.clientPaths.has(path) || this.clientPaths.has(`${dirname(path)}/`)) return false;
     const uses = [...(this.timerUses.get(path)?.values() ?? [])];
