@@ -86,20 +86,9 @@ export async function runScan(
   const { base, notes } = await findBase(since, source, plan.testbed, services);
   if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
   const operations = await loadOpenApi(file, source.directory, services);
-  const selection = [
-    only,
-    shard,
-    strict,
-    request.reference && 'reference',
-    base && { since, commit: base.commit },
-  ].filter(Boolean);
-  const key = JSON.stringify([
-    'service scan 1',
-    source.directory,
-    source.name.split('/').at(-1),
-    argument,
-    ...selection,
-  ]);
+  const selection = [only, shard, strict, request.reference && 'reference', base && { since, commit: base.commit }];
+  const place = [source.directory, source.name.split('/').at(-1)];
+  const key = JSON.stringify(['service scan 1', ...place, argument, ...selection.filter(Boolean)]);
   const inputsWithout = (earlierOutputs: readonly string[]): SearchInputs => ({
     ...services.projectState(source.environment, [...earlierOutputs, ...outputPaths]),
     file: fingerprintInput(source.document, recording),

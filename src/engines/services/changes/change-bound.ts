@@ -2,7 +2,7 @@
 import { ANY_DATA } from '../model/conflicts.ts';
 import { PASS, type ScanCase } from '../plans/cases.ts';
 import { isGet, type Step } from '../recording/step.ts';
-import { type Access, type Behavior } from './behavior.ts';
+import type { Access, Behavior } from './behavior.ts';
 import type { ChangedCode } from './changed-code.ts';
 import type { BehaviorDifference } from './compare-behavior.ts';
 

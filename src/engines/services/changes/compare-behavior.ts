@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import { ANY_DATA } from '../model/conflicts.ts';
-import { type Access, type Behavior } from './behavior.ts';
+import type { Access, Behavior } from './behavior.ts';
 import { type ColumnChange, type Matcher, matcherOf } from './replay-values.ts';
 import { compareSchemas, type SchemaDifference } from './schema-parts.ts';
 

@@ -127,14 +127,11 @@ export function causeOf(run: ServiceRun, plan: ServicePlan, shown: Cause['operat
           ...subjects.map((subject) => [kind, names, operationOf(read?.actor), subject]),
         ];
   if (subjects.length > 0 && subjects.every((each) => incidental.includes(each))) keys.push(subjects);
-  const isPageView = plan.actions.every(({ requests }) =>
-    requests.every((each) => 'method' in each && each.method === 'GET'),
-  );
   const isVisible = findExtraSuccess(run) !== undefined;
   const isSideEffect =
     subjects.length > 0 &&
     !(isVisible && isCause && isImportant(resource)) &&
-    (isPageView || !subjects.some(isImportant));
+    (isPageView(plan) || !subjects.some(isImportant));
   const data = [subjects, damaged ?? [], failed?.writes?.map(maskValues) ?? [], isCause ? resource : []].flat();
   return {
     symptom,
@@ -157,6 +154,10 @@ export function causeOf(run: ServiceRun, plan: ServicePlan, shown: Cause['operat
       (isVisible ? 0 : rankOfDamage(differences, resource)) +
       (isSideEffect || noteOf(run, plan) ? FINDING_KINDS.length : 0),
   };
+}
+
+function isPageView({ actions }: ServicePlan): boolean {
+  return actions.every(({ requests }) => requests.every((each) => 'method' in each && each.method === 'GET'));
 }
 
 /** Within a kind, damage to the data of the stale read precedes other damage, and that precedes a lost count. */

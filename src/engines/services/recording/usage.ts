@@ -2,8 +2,8 @@
 
 import { variableText } from '../../../kernel/services/expand-variables.ts';
 import { sessionIdsOf } from '../../../kernel/services/session-ids.ts';
-import { isQuery } from '../model/meaning.ts';
 import { maskValues } from '../model/masks.ts';
+import { isQuery } from '../model/meaning.ts';
 import { type Item, subjectOf, subjectsOf } from '../model/outcome.ts';
 import { effectsOf } from '../model/schedule.ts';
 import type { DataUsage } from '../model/service-plan.ts';

@@ -1,7 +1,7 @@
 /** A private copy of a SQLite database. The application runs its own SQLite, under the library in native/sqlite. */
 
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fail, renderReceived } from '../../../../kernel/failure.ts';
 import type { Relation } from '../../../../kernel/services/migration.ts';
 import type { Revert } from '../../../../kernel/services/testbed.ts';
