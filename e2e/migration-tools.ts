@@ -42,7 +42,9 @@ async function compareFolders(tool: RealName, env: Record<string, string>): Prom
         try {
           counts[await comparison.run(tool, seed)] += 1;
         } catch (error) {
-          differences.push(`seed ${seed}, ${store}: ${error}\n${JSON.stringify(composeFolder(tool, seed).added)}`);
+          differences.push(
+            `seed ${seed}, ${store}: ${String(error)}\n${JSON.stringify(composeFolder(tool, seed).added)}`,
+          );
         }
     }
   } finally {
@@ -112,7 +114,7 @@ class Comparison {
       expected.filter((line) => !actual.includes(line)),
       actual.filter((line) => !expected.includes(line)),
     ];
-    expectThat(lacking.length + extra.length === 0, `quorate has [${extra}] instead of [${lacking}]`);
+    expectThat(lacking.length + extra.length === 0, `quorate has [${extra.join()}] instead of [${lacking.join()}]`);
     return isSuccess ? 'applied' : 'failed';
   }
 
@@ -126,7 +128,7 @@ class Comparison {
     }
     this.address ||= `${await directUrl(testbed, 'postgres')}?sslmode=disable`;
     const client = await CLIENTS.postgres(this.address, {});
-    await client.run(RESET).finally(client.close);
+    await client.run(RESET).finally(() => client.close());
   }
 
   private async apply(tool: RealName, paths: readonly string[]): Promise<Exit> {

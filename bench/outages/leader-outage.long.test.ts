@@ -16,5 +16,5 @@ test.each(questions)('$recording.id with $recording.nodes.length nodes: $faultCl
   const { killed, silent } = leaderOutage(detector, fitSettings(detector, 1, Object.fromEntries(values)));
   const { minMs = 0, maxMs = 0 } = (question.faultClass === 'leader_killed' ? killed : silent) ?? {};
   const realS = realLengths(question);
-  expect(agrees((minMs + maxMs) / 2000, realS), `${minMs} to ${maxMs} ms against ${realS} s`).toBe(true);
+  expect(agrees((minMs + maxMs) / 2000, realS), `${minMs} to ${maxMs} ms against ${realS.join()} s`).toBe(true);
 });

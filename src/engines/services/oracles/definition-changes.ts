@@ -19,7 +19,8 @@ const SUCCESSORS: Partial<Record<Kind, readonly Kind[]>> = {
 };
 
 const hasSameName: Match = (old, current) => old.kind === current.kind && old.name === current.name;
-const hasSameColumns: Match = (old, current) => old.kind === current.kind && `${old.columns}` === `${current.columns}`;
+const hasSameColumns: Match = (old, current) =>
+  old.kind === current.kind && old.columns?.join() === current.columns?.join();
 const hasSameText: Match = (old, current) =>
   hasSameColumns(old, current) && (old.text === current.text || normalize(old.text) === normalize(current.text));
 const isUnchanged: Match = (old, current) => hasSameName(old, current) && hasSameText(old, current);

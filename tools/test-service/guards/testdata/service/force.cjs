@@ -2,7 +2,7 @@
  * Forces the harmful order without a proxy or a scheduler, and prints whether the harm occurred. The route `first` stops
  * at its window, where `second` runs. With `crash`, it fails there instead, and `second` follows.
  */
-const { once } = require('node:events');
+const events = require('node:events');
 const { createServer } = require('node:http');
 const { setTimeout: sleep } = require('node:timers/promises');
 const { handle } = require('./clients.cjs');
@@ -15,7 +15,7 @@ const { first, second, crash, isGuarded, stubs } = JSON.parse(process.argv[2]);
 async function openStub(name) {
   const keys = new Set();
   const server = createServer(({ headers }, response) => response.end(void keys.add(headers['idempotency-key'] ?? {})));
-  await once(server.listen(0, '127.0.0.1'), 'listening');
+  await events.once(server.listen(0, '127.0.0.1'), 'listening');
   process.env[`${name.toUpperCase()}_URL`] = `http://127.0.0.1:${server.address().port}`;
   return [name, keys];
 }

@@ -10,8 +10,9 @@ async function serve(request, response) {
 
 async function poll() {
   await handle(routes.job, { window: () => {} });
-  setTimeout(poll, 5_000);
+  setTimeout(() => void poll(), 5_000);
 }
 
+const server = createServer((request, response) => void serve(request, response));
 if (process.argv[2] === 'worker') void poll();
-else void Promise.resolve(routes.start?.()).then(() => createServer(serve).listen(process.env.PORT));
+else void Promise.resolve(routes.start?.()).then(() => server.listen(process.env.PORT));
