@@ -106,7 +106,7 @@ describe('behavior of a product that the simulation lacks', () => {
   test('an etcd leader that restarts empty', async () => {
     const faults = [{ kind: 'crash', at_ms: 500, until_ms: 1000, nodes: ['leader'], loses_disk: true }];
     const { summary } = await resultOf({ ...short, system: 'etcd', faults });
-    expect(summary).toMatch(/^The simulation does not model what etcd does .* empty disk/);
+    expect(summary).toMatch(/^The simulation of etcd does not model .* empty disk/);
   });
 
   test.each([

@@ -220,7 +220,7 @@ test('a part that is gone or disabled is a removal, and a replaced one is only l
 
 test.each(STORES)('on %s, a write is reported if only the migration has broken it', async (store) => {
   const child = (action: string): string => `create table child (e int, foreign key (e) references e (id) ${action});`;
-  const schema = `${tables(...'abcdefg')} create table log (n int); ${child('on delete cascade')}
+  const schema = `${tables(...'abcdefg'.split(''))} create table log (n int); ${child('on delete cascade')}
     ${trigger(store, 'a', 'update', 'insert into log values (1)')} ${trigger(store, 'd', 'update', 'insert into log values (1, 2, 3)')}`;
   const sql = `alter table log add m int; alter table d add n int;
     alter table f add g int references g (id); update f set g = id;

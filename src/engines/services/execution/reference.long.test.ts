@@ -103,3 +103,8 @@ test.each<[string, keyof typeof SEARCHES, string, WorkerKind?]>([
 ])('%s', async (_, name, text, worker) => {
   expect(await SEARCHES[name](serviceOf(text, worker), false)).toBe('POST /p0,POST /p1');
 });
+
+test('a timer that repeats an earlier write is deferred work', async () => {
+  const service = serviceOf('increment a b; timerOnConflict a b | add a b', undefined);
+  expect(await SEARCHES['a scan of pairs with polls in the web process'](service, false)).toBe('POST /p0 and POST /p1');
+});

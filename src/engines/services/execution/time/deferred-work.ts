@@ -9,11 +9,13 @@ import { type Exchange, labelOf } from '../../model/schedule.ts';
 /** The work that follows a jump of the clock, although no request began it and no poll found it. */
 export function deferredWorkOf(exchanges: readonly Exchange[], workers: readonly string[]): Exchange[] {
   const causes = new Set<string>();
-  return exchanges.filter(({ role, actor, task, atMs, isSignificant, isPoll, isRoutine, isOverdue }) => {
+  return exchanges.filter(({ role, actor, task, atMs, isSignificant, isPoll, isRoutine, isOverdue, hasEffect }) => {
     // A worker runs each job as a task of its own. In a replica, another task may be the timer of a request.
     const key = `${workers.includes(actor) ? actor : task} ${atMs}`;
     if (role === 'request' || (isOverdue && isSignificant) || (isPoll && isRoutine === false)) causes.add(key);
-    return role === 'round-trip' && atMs > 0 && isSignificant && !isPoll && !isRoutine && !causes.has(key);
+    // A request's timer that repeats an earlier write makes no progress, but it may undo the write of another request.
+    const isWork = isSignificant || (hasEffect === true && !workers.includes(actor));
+    return role === 'round-trip' && atMs > 0 && isWork && !isPoll && !isRoutine && !causes.has(key);
   });
 }
 
