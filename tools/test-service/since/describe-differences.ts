@@ -116,7 +116,8 @@ function lineOf(difference: BehaviorDifference, request = ''): Line {
 
 function describeDefinition({ before, after }: SchemaDifference): Line['parts'] {
   const { kind, name, text } = itemAt([after ?? [], before ?? []].flat(), 0);
-  const title = kind === 'body' ? 'a definition' : name.startsWith(kind) ? name : `${kind} ${name}`;
+  // A part without a name has one such as `not_null(id)`, which repeats its kind.
+  const title = kind === 'body' ? 'a definition' : `${kind} ${name.replace(/^\w+(?=\()/, '')}`;
   if (before && after) return ['The schema of', `has ${title} ${describeEdit(before.text, after.text)}`];
   const verb = after ? 'now has' : 'no longer has';
   return kind === 'body' ? [`The schema ${verb}`] : ['The schema of', `${verb} ${title}: ${quote([text])}`];

@@ -90,7 +90,7 @@ describe('a scan since a revision', () => {
       );
   });
 
-  test('compares with the merge base, whose results last until the next CI run, and confirms no existing finding', async () => {
+  test('compares with the merge base, whose results last until the next CI run, and confirms an existing finding once', async () => {
     const { resultOf, edit, git } = open();
     git('branch', 'topic');
     edit('likes.cjs', 'from likes', `from likes${LOCK}`);
@@ -102,7 +102,7 @@ describe('a scan since a revision', () => {
       const { verdict, scan, cost } = await resultOf({ ...since, since: 'tip', response_format: 'detailed' });
       return [verdict, scan.since.existing.length, cost.starts];
     };
-    expect(await scan()).toEqual(['holds', 1, 4]);
+    expect(await scan()).toEqual(['holds', 1, 6]);
     vi.stubEnv('GITHUB_RUN_ID', '2');
     expect(await scan()).toEqual(['holds', 1, 2]);
   });
@@ -196,7 +196,10 @@ describe('a scan since a revision', () => {
     const { resultOf, edit } = open();
     edit('schema.sql', ' primary key', '');
     const { differences } = (await resultOf({ ...since, schedules: 1 })).scan.since;
-    expect(differences).toMatchObject([{ text: 'The schema of counters no longer has unique (id)' }]);
+    expect(differences).toMatchObject([
+      { text: 'The schema of counters no longer has not null (id): `NOT NULL`' },
+      { text: 'The schema of counters no longer has unique counters_pkey: `PRIMARY KEY (id)`' },
+    ]);
   });
 
   test('follows the functions of a Python service', async () => {
