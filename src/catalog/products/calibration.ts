@@ -1,5 +1,5 @@
 /**
- * What a simulation may claim about a product. A calibrated fault gets a verdict and a time, an unmodeled fault gets
+ * These tables limit the claims of a simulation. A calibrated fault gets a verdict and a time, an unmodeled fault gets
  * neither, and any other fault gets only a verdict.
  * bench/outages/simulator-score.long.test.ts compares every calibration with both sets of measurements.
  */
