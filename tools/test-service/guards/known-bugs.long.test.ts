@@ -44,6 +44,24 @@ test('an edited read does not make an existing race new', async () => {
   expect([verdict, scan.since?.existing.length]).toEqual(['holds', 1]);
 });
 
+test('an accepted failure covers the writes that its request has left', async () => {
+  const project = new GuardProject({
+    ...rowOf('postgres: a row lock'),
+    schema: 'create table pages (title text); create table terms (id int primary key);',
+    routes: {
+      publish: `await sql("insert into pages values ('a')");
+        await sql('select * from pages');
+        if ((await sql('select id from terms')).length === 0) await sql('insert into terms values (1)');`,
+    },
+    requests: [{ post: '/publish' }],
+  });
+  const race = { ...SCAN, only: 'POST /publish twice' };
+  const known = idsOf(await scanIn(project.directory, race));
+  expect(known).toEqual([expect.stringMatching(/^error-terms/)]);
+  project.accept(known);
+  expect(await scanIn(project.directory, race)).toMatchObject({ verdict: 'holds', scan: { accepted: known } });
+});
+
 test('a mail that the base repeats hides no repeated charge after it', async () => {
   const row = rowOf('postgres: an idempotency key');
   const pay = row.routes.pay!.replace("await post('BANK'", "await post('MAIL'); $&");

@@ -37,7 +37,10 @@ export class OtherFindings {
     if (found.some(({ id }) => covers(id, symptom))) return true;
     const known = this.knownIds.find((id) => covers(id, symptom));
     const hasOtherData = own.data.length > 0 && data.length > 0 && !data.some((each) => own.data.includes(each));
-    if (known === undefined && !(isConfirmed && hasOtherData && hasOwnConflict(run, plan))) return false;
+    // The run has continued past another finding, so its damage may be a consequence of that one.
+    const isSeparate =
+      (found.length > 0 && run.schedule.waived !== undefined) || (hasOtherData && hasOwnConflict(run, plan));
+    if (known === undefined && !(isConfirmed && isSeparate)) return false;
     found.push({ id: known ?? findingId(symptom.kind, subject, [symptom]), status: known ? 'known' : 'new' });
     return true;
   }

@@ -103,7 +103,8 @@ export class RaceOracle implements Oracle {
     const { plan, emit } = this.context;
     const { schedule, unanswered, realTimePrograms } = run;
     const failing = (violation: Violation): ServiceRun => ({ ...run, violation, pending: undefined });
-    const error = schedule.waived?.includes(RACE_ERRORS) ? undefined : this.raceErrors.judge(run);
+    const hasKnownError = schedule.waived?.includes(RACE_ERRORS) === true;
+    const error = hasKnownError ? undefined : this.raceErrors.judge(run);
     const failure = run.violation ?? error ?? this.topologyErrors.judge(run);
     if (failure !== undefined) return failing(failure);
     if (unanswered !== undefined && realTimePrograms.length === 0 && !schedule.deviations.some(isFault))
@@ -136,6 +137,8 @@ export class RaceOracle implements Oracle {
       doubtfulKeys: isDoubtful ? mismatch.differences.map(({ resource }) => resource) : [],
     });
     if (mismatch === undefined || isDoubtful || (fault === 'lag' && mismatch.kind === 'response')) return run;
+    // Unlike a refusal, a failure does not promise to have no effect. Its partial writes belong to the known bug.
+    if (hasKnownError && mismatch.kind === 'refusal') return run;
     const subjects = formatList([...new Set(mismatch.differences.map(subjectOf))]);
     if (isUnrepeatable)
       return {
