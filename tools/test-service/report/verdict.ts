@@ -216,7 +216,7 @@ function notesOf(record: SearchRecord): string[] {
       ([reason, count]) => `The processes restarted for ${plural(count, 'run')}, because ${reason}.`,
     ),
     record.missedPolls > 0
-      ? `In ${plural(record.missedPolls, 'schedule')}, the heartbeat or empty poll that was to get the fault did not recur.`
+      ? `In ${plural(record.missedPolls, 'schedule')}, the heartbeat, empty poll or repeated job that was to get the deviation did not recur.`
       : '',
     record.clockArtifacts > 0
       ? `${plural(record.clockArtifacts, 'schedule')} failed when the clock jumped over timers, and passed when each timer fired on time.`

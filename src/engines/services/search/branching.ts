@@ -12,6 +12,7 @@ import { Counter } from '../model/counter.ts';
 import { APPLIES_TO, isWebhookRequest } from '../model/deviations.ts';
 import { maskTimesAndTokens } from '../model/masks.ts';
 import { clausesOf } from '../model/meaning.ts';
+import { laterRounds } from '../model/recurring-jobs.ts';
 import {
   type Deviation,
   type DeviationKind,
@@ -105,6 +106,7 @@ class Walk {
   private readonly exchanges: readonly Exchange[];
   private readonly space: Space;
   private readonly workingTasks: ReadonlySet<number>;
+  private readonly laterRounds: ReadonlySet<Exchange>;
   private index = 0;
   private unstarted: readonly string[];
   private readonly occurrences = new Counter();
@@ -119,6 +121,7 @@ class Walk {
     this.exchanges = exchanges;
     this.unstarted = order;
     this.space = space;
+    this.laterRounds = new Set(exchanges.filter(laterRounds()));
     this.workingTasks = new Set(exchanges.filter(({ isSignificant }) => isSignificant).map(({ task }) => task));
   }
 
@@ -152,6 +155,7 @@ class Walk {
       occurrence,
       position: fingerprint(position),
       ...(isPoll && poll),
+      ...(this.laterRounds.has(exchange) && { isOptional: true }),
     };
   }
 

@@ -7,7 +7,9 @@
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
 import { affects, isOpaque } from '../../model/conflicts.ts';
 import { Counter } from '../../model/counter.ts';
-import { maskTimesAndTokens, maskValues } from '../../model/masks.ts';
+import { maskValues } from '../../model/masks.ts';
+import { onlyEndsTransaction } from '../../model/meaning.ts';
+import { laterRounds } from '../../model/recurring-jobs.ts';
 import { type Exchange, labelOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import type { Housekeeping } from '../time/housekeeping.ts';
@@ -306,29 +308,18 @@ export class ProcessMemory {
     });
   }
 
-  /** A commit only repeats the writes of its transaction. */
+  /** A bare commit only repeats the writes of its transaction. */
   private isWork(exchange: Exchange): boolean {
-    const { isSignificant, isRoutine, verb, hasEffect, reply = '' } = exchange;
+    const { isSignificant, isRoutine, hasEffect, reply = '' } = exchange;
     const housekeeping = this.housekeeping();
-    if (!isSignificant || isRoutine || verb === 'commit' || housekeeping.isStartupWork(exchange)) return false;
+    if (!isSignificant || isRoutine || onlyEndsTransaction(exchange) || housekeeping.isStartupWork(exchange))
+      return false;
     return !housekeeping.isPeriodic(exchange) || (hasEffect === true && !housekeeping.isRoutine(exchange, reply));
   }
 }
 
 export function isRateLimited({ status }: Exchange): boolean {
   return status === 429;
-}
-
-/** Recognizes the repetitions of a recurring job. Their number depends on the timers, and on the process whose poll wins. */
-function laterRounds(): (exchange: Exchange) => boolean {
-  const firstMs = new Map<string, number>();
-  const polled = new Set<number>();
-  return ({ target, text, reply = '', atMs, isPoll, task }) => {
-    if (isPoll) polled.add(task);
-    const key = `${target} ${maskTimesAndTokens(text)} ${maskTimesAndTokens(reply)}`;
-    if (!firstMs.has(key)) firstMs.set(key, atMs);
-    return polled.has(task) && firstMs.get(key) !== atMs;
-  };
 }
 
 function hasOverlappingRequests({ exchanges }: Trace): boolean {

@@ -10,6 +10,7 @@
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
 import { affects } from '../../model/conflicts.ts';
 import { maskTimesAndTokens } from '../../model/masks.ts';
+import { onlyEndsTransaction } from '../../model/meaning.ts';
 import {
   type Exchange,
   effectsOf,
@@ -80,8 +81,8 @@ export class StateMerging<Run extends ServiceRun> {
     const work = workOf(run).filter(({ wasBlocked }) => !wasBlocked);
     const conflicts = (a: Exchange, b: Exchange): boolean =>
       a.actor !== b.actor &&
-      (a.isRead || b.verb !== 'commit') &&
-      a.verb !== 'commit' &&
+      (a.isRead || !onlyEndsTransaction(b)) &&
+      !onlyEndsTransaction(a) &&
       (affects(a, b) || affects(b, a));
     return (
       new Set(actors).size > 1 &&
@@ -110,7 +111,7 @@ export class StateMerging<Run extends ServiceRun> {
 
   private enqueuersOf({ context }: Executor, run: ServiceRun): string[] {
     return effectsOf(workOf(run)).flatMap((write) =>
-      write.verb !== 'commit' && context.housekeeping.idle.some((poll) => affects(write, poll)) ? write.actor : [],
+      !onlyEndsTransaction(write) && context.housekeeping.idle.some((poll) => affects(write, poll)) ? write.actor : [],
     );
   }
 }
