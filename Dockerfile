@@ -1,6 +1,8 @@
 # The image of `quorate container up`; see docs/start/container.md. The context is the built package.
 ARG BASE=debian:bookworm-slim
+ARG NODE=22
 FROM node:22-bookworm-slim AS node
+FROM node:$NODE-slim AS service-node
 
 FROM $BASE
 USER root
@@ -18,16 +20,18 @@ RUN groupadd --non-unique --gid $GID quorate \
  && useradd --non-unique --uid $UID --gid $GID --no-log-init --create-home --shell /bin/bash quorate \
  && git config --system safe.directory '*'
 
-# quorate has its own Node, so that a service keeps the one of the base image.
+# A service gets the Node of the base image, or else its own version. Corepack always comes from quorate's Node.
 COPY --from=node /usr/local /opt/node
+COPY --from=service-node /usr/local /opt/service-node
 RUN printf '#!/bin/sh\nexec /opt/node/bin/node /opt/quorate/dist/quorate.mjs "$@"\n' > /usr/local/bin/quorate \
- && chmod 755 /usr/local/bin/quorate
+ && chmod 755 /usr/local/bin/quorate \
+ && rm -f /opt/service-node/bin/corepack
 COPY package.json /opt/quorate/
 COPY examples /opt/quorate/examples
 COPY dist /opt/quorate/dist
 
 ARG VENV=/project/.venv
-ENV PATH="$VENV/bin:$PATH:/opt/node/bin"
+ENV PATH="$VENV/bin:/home/quorate/.local/bin:$PATH:/opt/service-node/bin:/opt/node/bin"
 WORKDIR /project
 ENTRYPOINT []
 CMD ["bash"]

@@ -47,10 +47,10 @@ async function buildSystem(debian: string, run: Run): Promise<void> {
   writeFileSync(join(debian, 'usr/sbin/policy-rc.d'), '#!/bin/sh\nexit 101\n', { mode: 0o755 });
   rmSync(join(debian, 'opt/quorate'), { recursive: true, force: true });
   for (const line of readFileSync(join(ROOT, 'Dockerfile'), 'utf8').replaceAll('\\\n', '').split('\n')) {
-    const [instruction, from = '', to = ''] = line.split(' ');
+    const [instruction, from = '', to = '', stageTarget = ''] = line.split(' ');
     if (instruction === 'RUN') await inside(line.slice('RUN '.length));
     if (instruction !== 'COPY') continue;
-    if (from === '--from=node') cpSync(process.execPath, join(debian, 'opt/node/bin/node'));
+    if (from.startsWith('--from=')) cpSync(process.execPath, join(debian, stageTarget, 'bin/node'));
     else cpSync(join(ROOT, from), join(debian, to, to.endsWith('/') ? basename(from) : ''), { recursive: true });
   }
   await inside('apt-get update -qq && apt-get install -qq --no-install-recommends openssh-server python3-psycopg');

@@ -14,6 +14,7 @@ import { auditChecks } from './audit.ts';
 import { type Check, type CheckContext, runChecks } from './check.ts';
 import { claudeCodeChecks } from './claude-code.ts';
 import { conformanceChecks } from './conformance.ts';
+import { containerChecks } from './container.ts';
 import { crashChecks } from './crash.ts';
 import { diagramChecks } from './diagrams.ts';
 import { electionSettingsChecks } from './election-settings.ts';
@@ -67,6 +68,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   products: productChecks,
   install: installChecks,
   linux: linuxChecks,
+  container: containerChecks,
 };
 
 const root = fileURLToPath(new URL('../', import.meta.url)).replace(/\/$/, '');

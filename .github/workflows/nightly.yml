@@ -15,7 +15,11 @@ jobs:
       all: true
 
   container:
-    runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
@@ -40,3 +44,22 @@ jobs:
           quorate test quorate-findings
           quorate container down
           test -z "$(docker container ls --all --quiet --filter name=quorate-)$(docker volume ls --quiet --filter name=quorate-)"
+      - name: Keep the packages of a Node workspace on the host
+        run: |
+          mkdir -p "$RUNNER_TEMP/workspace/apps/docs"
+          cp -r examples/raft "$RUNNER_TEMP/workspace/apps/api"
+          cd "$RUNNER_TEMP/workspace"
+          git init
+          echo 20 > .nvmrc
+          echo '{"workspaces":["apps/*"],"dependencies":{"ms":"2.1.3"}}' > package.json
+          echo '{"name":"docs","dependencies":{"ms":"2.0.0"}}' > apps/docs/package.json
+          echo '{"name":"api"}' > apps/api/package.json
+          npm install
+          touch node_modules/ms/host apps/docs/node_modules/ms/host
+          cd apps/api
+          quorate container up --stores sqlite
+          name=$(docker container ls --quiet --filter name=quorate-)
+          docker exec "$name" node --print 'require("ms") && process.version' | grep '^v20'
+          quorate test raft.mjs --schedules 100
+          quorate container down
+          ls ../../node_modules/ms/host ../docs/node_modules/ms/host

@@ -6,7 +6,7 @@ import { addCommand } from '../help.ts';
 
 export function addContainerCommand(program: Command, cli: CliContext): void {
   const container = addCommand(program, 'container', {
-    summary: 'run the tests in Docker, on macOS and Windows',
+    summary: 'run the tests in Docker (experimental)',
     description:
       'Service tests need Linux. While a project has a container, the test commands and tools run in it; sweeps and the library do not.\n\n' +
       'To use another Linux, install this version of quorate there, and set QUORATE_LINUX to the command that reaches it: ' +
@@ -21,7 +21,7 @@ export function addContainerCommand(program: Command, cli: CliContext): void {
   })
     .option(
       '--base <image>',
-      'a Debian-based image with your toolchain, e.g. python:3.13; default Debian with Node and Python',
+      'a Debian-based image with your toolchain, e.g. python:3.13; default Debian with the Node and Python that the project names',
     )
     .option('--stores <names>', 'the stores to install; default those of quorate.yaml, or postgres,mysql,redis')
     .action(async (flags: ContainerFlags) => (await import('../container/lifecycle.ts')).containerUp(cli, flags));

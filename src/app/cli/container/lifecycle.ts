@@ -31,7 +31,12 @@ export function containerUp({ terminal, stateDirectory }: CliContext, flags: Con
   run(docker, plan.run);
   withWriteErrors(file, () => writeFileSync(file, docker));
   const exec = `docker exec ${name} COMMAND`;
-  for (const args of plan.setup) run(docker, args, `The container is running. Install the dependencies with: ${exec}`);
+  for (const args of plan.setup)
+    run(
+      docker,
+      args,
+      `The container is running. For another toolchain, pass --base IMAGE. Or install the dependencies with: ${exec}`,
+    );
   if (terminal.environment.QUORATE_LINUX) terminal.err.write('Unset QUORATE_LINUX, which overrides the container.\n');
   terminal.out.write(
     `The tests of ${root} now run in the container ${name}.\n` +

@@ -1,12 +1,15 @@
 /** Derives the Docker commands of `quorate container up` from the files of a project. */
-import { existsSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, lstatSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { isMap, parseDocument } from 'yaml';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { isInside } from '../../../runtime/files/is-inside.ts';
 import { packageFolder } from '../../../runtime/package-folder.ts';
-import { ProjectFolder } from '../../../runtime/services/project-folder.ts';
-import { linuxPath } from '../../linux/paths.ts';
-import { containerName } from '../../linux/target.ts';
+import { linuxPath, realPath } from '../../linux/paths.ts';
+import { ancestorsOf, containerName } from '../../linux/target.ts';
+import { readText, refuseLayout } from './layout.ts';
+import { nodeLayout } from './node-layout.ts';
+import { pythonLayout } from './python-layout.ts';
 
 export interface ContainerFlags {
   readonly base?: string;
@@ -25,34 +28,29 @@ export interface ContainerPlan {
 /** The stores of scripts/install-service-tools.sh. */
 const STORES = ['postgres', 'mysql', 'redis', 'rabbitmq', 'sqlite'];
 const HOME = '/home/quorate';
-/** The volume may hold an environment for the Python of an earlier base image. */
-const PIP_INSTALL = 'rm -rf .venv/* && python3 -m venv .venv && .venv/bin/pip install';
-/** The install commands of each dependency folder, by the file that selects them. The first match wins. */
-const INSTALLERS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  node_modules: {
-    'package-lock.json': 'npm ci',
-    'pnpm-lock.yaml': `corepack pnpm install --frozen-lockfile --store-dir ${HOME}/pnpm`,
-    'yarn.lock': 'corepack yarn install --frozen-lockfile',
-    'package.json': 'npm install --no-package-lock',
-  },
-  '.venv': {
-    'uv.lock': `${PIP_INSTALL} uv && .venv/bin/uv sync --frozen --inexact --python .venv/bin/python`,
-    'requirements.txt': `${PIP_INSTALL} --requirement requirements.txt`,
-    'pyproject.toml': `${PIP_INSTALL} --editable .`,
-  },
-};
+/** These keep the package managers from writing beside their manifests, and from waiting for an answer. */
+const VARIABLES = [
+  'COREPACK_ENABLE_AUTO_PIN=0',
+  'COREPACK_ENABLE_DOWNLOAD_PROMPT=0',
+  'YARN_ENABLE_GLOBAL_CACHE=true',
+  `YARN_INSTALL_STATE_PATH=${HOME}/yarn-install-state.gz`,
+];
 
 /** `root` is the repository, and `folder` is the service in it. */
 export function planContainer(root: string, folder: string, { base, stores }: ContainerFlags): ContainerPlan {
   const name = containerName(root);
   // Windows reports the owner 0, and its mounts are writable by every user.
   const { uid, gid } = process.platform === 'win32' ? { uid: 1000, gid: 1000 } : statSync(root);
-  const installs = installsOf([folder, root]);
-  const volumeFolders = [...new Set([...installs.map(({ output }) => output), ...workspaceModules(root)])];
+  const folders = ancestorsOf(folder).filter((each) => isInside(root, each));
+  const [node, python] = [nodeLayout(root, folders), pythonLayout(folders)];
+  const volumeFolders = [
+    ...new Set([...node.packageFolders, ...python.packageFolders].map((path) => mountPoint(root, path))),
+  ];
   const volumes = [HOME, ...volumeFolders.map((path) => linuxPath(path))];
-  const venv = installs.find(({ output }) => basename(output) === '.venv')?.output;
+  const [venv] = python.packageFolders;
   const buildArgs = {
-    BASE: base,
+    BASE: base ?? (python.version && `python:${python.version}-slim-bookworm`),
+    NODE: node.version,
     STORES: storesOf(folder, stores).join(' '),
     UID: uid,
     GID: gid,
@@ -68,22 +66,14 @@ export function planContainer(root: string, folder: string, { base, stores }: Co
       packageFolder(),
     ],
     run: [
-      ...[
-        'run',
-        '--detach',
-        '--init',
-        '--restart',
-        'unless-stopped',
-        '--name',
-        name,
-        '--label',
-        name,
-        '--user',
-        'quorate',
-      ],
+      ...['run', '--detach', '--init', '--restart', 'unless-stopped'],
+      ...['--name', name, '--label', name, '--user', 'quorate'],
+      ...VARIABLES.flatMap((variable) => ['--env', variable]),
       // Isolation needs pidfd_getfd. The stores use memory only if 2 GiB are free.
       ...['--cap-add', 'SYS_PTRACE', '--shm-size', '4g'],
-      ...mount({ type: 'bind', source: root, target: linuxPath(root) }),
+      ...[root, ...outsideHistory(root)].flatMap((source) =>
+        mount({ type: 'bind', source, target: linuxPath(source) }),
+      ),
       ...volumes.flatMap((target) =>
         mount({ type: 'volume', source: containerName(root + target), target, 'volume-label': name }),
       ),
@@ -92,38 +82,35 @@ export function planContainer(root: string, folder: string, { base, stores }: Co
     setup: [
       // A new volume belongs to root.
       ['exec', '--user', '0', name, 'chown', `${uid}:${gid}`, ...volumes],
-      ...installs.map(({ output, script }) => [
-        'exec',
-        '--workdir',
-        linuxPath(dirname(output)),
-        name,
-        'sh',
-        '-c',
-        script,
+      ...[...node.installs, ...python.installs].map((install) => [
+        ...['exec', '--workdir', linuxPath(install.folder), name],
+        ...['sh', '-c', install.script],
       ]),
     ],
   };
 }
 
-/** A workspace has its lock file in the root of the repository. */
-function installsOf(folders: readonly string[]): { readonly output: string; readonly script: string }[] {
-  return Object.entries(INSTALLERS).flatMap(([output, scripts]) => {
-    for (const [file, script] of Object.entries(scripts))
-      for (const folder of folders) if (existsSync(join(folder, file))) return { output: join(folder, output), script };
-    return [];
-  });
+function mountPoint(root: string, path: string): string {
+  const real = join(realPath(dirname(path)), basename(path));
+  if (!isInside(root, real)) refuseLayout('a local package is outside the repository', dirname(real), 'Move it inside');
+  if (lstatSync(real, { throwIfNoEntry: false })?.isDirectory() === false)
+    refuseLayout('a volume cannot hide a link', real, 'Replace the link by a folder');
+  return real;
 }
 
-/** An installation also writes to the other packages of a workspace. */
-function workspaceModules(root: string): string[] {
-  const manifests = new ProjectFolder(root).files.filter((path) => basename(path) === 'package.json');
-  return manifests.map((path) => join(root, dirname(path), 'node_modules'));
+/** A worktree or a submodule has its history in the `.git` folder of another checkout. */
+function outsideHistory(root: string): string[] {
+  const [, link] = /^gitdir: (.+)/.exec(readText(root, '.git')) ?? [];
+  if (link === undefined) return [];
+  const own = resolve(root, link);
+  const common = resolve(own, readText(own, 'commondir').trim());
+  return existsSync(join(common, 'HEAD')) && !isInside(root, common) ? [common] : [];
 }
 
 /** An empty list selects the default of the install script. */
 function storesOf(folder: string, flag: string | undefined): string[] {
   if (flag === undefined) {
-    const { contents } = parseDocument(new ProjectFolder(folder).read('quorate.yaml'));
+    const { contents } = parseDocument(readText(folder, 'quorate.yaml'));
     return STORES.filter((name) => isMap(contents) && contents.has(name));
   }
   const names = flag.split(',').map((name) => name.trim());
