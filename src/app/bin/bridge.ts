@@ -2,11 +2,22 @@
 import { existsSync } from 'node:fs';
 import { connect } from 'node:net';
 import { PassThrough } from 'node:stream';
+import { Worker } from 'node:worker_threads';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { LOOPBACK } from '../../runtime/services/proxy/link.ts';
 import type { Output } from '../cli/terminal.ts';
-import { type Channel, type CommandJob, openChannel, type Refusal, type Start } from '../linux/protocol.ts';
+import {
+  type Channel,
+  type CommandJob,
+  HEARTBEAT_MS,
+  openChannel,
+  type Refusal,
+  type Start,
+} from '../linux/protocol.ts';
 import { STDIN_STREAM, Streams } from '../linux/streams.ts';
+
+/** A thread sends the heartbeat, because a long check may block the event loop. */
+const HEARTBEAT_SCRIPT = `setInterval(() => require('node:fs').write(1, Buffer.alloc(1), () => {}), ${HEARTBEAT_MS})`;
 
 export async function runBridge(program: string): Promise<void> {
   const channel = openChannel(process.stdin, process.stdout);
@@ -42,6 +53,7 @@ async function runCommand(
   channel: Channel,
   program: string,
 ): Promise<void> {
+  new Worker(HEARTBEAT_SCRIPT, { eval: true }).unref();
   const [{ runCommandLine }, { createProcessContext }] = await Promise.all([
     import('../cli/command-line.ts'),
     import('./process-context.ts'),

@@ -25,6 +25,7 @@ export async function forwardCommand(
   try {
     const session = await Session.open(target, process.cwd(), jobOf(target, args, terminal), interruption);
     interruption.addEventListener('abort', () => session.interrupt());
+    session.watchHeartbeat();
     try {
       return await relay(session, terminal);
     } finally {

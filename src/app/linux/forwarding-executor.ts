@@ -1,10 +1,11 @@
 /**
- * Forwards the tools that start programs to Linux. One connection serves all calls, so deployments stay warm. Each call
+ * Forwards the tools that start programs to Linux. One connection per target keeps the deployments warm. Each call
  * looks the target up, so a new container needs no restart of the server.
  */
 
 import { FailureError, type Result } from '../../kernel/failure.ts';
-import { expandUserPath } from '../../runtime/files/user-path.ts';
+import { isInside } from '../../runtime/files/is-inside.ts';
+import { expandUserPath, resolveUserPath } from '../../runtime/files/user-path.ts';
 import type { RunDescription, ToolResult } from '../../runtime/registry/define-tool.ts';
 import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
 import type { Environment } from '../../runtime/store/state-directory.ts';
@@ -36,8 +37,10 @@ export class ForwardingExecutor implements ToolExecutor {
   private readonly registry: ToolListing;
   private readonly environment: Environment;
   private readonly closing = new AbortController();
-  private server: RemoteServer | undefined;
-  private connecting: Promise<RemoteServer> | undefined;
+  /** The connections, by the root of their container. */
+  private readonly servers = new Map<string | undefined, Promise<RemoteServer>>();
+  /** The arguments of the last forwarded test, whose target has the latest runs. */
+  private lastTest: unknown;
 
   constructor(registry: ToolListing, environment: Environment, options: PooledExecutorOptions) {
     this.local = createPooledExecutor(options);
@@ -57,7 +60,7 @@ export class ForwardingExecutor implements ToolExecutor {
 
   /** Rethrows `localError` unless Linux has the run. */
   async describeRemoteRun(id: string, localError: unknown): Promise<RunDescription> {
-    const target = this.target();
+    const target = this.targetOf(this.lastTest);
     if (target === undefined) throw localError;
     return (await this.connect(target)).describeRun(id).catch(() => {
       throw localError;
@@ -66,14 +69,16 @@ export class ForwardingExecutor implements ToolExecutor {
 
   async close(): Promise<void> {
     this.closing.abort();
-    await this.connecting?.catch(() => {});
-    await Promise.all([this.local.close(), this.server?.close()]);
+    await Promise.allSettled([...this.servers.values()].map(async (server) => (await server).close()));
+    await this.local.close();
   }
 
   /** Returns undefined if the call stays on this machine. */
   private async forward(name: string, args: unknown, options: CallOptions): Promise<Result<ToolResult> | undefined> {
     try {
-      const target = this.target();
+      const located = name === 'read_run' ? this.lastTest : args;
+      const target = this.targetOf(located);
+      if (target !== undefined) this.lastTest = located;
       return target && (await (await this.connect(target)).call(name, this.withLinuxPaths(args, target), options));
     } catch (error) {
       if (options.signal?.aborted || this.closing.signal.aborted) return cancelledCall(name);
@@ -81,24 +86,34 @@ export class ForwardingExecutor implements ToolExecutor {
     }
   }
 
-  /** A server that may start no programs does not start the prefix either. */
-  private target(): Target | undefined {
-    const { programsFolder, stateDirectory } = this.options;
-    return programsFolder === undefined ? undefined : findTarget(programsFolder, this.environment, stateDirectory);
+  /**
+   * The folder may have several projects, each with its own container, so the paths of the call select one. A server that
+   * may start no programs does not start the prefix either.
+   */
+  private targetOf(args?: unknown): Target | undefined {
+    const { programsFolder: folder, stateDirectory } = this.options;
+    if (folder === undefined) return undefined;
+    const paths = PROGRAM_PATHS.flatMap((name): unknown => Object(args)[name])
+      .flatMap((word) => (typeof word === 'string' ? resolveUserPath(folder, word) : []))
+      .filter((path) => isInside(folder, path));
+    return [...paths, folder].map((path) => findTarget(path, this.environment, stateDirectory)).find(Boolean);
   }
 
   private async connect(target: Target): Promise<RemoteServer> {
-    if (this.server?.isConnected) return this.server;
-    this.connecting ??= this.open(target).finally(() => {
-      this.connecting = undefined;
-    });
-    return this.connecting;
+    const known = this.servers.get(target.root);
+    const server = await known;
+    if (server?.isConnected) return server;
+    // A concurrent call has already reconnected.
+    if (this.servers.get(target.root) !== known) return this.connect(target);
+    const opening = this.open(target);
+    this.servers.set(target.root, opening);
+    opening.catch(() => this.servers.delete(target.root));
+    return opening;
   }
 
   private async open(target: Target): Promise<RemoteServer> {
     const { RemoteServer } = await import('./remote-server.ts');
-    this.server = await RemoteServer.open(target, this.options.programsFolder ?? '', this.options, this.closing.signal);
-    return this.server;
+    return RemoteServer.open(target, this.options.programsFolder ?? '', this.options, this.closing.signal);
   }
 
   private withLinuxPaths(args: unknown, { mount }: Target): object {

@@ -1,4 +1,5 @@
 /** Forwards to the built program on this machine, through a shell script. `npm run e2e -- linux` uses real transports. */
+
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,6 +11,7 @@ import { registry } from '../../../tools/index.ts';
 import { renderOutcome } from '../../runtime/registry/call-tool.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
 import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
+import { forwardCommand } from '../cli/forward-command.ts';
 import { ForwardingExecutor } from './forwarding-executor.ts';
 
 const program = join(await builtProgram(), 'quorate.mjs');
@@ -131,6 +133,24 @@ test('a command gets its input, and prints what it prints locally', () => {
   expect(existsSync(join(home, 'pid'))).toBe(false);
 });
 
+test('a command ends if the bridge falls silent', async () => {
+  writeScript('prefix', `echo '{"type":"ready"}'; printf '{"type":"out",\\0"text":"a"}\\n'; sleep 1000`);
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const out = { write: vi.fn(() => void vi.advanceTimersByTime(36_000)), isTerminal: false, columns: 80 };
+  const terminal = {
+    out,
+    err: out,
+    environment: {},
+    nowMs: Date.now,
+    stdin: { chunks: process.stdin, isTerminal: false },
+  };
+  const target = { prefix: [join(home, 'prefix')], isContainer: false };
+  await expect(forwardCommand(target, ['test'], terminal, new AbortController().signal)).rejects.toThrow(
+    'does not respond',
+  );
+  expect(out.write).toHaveBeenCalledWith('a');
+});
+
 test('the exit code of a prefix is not a verdict', () => {
   writeScript('prefix', `echo '{"type":"ready"}'; exit 0`);
   expect(quorate(['test'])).toMatchObject({ status: 2, stderr: expect.stringContaining('linux/unreachable') });
@@ -147,7 +167,7 @@ test.each(['darwin', 'win32'])('each refusal on %s names the next command', (pla
   }
 });
 
-test('a running server uses the container from up until down', async () => {
+test.each(['the project', 'its parent'])('a server for %s uses the container from up until down', async (folder) => {
   delete env.QUORATE_LINUX;
   env.QUORATE_STATE_DIR = home;
   mkdirSync(join(project, '.git'));
@@ -162,10 +182,10 @@ test('a running server uses the container from up until down', async () => {
     writeFileSync(join(home, 'log'), '');
     return log;
   };
-  const { call } = startExecutor();
+  const { call } = startExecutor({ programsFolder: folder === 'the project' ? project : home });
   expect(quorate(['container', 'up']).status).toBe(0);
   expect(takeLog()).toMatch(/STORES=redis .*\nrun .*"source=\S+ ""new"", shop".* chown .*node_modules\n.* npm ci\n$/s);
-  await call();
+  expect(await call({ file: join(project, 'quorate.yaml'), nodes: 0 })).toContain('input/invalid');
   expect(takeLog()).toMatch(/^exec --interactive quorate-\w+ quorate bridge\n$/);
   expect(quorate(['container', 'down']).status).toBe(0);
   expect(takeLog().match(/\w+(?= rm --force found)/g)).toEqual(['container', 'volume', 'image']);

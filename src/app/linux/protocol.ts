@@ -7,6 +7,9 @@ import type { Readable, Writable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import type { PooledExecutorOptions } from '../../runtime/threads/worker-pool.ts';
 
+/** The heartbeat of a command is a zero byte. JSON has none, so it may arrive in the middle of a message. */
+export const HEARTBEAT_MS = 5_000;
+
 export type PoolOptions = Omit<PooledExecutorOptions, 'workerScript' | 'stateDirectory'>;
 
 export interface CommandJob {
@@ -66,7 +69,7 @@ async function* readMessages(input: Readable, onText: (line: string) => void): C
   let pending = '';
   try {
     for await (const chunk of input.iterator({ destroyOnReturn: false })) {
-      const lines = decoder.write(chunk).split('\n');
+      const lines = decoder.write(chunk.includes(0) ? chunk.filter(Boolean) : chunk).split('\n');
       lines[0] = pending + lines[0];
       pending = lines.pop() ?? '';
       for (const line of lines) {

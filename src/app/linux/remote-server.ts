@@ -7,11 +7,10 @@ import type { RunDescription, ToolResult } from '../../runtime/registry/define-t
 import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
 import { FAILURE_KEY, FORWARDED_KEY } from '../mcp/tool-requests.ts';
 import { linuxPath } from './paths.ts';
-import type { Channel, PoolOptions } from './protocol.ts';
+import { type Channel, HEARTBEAT_MS, type PoolOptions } from './protocol.ts';
 import { REPLY_TIMEOUT_MS, Session } from './session.ts';
 import type { Target } from './target.ts';
 
-const HEARTBEAT_MS = 5_000;
 /** The remote pool enforces the time limit of a call, and the heartbeat detects a dead connection. */
 const NO_TIMEOUT_MS = 2 ** 31 - 1;
 

@@ -2,16 +2,19 @@
  * Starts `quorate bridge` behind the operator's prefix. `ssh` passes its arguments to a shell and `docker exec` does
  * not, so no quoting suits both: the command is two fixed words, and everything else travels on its standard input.
  */
+
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdir, rmdir } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import type { Socket } from 'node:net';
+import { dirname, join, relative, sep } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import packageJson from '../../../package.json' with { type: 'json' };
+import { isInside } from '../../runtime/files/is-inside.ts';
 import { programEnvironment } from '../../runtime/processes/program-environment.ts';
 import { failToReach } from './failures.ts';
-import { linuxPath } from './paths.ts';
-import { type Channel, type Job, openChannel } from './protocol.ts';
+import { linuxPath, realPath } from './paths.ts';
+import { type Channel, HEARTBEAT_MS, type Job, openChannel } from './protocol.ts';
 import type { Target } from './target.ts';
 
 /** Long enough for WSL to boot, and shorter than the timeout of an MCP host. */
@@ -31,7 +34,10 @@ export class Session {
 
   /** Resolves when the bridge has accepted the job. `signal` aborts only the wait for that. */
   static async open(target: Target, folder: string, job: Job, signal?: AbortSignal): Promise<Session> {
-    const name = `.quorate-${randomUUID()}`;
+    // In a container, the parents of the project exist only as its mount point.
+    const mounted =
+      target.root && isInside(realPath(folder), target.root) ? relative(realPath(folder), target.root) : '';
+    const name = join(mounted, `.quorate-${randomUUID()}`).replaceAll(sep, '/');
     // A read-only folder gets no marker.
     const marker = await mkdir(join(folder, name)).then(
       () => name,
@@ -84,6 +90,18 @@ export class Session {
   /** The bridge stops its job when its input ends, which also happens if this process is killed. */
   interrupt(): void {
     this.child.stdin.end();
+  }
+
+  /** Times out once the bridge has fallen silent. It counts intervals, because this machine may sleep. */
+  watchHeartbeat(): void {
+    let [bytes, silentMs] = [0, 0];
+    const timer = setInterval(() => {
+      const { bytesRead } = this.child.stdout as Socket;
+      silentMs = bytesRead === bytes ? silentMs + HEARTBEAT_MS : 0;
+      bytes = bytesRead;
+      if (silentMs >= REPLY_TIMEOUT_MS) this.timeOut();
+    }, HEARTBEAT_MS);
+    void this.ended.then(() => clearInterval(timer));
   }
 
   timeOut(): void {

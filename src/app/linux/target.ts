@@ -16,6 +16,8 @@ export interface Target {
   readonly mount?: Mount | undefined;
   /** Whether `quorate container up` manages it. */
   readonly isContainer: boolean;
+  /** The folder that such a container mounts. */
+  readonly root?: string;
 }
 
 /** Returns undefined if the tests run locally. */
@@ -32,7 +34,7 @@ function findContainer(folder: string, stateDirectory: string): Target | undefin
   const root = containerRoot(folder, stateDirectory);
   if (root === undefined) return undefined;
   const docker = readFileSync(containerFile(root, stateDirectory), 'utf8');
-  return { prefix: [docker, 'exec', '--interactive', containerName(root)], isContainer: true };
+  return { prefix: [docker, 'exec', '--interactive', containerName(root)], isContainer: true, root };
 }
 
 /** The project of the registered container that contains `folder`. */
