@@ -171,9 +171,13 @@ describe.skipIf(SKIP_GO)('the Go sandbox', () => {
     expect(node.run(['count', 'release'], 100_000).sort()).toEqual(['1', 'atomic', 'gosched', 'lock', 'select']);
   });
 
+  it('returns an error from a probe of the system', () => {
+    expect(start().run(['lookup'])).toEqual(['true true']);
+  });
+
   it.each([
-    ['spawn', 'it starts a child process (package os/exec)'],
-    ['link', 'it uses the system call path_symlink'],
+    ['spawn', 'it starts a child process (package os/exec) in main.spawn'],
+    ['link', 'it uses the system call path_symlink in main.link'],
     ['hoard', 'a node needs more than 256 MB of memory'],
     ['recurse', 'it recurses more deeply than the WebAssembly stack allows'],
   ])('refuses %s, and still starts the next process', (command, clause) => {

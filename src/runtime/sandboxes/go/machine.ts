@@ -1,9 +1,11 @@
 /** A WebAssembly instance of a patched Go program, with the WASI host that runs one simulated process after another in it. */
+
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import { type NodeHost, type NodeInput, NotSimulatable, SHUTDOWN, VIRTUAL_EPOCH_MS } from '../../../kernel/sandbox.ts';
 import { LinearMemory } from './linear-memory.ts';
 import { REFUSED_FEATURES } from './patch-module.ts';
 import { Preemption } from './preemption.ts';
+import { refuse } from './refusal.ts';
 import { InputQueue, LineSplitter } from './standard-streams.ts';
 import { descriptorFunctions, ERRNO, FileTable, pathFunctions, ROOT_DESCRIPTOR } from './wasi-files.ts';
 import {
@@ -259,16 +261,12 @@ export class Machine {
           this.exports.fuel.value = preemption.refuel();
           return preemption.decide(clockUs);
         },
-        refuse: (feature: number) => {
-          throw new NotSimulatable(REFUSED_FEATURES[feature]?.[1]);
-        },
+        refuse: (feature: number) => refuse(REFUSED_FEATURES[feature]?.[1] ?? ''),
       },
     };
     for (const { module, name } of webAssembly.Module.imports(this.program.module)) {
       imports[module] ??= {};
-      imports[module][name] ??= () => {
-        throw new NotSimulatable(`it uses the system call ${name}`);
-      };
+      imports[module][name] ??= () => refuse(`it uses the system call ${name}`);
     }
     return imports;
   }

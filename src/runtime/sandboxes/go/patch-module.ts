@@ -50,13 +50,14 @@ func init() {
 /** The packages that are compiled without inlining, so that every call of a patched function reaches the patch. */
 export const UNINLINED_PACKAGES: readonly string[] = ['os', 'syscall'];
 
-/** Features that `wasip1` fakes or fails, by the functions that implement them. The index is the argument of `refuse`. */
+/**
+ * Features that `wasip1` fakes or fails, by the functions that implement them. The index is the argument of `refuse`.
+ * Probes such as `os.Executable`, `exec.LookPath` and `user.Current` are not refused: they return an error, as they may in a container.
+ */
 export const REFUSED_FEATURES: readonly (readonly [functions: RegExp, clause: string])[] = [
   [/^(net\.(socket|__Resolver_\.(lookupIPAddr|LookupHost))|syscall\.Socket)$/, 'it uses the network (package net)'],
-  [/^(os_exec\.(LookPath|__Cmd_\.Start)|syscall\.StartProcess)$/, 'it starts a child process (package os/exec)'],
+  [/^(os_exec\.__Cmd_\.Start|syscall\.StartProcess)$/, 'it starts a child process (package os/exec)'],
   [/^(os|syscall)\.Pipe$/, 'it calls os.Pipe'],
-  [/^os\.Executable$/, 'it calls os.Executable'],
-  [/^os_user\.(current|lookup\w+)$/, 'it looks up a user (package os/user)'],
   [/^syscall\.(Raw)?Syscall6?$/, 'it makes a raw system call (syscall.Syscall)'],
   [/^syscall\.Dup2?$/, 'it duplicates a file descriptor (syscall.Dup)'],
   [/^syscall\.Kill$/, 'it sends a signal (syscall.Kill)'],

@@ -74,8 +74,19 @@ var commands = map[string]func(argument string){
 	"recurse": func(string) { fmt.Println(depth(5_000_000)) },
 	"panic":   func(string) { var counts map[string]int; counts["a"]++ },
 	"exit":    func(string) { fmt.Print("unfinished"); os.Exit(3) },
-	"spawn":   func(string) { defer func() { recover() }(); exec.Command("true").Run() },
-	"link":    func(string) { os.Symlink("a", filepath.Join(os.TempDir(), "b")) },
+	"spawn":   spawn,
+	"link":    link,
+	"lookup":  lookUp,
+}
+
+func spawn(string) { defer func() { recover() }(); exec.Command("true").Run() }
+
+func link(string) { os.Symlink("a", filepath.Join(os.TempDir(), "b")) }
+
+func lookUp(string) {
+	_, own := os.Executable()
+	_, other := exec.LookPath("git")
+	fmt.Println(own != nil, other != nil)
 }
 
 func depth(n int) int {
