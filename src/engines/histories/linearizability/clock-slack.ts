@@ -14,7 +14,7 @@ import { checkLinearizability } from './linearizability.ts';
 export type ClockSlack =
   /** The minimum slack at which the history is linearizable. */
   | { readonly outcome: 'holds_from'; readonly slackNs: number }
-  /** Not linearizable even if all operations are concurrent. */
+  /** No error between the clocks of different clients explains the violation. */
   | { readonly outcome: 'never' }
   /** Still violated with a slack of `violatedNs`; larger values were not decided. */
   | { readonly outcome: 'unknown'; readonly violatedNs: number; readonly reason: string }
@@ -30,12 +30,32 @@ export function findClockSlack(
   budget: Budget,
   counterexample: readonly Operation[] = [],
 ): ClockSlack {
+  // One clock orders all operations of a client.
+  const completed = counterexample.filter((operation) => operation.completed !== Infinity);
+  const isOfOneClient = new Set(completed.map(({ process }) => process)).size === 1;
+  if (isOfOneClient && !othersCanExplain(history, spec, budget, completed[0]?.process)) return { outcome: 'never' };
   const lowerBound =
     counterexample.length === 0
       ? undefined
       : searchSlack({ ...history, operations: counterexample }, spec, budget, undefined);
   if (lowerBound?.outcome === 'never') return lowerBound;
   return searchSlack(history, spec, budget, lowerBound?.outcome === 'holds_from' ? lowerBound.slackNs : undefined);
+}
+
+/** Whether the client's results are possible if the other clients' operations may have happened at any time. */
+function othersCanExplain(history: History, spec: ModelSpec, budget: Budget, client: number | undefined): boolean {
+  const own = history.operations.filter(({ process }) => process === client);
+  const others = history.operations.filter(({ process, outcome }) => process !== client && outcome !== 'failed');
+  const operations = [
+    ...others.map((each, invoked): Operation => ({ ...each, outcome: 'open', invoked, completed: Infinity })),
+    ...own.map((each) => ({
+      ...each,
+      invoked: each.invoked + others.length,
+      completed: each.completed + others.length,
+    })),
+  ];
+  const share = subBudget(budget, STEPS_PER_CHECK);
+  return checkLinearizability({ ...history, operations }, spec, { explain: false }, share).verdict !== 'violated';
 }
 
 /** The history is known to be violated with any slack below `lowerBoundNs`. */

@@ -22,7 +22,13 @@ export interface PriorValue {
 /** At most one value per key, in read order. */
 export function findPriorValues(operations: readonly Operation[]): readonly PriorValue[] {
   const accesses = operations.flatMap(accessesOf);
-  const written = new Set(accesses.filter(({ isRead }) => !isRead).map(({ name }) => name));
+  // A failed write explains only the reads that end after it has begun.
+  const readableFrom = new Map<string, number>();
+  for (const { name, operation } of accesses.filter(isWrite))
+    readableFrom.set(
+      name,
+      Math.min(readableFrom.get(name) ?? Infinity, operation.outcome === 'failed' ? operation.invoked : 0),
+    );
   const writtenFrom = new Map<Value, number>();
   for (const { key, isRead, operation } of accesses) {
     if (isRead || operation.outcome !== 'ok') continue;
@@ -31,7 +37,8 @@ export function findPriorValues(operations: readonly Operation[]): readonly Prio
   }
   const priorValues = new Map<Value, PriorValue>();
   for (const { key, value, name, isRead, operation } of accesses) {
-    const isUnwritten = isRead && operation.outcome === 'ok' && value !== null && !isList(value) && !written.has(name);
+    const isEarly = operation.completed < (readableFrom.get(name) ?? Infinity);
+    const isUnwritten = isRead && operation.outcome === 'ok' && value !== null && !isList(value) && isEarly;
     const id = identityOf(key);
     if (!isUnwritten || priorValues.has(id) || operation.invoked > (writtenFrom.get(id) ?? Infinity)) continue;
     priorValues.set(id, { key, value, line: lineOf(operation) });

@@ -9,6 +9,7 @@ import type { Value } from '../history.ts';
 import { identityOf } from '../values.ts';
 import { type AnomalyLog, logKeyAnomaly, newLog, show } from './anomaly.ts';
 import { EdgeList, RW, rowsOf, WR, WW } from './edge-list.ts';
+import { leftOverVersions } from './left-over.ts';
 import { INITIAL, type Observations } from './observations.ts';
 import { addKeyOrders } from './register-key-orders.ts';
 import type { RegisterOptions } from './register-options.ts';
@@ -27,6 +28,8 @@ interface Context {
   readonly readVersion: number[];
   readonly caveats: Set<string>;
   missesOwnWrites: boolean;
+  /** Computed at the first read of a failed write. */
+  leftOver?: ReadonlySet<number>;
 }
 
 /** Maximum number of edges from the readers of one version to later writers. */
@@ -117,9 +120,9 @@ function addRead(context: Context, t: number, key: number, value: Value): void {
     return;
   }
   if (table.outcome[writer] === FAILED) {
-    const isTooEarly = (table.completed[t] as number) < (table.invoked[writer] as number);
-    if (isTooEarly && context.options.hasRealTime !== false) {
-      const detail = 'which had not been written yet; it may be left over from an earlier run';
+    context.leftOver ??= context.options.hasRealTime === false ? new Set() : leftOverVersions(table);
+    if (context.leftOver.has(version)) {
+      const detail = 'which had not been written yet when it was first read; it may be left over from an earlier run';
       logReadAnomaly(context, 'unwritten-read', [t], key, value, detail);
       return;
     }
