@@ -1,9 +1,11 @@
 /** Translates a TLC command line, with the JVM options in front of it, to the input of `check_specification`. */
+
 import { statSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import type { SpecificationRequest } from '../../../../tools/check-specification/schema.ts';
 import { fail } from '../../../kernel/failure.ts';
+import { joinShellWords } from '../../../kernel/shell-words.ts';
 import { isDirectory } from '../../../runtime/files/find-program.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { libraryFolders, splitFolders } from './spec-files.ts';
@@ -36,6 +38,11 @@ const IGNORED: ReadonlyMap<string, number> = new Map([
 /** JVM tuning, properties that TLC does not read, and those that only select its storage or enable \cdot. */
 const IGNORED_JAVA =
   /^-(?:X|ea$|server$|D(?!tlc2\.)|Dtlc2\.(?:tool\.fp\.|TLC\.(?:ide|progressInterval)|tool\.ModelChecker\.BAQueue|tool\.impl\.Tool\.cdot))/;
+/** The other main classes of tla2tools.jar, each with the flags of `quorate spec` that come closest. */
+const OTHER_TOOLS: ReadonlyMap<string, readonly [purpose: string, ...flags: string[]]> = new Map([
+  ['pcal.trans', ['To translate the algorithm in memory and check it']],
+  ['tla2sany.SANY', ['To check only the syntax', '--parse-only']],
+]);
 const EXAMPLE = 'For example: quorate tlc -workers auto -config MC.cfg MC.tla';
 
 /** `take` returns the next argument, which must match the pattern. */
@@ -96,6 +103,7 @@ export function parseTlcArguments(args: readonly string[]): TlcCall {
   const rest = [...args];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (word.startsWith('-')) applyFlag(word, rest, options);
+    else if (OTHER_TOOLS.has(word)) failOnTool(word, rest.at(-1));
     else if (word !== 'tlc2.TLC') modules.push(word);
   }
   const [module, another] = modules;
@@ -111,6 +119,16 @@ export function parseTlcArguments(args: readonly string[]): TlcCall {
   const name = input.config ?? module.replace(/\.tla$/, '');
   const config = findFile(/\.(?:cfg|tla)$/.test(name) ? name : `${name}.cfg`, folders.toSpliced(1, 0, dirname(path)));
   return { ...others, input: { ...input, path, config, module_path: folders } };
+}
+
+function failOnTool(name: string, module = 'Spec.tla'): never {
+  const [purpose, ...flags] = OTHER_TOOLS.get(name) ?? [];
+  return fail('input/invalid', {
+    message: 'this command replaces only the model checker',
+    received: name,
+    expected: 'tlc2.TLC, or no main class',
+    nextStep: `${purpose}: quorate spec ${joinShellWords([module, ...flags])}`,
+  });
 }
 
 function applyFlag(flag: string, rest: string[], options: Options): void {

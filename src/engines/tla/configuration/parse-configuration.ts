@@ -7,7 +7,7 @@ import { type Problem, ProblemError } from '../syntax/problem.ts';
 import { type Source, textAt } from '../syntax/source.ts';
 import type { Expression, Parameter } from '../syntax/syntax-tree.ts';
 import type { ExpressionReader } from '../syntax/token-reader.ts';
-import { readTokens } from '../syntax/tokens.ts';
+import { readTokens, type Token } from '../syntax/tokens.ts';
 import type { Configuration, ListSection, Setting, SingleSection } from './configuration.ts';
 
 /** `inductive` and `evaluate` come only from arguments. */
@@ -46,9 +46,24 @@ export interface ParsedConfiguration {
   readonly problems: readonly Problem[];
 }
 
+/**
+ * TLC takes the reserved words of modules as ordinary names here. quorate also accepts any expression as a value, which
+ * needs those words, so it tries both readings.
+ */
 export function parseConfiguration(source: Source): ParsedConfiguration {
+  const withExpressions = parseWith(source, (token) => token);
+  if (withExpressions.configuration !== undefined) return withExpressions;
+  const withNames = parseWith(source, (token) =>
+    token.type === 'keyword' && !isConfigurationKeyword(token.text) && !/^(?:TRUE|FALSE)$/.test(token.text)
+      ? { ...token, type: 'identifier' }
+      : token,
+  );
+  return withNames.configuration === undefined ? withExpressions : withNames;
+}
+
+function parseWith(source: Source, classify: (token: Token) => Token): ParsedConfiguration {
   try {
-    const reader = new Parser(source, readTokens(source, 0));
+    const reader = new Parser(source, readTokens(source, 0).map(classify));
     const configuration = emptyConfiguration(source);
     while (reader.type !== 'end') readSection(reader, configuration);
     return { configuration, problems: [] };
