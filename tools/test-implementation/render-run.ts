@@ -24,8 +24,10 @@ export function renderRun(
   if (!include.includes('page_html') && !include.includes('timeline_svg')) return {};
   const checked = checkedRun.renderHistory?.();
   // Other findings can override the history checker's verdict, and then its explanation no longer applies.
+  const explained = checked?.finding.verdict === checkedRun.history ? checked : plainHistory(checkedRun);
   const history =
-    lossHistory(checkedRun) ?? (checked?.finding.verdict === checkedRun.history ? checked : plainHistory(checkedRun));
+    lossHistory(checkedRun) ??
+    (explained.finding.proof.length > 0 ? explained : (markedHistory(checkedRun) ?? explained));
   const bands = checkedRun.record.faults.flatMap(({ kind }, index) => {
     const fault = faults[index];
     return fault === undefined
@@ -107,8 +109,25 @@ function lossHistory(checkedRun: CheckedRun): DiagramHistory | undefined {
   );
   return {
     ...plain,
-    finding: { ...plain.finding, sentence: finding.text, proof, culprit: proof.at(-1)?.operation ?? 0 },
+    finding: {
+      ...plain.finding,
+      sentence: finding.text,
+      proof,
+      isOtherCheck: true,
+      culprit: proof.at(-1)?.operation ?? 0,
+    },
   };
+}
+
+/** Marks the operation of the first finding. */
+function markedHistory(checkedRun: CheckedRun): DiagramHistory | undefined {
+  const { record, findings } = checkedRun;
+  const { process, startMs } = findings[0]?.operation ?? {};
+  const index = record.operations.findIndex((each) => each.process === process && each.startMs === startMs);
+  if (index < 0) return undefined;
+  const plain = plainHistory(checkedRun);
+  const culprit = plain.operations.findIndex(({ invokedLine }) => invokedLine === index + 1);
+  return { ...plain, finding: { ...plain.finding, culprit, proof: [{ operation: culprit }], isOtherCheck: true } };
 }
 
 /** The operations as they were recorded, without a witness. */

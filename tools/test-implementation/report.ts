@@ -1,7 +1,13 @@
 /** Builds the result from the overall verdict and the record of the worst run. */
 
 import { successesDuring, tookEffect } from '../../src/engines/harness/checks/fault-effects.ts';
-import { blameOf, describeOperation, type Finding } from '../../src/engines/harness/checks/finding.ts';
+import {
+  blameOf,
+  describeOperation,
+  describeResponse,
+  type Finding,
+} from '../../src/engines/harness/checks/finding.ts';
+import { condenseTraces } from '../../src/engines/harness/checks/log-excerpt.ts';
 import { checkedHistory, toJsonLines } from '../../src/engines/harness/checks/recorded-history.ts';
 import type { LogLine } from '../../src/engines/harness/cluster.ts';
 import { MODEL_ASSUMPTIONS } from '../../src/engines/harness/crashes/describe-crash.ts';
@@ -14,7 +20,6 @@ import { itemAt } from '../../src/kernel/invariant.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
 import type { TestReport, TestRequest } from '../testing/schema.ts';
 import type { CheckedRun } from './check-run.ts';
-import { condenseTraces } from './log-excerpt.ts';
 import { STARTUP_STEPS, serverFields } from './modes/servers/server-notes.ts';
 
 export function reportRuns(
@@ -74,7 +79,10 @@ export function reportRecord(
       others: finding.others,
       at_ms: sinceStartMs(finding.atMs, record),
       nodes: finding.nodes.map((node) => itemAt(nodes, node)),
-      ...(finding.operation !== undefined && { operation: describeOperation(finding.operation) }),
+      ...(finding.operation !== undefined && {
+        operation: describeOperation(finding.operation),
+        response: describeResponse(finding.operation),
+      }),
       ...faultAt(record.faults, finding.loss?.fault?.fromMs ?? finding.atMs),
       log_lines: logLines(checkedRun, finding),
     })),

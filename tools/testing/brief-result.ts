@@ -44,11 +44,13 @@ export function briefTestResult({
     outages: outages?.slice(0, 3).map(({ started_at: _startedAt, ...outage }) => outage),
     log_folder,
     history,
-    findings: findings.slice(0, 3).map(({ kind, blame, text, operation, nodes, log_lines: lines }) => ({
+    findings: findings.slice(0, 3).map(({ kind, blame, text, operation, response, nodes, log_lines: lines }) => ({
       kind,
       blame,
       text,
       operation,
+      // The text of any other kind quotes the response.
+      response: kind === 'check-violated' ? response : undefined,
       nodes,
       log_lines: lines.slice(-2),
     })),

@@ -408,6 +408,7 @@ export const testResultSchema = z.object({
         text: z.string().describe('Description of the finding.'),
         at_ms: count.describe('Time since the clients started.'),
         operation: z.string().optional().describe('The first operation that shows it.'),
+        response: z.string().optional().describe('Its result as JSON, or its error.'),
         nodes: z.array(z.string()).describe('Affected nodes.'),
         fault: z.int().min(0).optional().describe('Index in `faults` of the active or most recent fault.'),
         others: count.describe('Number of further findings of this kind.'),

@@ -35,6 +35,8 @@ export interface DiagramFinding {
   readonly sentence: string;
   /** The operation that cannot be linearized. */
   readonly culprit?: number;
+  /** The culprit has failed another check, so its history may well have a valid order. */
+  readonly isOtherCheck?: boolean;
   /** A small set of operations that suffices to show the violation, with the names used in the explanation. */
   readonly proof: readonly { readonly operation: number; readonly name?: string }[];
   /** Whether every operation in the proof is necessary. */

@@ -118,10 +118,11 @@ function proofSection(history: DiagramHistory, link: Link): string {
   const { proof, isMinimal, edges, culprit } = finding;
   if (proof.length === 0 || edges.length > 0) return '';
   const startNs = operations[0]?.invokedNs ?? 0;
+  const failure = finding.isOtherCheck ? 'fails the check' : 'cannot be linearized';
   const rows = proof.slice(0, ROWS_MAX).map(({ operation: id }) => {
     const { outcome, invokedNs, completedNs, invokedLine, completedLine } = operations[id] ?? {};
     return [
-      id === culprit ? `<strong>${link(id)}</strong>, which cannot be linearized` : link(id),
+      id === culprit ? `<strong>${link(id)}</strong>, which ${failure}` : link(id),
       formatMoment(invokedNs, invokedLine, startNs),
       outcome === 'open' ? 'never' : formatMoment(completedNs, completedLine, startNs),
     ];

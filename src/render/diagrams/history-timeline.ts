@@ -111,7 +111,9 @@ export function visibleHistoryLanes(history: VisibleHistory, titleText: string):
     marks: orders.flatMap((order) => order.map((effect, index) => effectMark(effect, index, timeline))),
     // No valid order exists after the culprit completes.
     moments:
-      culprit === undefined ? [] : [{ xPx: culprit.rightPx, isEnd: true, legend: 'no valid order from here on' }],
+      culprit === undefined || history.finding.isOtherCheck
+        ? []
+        : [{ xPx: culprit.rightPx, isEnd: true, legend: 'no valid order from here on' }],
     foot: [],
     ...(focusBar === undefined ? {} : { focus: focusOn(focusBar, proofBars, timeline) }),
   };
@@ -191,6 +193,7 @@ function topOf(bar: Bar, { lanes, hasStates }: Timeline): number {
 }
 
 const CULPRIT = { tone: 'alarm', legend: 'cannot be linearized' } as const;
+const FAILING = { tone: 'alarm', legend: 'fails the check' } as const;
 const PROOF = { tone: 'strong', legend: 'proves the violation' } as const;
 const CYCLE = { tone: 'strong', legend: 'the cycle' } as const;
 const OPEN = { tone: 'plain', legend: 'never completed' } as const;
@@ -203,6 +206,7 @@ function barSpan(bar: Bar, isProof: boolean, timeline: Timeline): Span {
   const { finding, history, stripes } = timeline;
   const isOpen = operation.outcome === 'open';
   const otherStyle = isOtherKey ? OTHER_KEY : { ok: OTHER, failed: FAILED, open: OPEN }[operation.outcome];
+  const culpritStyle = finding.isOtherCheck ? FAILING : CULPRIT;
   const proofStyle = finding.edges.length > 0 ? CYCLE : PROOF;
   return {
     lane: laneOf(bar, timeline),
@@ -210,7 +214,7 @@ function barSpan(bar: Bar, isProof: boolean, timeline: Timeline): Span {
     toPx: rightPx,
     topPx: topOf(bar, timeline),
     heightPx: BAR_PX,
-    style: operation.id === finding.culprit ? CULPRIT : isProof ? proofStyle : otherStyle,
+    style: operation.id === finding.culprit ? culpritStyle : isProof ? proofStyle : otherStyle,
     labels: isOtherKey ? NO_LABELS : [label],
     hover: () => operationDetails(operation, history),
     fields: () => searchFields(operation, history.processes),

@@ -30,14 +30,16 @@ const OUTCOMES = [
 /** A log axis cannot show zero. */
 const LATENCY_MIN_MS = 0.01;
 const FAULTS_MAX = 200;
+/** Fewer points show no pattern. */
+const POINTS_MIN = 20;
 
 export const LATENCY_STYLE =
   'figure.chart{max-height:none}\nfigure.chart>svg{display:block;max-width:100%;min-width:520px;height:auto}';
 
-/** The chart, and the table that explains the numbers of its bands. Empty if there are no operations or faults. */
+/** The chart, and the table that explains the numbers of its bands. */
 export function latencySection(run: DiagramLatencies): string {
   const { operations, faults } = run;
-  if (operations.length === 0 && faults.length === 0) return '';
+  if (operations.length < POINTS_MIN && faults.length === 0) return '';
   const rows = faults.slice(0, FAULTS_MAX).map(({ what, fromMs, toMs, messagesAffected }, index) => {
     const isDuring = ({ outcome, endMs = -1 }: DiagramLatencies['operations'][number]): boolean =>
       outcome === 'ok' && endMs >= fromMs && endMs <= toMs;
@@ -52,6 +54,7 @@ export function latencySection(run: DiagramLatencies): string {
     rows.length === 0
       ? ''
       : table(['Fault', 'From (ms)', 'To (ms)', 'Messages affected', 'Successful responses'], rows);
+  if (operations.length < POINTS_MIN) return section('Faults', faultTable);
   return section('Latency and faults', `<figure class="chart">${renderLatencyChart(run)}</figure>${faultTable}`);
 }
 

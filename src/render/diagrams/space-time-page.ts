@@ -16,6 +16,8 @@ import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { PAGE_EVENTS_MAX } from './page/scene.ts';
 import { VERDICT_STYLE, type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
+import type { SequenceDiagram } from './sequence-diagram.ts';
+import { renderFittedSequenceSvg } from './sequence-svg.ts';
 import { logPanels } from './space-time/log-panels.ts';
 import { type TimeWindow, type VisibleTrace, visibleTrace } from './space-time/window.ts';
 import { spaceTimeLanes } from './space-time.ts';
@@ -36,6 +38,10 @@ export interface SpaceTimePage {
   /** The command that reproduces the run. */
   readonly reproduce: string;
   readonly window?: TimeWindow;
+  /** Markup above the diagram. The explanation then follows it. */
+  readonly opening?: string;
+  /** A short run, whose events may all share one instant. */
+  readonly sequence?: SequenceDiagram | undefined;
   /** Markup below the diagram, which replaces the table of faults. */
   readonly sections?: readonly string[];
 }
@@ -47,26 +53,25 @@ export interface PageRow {
 
 const FAULTS_MAX = 200;
 const STATIC_EVENTS_MAX = 600;
+const SEQUENCE_WIDTH_PX = 1_200;
 
 export function renderSpaceTimePage(page: SpaceTimePage): string {
-  const { title, trace, timeline, timelineOmitted = 0, explanation, reproduce, window } = page;
+  const { title, trace, timeline, timelineOmitted = 0, explanation, reproduce, opening, sequence } = page;
   const omittedNote = timelineOmitted > 0 ? `<p>${formatThousands(timelineOmitted)} minor events are omitted.</p>` : '';
   const panels = logPanels(trace);
+  const steps = explanation === undefined ? '' : explanationSection(explanation);
+  const hasLanes = sequence === undefined || trace.events.some(({ kind }) => kind === 'message');
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
     ...(page.verdict === undefined ? [] : [verdictBanner(page.verdict)]),
     ...(page.outages?.length ? [outageFigure(page.outages)] : []),
-    lanesFigure({
-      scene: { kind: 'run', data: trimForDiagram(visibleTrace(trace, window, PAGE_EVENTS_MAX)) },
-      staticDiagram: spaceTimeLanes(trace, {
-        title,
-        eventsMax: STATIC_EVENTS_MAX,
-        ...(window === undefined ? {} : { window }),
-      }),
-      label: 'Messages, roles and faults over time',
-    }),
+    opening === undefined ? '' : opening + steps,
+    sequence === undefined
+      ? ''
+      : `<figure class="chart">${renderFittedSequenceSvg(sequence, SEQUENCE_WIDTH_PX)}</figure>`,
+    hasLanes ? interactiveFigure(page) : '',
     panels.length === 0 ? '' : section('Logs', panelsHtml(panels)),
-    explanation === undefined ? '' : explanationSection(explanation),
+    opening === undefined ? steps : '',
     ...(page.sections ?? [section('Faults', faultTable(trace))]),
     section(
       'Timeline',
@@ -83,7 +88,19 @@ export function renderSpaceTimePage(page: SpaceTimePage): string {
     title,
     style: [FIGURE_STYLE, VERDICT_STYLE, LATENCY_STYLE].join('\n'),
     body,
-    scripts: [LANES_SCRIPT],
+    scripts: hasLanes ? [LANES_SCRIPT] : [],
+  });
+}
+
+function interactiveFigure({ title, trace, window }: SpaceTimePage): string {
+  return lanesFigure({
+    scene: { kind: 'run', data: trimForDiagram(visibleTrace(trace, window, PAGE_EVENTS_MAX)) },
+    staticDiagram: spaceTimeLanes(trace, {
+      title,
+      eventsMax: STATIC_EVENTS_MAX,
+      ...(window === undefined ? {} : { window }),
+    }),
+    label: 'Messages, roles and faults over time',
   });
 }
 

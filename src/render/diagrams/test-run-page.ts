@@ -14,17 +14,18 @@ import { fullSentence } from './history-timeline/describe-operation.ts';
 import { renderHistoryTimeline } from './history-timeline.ts';
 import { type DiagramLatencies, latencySection } from './latency-chart.ts';
 import { outageFigure } from './outage-timeline.ts';
+import { causeSection, type DiagramCause } from './page/cause-section.ts';
 import { section, table } from './page/html-page.ts';
 import { type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
 
 export interface DiagramTestRun extends VerdictBanner {
   readonly title: string;
-  readonly findings: readonly {
+  readonly findings: readonly (DiagramCause & {
     readonly kind: string;
     readonly blame: string;
     readonly text: string;
     readonly at_ms: number;
-  }[];
+  })[];
   readonly outages?: readonly Outage[] | undefined;
   readonly latencies: DiagramLatencies;
   readonly fileOperations?: readonly string[] | undefined;
@@ -41,14 +42,15 @@ const HISTORY_LABELS: Readonly<Record<VerdictStatus, string>> = {
 };
 
 export function renderTestRunPage(testRun: DiagramTestRun): string {
-  const { verdict, sentence } = testRun.history.finding;
+  const { verdict, sentence, culprit } = testRun.history.finding;
   const reason = testRun.summary.includes(sentence) ? '' : fullSentence(oneLine(sentence, TEXT_LENGTH_MAX));
   const historyNote = `<p><b>${HISTORY_LABELS[verdict]}</b> ${escapeXml(reason)}</p>`;
   const sections = [findingSection(testRun) + crashSection(testRun.fileOperations), latencySection(testRun.latencies)];
   const page = { title: testRun.title, history: historyOfTest(testRun) };
-  const banner = verdictBanner(testRun) + outageFigure(testRun.outages ?? []);
-  // The page leads with the cause of the verdict: the history if it has the violation, and otherwise the findings.
-  if (verdict === 'violated') return renderHistoryPage({ ...page, opening: banner + historyNote, sections });
+  const banner = verdictBanner(testRun) + causeSection(testRun.findings[0]) + outageFigure(testRun.outages ?? []);
+  // The page leads with the cause of the verdict: the history if it has the failing operation, and otherwise the findings.
+  if (verdict === 'violated' || culprit !== undefined)
+    return renderHistoryPage({ ...page, opening: banner + historyNote, sections });
   return renderHistoryPage({ ...page, opening: [banner, ...sections, historyNote].join('\n') });
 }
 

@@ -22,6 +22,8 @@ export function testOverview(brief: ToolResult, result: ToolResult): ToolResult 
       mode: isService ? undefined : mode,
       basis: isService && result.verdict === 'unknown' ? undefined : isQuick ? 'quick search' : basis,
       ...findingsOverview(findings, String(result.summary)),
+      // The steps of a scenario already show the operation.
+      operation: result.steps === undefined ? failingOperation(findings) : undefined,
       ...migrationOverview(result),
       history: history === result.verdict ? undefined : history,
       statistics: isService ? undefined : isMeasured ? result.statistics : statistics,
@@ -37,6 +39,10 @@ export function migrationOverview({ upgrade }: ToolResult): Record<string, reado
       lines.length === 0 ? [] : [[heading.toLowerCase().replaceAll(' ', '_'), lines]],
     ),
   );
+}
+
+function failingOperation([first]: TestReport['findings']): string | undefined {
+  return first?.kind === 'check-violated' && first.operation ? `${first.operation} ⇒ ${first.response}` : undefined;
 }
 
 /** The summary already states the first findings. */

@@ -106,6 +106,13 @@ export function describeOperation({ f, key, input, process }: ClientOperation): 
   return `${f}${keyText}${value.slice(0, VALUE_LENGTH_MAX)} by ${process}`;
 }
 
+const RESPONSE_LENGTH_MAX = 500;
+
+export function describeResponse({ outcome, output = null, error }: ClientOperation): string {
+  const text = outcome === 'ok' ? canonicalJson(output) : (error ?? 'none');
+  return text.length > RESPONSE_LENGTH_MAX ? `${text.slice(0, RESPONSE_LENGTH_MAX)}…` : text;
+}
+
 /** One finding for the first operation, which counts the others. */
 export function mergeFindings(
   [first, ...others]: readonly ClientOperation[],

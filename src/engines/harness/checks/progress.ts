@@ -5,6 +5,7 @@ import type { ClientOperation } from '../operation-log.ts';
 import { clientNodes } from '../roles.ts';
 import type { TestRun } from '../test-plan.ts';
 import { type Finding, namesOf } from './finding.ts';
+import { finalException } from './log-excerpt.ts';
 
 /** A single late response can be a coincidence. */
 const LATE_RESPONSES_MIN = 3;
@@ -20,7 +21,10 @@ export function findNodeErrors(testRun: TestRun): Finding[] {
     if (first.kind === 'client-ended' && hasSuccess) return [];
     const { kind, atMs, node, text } = first;
     const name = kind === 'client-ended' ? 'the client' : namesOf(testRun, [node]);
-    const message = kind.endsWith('-ended') ? `${name} exited unexpectedly: ${text}` : `${name}: ${text}`;
+    const log = testRun.record.log.filter((line) => kind === 'node-ended' && line.node === node && line.atMs <= atMs);
+    const exception = /exit code [1-9]/.test(text) ? finalException(log) : undefined;
+    const cause = exception === undefined ? text : `${exception} (${text})`;
+    const message = kind.endsWith('-ended') ? `${name} exited unexpectedly: ${cause}` : `${name}: ${text}`;
     return [{ kind, atMs, text: message, nodes: [node], others: others.length }];
   });
 }

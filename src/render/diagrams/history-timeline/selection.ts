@@ -16,11 +16,14 @@ export interface VisibleHistory extends DiagramHistory {
 
 /** Distance penalty that ranks other keys after every operation on the same key. */
 const OTHER_KEY_PENALTY = 2 ** 40;
+/** About two screens. */
+const NEARBY_OPERATIONS = 40;
 
 export function visibleHistory(history: DiagramHistory, operationsMax: number): VisibleHistory {
   const { operations, finding } = history;
   const early = withoutLateClients(history);
-  const visible = early.length <= operationsMax ? early : nearestToProof(early, finding, operationsMax);
+  const active = finding.isOtherCheck ? withoutEmptyLanes(early, finding) : early;
+  const visible = active.length <= operationsMax ? active : nearestToProof(active, finding, operationsMax);
   const omitted = { omittedLate: operations.length - early.length, omittedDistant: early.length - visible.length };
   return { ...history, ...omitted, operations: visible, startNs: operations[0]?.invokedNs ?? 0 };
 }
@@ -31,6 +34,16 @@ function withoutLateClients({ operations, finding }: DiagramHistory): readonly D
   const early = new Set<number>();
   for (const { process, invoked } of operations) if (invoked < end) early.add(process);
   return operations.filter(({ process }) => early.has(process));
+}
+
+/** A client gets a new name after each timeout, so most lanes of a long test are empty around its violation. */
+function withoutEmptyLanes(
+  operations: readonly DiagramOperation[],
+  finding: DiagramFinding,
+): readonly DiagramOperation[] {
+  if (operations.length <= NEARBY_OPERATIONS) return operations;
+  const clients = new Set(nearestToProof(operations, finding, NEARBY_OPERATIONS).map(({ process }) => process));
+  return operations.filter(({ process }) => clients.has(process));
 }
 
 function nearestToProof(

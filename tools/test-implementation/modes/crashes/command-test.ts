@@ -1,4 +1,6 @@
 /** Runs and reports the crash test of a plain command. */
+
+import { condenseTraces } from '../../../../src/engines/harness/checks/log-excerpt.ts';
 import { describeCause, recordingLimits } from '../../../../src/engines/harness/crashes/describe-cause.ts';
 import {
   abbreviate,
@@ -20,7 +22,6 @@ import { holdsIfExercised, unknown, type Verdict, violated, withNotes } from '..
 import { renderCrashPage } from '../../../../src/render/diagrams/crash-page.ts';
 import type { TestContext } from '../../../testing/context.ts';
 import type { TestReport, TestRequest } from '../../../testing/schema.ts';
-import { condenseTraces } from '../../log-excerpt.ts';
 import { describeCoverage, keptNotes } from './crash-notes.ts';
 import { loadCrashFile } from './load-crash-file.ts';
 

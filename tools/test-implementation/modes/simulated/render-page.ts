@@ -1,4 +1,5 @@
 /** The page of a simulated test: a space-time diagram of the reported run, which ends shortly after the violation. */
+
 import { isClientName } from '../../../../src/engines/harness/deployment.ts';
 import { faultKindOf } from '../../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import type {
@@ -10,6 +11,7 @@ import { canonicalJson } from '../../../../src/kernel/canonical-json.ts';
 import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
 import { faultName } from '../../../../src/render/diagrams/fault-colors.ts';
 import { latencySection } from '../../../../src/render/diagrams/latency-chart.ts';
+import { causeSection } from '../../../../src/render/diagrams/page/cause-section.ts';
 import { renderSpaceTimePage } from '../../../../src/render/diagrams/space-time-page.ts';
 import { proofSection } from '../../../../src/render/diagrams/test-run-page.ts';
 import type { DiagramEvent, DiagramMessage } from '../../../../src/render/diagrams/trace-data.ts';
@@ -19,6 +21,7 @@ import { checkedProperty } from '../../verdict.ts';
 import type { CheckedSimulation } from './check-simulated-run.ts';
 import { describeStep } from './describe-step.ts';
 import { faultSpans } from './fault-spans.ts';
+import { shortRunDiagram } from './short-run.ts';
 import { messageText } from './trace-page.ts';
 
 const TIMELINE_ROWS_MAX = 300;
@@ -71,6 +74,8 @@ export function renderSimulationPage(report: TestReport, run: CheckedSimulation,
   return renderSpaceTimePage({
     title: `Simulated fault test: ${plan.workload.name}`,
     verdict: report,
+    opening: causeSection(report.findings[0]),
+    sequence: shortRunDiagram(run),
     trace: { names, events, endUs: Math.max(toUs, run.endUs), omitted: trace?.omitted ?? 0 },
     window: { fromUs: 0, toUs },
     sections: sectionsOf(run),

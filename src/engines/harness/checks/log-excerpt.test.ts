@@ -1,5 +1,6 @@
+import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { condenseTraces } from './log-excerpt.ts';
+import { condenseTraces, finalException } from './log-excerpt.ts';
 
 const PYTHON = `  File "/app/node.py", line 3
     def f(:
@@ -26,4 +27,16 @@ test('the interleaved traces of two nodes become their messages and locations', 
     { node: 1, text: 'at /app/main.go:7' },
     { node: 1, text: 'restarted' },
   ]);
+});
+
+test.each([
+  [PYTHON, 'SyntaxError: invalid syntax at /app/node.py:3: def f(:'],
+  [GO, 'panic: runtime error: invalid memory address or nil pointer dereference at /app/main.go:7'],
+  [
+    String(spawnSync(process.execPath, ['-e', '\nthrow new RangeError("full")']).stderr),
+    'RangeError: full at [eval]:2',
+  ],
+  [`${PYTHON}${'\nserved a request'.repeat(4)}`, undefined],
+])('the final exception of log %#', (log, expected) => {
+  expect(finalException(log.split('\n').map((text) => ({ node: 0, text })))).toBe(expected);
 });

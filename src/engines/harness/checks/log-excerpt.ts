@@ -1,5 +1,7 @@
 /** Shortens the logs that a finding quotes: a stack trace becomes its message and its innermost location in the program. */
 
+import { ERROR_LINES } from '../../../kernel/services/output-excerpt.ts';
+
 interface LogLine {
   readonly node: number;
   readonly text: string;
@@ -17,6 +19,25 @@ const PYTHON_FRAME = /^\s+File "(.*)", line (\d+)/;
 const PYTHON_LIBRARY = /^<|\/lib\/python3/;
 const GO_TRACE_LINE = /^(?:$|\t|goroutine \d+ |created by |exit status \d|\S+\(.*\)$)/;
 const GO_FRAME = /^\t(?!(?:.*\/src\/)?(?:runtime|internal|sync|log)\/)(.+\.go:\d+)/;
+
+const JAVASCRIPT_FRAME = /^\s+at (?!.*(?:node:|node_modules\/))(?:.*\()?(?:file:\/\/)?([^()]+?:\d+)/;
+/** A runtime adds a few lines after an uncaught exception. An earlier exception did not end the process. */
+const LAST_LINES = 4;
+const EXCEPTION_LENGTH_MAX = 300;
+
+/** The exception at the end of one node's log, with its location. */
+export function finalException(log: readonly LogLine[]): string | undefined {
+  const lines = condenseTraces(log)
+    .slice(-LAST_LINES)
+    .map(({ text }) => text);
+  const index = lines.findLastIndex((line) => ERROR_LINES[0]?.test(line) && !line.startsWith('at '));
+  const [message, next] = [lines[index], lines[index + 1]];
+  if (message === undefined) return undefined;
+  const trace = log.slice(log.findLastIndex(({ text }) => text === message));
+  const [frame] = trace.flatMap(({ text }) => JAVASCRIPT_FRAME.exec(text)?.[1] ?? []);
+  const location = next?.startsWith('at ') ? next : frame && `at ${frame}`;
+  return [message.slice(0, EXCEPTION_LENGTH_MAX), location ?? []].flat().join(' ');
+}
 
 export function condenseTraces(log: readonly LogLine[]): LogLine[] {
   const states = new Map<number, TraceState>();
