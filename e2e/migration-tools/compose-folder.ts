@@ -16,13 +16,17 @@ const SCHEMA = [
 ];
 
 /** `#` stands for a number that is unique in the folder. */
+const ALWAYS_FAILS: readonly (readonly string[])[] = [
+  ['create table a# (n int);', 'insert into absent values (1);'],
+  ['\\set x 1\nselect 1;'],
+];
 const COMMON = [
   ['alter table plots add c# text;', "update plots set c# = 'Größe; -- 字';"],
   ['-- A comment; with a semicolon.\ncreate table t# (\n  n int -- the number;\n);'],
   ["update farms set name = 'first;\nsecond';"],
   [`update farms set name = 'Hello $\{name}';`],
   [`update farms set name = '$\{flyway:defaultSchema}';`],
-  ['create table a# (n int);', 'insert into absent values (1);'],
+  ...ALWAYS_FAILS,
   ['begin;', 'create table b# (n int);', 'commit;'],
   ['create index i# on plots (farm);'],
   ['vacuum;'],
@@ -37,7 +41,6 @@ const STEPS: Readonly<Record<Store, readonly (readonly string[])[]>> = {
     ['create function f#() returns int language plpgsql as $$\nbegin\n  return 1;\nend $$;'],
     ['lock table farms;'],
     ["set lock_timeout = '5s';", "update farms set name = current_setting('lock_timeout');"],
-    ['\\set x 1\nselect 1;'],
   ],
   sqlite: [
     ...COMMON,
@@ -147,15 +150,18 @@ export function composeFolder(tool: RealName, seed: number): { store: Store; old
   // goose fails on a stray file, so no deployed folder has one.
   if (oneIn(4) && tool !== 'goose') old['notes.sql'] = log('notes.sql');
   const added: Files = {};
+  // One mistake ends a deployment, so half of the folders avoid those that every tool rejects.
+  const isCareful = seed % 2 === 0;
+  const steps = STEPS[store].filter((step) => !isCareful || !ALWAYS_FAILS.includes(step));
   const versions = [9, 10, 11].slice(prng.nextInt(3));
   for (const version of versions) {
-    const step = pick(STEPS[store]).map((sql) => sql.replaceAll('#', String(version)));
+    const step = pick(steps).map((sql) => sql.replaceAll('#', String(version)));
     const statements = oneIn(3) ? step : [log(name(version)), ...step, log(name(version))];
-    const text = (oneIn(2) ? usual : pick(formats))(statements);
-    added[name(version)] = oneIn(6) ? pick(RESAVES)(text) : text;
+    const text = (oneIn(2) ? usual : pick(isCareful ? formats.slice(0, 2) : formats))(statements);
+    added[name(version)] = !isCareful && oneIn(6) ? pick(RESAVES)(text) : text;
     if (tool === 'flyway' && oneIn(4)) added[`${name(version)}.conf`] = 'executeInTransaction=false';
   }
-  const odd = oneIn(3) ? pick([...oddNames, name(3), 'seed.sql']) : undefined;
+  const odd = !isCareful && oneIn(3) ? pick([...oddNames, name(3), 'seed.sql']) : undefined;
   if (odd) added[odd] = usual([log(odd)]);
   if (tool === 'drizzle') {
     old['meta/_journal.json'] = journalOf([1, 5]);
