@@ -79,6 +79,7 @@ export const FAILURE_CODES = {
   'queue/full': 'The sweep queue has no memory left for more jobs.',
   'queue/name_taken': 'Another sweep uses this name in the queue.',
   'queue/unreachable': 'The sweep queue server does not respond, or rejected the credentials.',
+  'queue/worker_died': 'Each queue worker that took a job died before it had finished.',
   'queue/worker_mismatch':
     'A queue worker has different input files than the machine that submitted the sweep, or is too old to report them.',
   'quorum/infeasible': 'No construction or quorum system of the requested kind exists for these sizes.',

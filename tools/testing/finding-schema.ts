@@ -44,6 +44,7 @@ export const findingSchema = z.object({
   rows: lines.describe('The differences from a serial order, or the errors.'),
   exception: z.string().optional().describe('An exception that the service logged.'),
   test_file: z.string().optional().describe('The saved test; absent if it could not be written.'),
+  write_error: z.string().optional().describe('Why it could not be written.'),
   scenario_file: z.string().optional().describe('Its failing schedule.'),
   secrets: lines.describe('The environment variables from which that test reads recorded secrets.'),
   kept: lines.describe('The headers and opaque values of the recording that remain in that test.'),

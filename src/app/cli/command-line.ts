@@ -7,6 +7,7 @@
 
 import { Command, CommanderError, type Option } from 'commander';
 import { FailureError } from '../../kernel/failure.ts';
+import { maskAddresses } from '../../runtime/sweeps/queue-address.ts';
 import { findTarget } from '../linux/target.ts';
 import { renderShellFailure } from './advice/shell-failure.ts';
 import { describeUsageError } from './advice/usage-error.ts';
@@ -23,6 +24,7 @@ import { addExampleCommand } from './commands/example.ts';
 import { addInitCommand } from './commands/init.ts';
 import { addLogsCommand } from './commands/logs.ts';
 import { addMaelstromCommand } from './commands/maelstrom.ts';
+import { addQueueCommand } from './commands/queue.ts';
 import { addRecordCommand } from './commands/record.ts';
 import { addScanCommand } from './commands/scan.ts';
 import { addServeCommand } from './commands/serve.ts';
@@ -30,10 +32,11 @@ import { addSetupCommand } from './commands/setup.ts';
 import { addSimulateCommand } from './commands/simulate.ts';
 import { addSolveCommand } from './commands/solve.ts';
 import { addSpecCommand } from './commands/spec.ts';
-import { addSweepCommand, addWorkerCommand } from './commands/sweep.ts';
+import { addSweepCommand } from './commands/sweep.ts';
 import { addTestCommand } from './commands/test.ts';
 import { addTlcCommand } from './commands/tlc.ts';
 import { addToolsCommand } from './commands/tools.ts';
+import { addWorkerCommand } from './commands/worker.ts';
 import type { CliContext } from './context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from './exit-code.ts';
 import { type Examples, examples } from './help.ts';
@@ -62,9 +65,10 @@ function optionDescription({ description, defaultValue }: Option): string {
 
 /** Runs the command in `args`, and returns the exit code. Rejects only on an internal error. */
 export async function runCommandLine(args: readonly string[], cli: CliContext): Promise<ExitCode> {
-  const { terminal } = cli;
+  const { err } = cli.terminal;
+  const terminal = { ...cli.terminal, err: { ...err, write: (text: string) => err.write(maskAddresses(text, args)) } };
   let exitCode: ExitCode = EXIT.done;
-  const program = createProgram(cli, (code) => {
+  const program = createProgram({ ...cli, terminal }, (code) => {
     exitCode = code;
   });
   try {
@@ -139,6 +143,7 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addTlcCommand(program, session);
   addSweepCommand(program, session);
   addWorkerCommand(program, cli);
+  addQueueCommand(program, cli);
   addEvalCommand(program, session);
   addCompletionCommand(program, cli);
   program.helpCommand('help [command]', 'print the help for a command');

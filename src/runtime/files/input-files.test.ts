@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { NO_PROGRAMS } from '../programs/programs.ts';
 import { createProject, writeFiles } from '../sweeps/testdata/project.ts';
-import { createInputRecorder, currentDigest, type InputSources } from './input-files.ts';
+import { currentDigest, InputRecorder, type InputSources } from './input-files.ts';
 import { createTextFiles } from './text-files.ts';
 
 const FILES = {
@@ -16,7 +16,7 @@ const FILES = {
 };
 
 async function recordInputs(sources: InputSources, command: readonly string[], invariants?: string) {
-  const recorder = createInputRecorder(sources);
+  const recorder = new InputRecorder(sources);
   const opening = recorder.watch(NO_PROGRAMS).openSimulator({ toolName: 'test', command, invariants });
   await opening.catch(() => {});
   return recorder.inputs();

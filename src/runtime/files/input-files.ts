@@ -8,18 +8,21 @@
  */
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { TextFile, TextFiles } from '../../kernel/call-services.ts';
 import { attempt } from '../../kernel/failure.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { ServerServices } from '../../kernel/server-services.ts';
+import type { TestbedServices } from '../../kernel/services/testbed.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from './find-program.ts';
+import { isInside } from './is-inside.ts';
+import { findingPath, type SavedFiles } from './saved-findings.ts';
 import { findProjectRoot, isSourceName, listSources } from './source-tree.ts';
 import { resolveUserPath } from './user-path.ts';
 
 /**
  * `file` was read and `folder` was listed by the tool. `program` and `argument` come from a started or simulated command,
- * and `sources` is the directory of its project. An invariant or workload file counts as a program.
+ * and `sources` is the directory of its project. An invariant, workload, test file or recording counts as a program.
  */
 export const INPUT_KINDS = ['file', 'folder', 'program', 'argument', 'sources'] as const;
 
@@ -46,76 +49,141 @@ export interface InputSources {
   readonly isConfined?: boolean | undefined;
 }
 
-export interface InputRecorder {
-  readonly files: TextFiles;
-  readonly watch: (programs: Programs) => Programs;
-  /** Call this when the tool has finished. */
-  readonly inputs: () => readonly InputFile[];
+export interface UsedFiles {
+  readonly inputs: readonly InputFile[];
+  readonly outputs: SavedFiles | undefined;
 }
 
-export function createInputRecorder(sources: InputSources): InputRecorder {
-  const recorded = new Map<string, InputFile>();
-  const record = (kind: InputFile['kind'], path: string): void => {
-    const key = `${kind} ${path}`;
-    if (!recorded.has(key)) recorded.set(key, { kind, path, digest: currentDigest({ kind, path }, sources) });
-  };
-  const commands = new Set<string>();
-  const recordCommand = (command: readonly string[]): void => {
-    const key = JSON.stringify(command);
-    if (commands.has(key)) return;
-    commands.add(key);
-    for (const [index, word] of command.entries()) {
-      record(index === 0 ? 'program' : 'argument', word);
-      const root = projectOf(word, index === 0, sources.programsDirectory);
-      if (root !== undefined) record('sources', root);
-    }
-  };
-  const watchTestFiles = <Reader extends Pick<ServerServices, 'readTestFile'>>(reader: Reader): Reader => ({
-    ...reader,
-    readTestFile: (source) => {
-      if ('file' in source) recordCommand([source.file]);
-      return reader.readTestFile(source);
-    },
-  });
-  return {
-    files: {
+export class InputRecorder {
+  readonly files: TextFiles;
+  private readonly sources: InputSources;
+  private readonly directory: string;
+  private readonly recorded = new Map<string, InputFile>();
+  private readonly commands = new Set<string>();
+  /** The findings that the call has saved. One that it has removed has no content. */
+  private readonly saved = new Map<string, string | undefined>();
+
+  constructor(sources: InputSources) {
+    const { files, programsDirectory = '.' } = sources;
+    this.sources = sources;
+    this.directory = programsDirectory;
+    this.files = {
       list: (path) => {
-        record('folder', path);
-        return sources.files.list(path);
+        this.record('folder', path);
+        return files.list(path);
       },
       read: (path, use) => {
-        record('file', path);
-        return sources.files.read(path, use);
+        this.record('file', path);
+        return files.read(path, use);
       },
       unpack: (path, options) => {
-        record('file', path);
-        return sources.files.unpack?.(path, options) ?? Promise.resolve(undefined);
+        this.record('file', path);
+        return files.unpack?.(path, options) ?? Promise.resolve(undefined);
       },
-    },
-    watch: ({ servers, simulationOnly, ...programs }) => ({
+    };
+  }
+
+  watch({ servers, simulationOnly, testbeds, ...programs }: Programs): Programs {
+    return {
       ...programs,
       start: (command, ...rest) => {
         // The commands of a test file are relative to its directory, which is recorded with the file.
-        if (rest[3]?.directory === undefined) recordCommand(command);
+        if (rest[3]?.directory === undefined) this.recordCommand(command);
         return programs.start(command, ...rest);
       },
-      servers: servers && watchTestFiles(servers),
-      simulationOnly: simulationOnly && watchTestFiles(simulationOnly),
+      servers: servers && this.watchOutputs(this.watchTestFiles(servers)),
+      simulationOnly: simulationOnly && this.watchTestFiles(simulationOnly),
+      ...(testbeds && { testbeds: this.watchTestbeds(testbeds) }),
       loadWorkload: (path) => {
-        recordCommand([path]);
+        this.recordCommand([this.portable(path)]);
         return programs.loadWorkload(path);
       },
       openSimulator: (request) => {
-        if (request.directory === undefined) recordCommand(request.command);
-        if (request.invariants !== undefined) recordCommand([request.invariants]);
+        if (request.directory === undefined) this.recordCommand(request.command);
+        if (request.invariants !== undefined) this.recordCommand([this.portable(request.invariants)]);
         return programs.openSimulator(request);
       },
-    }),
-    inputs: () =>
-      [...recorded.values()]
-        .filter(({ kind, digest }) => (kind !== 'argument' && kind !== 'sources') || digest !== NO_FILE)
-        .map((input) => (currentDigest(input, sources) === input.digest ? input : { ...input, digest: CHANGED })),
-  };
+    };
+  }
+
+  /** Call this when the tool has finished. A file that the call has saved and read back is no input. */
+  inputs(): readonly InputFile[] {
+    return [...this.recorded.values()]
+      .filter(({ kind, digest }) => (kind !== 'argument' && kind !== 'sources') || digest !== NO_FILE)
+      .filter(({ path }) => !this.saved.has(findingPath(this.directory, path) ?? ''))
+      .map((input) => (currentDigest(input, this.sources) === input.digest ? input : { ...input, digest: CHANGED }));
+  }
+
+  outputs(): SavedFiles | undefined {
+    const files = [...this.saved].flatMap(([path, content]) => (content === undefined ? [] : [[path, content]]));
+    return files.length === 0 ? undefined : Object.fromEntries(files);
+  }
+
+  private watchTestFiles<Reader extends Pick<ServerServices, 'readTestFile'>>(reader: Reader): Reader {
+    return {
+      ...reader,
+      readTestFile: (source) => {
+        if ('file' in source) this.recordCommand([this.portable(source.file)]);
+        return reader.readTestFile(source);
+      },
+    };
+  }
+
+  private watchTestbeds(testbeds: TestbedServices): TestbedServices {
+    const record = (folder: string, path: string): void =>
+      this.record('program', this.portable(resolveUserPath(resolve(this.directory, folder), path)));
+    return {
+      ...testbeds,
+      readRecording: (folder, path, onEntry) => {
+        record(folder, path);
+        return testbeds.readRecording(folder, path, onEntry);
+      },
+      readFile: (folder, path, field) => {
+        record(folder, path);
+        return testbeds.readFile(folder, path, field);
+      },
+    };
+  }
+
+  private watchOutputs(servers: ServerServices): ServerServices {
+    const record = (file: string, content?: string | Uint8Array): void => {
+      const path = findingPath(this.directory, file);
+      if (path !== undefined) this.saved.set(path, content && Buffer.from(content).toString('base64'));
+    };
+    return {
+      ...servers,
+      writeFile: (folder, name, content) => {
+        servers.writeFile(folder, name, content);
+        record(join(folder, name), content);
+      },
+      removeFile: (folder, name) => {
+        servers.removeFile(folder, name);
+        record(join(folder, name));
+      },
+    };
+  }
+
+  /** A tool resolves the paths of a test file, but another machine has the project elsewhere. */
+  private portable(path: string): string {
+    return isAbsolute(path) && isInside(this.directory, path) ? relative(this.directory, path) || '.' : path;
+  }
+
+  private record(kind: InputFile['kind'], path: string): void {
+    const key = `${kind} ${path}`;
+    if (!this.recorded.has(key))
+      this.recorded.set(key, { kind, path, digest: currentDigest({ kind, path }, this.sources) });
+  }
+
+  private recordCommand(command: readonly string[]): void {
+    const key = JSON.stringify(command);
+    if (this.commands.has(key)) return;
+    this.commands.add(key);
+    for (const [index, word] of command.entries()) {
+      this.record(index === 0 ? 'program' : 'argument', word);
+      const root = projectOf(word, index === 0, this.sources.programsDirectory);
+      if (root !== undefined) this.record('sources', root);
+    }
+  }
 }
 
 /** The project of a word that names a local program, source file or directory. */

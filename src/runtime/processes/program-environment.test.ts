@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { secretsOf } from '../sweeps/queue-connection.ts';
+import { secretsOf } from '../sweeps/queue-address.ts';
 import { programEnvironment, removeSecrets } from './program-environment.ts';
 
 const KEY = '0123456789abcdef0123';

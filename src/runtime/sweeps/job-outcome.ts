@@ -1,5 +1,5 @@
 /**
- * The outcome of one job, as it is stored on disk and in the queue: summary, verdict, counts and input files.
+ * The outcome of one job, as it is stored on disk and in the queue: summary, verdict, counts, input files and saved findings.
  */
 
 import * as z from 'zod';
@@ -7,6 +7,7 @@ import { defined } from '../../kernel/defined.ts';
 import { type Failure, FailureError, type Result } from '../../kernel/failure.ts';
 import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
 import { INPUT_KINDS, type InputFile } from '../files/input-files.ts';
+import type { SavedFiles } from '../files/saved-findings.ts';
 import { callCommand } from '../registry/call-command.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 
@@ -42,6 +43,7 @@ const outcomeSchema = z.object({
     .array(z.object({ kind: z.enum(INPUT_KINDS), path: z.string(), digest: z.string() }))
     .readonly()
     .optional(),
+  outputs: z.record(z.string(), z.string()).optional(),
 });
 
 export type JobOutcome = z.output<typeof outcomeSchema>;
@@ -49,7 +51,11 @@ export type JobOutcome = z.output<typeof outcomeSchema>;
 /** Numeric fields of a result or its `exercised` that are summed over jobs. */
 const SUMMED_FIELDS = ['runs_done', 'runs_broken', 'states', 'claims_checked', 'schedules'] as const;
 
-export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile[] | undefined): JobOutcome {
+export function outcomeOf(
+  result: Result<ToolResult>,
+  inputs: readonly InputFile[] | undefined,
+  outputs?: SavedFiles,
+): JobOutcome {
   if (!result.ok) return { ...failedOutcome(result.failure), ...defined({ inputs }) };
   const { summary, verdict, basis, exercised, hash, reproduce, scenario, steps, search, scan } = result.value;
   const counts = SUMMED_FIELDS.flatMap((name) => {
@@ -60,7 +66,15 @@ export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile
   return outcomeSchema.parse({
     summary: String(summary),
     counts: Object.fromEntries(counts),
-    ...defined({ verdict, basis, exercised, hash: typeof hash === 'string' ? hash : undefined, reproduce, inputs }),
+    ...defined({
+      verdict,
+      basis,
+      exercised,
+      hash: typeof hash === 'string' ? hash : undefined,
+      reproduce,
+      inputs,
+      outputs,
+    }),
     ...defined({ search: outcomeSchema.shape.search.safeParse(search).data }),
     ...defined({ scan: outcomeSchema.shape.scan.safeParse(scan).data }),
     ...(verdict === 'violated' && scenario !== undefined && defined({ scenario, steps })),

@@ -1,6 +1,6 @@
 /** Runs jobs on local threads: one job per thread, each limited to one core. */
 
-import type { InputFile } from '../files/input-files.ts';
+import type { UsedFiles } from '../files/input-files.ts';
 import { runOnThread } from '../threads/thread-call.ts';
 import { startThreads, stopThreads } from '../threads/threads.ts';
 import type { CallOptions } from '../threads/tool-executor.ts';
@@ -10,8 +10,13 @@ import type { Arguments } from './plan-sweep.ts';
 
 export interface JobRunner {
   readonly threads: number;
-  /** Undefined if the runner was closed first. Rejects if the thread crashes. */
-  readonly run: (tool: string, input: Arguments, progress?: CallOptions['progress']) => Promise<JobOutcome | undefined>;
+  /** Undefined if the runner was closed or `signal` aborted first. Rejects if the thread crashes. */
+  readonly run: (
+    tool: string,
+    input: Arguments,
+    progress?: CallOptions['progress'],
+    signal?: AbortSignal,
+  ) => Promise<JobOutcome | undefined>;
   readonly close: () => Promise<void>;
 }
 
@@ -33,14 +38,15 @@ export function createJobRunner(start: WorkerStart, threads: number): JobRunner 
   const closing = new AbortController();
   return {
     threads,
-    run: async (toolName, input, progress) => {
+    run: async (toolName, input, progress, signal) => {
       const call = { toolName, argsText: JSON.stringify(input), timeLeftMs: TIME_LIMIT_MS, progress };
-      let inputs: readonly InputFile[] | undefined;
-      const onInputs = (recorded: readonly InputFile[]): void => {
-        inputs = recorded;
+      let used: UsedFiles | undefined;
+      const onInputs = (recorded: UsedFiles): void => {
+        used = recorded;
       };
-      const result = await runOnThread(pool, { ...call, onInputs }, () => {}, closing.signal);
-      return result === undefined ? undefined : outcomeOf(result, inputs);
+      const stop = signal ? AbortSignal.any([closing.signal, signal]) : closing.signal;
+      const result = await runOnThread(pool, { ...call, onInputs }, () => {}, stop);
+      return result === undefined ? undefined : outcomeOf(result, used?.inputs, used?.outputs);
     },
     close: async () => {
       closing.abort();

@@ -1,10 +1,9 @@
-/**
- * Connects to the Redis or Valkey server of a queue, and keeps its password out of every message.
- */
-import { unescape as percentDecode } from 'node:querystring';
+/** Connects to the Redis or Valkey server of a queue, and explains its errors. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { withoutPassword } from './queue-address.ts';
 
 export interface QueueOptions {
   readonly url: string;
@@ -35,34 +34,6 @@ export async function connect(url: string): Promise<Redis> {
   if (isReady && error === undefined) return redis;
   redis.disconnect();
   return failOnConnection(url, error);
-}
-
-/**
- * The name includes the quorate version, because another version may compute different results. Jobs that start programs
- * have their own queue, so that a worker that may not run them does not take them from one that may.
- */
-export function queueName(version: string, startsPrograms = false): string {
-  return `quorate-${version}${startsPrograms ? '-programs' : ''}`;
-}
-
-/** The address without its credentials and its query, which may hold a password too. */
-export function withoutPassword(url: string): string {
-  const [, scheme = '', rest = ''] = /^(\w+:\/\/)?(.*)$/s.exec(url) ?? [];
-  const at = rest.lastIndexOf('@');
-  // With a ? before the last @, either side of the @ could be a part of a password.
-  if (rest.slice(0, at + 1).includes('?')) return `${scheme}…`;
-  return scheme + rest.slice(at + 1).replace(/[?#].*/s, '');
-}
-
-/** The password of an address, as written and decoded, and the address itself. Empty if it has no password. */
-export function secretsOf(url: string): string[] {
-  const address = /^\w+:\/\//.test(url) ? url : `redis://${url}`;
-  if (!URL.canParse(address)) return [];
-  const { password, searchParams } = new URL(address);
-  const passwords = [password, percentDecode(password), ...searchParams.getAll('password')].filter(
-    (each) => each !== '',
-  );
-  return passwords.length === 0 ? [] : [url, ...passwords];
 }
 
 /** Resolves to undefined as soon as `signal` aborts: a command to a server that is down never settles. */
@@ -144,5 +115,25 @@ function failOnConnection(url: string, error: NodeJS.ErrnoException | undefined)
     received: renderReceived(withoutPassword(url)),
     expected: 'the address of a running Redis or Valkey server, with its password if it has one',
     nextStep: 'For example --queue redis://127.0.0.1:6379, after redis-server has started.',
+  });
+}
+
+export function failOnServerError(error: Error): never {
+  if (/OOM|maxmemory/.test(error.message)) {
+    return fail('queue/full', {
+      message: 'the queue server is out of memory',
+      path: '--queue',
+      received: renderReceived(error.message),
+      expected: 'memory for all jobs',
+      nextStep: "Raise the server's maxmemory, or increase --per-job.",
+    });
+  }
+  if (error.name !== 'ReplyError') throw error;
+  return fail('queue/unreachable', {
+    message: 'the queue server rejected a command',
+    path: '--queue',
+    received: renderReceived(error.message),
+    expected: 'a primary server on which this user may write and run scripts',
+    nextStep: 'Fix the reported server error, and run the same command again.',
   });
 }

@@ -1,51 +1,16 @@
 /**
  * Sweeps and workers as processes, with a real redis-server on loopback. Without one these tests are skipped, except in CI.
  */
-import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
-import { Queue } from 'bullmq';
-import { Redis } from 'ioredis';
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { freePort, startRedisServer } from '../../../e2e/redis-server.ts';
+import { describe, expect, test } from 'vitest';
 import packageJson from '../../../package.json' with { type: 'json' };
-import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
-import { queueName } from './queue-connection.ts';
-import { counterFiles, createProject, ECHO_FILES, type Files, startCommand, writeFiles } from './testdata/project.ts';
-
-const isRequired = process.env.CI === 'true' || spawnSync('redis-server', ['--version']).status === 0;
-const program = join(await builtProgram(), 'quorate.mjs');
+import { keysOf, QueueRegistry } from './queue-registry.ts';
+import { counterFiles, createProject, ECHO_FILES, startCommand, writeFiles } from './testdata/project.ts';
+import { isRequired, program, startQueue } from './testdata/queue-server.ts';
 
 const COUNTER = ['check_specification', 'path=Counter.tla', '-e', 'constants.N=2,3'];
 const QUORUM = ['analyze_quorum', '-e', 'node_count=3,4,5'];
 const SEARCH = ['test_implementation', 'program=./echo.cjs', 'workload=echo', 'nodes=1', 'faults=[]', 'schedules=20'];
-
-async function startQueue(options: readonly string[] = []) {
-  const port = await freePort();
-  const start = async () => {
-    const server = await startRedisServer(createProject(), port, options);
-    onTestFinished(() => void server.kill('SIGKILL'));
-    return server;
-  };
-  const url = `redis://127.0.0.1:${port}`;
-  return {
-    url,
-    server: await start(),
-    start,
-    sweep: (folder: string, ...args: string[]) =>
-      startCommand(program, folder, ['sweep', ...args, '-q', url, '--json']),
-    /** The worker runs in a folder with these files. */
-    startWorker: async (files: Files = {}, ...args: string[]) => {
-      const worker = startCommand(program, createProject(files), ['worker', '-q', url, '-t', '1', ...args]);
-      await worker.waitForStderr('Processing jobs from');
-      return worker;
-    },
-    connect: () => {
-      const redis = new Redis(url, { maxRetriesPerRequest: null }).on('error', () => {});
-      onTestFinished(() => redis.disconnect());
-      return redis;
-    },
-  };
-}
+const SLOW = [...SEARCH.slice(0, -1), 'mode=real', 'seconds=600'];
 
 describe.runIf(isRequired)('a sweep through redis-server', () => {
   test('matches a local sweep and leaves no outcomes on the server', async () => {
@@ -135,23 +100,105 @@ describe.runIf(isRequired)('a sweep through redis-server', () => {
     expect(JSON.parse(missing.out).failure.message).toBe(`"./other.cjs" is not in the worker's --run directory`);
   });
 
-  test('a worker writes only to the keys of the sweep that owns the job', async () => {
+  test('a worker drops a job of another sweep, and the jobs of an expired sweep are removed', async () => {
     const { startWorker, connect } = await startQueue();
-    const redis = connect();
-    await redis.hset('application', 'sweep', 'abc');
-    await redis.hset('quorate:sweep:other', 'sweep', 'def');
-    await redis.hset('quorate:sweep:own', 'sweep', 'abc');
-    const queue = new Queue(queueName(packageJson.version), { connection: redis }).on('error', () => {});
-    const keys = ['application', 'quorate:sweep:other', 'quorate:sweep:none', 'quorate:sweep:own'];
-    for (const [index, key] of keys.entries()) {
-      const data = { sweep: key, index, tool: 'analyze_quorum', input: { node_count: 3 } };
-      await queue.add('analyze_quorum', data, { jobId: `abc-${index}` });
+    const registry = new QueueRegistry(connect());
+    const { redis } = registry;
+    const about = { fingerprint: 'abc', tool: 'analyze_quorum', jobs: 2, startsPrograms: false };
+    for (const [name, version] of [
+      ['own', packageJson.version],
+      ['old', '0.0.1'],
+    ] as const) {
+      await registry.register({ ...about, name, version });
+      for (const [index, fingerprint] of ['def', 'abc'].entries())
+        await registry.withQueue(name, (queue) => queue.add('job', { fingerprint, index, input: { node_count: 3 } }));
     }
-    await queue.close();
     await startWorker();
-    await expect.poll(() => redis.llen('quorate:sweep:own:done')).toBe(1);
-    expect(await Promise.all(keys.map((key) => redis.hlen(key)))).toEqual([1, 1, 0, 2]);
-    expect(await redis.keys('*:done')).toEqual(['quorate:sweep:own:done']);
+    await expect.poll(() => redis.lrange(keysOf('own').done, 0, -1)).toEqual(['1']);
+    expect(await registry.countJobs('old')).toEqual({ waiting: 2, active: 0 });
+    expect(await redis.ttl(keysOf('old').outcomes)).toBeGreaterThan(86_400);
+    await redis.pexpire(keysOf('old').outcomes, 1);
+    await expect.poll(() => registry.countJobs('old')).toEqual({ waiting: 0, active: 0 });
+  });
+
+  test('a resumed sweep reuses no outcome of real processes from the server', async () => {
+    const { url, sweep, connect } = await startQueue();
+    const reply =
+      "module.exports = (echo) => require('node:fs').readFileSync(__dirname + '/mode.txt', 'utf8') || echo;";
+    const folder = createProject({ ...ECHO_FILES, 'reply.cjs': reply, 'mode.txt': '' });
+    const args = [...SEARCH.slice(0, -1), 'mode=real', 'seconds=1', '--name', 'echo'];
+    const stopped = sweep(folder, ...args);
+    await stopped.waitForStderr('Waiting for a worker');
+    stopped.kill('SIGINT');
+    expect((await stopped.ended).err).toContain('quorate queue cancel echo');
+    startCommand(program, folder, ['worker', '-q', url, '-t', '1', '--run', '.']);
+    const redis = connect();
+    await expect.poll(() => redis.llen(keysOf('echo').done)).toBe(1);
+    writeFiles(folder, { 'mode.txt': 'broken' });
+    expect(await sweep(folder, ...args).ended).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('Rerunning 1 job'),
+    });
+  });
+
+  test('unsuitable workers are named, and leave their jobs to another', async () => {
+    const { sweep, startWorker } = await startQueue();
+    await Promise.all([
+      startWorker(),
+      startWorker(counterFiles(1), '--files', '.'),
+      startWorker(counterFiles(99), '--files', '.'),
+    ]);
+    const values = Array.from({ length: 40 }, (_, index) => index + 2);
+    const { out, err } = await sweep(createProject(counterFiles(99)), ...COUNTER.slice(0, -1), `constants.N=${values}`)
+      .ended;
+    expect(JSON.parse(out).verdicts).toEqual({ holds: 40 });
+    expect(err).toMatch(/The worker \S+:\d+ left its jobs to others: the queue worker may not read/);
+    expect(err).toMatch(/left its jobs to others: the file Limit.tla differs/);
+  });
+
+  test('a sweep reports its position, and runs once the earlier one is cancelled', async () => {
+    const { url, sweep, startWorker, connect } = await startQueue();
+    const folder = createProject(ECHO_FILES);
+    const queue = (...args: string[]) =>
+      startCommand(program, folder, ['queue', ...args], { QUORATE_QUEUE: url }).ended;
+    await startWorker(ECHO_FILES, '--run', '.');
+    const first = sweep(folder, ...SLOW, '--seeds', '9', '--name', 'slow');
+    const registry = new QueueRegistry(connect());
+    await expect.poll(() => registry.countJobs('slow')).toEqual({ waiting: 8, active: 1 });
+    const second = sweep(folder, ...QUORUM);
+    await second.waitForStderr('Waiting behind 9 jobs of 1 earlier sweep');
+    expect((await queue()).out).toMatch(/^2 sweeps\n {2}slow: .* 1 running, 8 waiting\n.*\n1 worker\n/);
+    expect(await queue('cancel', 'slo')).toMatchObject({ code: 2, err: expect.stringContaining('"slow"') });
+    expect((await queue('cancel', 'slow')).out).toBe('Cancelled 9 jobs.\n');
+    expect(await first.ended).toMatchObject({ code: 3, err: expect.stringContaining('was cancelled') });
+    expect((await second.ended).code).toBe(0);
+    await expect.poll(() => registry.redis.keys('bull:*')).toEqual([]);
+  });
+
+  test('a job fails after its third worker has died', async () => {
+    const { sweep, startWorker, connect } = await startQueue();
+    const redis = connect();
+    const running = sweep(createProject(ECHO_FILES), ...SLOW);
+    for (let deaths = 0; deaths < 3; deaths++) {
+      const worker = await startWorker(ECHO_FILES, '--run', '.');
+      await expect.poll(() => redis.keys('bull:*:lock')).toHaveLength(1);
+      worker.kill('SIGKILL');
+      await worker.ended;
+      // This saves the wait for the expiry of the lock.
+      await redis.del(await redis.keys('bull:*:lock'));
+    }
+    await startWorker(ECHO_FILES, '--run', '.');
+    expect(JSON.parse((await running.ended).out).failure.code).toBe('queue/worker_died');
+  });
+
+  test('a recipe needs --stores on the worker', async () => {
+    const { sweep, startWorker } = await startQueue();
+    const run = async () =>
+      JSON.parse((await sweep(createProject(), 'test_implementation', 'store=redis', 'settings.unknown=1').ended).out);
+    await startWorker({}, '--run', '.');
+    expect((await run()).failure.next_step).toContain('--stores "redis"');
+    await startWorker({}, '--run', '.', '--stores', 'redis');
+    expect((await run()).failure.code).toBe('input/invalid');
   });
 
   test('reports what it is waiting for, and finishes after the server restarts without its data', async () => {

@@ -3,7 +3,7 @@ import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { registry } from '../../../tools/index.ts';
-import { createInputRecorder } from '../files/input-files.ts';
+import { InputRecorder } from '../files/input-files.ts';
 import { createTextFiles } from '../files/text-files.ts';
 import { createMemoryRunStore } from '../store/memory-run-store.ts';
 import { createInProcessExecutor } from '../threads/in-process-executor.ts';
@@ -36,7 +36,7 @@ async function sweepIn(folder: string, sweep: Sweep, afterJob: (ran: number) => 
     workers: {
       threads: 1,
       run: async (tool: string, input: Arguments) => {
-        const { files, inputs } = createInputRecorder(sources);
+        const { files, inputs } = new InputRecorder(sources);
         const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), files, nowMs: () => 0 });
         return outcomeOf(await executor.call(tool, input), inputs());
       },

@@ -10,6 +10,7 @@ import { plural } from '../../kernel/format.ts';
 import { groupBy } from '../../kernel/group-by.ts';
 import { withNotes } from '../../kernel/verdict.ts';
 import { type InputSources, NOT_ALLOWED } from '../files/input-files.ts';
+import { type FileChanges, saveFindings } from '../files/saved-findings.ts';
 import { crashedOutcome, failedOutcome, type JobOutcome, statusOf } from './job-outcome.ts';
 import type { JobRunner } from './job-runner.ts';
 import { createOutcomeFile, type OutcomeFile, type StoredOutcome } from './outcome-file.ts';
@@ -20,6 +21,7 @@ import {
   findMismatches,
   type Mismatch,
   mismatchFailure,
+  mismatchFinder,
   notAllowedFailure,
   reasonToDiscard,
   reproduces,
@@ -37,8 +39,11 @@ export interface SweepOptions {
   readonly onNotice: (text: string) => void;
   readonly workers: JobRunner | SweepQueue;
   /** Replaces `reportOnSweep`. */
-  readonly report?: typeof reportOnSweep | undefined;
+  readonly report?: Reporter | undefined;
 }
+
+/** `files` overrides the findings that the jobs have saved. */
+type Reporter = (...input: Parameters<typeof reportOnSweep>) => SweepReport & { readonly files?: FileChanges };
 
 interface JobProgress {
   /** The completed part of a job, or the sum of the parts of several jobs. */
@@ -57,8 +62,8 @@ interface SweepRun extends SweepOptions {
 }
 
 /**
- * Another pass runs only if the previous pass reduced the number of stale jobs, as happens when only some workers have
- * different files.
+ * Another pass runs only if the previous pass reduced the number of stale jobs, as happens when a suitable worker
+ * connects late.
  */
 const PASSES_MAX = 10;
 
@@ -66,9 +71,13 @@ export async function runSweep(sweep: Sweep, options: SweepOptions): Promise<Swe
   const { stateDirectory, onNotice, workers, signal } = options;
   const file = createOutcomeFile(stateDirectory, sweep, onNotice);
   const run: SweepRun = { ...options, sweep, file, isQueued: !('threads' in workers), outcomes: new Map(), notes: [] };
-  await reuseStored(run, await file.read());
+  const queued = 'threads' in workers ? [] : await workers.stored(signal);
+  await reuseStored(run, new Map([...queued, ...(await file.read())]));
   await runVerified(run, sweep.jobs);
-  const report = (options.report ?? reportOnSweep)(sweep, run.outcomes);
+  const reporter: Reporter = options.report ?? reportOnSweep;
+  const { files, ...report } = reporter(sweep, run.outcomes);
+  const saved = sweep.jobs.flatMap(({ index }) => Object.entries(run.outcomes.get(index)?.outputs ?? {}));
+  run.notes.push(...saveFindings(options.sources.programsDirectory ?? '.', { ...Object.fromEntries(saved), ...files }));
   if (report.done === report.jobs) {
     // Once the user has corrected a file or a worker, the same command reruns only the jobs that failed.
     const isRetryable = /^(?:file|queue)\//.test(report.failure?.code ?? '') && report.verdicts.failed !== report.jobs;
@@ -79,12 +88,11 @@ export async function runSweep(sweep: Sweep, options: SweepOptions): Promise<Swe
 }
 
 async function reuseStored(run: SweepRun, stored: ReadonlyMap<number, StoredOutcome>): Promise<void> {
-  const mismatches = findMismatches(new Map([...stored].map(([index, { outcome }]) => [index, outcome])), run.sources);
+  const findMismatch = mismatchFinder(run.sources);
   const unconfirmed = new Map<number, StoredOutcome>();
   const reasons: string[] = [];
   for (const [index, { outcome, version }] of stored) {
-    const mismatch = outcome.failure === undefined ? mismatches.get(index) : undefined;
-    const reason = mismatch?.input === undefined ? reasonToDiscard(outcome) : describeMismatch(mismatch, run.isQueued);
+    const reason = reasonToDiscard(outcome, findMismatch, run.isQueued);
     if (reason !== undefined) reasons.push(reason);
     else if (version === run.sweep.version && outcome.inputs !== undefined) run.outcomes.set(index, outcome);
     else unconfirmed.set(index, { outcome, version });
@@ -155,7 +163,6 @@ async function runVerified(run: SweepRun, jobs: readonly SweepJob[]): Promise<vo
     await runPass(
       run,
       jobs.filter(({ index }) => !outcomes.has(index)),
-      pass,
     );
     const stale = findMismatches(outcomes, run.sources);
     if (!signal.aborted && (stale.size === 0 || stale.size >= staleBefore || pass === PASSES_MAX))
@@ -179,7 +186,7 @@ function failStaleOutcomes({ outcomes, notes, isQueued }: SweepRun, stale: Reado
     notes.push(`${path} changed again when the jobs were rerun, so it was treated as an output of the program.`);
 }
 
-async function runPass(run: SweepRun, jobs: readonly SweepJob[], pass: number): Promise<void> {
+async function runPass(run: SweepRun, jobs: readonly SweepJob[]): Promise<void> {
   const { sweep, outcomes, file, workers, signal, onProgress } = run;
   const verdicts: Record<string, number> = {};
   const count = (outcome: JobOutcome): void => {
@@ -206,7 +213,27 @@ async function runPass(run: SweepRun, jobs: readonly SweepJob[], pass: number): 
   };
   if (jobs.length === 0 || signal.aborted) return;
   if ('threads' in workers) await runLocally(sweep.tool, jobs, workers, onOutcome, onJobProgress, signal);
-  else await workers.run(jobs, pass, onOutcome, signal);
+  else await runQueued(run, jobs, workers, onOutcome);
+}
+
+function runQueued(run: SweepRun, jobs: readonly SweepJob[], queue: SweepQueue, onOutcome: OnOutcome): Promise<void> {
+  const { sweep, sources, notes, signal } = run;
+  let findMismatch = mismatchFinder(sources);
+  const isReusable = ({ outcome, version }: StoredOutcome): boolean =>
+    version === sweep.version && reasonToDiscard(outcome, findMismatch, true) === undefined;
+  const whyUnsuitable = (outcome: JobOutcome): string | undefined => {
+    if (outcome.failure?.code.endsWith('/not_allowed')) return withSweepRemedy(outcome, true).summary;
+    // The local file may have changed since it was hashed.
+    if (findMismatch(outcome) !== undefined) findMismatch = mismatchFinder(sources);
+    const mismatch = findMismatch(outcome);
+    return mismatch && mismatchFailure(mismatch, true).message;
+  };
+  const onExcluded = (sentence: string): void => {
+    if (notes.includes(sentence)) return;
+    notes.push(sentence);
+    run.onNotice(sentence);
+  };
+  return queue.run(jobs, { isReusable, whyUnsuitable, onExcluded, onOutcome }, signal);
 }
 
 /** The permission errors of tools name the flags of `quorate serve`, which do not apply to a sweep. */
@@ -216,6 +243,13 @@ function withSweepRemedy(outcome: JobOutcome, isQueued: boolean): JobOutcome {
     return { ...outcome, ...failedOutcome(notAllowedFailure(denied.path, isQueued)) };
   if (outcome.failure?.code !== 'program/not_allowed' || !isQueued || outcome.inputs === undefined) return outcome;
   const { path = 'program', received } = outcome.failure;
+  if (path === 'store')
+    return failedOutcome({
+      code: 'program/not_allowed',
+      message: `the worker may not run the recipe ${received}`,
+      path,
+      nextStep: `Start the worker with --stores ${received}.`,
+    });
   return failedOutcome({
     code: 'program/not_allowed',
     message: `${received ?? 'the program'} is not in the worker's --run directory`,

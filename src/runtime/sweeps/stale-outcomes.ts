@@ -11,11 +11,10 @@ export interface Mismatch {
   readonly current?: string;
 }
 
-/** The stale outcomes by job index. Each file is hashed once, however many jobs read it. */
-export function findMismatches(
-  outcomes: ReadonlyMap<number, JobOutcome>,
-  sources: InputSources,
-): Map<number, Mismatch> {
+export type FindMismatch = (outcome: JobOutcome) => Mismatch | undefined;
+
+/** The function hashes each file once, however many jobs read it. */
+export function mismatchFinder(sources: InputSources): FindMismatch {
   const digests = new Map<string, string>();
   const digestOf = (input: InputFile): string => {
     const key = `${input.kind} ${input.path}`;
@@ -23,14 +22,26 @@ export function findMismatches(
     digests.set(key, digest);
     return digest;
   };
-  const mismatches = new Map<number, Mismatch>();
-  for (const [index, { inputs, failure }] of outcomes) {
+  return ({ inputs, failure }) => {
     const changed = inputs?.filter((each) => digestOf(each) !== each.digest) ?? [];
     // A program argument may turn out to be an output file, so it must not mask another change.
     const input = changed.find(({ kind }) => kind !== 'argument') ?? changed[0];
-    if (input !== undefined) mismatches.set(index, { input, current: digestOf(input) });
+    if (input !== undefined) return { input, current: digestOf(input) };
     // A crash records no inputs, so it cannot be stale.
-    else if (inputs === undefined && failure === undefined) mismatches.set(index, {});
+    return inputs === undefined && failure === undefined ? {} : undefined;
+  };
+}
+
+/** The stale outcomes by job index. */
+export function findMismatches(
+  outcomes: ReadonlyMap<number, JobOutcome>,
+  sources: InputSources,
+): Map<number, Mismatch> {
+  const find = mismatchFinder(sources);
+  const mismatches = new Map<number, Mismatch>();
+  for (const [index, outcome] of outcomes) {
+    const mismatch = find(outcome);
+    if (mismatch !== undefined) mismatches.set(index, mismatch);
   }
   return mismatches;
 }
@@ -44,16 +55,16 @@ export function describeMismatch({ input, current }: Mismatch, isQueued: boolean
   return `${name} has changed${isQueued ? ' or differs on a worker' : ''}`;
 }
 
-/** Why a stored outcome cannot be reused although its recorded inputs match; undefined if it can. */
-export function reasonToDiscard({
-  failure,
-  verdict,
-  search,
-  scan,
-  exercised,
-  inputs = [],
-}: JobOutcome): string | undefined {
+/** Why an outcome that was stored on disk or in the queue cannot be reused; undefined if it can. */
+export function reasonToDiscard(
+  outcome: JobOutcome,
+  findMismatch: FindMismatch,
+  isQueued: boolean,
+): string | undefined {
+  const { failure, verdict, search, scan, exercised, inputs = [] } = outcome;
   if (failure !== undefined) return 'an error may have been corrected since';
+  const mismatch = findMismatch(outcome);
+  if (mismatch?.input !== undefined) return describeMismatch(mismatch, isQueued);
   if (search !== undefined && verdict === 'unknown') return 'the search of a service had not finished';
   if (scan !== undefined && (verdict === 'unknown' || scan.not_reached.length > 0)) return 'a scan had not finished';
   // A simulated search is deterministic, and the sources of its project are among the inputs.

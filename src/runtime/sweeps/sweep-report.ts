@@ -84,7 +84,7 @@ export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOut
             }))
           : undefined,
     }),
-    hash: fingerprint(done.map(({ outcome }) => ({ ...outcome, inputs: undefined }))),
+    hash: fingerprint(done.map(({ outcome }) => ({ ...outcome, inputs: undefined, outputs: undefined }))),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Runs one call on a pool thread. */
 import { type Pool, TerminateError } from 'workerpool';
 import type { Result } from '../../kernel/failure.ts';
-import type { InputFile } from '../files/input-files.ts';
+import type { UsedFiles } from '../files/input-files.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import type { CacheStore } from '../store/call-cache.ts';
 import type { CallOptions } from './tool-executor.ts';
@@ -12,8 +12,8 @@ export interface ThreadCall
   readonly cache?: CacheStore;
   readonly progress: CallOptions['progress'];
   readonly showPage?: CallOptions['showPage'];
-  /** Receives the files that the call read. */
-  readonly onInputs?: (inputs: readonly InputFile[]) => void;
+  /** Receives the files that the call read and saved. */
+  readonly onInputs?: (used: UsedFiles) => void;
   readonly interruption?: CallOptions['interruption'];
 }
 
@@ -41,7 +41,7 @@ export async function runOnThread(
         hasStarted = true;
         onStart(event.thread);
       } else if ('page' in event) showPage?.(event.page);
-      else if ('inputs' in event) onInputs?.(event.inputs);
+      else if ('inputs' in event) onInputs?.(event);
       else if ('cacheUse' in event) cache?.record(call.toolName, event.cacheUse);
       else progress?.(event.done, event.total, event.message);
     };

@@ -13,7 +13,7 @@ import { createBudget } from '../../kernel/budget.ts';
 import type { Result } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { confinedTo, type ProgramScope } from '../files/find-program.ts';
-import { createInputRecorder, type InputFile } from '../files/input-files.ts';
+import { InputRecorder, type UsedFiles } from '../files/input-files.ts';
 import { createTextFiles } from '../files/text-files.ts';
 import { createPrograms } from '../programs/programs.ts';
 import { createWarmStore, type OwnedWarmStore } from '../programs/warm-store.ts';
@@ -58,14 +58,10 @@ export interface WorkerCall {
 }
 
 /** Events that a worker emits during a call: start, progress, the HTML page, the recorded inputs and cache use. */
-export type WorkerEvent = StartEvent | ProgressEvent | PageEvent | InputsEvent | CacheEvent;
+export type WorkerEvent = StartEvent | ProgressEvent | PageEvent | UsedFiles | CacheEvent;
 
 interface CacheEvent {
   readonly cacheUse: CacheUse;
-}
-
-interface InputsEvent {
-  readonly inputs: readonly InputFile[];
 }
 
 interface StartEvent {
@@ -136,7 +132,7 @@ export function startToolWorker(findTool: FindTool): void {
     const programs = scope && { ...createPrograms({ ...scope, simulator }), warm };
     const files = createTextFiles(fileRoots, workingDirectory);
     const sources = { files, programsDirectory: scope?.directory, isConfined: scope?.isConfined };
-    const recorder = request.wantsInputs ? createInputRecorder(sources) : undefined;
+    const recorder = request.wantsInputs ? new InputRecorder(sources) : undefined;
     // Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it.
     let mayShareMemory = false;
     const onStart = (): void => {
@@ -171,7 +167,8 @@ export function startToolWorker(findTool: FindTool): void {
       return await runUntilDeadline(deadline, run);
     } finally {
       programs?.close();
-      if (recorder !== undefined) workerEmit({ inputs: recorder.inputs() } satisfies WorkerEvent);
+      if (recorder !== undefined)
+        workerEmit({ inputs: recorder.inputs(), outputs: recorder.outputs() } satisfies WorkerEvent);
       if (warm?.isEmpty() === false) idleTimer = setTimeout(() => void warm?.clear(), WARM_IDLE_MS);
       else if (mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX)
         idleTimer = setTimeout(() => process.exit(), IDLE_MS);

@@ -5,11 +5,17 @@ import type { ScanDetails, ScanFinding } from './schema.ts';
 
 type Comparison = NonNullable<ScanDetails['since']>;
 
-interface Member {
+type Cause = NonNullable<ScanDetails['shard']>['causes'][number];
+
+interface Member extends Cause {
   readonly finding: ScanFinding;
-  readonly prefix: string;
-  readonly rank: number;
-  readonly keys: readonly string[];
+  /** The index of its shard. */
+  readonly origin: number;
+}
+
+/** The fields are those of its most severe member. */
+interface MergedFinding extends Member {
+  readonly members: readonly Member[];
 }
 
 export function mergeShards(shards: readonly ScanDetails[]): ScanDetails {
@@ -21,7 +27,7 @@ export function mergeShards(shards: readonly ScanDetails[]): ScanDetails {
     ({ id }) => id,
   );
   return {
-    findings: mergeFindings(shards),
+    findings: mergeFindings(shards).map(({ finding }) => finding),
     ...(since && { since }),
     accepted: union(({ accepted }) => accepted),
     broad_ids: [...broad].map(([id, group]) => {
@@ -60,9 +66,9 @@ function mergeComparisons(all: readonly Comparison[]): Comparison | undefined {
 }
 
 /** A merged finding has the evidence of its most severe member, and the hashes and cases of all. */
-function mergeFindings(shards: readonly ScanDetails[]): ScanFinding[] {
-  const members = shards.flatMap(({ findings, shard }) =>
-    findings.map((finding, index): Member => ({ finding, ...itemAt(shard?.causes ?? [], index) })),
+export function mergeFindings(shards: readonly ScanDetails[]): MergedFinding[] {
+  const members = shards.flatMap(({ findings, shard }, origin) =>
+    findings.map((finding, index): Member => ({ finding, origin, ...itemAt(shard?.causes ?? [], index) })),
   );
   let groups: Member[][] = [];
   for (const member of members) {
@@ -70,16 +76,19 @@ function mergeFindings(shards: readonly ScanDetails[]): ScanFinding[] {
       group.some(({ keys }) => keys.some((key) => member.keys.includes(key)));
     groups = [...groups.filter((group) => !isRelated(group)), [...groups.filter(isRelated).flat(), member]];
   }
-  const merged = groups.map((group) => {
-    const { finding, prefix, rank } = itemAt(
-      group.toSorted((a, b) => a.rank - b.rank || Number(a.prefix > b.prefix) - Number(a.prefix < b.prefix)),
-      0,
-    );
+  const merged = groups.map((related) => {
+    const group = related.toSorted((a, b) => (a.position ?? 0) - (b.position ?? 0));
+    const worst = group.filter(({ rank }) => group.every((other) => rank <= other.rank));
+    const lead = itemAt(worst, 0);
+    const { finding } = lead;
+    const [prefix] = worst.map((each) => each.prefix).sort();
     const hashes = group.flatMap((each) => each.finding.id.slice(each.prefix.length + 1).split('-'));
     const requests = [...new Set([finding, ...group.map((each) => each.finding)].flatMap((each) => each.requests))];
-    return { rank, finding: { ...finding, id: [prefix, ...new Set(hashes.sort())].join('-'), requests } };
+    return {
+      ...lead,
+      members: group,
+      finding: { ...finding, id: [prefix, ...new Set(hashes.sort())].join('-'), requests },
+    };
   });
-  return merged
-    .sort((a, b) => a.rank - b.rank || b.finding.requests.length - a.finding.requests.length)
-    .map(({ finding }) => finding);
+  return merged.sort((a, b) => a.rank - b.rank || b.finding.requests.length - a.finding.requests.length);
 }

@@ -3,6 +3,8 @@
 import { covers, findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import type { ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { escapeRequirements } from '../../../src/engines/services/oracles/escapes.ts';
+import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
+import { type SavedCase, toSavedCase } from '../../../src/engines/services/plans/saved-cases.ts';
 import { describeUnconsumed } from '../../../src/engines/services/recording/queues.ts';
 import { isWriting, type Step } from '../../../src/engines/services/recording/step.ts';
 import { type Label, labelOf } from '../../../src/engines/services/scan/baseline.ts';
@@ -12,6 +14,7 @@ import { emptyProgress } from '../../../src/engines/services/scan/scan-record.ts
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
+import { itemAt } from '../../../src/kernel/invariant.ts';
 import {
   type CodedRequirement,
   type CodedUnusedInput,
@@ -50,6 +53,9 @@ export interface ScanResult extends Selection {
   /** The scan has only the cases of a finding, all of which its fix may have removed. */
   readonly isVerification?: boolean;
   steps: readonly Step[];
+  cases?: readonly ScanCase[];
+  /** The names of the cases of all shards. */
+  planned?: readonly string[];
   notReplayed: string[];
   ignored: string[];
   coverage?: ScanCoverage | undefined;
@@ -86,6 +92,8 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
       ? `Replace ${formatList(scan.broad_ids.map(({ id }) => id))} by the narrower ids, or other bugs may hide behind the same statement.`
       : '',
   ];
+  const isSaved = findings.some((finding) => finding.test_file !== undefined);
+  const retest = isSaved ? 'pass the id as verify, or run quorate scan --verify ID' : 'scan again';
   const { verdict, remarks } = verdictOf(result, scan, escapes);
   return {
     ...withNotes(verdict, result.change ? describeUntested(result.change) : []),
@@ -100,9 +108,7 @@ export function reportScan(result: ScanResult, accepted: readonly string[], esca
     next_steps:
       findings.length === 0
         ? []
-        : [
-            'After a fix, pass the id as verify, or run quorate scan --verify ID. To accept a finding, list its id under scan.accepted in the test file.',
-          ],
+        : [`After a fix, ${retest}. To accept a finding, list its id under scan.accepted in the test file.`],
   };
 }
 
@@ -190,13 +196,22 @@ function rankedFindings(result: ScanResult): Finding<SavedFinding>[] {
   return labeled(result, 'new').toSorted((a, b) => a.rank - b.rank || b.cases.length - a.cases.length);
 }
 
+export function recordedCasesOf(
+  { indexes }: { readonly indexes?: readonly number[] | undefined },
+  { cases = [], steps }: ScanResult,
+): SavedCase[] | undefined {
+  return indexes?.toSorted((a, b) => a - b).map((index) => toSavedCase(itemAt(cases, index), steps));
+}
+
 function shardOf(result: ScanResult, scan: ScanDetails, escapes: readonly Escape[]): ScanDetails['shard'] {
   return {
     plan: result.planDigest ?? '',
     passed: verdictOf(result, scan, escapes, false).verdict.verdict === 'holds',
-    causes: rankedFindings(result).map(({ kind, subject, rank, keys, read }) => ({
+    causes: rankedFindings(result).map(({ kind, subject, rank, keys, read, indexes, cases: [name = ''] }) => ({
       prefix: findingId(kind, subject, []),
       rank,
+      position: result.planned?.indexOf(name),
+      recorded: recordedCasesOf({ indexes }, result),
       keys: [...keys, ...(read === undefined ? [] : [read])].map(fingerprint),
     })),
     unused: (result.only ?? result.revision) === undefined ? idleTargets(result) : [],

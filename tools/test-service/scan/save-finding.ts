@@ -1,8 +1,8 @@
 /** Describes a finding, and saves it in the folder of the findings as an ordinary test with its scenario. */
 
-import { type Document, parseDocument, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
-import { fileIdOf, findingId } from '../../../src/engines/services/findings/finding-id.ts';
+import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { Counter } from '../../../src/engines/services/model/counter.ts';
 import { subjectOf } from '../../../src/engines/services/model/outcome.ts';
 import {
@@ -14,18 +14,17 @@ import {
 import { differencesOf } from '../../../src/engines/services/model/violation.ts';
 import { MASKED } from '../../../src/engines/services/oracles/normalizer.ts';
 import { noteOf } from '../../../src/engines/services/oracles/notes.ts';
-import type { SavedCases } from '../../../src/engines/services/plans/saved-cases.ts';
 import type { OpaqueValue } from '../../../src/engines/services/recording/secrets.ts';
 import { basicCredentials, OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { variablesOf } from '../../../src/engines/services/recording/step.ts';
 import { portable, type Reduction } from '../../../src/engines/services/scan/reduce.ts';
 import type { Evidence } from '../../../src/engines/services/scan/scan.ts';
-import type { Finding } from '../../../src/engines/services/scan/scan-record.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { ServerServices } from '../../../src/kernel/server-services.ts';
 import type { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
 import { createSecretMask, type Mask, maskDeep } from '../../../src/kernel/services/secret-mask.ts';
+import type { TestbedServices } from '../../../src/kernel/services/testbed.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { type ResolvedFile, uninheritedKeys } from '../file/load-environment.ts';
 import { multipartOf } from '../file/load-uploads.ts';
@@ -50,13 +49,17 @@ export interface Destination {
   readonly values: OpaqueValues;
   readonly placeholders: ReadonlySet<string>;
   readonly writeFile: ServerServices['writeFile'];
+  readonly relativePath: TestbedServices['relativePath'];
   /** The recording of a scan: its file unless the test file names it, and its opaque values by their place. */
   readonly origin?:
     | { readonly recording: string | undefined; readonly values: ReadonlyMap<string, string> }
     | undefined;
 }
 
-export type SavedTest = Pick<ScanFinding, 'secrets' | 'kept' | 'reduced' | 'test_file' | 'scenario_file'>;
+export type SavedTest = Pick<
+  ScanFinding,
+  'secrets' | 'kept' | 'reduced' | 'test_file' | 'scenario_file' | 'write_error'
+>;
 export type SavedFinding = Omit<ScanFinding, 'id' | 'kind' | 'requests'>;
 
 /** A time is not opaque, nor is a value that the test file has in plain text. */
@@ -193,39 +196,6 @@ function originOf(
   return { recording, ...(places.length > 0 && { secrets: Object.fromEntries(places) }) };
 }
 
-/** Once all symptoms of a finding are known, its test gets the finding's id as its name, and its cases for `verify`. */
-export async function completeTest(
-  { kind, subject, symptoms, cases, details }: Finding<SavedFinding>,
-  recorded: SavedCases['recorded'],
-  { readTestFile, writeFile, removeFile }: Pick<ServerServices, 'readTestFile' | 'writeFile' | 'removeFile'>,
-): Promise<void> {
-  const id = findingId(kind, subject, symptoms);
-  const move = async (file: string, suffix: string, edit: (document: Document) => void): Promise<string> => {
-    const { directory, text } = await readTestFile({ file });
-    const [document, old] = [parseDocument(text), file.replace(/.*\//s, '')];
-    const name = fileIdOf(id) + suffix;
-    edit(document);
-    writeFile(directory, name, document.toString({ lineWidth: 0 }));
-    if (name !== old) removeFile(directory, old);
-    return file.slice(0, -old.length) + name;
-  };
-  try {
-    if (details.test_file === undefined) return;
-    const test = await move(details.test_file, '.yaml', (document) => {
-      if (cases.length === 1) return;
-      document.setIn(['finding', 'cases'], cases);
-      if (recorded) document.setIn(['finding', 'recorded'], recorded);
-    });
-    details.test_file = test;
-    if (details.scenario_file === undefined) return;
-    details.scenario_file = await move(details.scenario_file, '.scenario.yaml', (document) =>
-      document.set('file', String(document.get('file')).replace(/[^/]*$/, test.replace(/.*\//s, ''))),
-    );
-  } catch {
-    // The user may have deleted the test before the scan resumed.
-  }
-}
-
 /** An environment cannot have one of its own, so the test repeats the keys by which the scanned file differs from it. */
 function environmentOf({ environment, document, own }: Destination['source']): object {
   const uninherited = uninheritedKeys(document as object);
@@ -239,17 +209,17 @@ function environmentOf({ environment, document, own }: Destination['source']): o
 
 function writeFiles(
   id: string,
-  { source: { name, directory, environment, own }, writeFile }: Destination,
+  { source: { name, directory, environment, own }, writeFile, relativePath }: Destination,
   {
     test,
     scenario,
     uploads,
   }: { readonly test: object; readonly scenario: object | undefined; readonly uploads: Uploads },
-): Pick<SavedTest, 'test_file' | 'scenario_file'> {
+): Pick<SavedTest, 'test_file' | 'scenario_file' | 'write_error'> {
   const named = environment.endsWith(name.replace(/^(?:.*\/)?/s, '/'))
     ? name.replace(/[^/]*$/, '')
     : name.replace(/\/?$/, '/');
-  const folder = directory === own.directory ? named : `${directory}/`;
+  const folder = directory === own.directory ? named : `${relativePath('.', directory) || '.'}/`;
   const write = (suffix: string, document: object): string => {
     const file = `${FINDINGS_FOLDER}/${id}${suffix}`;
     writeFile(directory, file, stringify(document, { aliasDuplicateObjects: false, lineWidth: 0 }));
@@ -259,9 +229,9 @@ function writeFiles(
     for (const [path, content] of uploads) writeFile(directory, path, content);
     const file = write('.yaml', test);
     return { test_file: file, ...(scenario && { scenario_file: write('.scenario.yaml', { file, ...scenario }) }) };
-  } catch {
+  } catch (error) {
     // A read-only folder must not hide the finding.
-    return {};
+    return { write_error: (error as Error).message };
   }
 }
 

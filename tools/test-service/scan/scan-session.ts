@@ -6,8 +6,6 @@ import type { ProcessMemory } from '../../../src/engines/services/execution/reus
 import type { Cause } from '../../../src/engines/services/findings/cause.ts';
 import { findingId } from '../../../src/engines/services/findings/finding-id.ts';
 import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/services/oracles/escapes.ts';
-import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
-import { toSavedCase } from '../../../src/engines/services/plans/saved-cases.ts';
 import { Recording } from '../../../src/engines/services/recording/recording.ts';
 import { type OpaqueValues, plainText } from '../../../src/engines/services/recording/secrets.ts';
 import { labelOf } from '../../../src/engines/services/scan/baseline.ts';
@@ -15,7 +13,6 @@ import { Reducer } from '../../../src/engines/services/scan/reduce.ts';
 import { type Evidence, Scan, type ScanOptions } from '../../../src/engines/services/scan/scan.ts';
 import { addUndecided, type ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { plural } from '../../../src/kernel/format.ts';
-import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { Reason } from '../../../src/kernel/services/reason-codes.ts';
 import { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/services/secret-mask.ts';
@@ -27,17 +24,11 @@ import { onStop } from '../run-search.ts';
 import type { SavedSearch } from '../saved-search.ts';
 import { ChangeReview } from '../since/change-review.ts';
 import type { Revision } from '../since/load-revision.ts';
+import { completeTest } from './complete-test.ts';
 import { type PlanSettings, planScan } from './plan-scan.ts';
 import { openForReplay, type RecordingInput } from './replay-recording.ts';
-import { reportScan, type ScanReport, type ScanResult, withRemarks } from './report.ts';
-import {
-  completeTest,
-  type Destination,
-  describeFinding,
-  opaqueValuesOf,
-  type SavedFinding,
-  saveFinding,
-} from './save-finding.ts';
+import { recordedCasesOf, reportScan, type ScanReport, type ScanResult, withRemarks } from './report.ts';
+import { type Destination, describeFinding, opaqueValuesOf, type SavedFinding, saveFinding } from './save-finding.ts';
 import { type Selection, selectCases } from './select-cases.ts';
 
 const RESTART_REASONS_MAX = 3;
@@ -52,7 +43,7 @@ const DECIDED =
 const CASES_PER_TESTBED = 8;
 
 interface Settings
-  extends Pick<Destination, 'source' | 'writeFile' | 'origin'>,
+  extends Pick<Destination, 'source' | 'writeFile' | 'relativePath' | 'origin'>,
     Pick<ScanOptions<SavedFinding>, 'accepted' | 'others'>,
     PlanSettings,
     Selection {
@@ -82,7 +73,6 @@ export class ScanSession {
   /** A clause that says what the scan is doing. */
   private status = 'starting the service and replaying the recording';
   private memory: ProcessMemory | undefined;
-  private cases: readonly ScanCase[] = [];
   private invented: ReadonlySet<string> = new Set();
   private mask = createSecretMask([]);
 
@@ -146,11 +136,10 @@ export class ScanSession {
   }
 
   private async completeTests(): Promise<void> {
-    const { progress, steps } = this.result;
-    for (const finding of progress?.findings ?? []) {
-      const indexes = finding.indexes?.toSorted((a, b) => a - b);
-      const recorded = indexes?.map((index) => toSavedCase(itemAt(this.cases, index), steps));
-      await completeTest(finding, recorded, requireServers(this.context.programs));
+    for (const finding of this.result.progress?.findings ?? []) {
+      const { kind, subject, symptoms, cases: names, details } = finding;
+      const cases = { names, recorded: recordedCasesOf(finding, this.result) };
+      await completeTest(details, findingId(kind, subject, symptoms), cases, requireServers(this.context.programs));
     }
   }
 
@@ -242,7 +231,7 @@ export class ScanSession {
     if (recording && !review?.isBaseBusy && (settings.only ?? settings.savedCases) === undefined)
       openTestbedsFor(recording.entries.length);
     const { plan, cases } = await this.plan(input, executor);
-    this.cases = cases;
+    result.cases = cases;
     review?.limitTo(cases);
     context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
     const scan: Scan<SavedFinding> = new Scan({
@@ -300,6 +289,7 @@ export class ScanSession {
       notice: (line) => context.notice?.(this.mask(line)),
     });
     Object.assign(this.result, replay);
+    this.result.planned = cases.map(({ name }) => name);
     this.invented = invented;
     if (cases.length > 0) executor.testbed.dismissObstacles?.();
     const obstacle = findEscapeObstacle(executor.testbed.escapes());

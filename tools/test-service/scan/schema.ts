@@ -30,7 +30,17 @@ const shard = z.object({
       z.object({
         prefix: z.string().describe('The id without its hashes.'),
         rank: z.number().describe('Lower is more severe.'),
+        position: z.int().optional().describe('The place of its first case in the whole scan.'),
         keys: lines.describe('Findings with a common key have one cause.'),
+        recorded: z
+          .array(
+            z.object({
+              kind: z.string().describe('The kind of case.'),
+              requests: lines.readonly().describe('Its recorded requests.'),
+            }),
+          )
+          .optional()
+          .describe('The cases, as in the saved test.'),
       }),
     )
     .describe('One for each finding.'),

@@ -147,3 +147,16 @@ describe('quorate sweep', () => {
     expect([err, exitCode]).toEqual([expect.stringContaining(message), 2]);
   });
 });
+
+test.each([
+  ['test', '--queue=redis://:s3cret@host'],
+  ['worker', '--queu=redis://host?password=s3cret'],
+  ['sweep', 'analyze_quorum', `redis://ada:s3cret"${'x'.repeat(400)}@host`],
+  ['sweep', 'redis://:s3cret@host'],
+  ['scan', '-q:s3cret@host'],
+  ['redis://:s3cret@host'],
+])('a usage error omits the password of a queue (%#)', async (...args) => {
+  const { out, err, exitCode } = await runQuorate(args);
+  expect(exitCode).toBe(2);
+  expect(out + err).not.toContain('s3cret');
+});

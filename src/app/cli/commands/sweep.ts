@@ -1,18 +1,18 @@
-/** `quorate sweep` and `quorate worker`: run many calls of one tool in parallel, on one machine or several. */
+/** `quorate sweep`: runs many calls of one tool in parallel, on one machine or several. */
 
-import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { createTextFiles, rootsOfDirectory } from '../../../runtime/files/text-files.ts';
-import { removeSecrets } from '../../../runtime/processes/program-environment.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { Sweep } from '../../../runtime/sweeps/plan-sweep.ts';
+import { withoutPassword } from '../../../runtime/sweeps/queue-address.ts';
 import type { SweepReport } from '../../../runtime/sweeps/sweep-report.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
 import { withShellAdvice } from '../advice/shell-advice.ts';
-import type { CliContext, CommandContext } from '../context.ts';
+import type { CommandContext } from '../context.ts';
 import { exitCodeOf } from '../exit-code.ts';
 import { addCommand, DETAILED } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
@@ -22,13 +22,11 @@ import { resultSections } from '../render/result.ts';
 import { fitScreen, joinSections } from '../render/screen.ts';
 import { DETAILED_HINT, shellOf } from '../screens/print-result.ts';
 import { renderScan } from '../screens/scan.ts';
+import { QUEUE_OPTION, queueOf, threadsOf } from '../sweep/options.ts';
 import type { Terminal } from '../terminal.ts';
-import { parseInteger } from './parse-integer.ts';
 import { addReportOptions, withScanReports } from './scan-reports.ts';
 import { saveScenario } from './scenario-file.ts';
 import { planOf, type SweepFlags, type SweepPlan } from './sweep-plan.ts';
-
-const THREADS_MAX = 1_000;
 
 export function addSweepCommand(program: Command, cli: CommandContext): void {
   const sweepCommand = addCommand(program, 'sweep', {
@@ -62,14 +60,15 @@ export function addSweepCommand(program: Command, cli: CommandContext): void {
     .option('--first-seed <number>', 'seed of the first run', '1')
     .option('--per-job <seeds>', 'seeds per job (1 for test_implementation)', '1000')
     .option('--shards <count>', 'split the search or scan of a service into this many jobs')
-    .option('-q, --queue <address>', 'Redis or Valkey server that holds the jobs, e.g. redis://127.0.0.1:6379')
+    .option(...QUEUE_OPTION)
     .option('--name <name>', 'name of the sweep in the queue; default: derived from the arguments')
     .option('-t, --threads <count>', 'number of local threads, without --queue; default: one per core')
     .option('--files <folder>', 'a folder with input files, besides the working directory; repeatable', repeatable, []);
   addReportOptions(sweepCommand)
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON')
-    .action(async (name: string, assignments: string[], flags: SweepFlags, command: Command) => {
+    .action(async (name: string, assignments: string[], given: SweepFlags, command: Command) => {
+      const flags = { ...given, ...defined({ queue: queueOf(given.queue, cli.terminal) }) };
       const isExplicit = (flag: string): boolean => command.getOptionValueSource(flag) === 'cli';
       const plan = planOf(cli.registry.find(name), assignments, flags, isExplicit, cli.version);
       const { file } = plan.sweep.jobs[0]?.input ?? {};
@@ -91,7 +90,7 @@ async function runSweepCommand(
   const directory = resolve();
   const fileRoots = [...rootsOfDirectory(directory), ...flags.files.map((folder) => existingFolder(folder))];
   const threads = threadsOf(flags.threads);
-  const [{ runSweep }, { openQueue }, { describeCounts }] = await Promise.all([
+  const [{ runSweep }, { SweepQueue }, { describeCounts }] = await Promise.all([
     import('../../../runtime/sweeps/run-sweep.ts'),
     import('../../../runtime/sweeps/queue.ts'),
     import('../../../runtime/sweeps/sweep-report.ts'),
@@ -101,18 +100,20 @@ async function runSweepCommand(
   // A user who can type this command can start any program anyway.
   const programScope = { directory, isConfined: false, path: terminal.environment.PATH ?? '' };
   const startsPrograms = cli.registry.find(sweep.tool).startsPrograms === true;
+  const name = flags.name ?? sweep.fingerprint;
+  const cancellation = new AbortController();
   const workers =
     flags.queue === undefined
       ? await createJobRunner(threads, { fileRoots, programScope })
-      : await openQueue(
-          { url: flags.queue, version, startsPrograms, onNotice },
+      : await SweepQueue.open(
+          { url: flags.queue, version, startsPrograms, onNotice, onCancelled: () => cancellation.abort() },
           sweep,
-          flags.name ?? sweep.fingerprint,
+          name,
         );
   const running = runSweep(sweep, {
     stateDirectory,
     sources: { files: createTextFiles(fileRoots), programsDirectory: directory },
-    signal: cli.interruption(),
+    signal: AbortSignal.any([cli.interruption(), cancellation.signal]),
     workers,
     onNotice,
     report: isScan ? (await import('../sweep/scan-report.ts')).reportOnScanSweep : undefined,
@@ -122,11 +123,21 @@ async function runSweepCommand(
       bar.report?.(done + fraction, jobs, `${done} of ${jobs} jobs done${counts}${current}`);
     },
   });
-  const result = await awaitThenClose(running, bar, workers);
+  const result = await running.finally(() => {
+    bar.clear();
+    return workers.close();
+  });
   const report = { ...withNotes(result, [...notes, ...(await saveViolation(result, sweep, terminal))]) };
-  if (report.done < report.jobs) onNotice('Stopped. Run the same command again to resume.');
+  if (cancellation.signal.aborted) onNotice('The sweep was cancelled in the queue.');
+  else if (report.done < report.jobs) onNotice(describeStop(name, flags.queue));
   terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderReport(report, cli));
   return report;
+}
+
+function describeStop(name: string, queue: string | undefined): string {
+  const stopped = 'Stopped. Run the same command again to resume.';
+  if (queue === undefined) return stopped;
+  return `${stopped} The workers continue, unless you run: quorate queue cancel ${shellQuote(name)} --queue ${shellQuote(withoutPassword(queue))}`;
 }
 
 function renderReport(report: SweepReport, cli: CommandContext): string {
@@ -161,79 +172,4 @@ async function saveViolation(
 function withoutScenario(report: SweepReport): ToolResult {
   const violation = report.violation && defined({ ...report.violation, scenario: undefined });
   return defined({ ...report, violation, covered: undefined });
-}
-
-function threadsOf(threads: string | undefined): number {
-  return threads === undefined ? availableParallelism() : parseInteger('--threads', threads, { max: THREADS_MAX });
-}
-
-interface WorkerFlags {
-  readonly queue: string;
-  readonly threads?: string;
-  readonly files: readonly string[];
-  readonly run?: string;
-}
-
-export function addWorkerCommand(program: Command, cli: CliContext): void {
-  addCommand(program, 'worker', {
-    summary: 'run sweep jobs from a queue',
-    description:
-      'Runs the jobs that `quorate sweep --queue` submits to a Redis or Valkey server. On Ctrl-C, running jobs are ' +
-      'finished first; if a worker dies, its jobs are reassigned. A worker serves only sweeps from the same quorate version.\n\n' +
-      'A worker reads no files without --files, and starts no programs without --run. Anyone who can write to the queue can ' +
-      'read those files and run those programs, with any arguments.',
-  })
-    .requiredOption('-q, --queue <address>', 'e.g. redis://127.0.0.1:6379')
-    .option('-t, --threads <count>', 'number of concurrent jobs; default: one per core')
-    .option(
-      '--files <folder>',
-      'a folder that jobs may read; repeatable; relative paths are resolved against the first folder',
-      repeatable,
-      [],
-    )
-    .option('--run <folder>', 'a folder whose programs test_implementation may start or simulate')
-    .action(async ({ queue: url, threads, files, run }: WorkerFlags) => {
-      const { terminal, version, createJobRunner, interruption } = cli;
-      const fileRoots = files.map((folder) => existingFolder(folder));
-      const directory = run === undefined ? undefined : existingFolder(run, '--run');
-      const programScope = directory === undefined ? undefined : { directory, isConfined: true, path: '' };
-      const [{ runQueueWorker }, { secretsOf, withoutPassword }] = await Promise.all([
-        import('../../../runtime/sweeps/queue-worker.ts'),
-        import('../../../runtime/sweeps/queue-connection.ts'),
-      ]);
-      removeSecrets(secretsOf(url));
-      const runner = await createJobRunner(threadsOf(threads), { fileRoots, programScope });
-      const bar = createProgressBar(terminal);
-      const onNotice = noticeWriter(terminal, bar);
-      const access =
-        fileRoots.length === 0 ? 'no files; --files FOLDER allows a folder' : `files in ${fileRoots.join(', ')}`;
-      const programs = directory === undefined ? '' : ` They may run the programs in ${directory}.`;
-      const working = runQueueWorker(runner, {
-        url,
-        version,
-        startsPrograms: directory !== undefined,
-        signal: interruption(),
-        onNotice,
-        onConnected: () =>
-          onNotice(
-            `Processing jobs from ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C. Jobs may read ${access}.${programs}`,
-          ),
-        onDone: (done) => bar.report?.(0, 1, `${done} jobs done`),
-      });
-      await awaitThenClose(working, bar, runner);
-    });
-}
-
-/** Open threads and connections would keep the process alive after a failure. */
-async function awaitThenClose<Value>(
-  work: Promise<Value>,
-  bar: { readonly clear: () => void },
-  workers: { readonly close: () => Promise<void> },
-): Promise<Value> {
-  try {
-    return await work;
-  } finally {
-    bar.clear();
-    await workers.close();
-  }
 }

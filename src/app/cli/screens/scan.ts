@@ -75,7 +75,9 @@ function findingLines(finding: ScanFinding, isFirst: boolean, page: Page): strin
       : wrap(`The saved test reads ${secrets.join(', ')} from the environment, or else from the recording.`)),
     ...(kept.length === 0 ? [] : wrap(`The saved test keeps the recorded ${kept.join(', ')}.`)),
     ...(reduced ? [] : wrap('The saved test is not reduced: scan its route again with --only.')),
-    scenario === undefined ? 'The test could not be written.' : `quorate test --scenario ${shellQuote(scenario)}`,
+    ...(scenario === undefined
+      ? wrap(`The test could not be written: ${finding.write_error ?? 'its folder is not writable'}.`)
+      : [`quorate test --scenario ${shellQuote(scenario)}`]),
   ];
 }
 

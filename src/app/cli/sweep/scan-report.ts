@@ -1,4 +1,5 @@
 /** The report of a sweep over the shards of a scan: one verdict, and one list of findings. */
+
 import { summarizeFindings } from '../../../../tools/test-service/scan/consequence.ts';
 import { mergeShards } from '../../../../tools/test-service/scan/merge-shards.ts';
 import { describeGaps, unusedTargets } from '../../../../tools/test-service/scan/report.ts';
@@ -8,6 +9,7 @@ import { defined } from '../../../kernel/defined.ts';
 import { plural } from '../../../kernel/format.ts';
 import { type CodedVerdict, holdsOrUnknown } from '../../../kernel/services/coded-verdict.ts';
 import { describeUnused, violated, withNotes } from '../../../kernel/verdict.ts';
+import type { FileChanges } from '../../../runtime/files/saved-findings.ts';
 import type { JobOutcome } from '../../../runtime/sweeps/job-outcome.ts';
 import type { Sweep } from '../../../runtime/sweeps/plan-sweep.ts';
 import {
@@ -16,13 +18,19 @@ import {
   requirementsOfJobs,
   type SweepReport,
 } from '../../../runtime/sweeps/sweep-report.ts';
+import { mergeTests } from './merge-tests.ts';
 
-export type ScanSweepReport = SweepReport & { readonly scan: ScanDetails };
+export type ScanSweepReport = SweepReport & { readonly scan: ScanDetails; readonly files: FileChanges };
 
 export function reportOnScanSweep(sweep: Sweep, byIndex: ReadonlyMap<number, JobOutcome>): ScanSweepReport {
   const outcomes = sweep.jobs.flatMap(({ index }) => byIndex.get(index) ?? []);
-  const shards = outcomes.flatMap(({ scan }) => (scan === undefined ? [] : scanSchema.parse(scan)));
-  const scan = mergeShards(shards);
+  const scanned = outcomes.filter((outcome) => outcome.scan !== undefined);
+  const shards = scanned.map((outcome) => scanSchema.parse(outcome.scan));
+  const { findings, files } = mergeTests(
+    shards,
+    scanned.map(({ outputs }) => outputs),
+  );
+  const scan = { ...mergeShards(shards), findings };
   const counts = (name: string): number[] => outcomes.map(({ exercised }) => exercised?.[name] ?? 0);
   const total = (name: string): number => counts(name).reduce((sum, count) => sum + count, 0);
   // Every shard replays the whole recording.
@@ -57,6 +65,7 @@ export function reportOnScanSweep(sweep: Sweep, byIndex: ReadonlyMap<number, Job
     totals,
     ...defined({ failure, rows }),
     hash,
+    files,
   };
 }
 

@@ -63,8 +63,8 @@ export interface RunningCommand {
 }
 
 /** The state directory is `.state` in the folder. The process is killed at the end of the test. */
-export function startCommand(program: string, folder: string, args: readonly string[]): RunningCommand {
-  const env = { PATH: process.env.PATH, QUORATE_STATE_DIR: join(folder, '.state') };
+export function startCommand(program: string, folder: string, args: readonly string[], variables = {}): RunningCommand {
+  const env = { PATH: process.env.PATH, QUORATE_STATE_DIR: join(folder, '.state'), ...variables };
   const child = spawn(process.execPath, [program, ...args], { cwd: folder, env });
   onTestFinished(() => void child.kill('SIGKILL'));
   const written = { out: '', err: '' };
