@@ -16,6 +16,7 @@ test.each([
   ['simulate', 'Set "disk_write_max_ms":5.', 'Set disk_write_max_ms=5.'],
   ['check-model', 'Raise time_limit_ms or max_states.', 'Raise --time-limit-ms or --max-states.'],
   ['check-model', 'Use {"bounds":{"max_term":2,"timeouts":1}}.', 'Use --max-term 2 bounds.timeouts=1.'],
+  ['check', 'Check again with observe_failed_cas true.', 'Check again with --observe-failed-cas.'],
   ['spec A.tla', 'Set check_deadlock=false.', 'Set --no-deadlock.'],
   ['spec A.tla', 'Pass constants={"N":"{a, b}"}.', "Pass --constant 'N={a, b}'."],
   ['test', 'Use trace {} or trace {"step":2}.', 'Use --trace or --trace step=2.'],

@@ -140,7 +140,8 @@ function leadingInput(rest: string): { readonly input: Input; readonly length: n
   const object = rest.startsWith('{') ? leadingJson(rest) : undefined;
   if (object !== undefined)
     return isInput(object.value) ? { input: object.value, length: object.text.length } : undefined;
-  const [head, quoted, plain] = /^(?:"([\w.]+)": ?|([a-z][\w.]*)(?:=| (?=\{|\[")))/.exec(rest) ?? [];
+  const [head, quoted, plain] =
+    /^(?:"([\w.]+)": ?|([a-z][\w.]*)(?:=| (?=\{|\[")|:? (?=(?:true|false)\b)))/.exec(rest) ?? [];
   if (head === undefined) return undefined;
   const after = rest.slice(head.length);
   const word = quoted === undefined ? /^[\w-]+(?:[./:,][\w-]+)*/.exec(after)?.[0] : undefined;
