@@ -124,6 +124,8 @@ export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
   readonly position: string;
   /** The exchanges of a task follow from each other, without a sleep in between. */
   readonly task: number;
+  /** It follows from a poll that claimed work, so it is no part of a request that its process is handling. */
+  readonly isJob?: boolean;
   readonly connection?: number;
   /** The replica or worker that sent the round trip, or that handles the request. */
   readonly process?: string;

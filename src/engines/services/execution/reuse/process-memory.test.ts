@@ -18,6 +18,12 @@ test.each<[string, Exchange[], Exchange[], string?]>([
   ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
   ['warm', [claim(0), claim(60_000), claim(120_000)], [claim(0), claim(60_000)]],
   ['did not send "insert"', [claim(0), claim(60_000)], []],
+  // A web process may claim its job during the request, or after it.
+  [
+    'warm',
+    [REQUEST, claim(0), { ...WRITE, isJob: true }, response(200)],
+    [REQUEST, response(200), claim(0), { ...WRITE, isJob: true }],
+  ],
   // A driver rolls back once more on a new connection.
   ['cold', [REQUEST, ROLLBACK, READ, ROLLBACK, INSERT], [REQUEST, READ, ROLLBACK, INSERT]],
   ['cold', [READ, WRITE], [READ]],

@@ -280,7 +280,7 @@ export class ProcessMemory {
       if (role === 'request')
         open.set(actor, { route: routeKeyOf(exchange), scope: `${actor} ${requests.add(actor)}` });
       if (role === 'request' || !this.isWork(exchange)) return [];
-      const { route = '', scope = '' } = open.get(actor) ?? {};
+      const { route = '', scope = '' } = (exchange.isPoll || exchange.isJob ? undefined : open.get(actor)) ?? {};
       if (role === 'response') open.delete(actor);
       // A queue may redeliver a periodic job that was unacknowledged in the snapshot.
       if (scope === '' && this.housekeeping().isBookkeeping(exchange)) return [];

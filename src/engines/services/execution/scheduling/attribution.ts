@@ -11,7 +11,8 @@ export class Attribution {
   /** The messages delivered in the current step that no round trip has continued yet, with their recipients. */
   private readonly causes = new Map<Exchange, string>();
   private readonly latest = new Map<number | undefined, Exchange>();
-  private readonly wokenActors = new Map<string, string>();
+  /** The last message that each process got in the current step. */
+  private readonly wakers = new Map<string, Exchange>();
   private tasks = 0;
 
   newTask(): number {
@@ -22,26 +23,32 @@ export class Attribution {
     this.causes.delete(exchange);
     this.causes.set(exchange, process);
     this.latest.set(exchange.connection, exchange);
-    this.wokenActors.set(process, exchange.actor);
+    this.wakers.set(process, exchange);
   }
 
   /** `stalled` lists the actors on the sender's process whose request is open, but has no round trip. */
-  assign(trip: RoundTrip, stalled: readonly string[]): { readonly actor: string; readonly task: number } {
+  assign(trip: RoundTrip, stalled: readonly string[]): Pick<Exchange, 'actor' | 'task' | 'isJob'> {
     const previous = this.latest.get(trip.connection);
     const own = [...this.causes].flatMap(([exchange, process]) => (process === trip.actor ? exchange : []));
     const cause = previous && (previous.isInTransaction || own.includes(previous)) ? previous : own.at(-1);
     if (cause) this.causes.delete(cause);
     // A request that ends may pass a mutex or a pooled connection to another.
     if (cause && (cause.isInTransaction || stalled.length === 0 || stalled.includes(cause.actor)))
-      return { actor: cause.actor, task: cause.task };
+      return { actor: cause.actor, task: cause.task, isJob: leadsToJob(cause) };
+    const waker = this.wakers.get(trip.actor);
     return {
-      actor: stalled[0] ?? this.wokenActors.get(trip.actor) ?? parseReplicaName(trip.actor).actor,
+      actor: stalled[0] ?? waker?.actor ?? parseReplicaName(trip.actor).actor,
       task: this.newTask(),
+      isJob: stalled.length === 0 && waker !== undefined && leadsToJob(waker),
     };
   }
 
   endStep(): void {
     this.causes.clear();
-    this.wokenActors.clear();
+    this.wakers.clear();
   }
+}
+
+function leadsToJob({ isJob, isPoll, isRoutine, hasEffect }: Exchange): boolean {
+  return isRoutine !== true && (isJob === true || (isPoll && hasEffect === true));
 }

@@ -27,7 +27,7 @@ import { Attribution } from './attribution.ts';
 const REPETITIONS_MAX = { background: 3, request: 25, startup: 1_000 };
 const NO_CHOICE: Choice = { rivals: [], siblings: [], isFree: true };
 
-export type Arrival = Point & Pick<Exchange, 'task' | 'connection'>;
+export type Arrival = Point & Pick<Exchange, 'task' | 'connection' | 'isJob'>;
 
 export interface Release {
   readonly fate?: Fate;
@@ -67,6 +67,8 @@ export class Scheduler implements ClientContext {
   /** The held points in order of arrival. */
   private readonly arrivals = new Map<RoundTrip | Point, Arrival>();
   private overdue: ReadonlySet<Arrival> = new Set();
+  /** The points that were held right after the last jump. */
+  private woken: ReadonlySet<Arrival> = new Set();
   private readonly recordedErrors = new Set<string>();
 
   constructor(
@@ -111,12 +113,14 @@ export class Scheduler implements ClientContext {
     this.webhooks.collect();
     this.collectArrivals();
     const points = [...this.arrivals.values()];
+    if (this.events.at(-1)?.kind === 'clock') this.woken = new Set(points);
     return this.order.flatMap((actor) => {
       const phase = this.clients.get(actor)?.state === 'waiting' ? 'request' : 'background';
       const limit = REPETITIONS_MAX[this.supervisor.starting.has(actor) ? 'startup' : phase];
       const isSpinning = this.progress.repetitions(actor) >= limit;
-      // A point that has waited through a jump is no part of the loop, which would starve it.
-      const yields = (point: Arrival): boolean => isSpinning && point.role === 'round-trip' && !this.overdue.has(point);
+      // A point from before or during a jump is no part of the loop. Several pollers of one process thus all finish.
+      const yields = (point: Arrival): boolean =>
+        isSpinning && point.role === 'round-trip' && !this.overdue.has(point) && !this.woken.has(point);
       return points.filter((point) => point.actor === actor && !yields(point) && !this.awaitsListener(point));
     });
   }
