@@ -39,6 +39,7 @@ export const NON_TRANSACTIONAL =
   /^(?:(?:create|drop) (?:database|tablespace|subscription|(?:unique )?index concurrently)|alter system|vacuum|discard all|reindex (?:.* )?(?:schema|database|system|concurrently))\b/i;
 /** A transaction cannot use the enum value that it adds. The other statements cannot run in one. */
 const NEEDS_COMMIT = /^(?:alter type .* add value|alter table .* concurrently|do .*\bcommit|call)\b/i;
+const ORDINARY = /^(?:(?:create|alter|drop) (?:table|(?:unique )?index|view)|insert|update|delete) /i;
 
 export function isDump(text: string): boolean {
   return DUMP.test(text);
@@ -65,8 +66,12 @@ export function fitsTransaction(text: string): boolean {
 /** Whether the script is one statement that behaves the same inside and outside a transaction block. */
 export function isSingleTransaction(text: string): boolean {
   const [only = '', other] = statementsOf(text);
-  const isOrdinary = /^(?:(?:create|alter|drop) (?:table|(?:unique )?index|view)|insert|update|delete) /i.test(only);
-  return other === undefined && isOrdinary && fitsTransaction(only);
+  return other === undefined && ORDINARY.test(only) && fitsTransaction(only);
+}
+
+/** Such a script leaves no open transaction, and changes no default of a new session. */
+export function isOrdinary(text: string): boolean {
+  return !hasClientCommand(text) && statementsOf(text).every((sql) => ORDINARY.test(sql));
 }
 
 export function hasClientCommand(text: string): boolean {

@@ -27,7 +27,7 @@ import { ROWS_MAX, viewColumns } from '../views.ts';
 import { LIST_DEFAULT_LEVELS, LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { describeCatalog } from './describe-catalog.ts';
-import { adaptScript, asOneQuery, fitsTransaction, isDump, unsupportedDump } from './dump.ts';
+import { adaptScript, asOneQuery, fitsTransaction, isDump, isOrdinary, unsupportedDump } from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
@@ -132,12 +132,16 @@ class Postgres implements Database {
   async loadSchema(scripts: readonly Script[]): Promise<void> {
     const files: Record<'path' | 'text' | 'copy', string>[] = [];
     const args: string[] = [];
+    let needsNewSession = false;
     for (const script of scripts) {
-      if (args.length > 0) args.push(...asCommand(`\\connect ${DATABASE} ${USER}`));
+      // A new session costs more than a typical file, because its catalog caches are cold.
+      if (args.length > 0) args.push(...asCommand(needsNewSession ? `\\connect ${DATABASE} ${USER}` : 'discard all'));
+      needsNewSession = false;
       for (const section of script.sections) {
         const text = await this.unpack(script.path, section.sql);
         const copy = this.adaptedCopy(script, text);
         const scope = section.scope !== 'statement' && fitsTransaction(text) ? 'file' : 'statement';
+        needsNewSession ||= !isOrdinary(text);
         files.push({ path: script.path, text, copy });
         args.push(...withTransactions([{ scope, parts: ['-f', copy] }], asCommand));
       }
