@@ -51,14 +51,14 @@ export interface ParsedConfiguration {
  * needs those words, so it tries both readings.
  */
 export function parseConfiguration(source: Source): ParsedConfiguration {
-  const withExpressions = parseWith(source, (token) => token);
-  if (withExpressions.configuration !== undefined) return withExpressions;
   const withNames = parseWith(source, (token) =>
-    token.type === 'keyword' && !isConfigurationKeyword(token.text) && !/^(?:TRUE|FALSE)$/.test(token.text)
+    token.type === 'keyword' &&
+    !isConfigurationKeyword(token.text) &&
+    !/^(?:TRUE|FALSE|BOOLEAN|STRING)$/.test(token.text)
       ? { ...token, type: 'identifier' }
       : token,
   );
-  return withNames.configuration === undefined ? withExpressions : withNames;
+  return withNames.configuration === undefined ? parseWith(source, (token) => token) : withNames;
 }
 
 function parseWith(source: Source, classify: (token: Token) => Token): ParsedConfiguration {
