@@ -21,6 +21,7 @@ import { generateFirstAnswers } from './codegen/first-answers.ts';
 import type { GeneratedFile } from './codegen/generated-file.ts';
 import { generateManifestVersions } from './codegen/manifest-versions.ts';
 import { generateModelReference } from './codegen/model-reference.ts';
+import { generateOutagePicture } from './codegen/outage-picture.ts';
 import { generateRaftPicture } from './codegen/raft-picture.ts';
 import { sourceReader } from './codegen/read-source.ts';
 import { generateTestFileSchema } from './codegen/test-file-schema.ts';
@@ -53,6 +54,7 @@ emit(generateModelReference());
 emit(generateTestFileSchema());
 emit(generateAgentTools(registry, read));
 emit(await generateRaftPicture(executor));
+emit(await generateOutagePicture(executor));
 emit(await generateToolReference(executor, registry, read));
 emit(
   await generateFirstAnswers(
