@@ -1,4 +1,4 @@
-/** Compares failover times with those of the real products. bench/README.md describes the measurements. */
+/** Compares failover times with those of the real products. README.md describes the measurements. */
 import { expect, test } from 'vitest';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { TimeoutReport } from './schema.ts';
