@@ -61,6 +61,7 @@ const FEATURES: readonly Selection[] = [
   { file: 'tools/test-implementation/modes/nodes/roles.long.test.ts', names: ['cannot read the old disk'] },
   { file: 'tools/test-implementation/modes/servers/server-test.long.test.ts' },
   { file: 'tools/test-implementation/modes/servers/outages.long.test.ts' },
+  { file: 'src/runtime/sweeps/ways-to-run.long.test.ts', names: ["'a scan' violated"] },
   { file: 'tools/whole-configurations.long.test.ts' },
   { file: 'tools/contract.long.test.ts' },
   { file: 'tools/verdict-agreement.long.test.ts' },

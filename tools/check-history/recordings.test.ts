@@ -40,7 +40,7 @@ describe('files', () => {
     ['dbcop.json', 'holds', /^Serializable/],
     ['dbcop.hist.txt', 'holds', /^Serializable/],
     ['fractured.awdit.txt', 'violated', /^Not read-atomic/, { consistency: 'read-atomic' }],
-    ['g1a-leftover.edn', 'violated', /read 5 = 77, which had not been written yet/],
+    ['g1a-leftover.edn', 'violated', /read 5 = 77, which had not been written yet/, { assume: ['empty_store'] }],
     ['internal.edn', 'violated', /read \[1\], which does not end with its own appends/],
   ])('%s: %s', (name, verdict, summary, input) => {
     const result = check(recorded(name), input);

@@ -84,16 +84,17 @@ test('the logs show the commit that is lost, and the leader that lacks it', () =
 test('the latency chart counts the outcomes, and has a band and a table row per fault', () => {
   const html = latencySection({
     operations: [
-      { outcome: 'ok', startMs: 0, endMs: 0 },
+      ...Array.from({ length: 18 }, () => ({ outcome: 'ok', startMs: 0, endMs: 0 }) as const),
       { outcome: 'ok', startMs: 20, endMs: 30 },
       { outcome: 'open', startMs: 25 },
     ],
     faults: [{ name: 'down', what: 'kill <n1>', fromMs: 10, toMs: 40, messagesAffected: 7 }],
   });
-  expect(textsOf(html)).toEqual(expect.arrayContaining(['succeeded (2)', 'failed (0)', 'indeterminate (1)', 'down']));
+  expect(textsOf(html)).toEqual(expect.arrayContaining(['succeeded (19)', 'failed (0)', 'indeterminate (1)', 'down']));
   expect(html).toContain('class="ch-fault"><title>kill &#60;n1&#62;</title>');
   expect(html).toContain('<td>10</td><td>40</td><td>7</td><td>1</td>');
   expect(html).not.toContain('NaN');
+  expect(latencySection({ operations: [{ outcome: 'open', startMs: 0 }], faults: [] })).toBe('');
 });
 
 test('a read of null differs from a read without a result, and short times keep their unit', () => {

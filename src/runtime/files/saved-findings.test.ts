@@ -13,7 +13,7 @@ test('only findings of the project are written or removed', () => {
     'app.js': null,
   };
   expect(saveFindings(join(root, 'shop'), files)).toEqual([]);
-  expect(readdirSync(root, { recursive: true }).sort()).toEqual([
+  expect(readdirSync(root, { recursive: true, encoding: 'utf8' }).sort()).toEqual([
     'shop',
     'shop/app.js',
     'shop/quorate-findings',

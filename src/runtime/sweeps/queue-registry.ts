@@ -78,9 +78,8 @@ export class QueueRegistry {
   /** The oldest sweep is first. BullMQ's keys cannot expire, so this removes the jobs of expired sweeps. */
   async sweeps(): Promise<RegisteredSweep[]> {
     const names = await this.redis.zrangebyscore(SWEEPS_KEY, '-inf', '+inf');
-    const sweeps = await Promise.all(
-      names.map(async (name) => (await this.find(name)) ?? void (await this.remove(name))),
-    );
+    const sweeps = await Promise.all(names.map((name) => this.find(name)));
+    for (const [index, name] of names.entries()) if (sweeps[index] === undefined) await this.remove(name);
     return sweeps.filter((sweep) => sweep !== undefined);
   }
 
@@ -114,7 +113,11 @@ export class QueueRegistry {
     const bullmq = await import('bullmq');
     const options = { connection: this.redis, skipMetasUpdate: true, skipVersionCheck: true };
     const queue = new bullmq.Queue(queueNameOf(name), options).on('error', () => {});
-    return use(queue).finally(() => queue.close());
+    try {
+      return await use(queue);
+    } finally {
+      await queue.close();
+    }
   }
 
   async announce(worker: RegisteredWorker): Promise<void> {

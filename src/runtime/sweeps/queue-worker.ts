@@ -85,7 +85,7 @@ class QueueWorker {
   async run(): Promise<void> {
     const { registry, identity, options } = this;
     await registry.announce(identity).catch(failOnServerError);
-    const heartbeat = setInterval(() => registry.announce(identity).catch(this.onError), HEARTBEAT_MS);
+    const heartbeat = setInterval(() => void registry.announce(identity).catch(this.onError), HEARTBEAT_MS);
     options.onConnected(identity.name);
     await unlessAborted(this.fetchAll(), options.signal);
     await Promise.all(this.calls);
@@ -153,7 +153,7 @@ class QueueWorker {
       if (await this.registry.isCancelled(sweep.name)) cancellation.abort();
       else await job.extendLock(token, WORKER_TIMEOUT_MS);
     };
-    const heartbeat = setInterval(() => renew().catch(this.onError), HEARTBEAT_MS).unref();
+    const heartbeat = setInterval(() => void renew().catch(this.onError), HEARTBEAT_MS).unref();
     try {
       if (await this.runJob(sweep, job, cancellation.signal)) await job.moveToCompleted(null, token, false);
       else await job.moveToWait(token);

@@ -149,8 +149,11 @@ describe.runIf(isRequired)('a sweep through redis-server', () => {
       startWorker(counterFiles(99), '--files', '.'),
     ]);
     const values = Array.from({ length: 40 }, (_, index) => index + 2);
-    const { out, err } = await sweep(createProject(counterFiles(99)), ...COUNTER.slice(0, -1), `constants.N=${values}`)
-      .ended;
+    const { out, err } = await sweep(
+      createProject(counterFiles(99)),
+      ...COUNTER.slice(0, -1),
+      `constants.N=${values.join()}`,
+    ).ended;
     expect(JSON.parse(out).verdicts).toEqual({ holds: 40 });
     expect(err).toMatch(/The worker \S+:\d+ left its jobs to others: the queue worker may not read/);
     expect(err).toMatch(/left its jobs to others: the file Limit.tla differs/);

@@ -36,9 +36,10 @@ async function sweepIn(folder: string, sweep: Sweep, afterJob: (ran: number) => 
     workers: {
       threads: 1,
       run: async (tool: string, input: Arguments) => {
-        const { files, inputs } = new InputRecorder(sources);
+        const recorder = new InputRecorder(sources);
+        const { files } = recorder;
         const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), files, nowMs: () => 0 });
-        return outcomeOf(await executor.call(tool, input), inputs());
+        return outcomeOf(await executor.call(tool, input), recorder.inputs());
       },
       close: async () => {},
     },

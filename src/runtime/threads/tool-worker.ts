@@ -167,8 +167,7 @@ export function startToolWorker(findTool: FindTool): void {
       return await runUntilDeadline(deadline, run);
     } finally {
       programs?.close();
-      if (recorder !== undefined)
-        workerEmit({ inputs: recorder.inputs(), outputs: recorder.outputs() } satisfies WorkerEvent);
+      if (recorder) workerEmit({ inputs: recorder.inputs(), outputs: recorder.outputs() } satisfies WorkerEvent);
       if (warm?.isEmpty() === false) idleTimer = setTimeout(() => void warm?.clear(), WARM_IDLE_MS);
       else if (mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX)
         idleTimer = setTimeout(() => process.exit(), IDLE_MS);

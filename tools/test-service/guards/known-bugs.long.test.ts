@@ -51,7 +51,8 @@ test('an accepted failure covers the writes that its request has left', async ()
     routes: {
       publish: `await sql("insert into pages values ('a')");
         await sql('select * from pages');
-        if ((await sql('select id from terms')).length === 0) await sql('insert into terms values (1)');`,
+        if ((await sql('select id from terms')).length === 0)
+          return sql('insert into terms values (1)').then(() => 200, () => 500);`,
     },
     requests: [{ post: '/publish' }],
   });

@@ -108,7 +108,7 @@ export async function runScan(
     accepted: (verification ? undefined : file.scan)?.accepted.filter((id) => !id.startsWith(UNSAFE_UPGRADE)) ?? [],
     source: environmentAndSetup(source),
     writeFile: verification ? () => {} : servers.writeFile.bind(servers),
-    relativePath: services.relativePath,
+    relativePath: services.relativePath.bind(services),
     origin: originOf(recording, argument, { file, source, services }),
   };
   const initial = inputsWithout([]);

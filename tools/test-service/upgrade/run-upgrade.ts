@@ -358,7 +358,7 @@ class UpgradeSession {
       values: opaqueValuesOf(source, new SecretDetector(this.plan.testbed.secretNames)),
       placeholders: new Set(),
       writeFile: servers.writeFile.bind(servers),
-      relativePath: this.services.relativePath,
+      relativePath: this.services.relativePath.bind(this.services),
     };
   }
 

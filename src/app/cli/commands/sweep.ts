@@ -22,6 +22,7 @@ import { resultSections } from '../render/result.ts';
 import { fitScreen, joinSections } from '../render/screen.ts';
 import { DETAILED_HINT, shellOf } from '../screens/print-result.ts';
 import { renderScan } from '../screens/scan.ts';
+import { awaitThenClose } from '../sweep/await-then-close.ts';
 import { QUEUE_OPTION, queueOf, threadsOf } from '../sweep/options.ts';
 import type { Terminal } from '../terminal.ts';
 import { addReportOptions, withScanReports } from './scan-reports.ts';
@@ -123,10 +124,7 @@ async function runSweepCommand(
       bar.report?.(done + fraction, jobs, `${done} of ${jobs} jobs done${counts}${current}`);
     },
   });
-  const result = await running.finally(() => {
-    bar.clear();
-    return workers.close();
-  });
+  const result = await awaitThenClose(running, bar, workers);
   const report = { ...withNotes(result, [...notes, ...(await saveViolation(result, sweep, terminal))]) };
   if (cancellation.signal.aborted) onNotice('The sweep was cancelled in the queue.');
   else if (report.done < report.jobs) onNotice(describeStop(name, flags.queue));

@@ -1,4 +1,5 @@
 /** `quorate worker`: runs the jobs of queued sweeps. */
+
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
 import { removeSecrets } from '../../../runtime/processes/program-environment.ts';
@@ -9,6 +10,7 @@ import type { CliContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
 import { createProgressBar, noticeWriter } from '../progress-bar.ts';
+import { awaitThenClose } from '../sweep/await-then-close.ts';
 import { QUEUE_OPTION, requireQueue, threadsOf } from '../sweep/options.ts';
 
 interface WorkerFlags {
@@ -70,8 +72,5 @@ async function runWorker(cli: CliContext, { queue, threads, files, run, stores: 
       ),
     onDone: (done) => bar.report?.(0, 1, `${done} jobs done`),
   });
-  await working.finally(() => {
-    bar.clear();
-    return runner.close();
-  });
+  await awaitThenClose(working, bar, runner);
 }

@@ -312,8 +312,8 @@ export class ProcessMemory {
   private isWork(exchange: Exchange): boolean {
     const { isSignificant, isRoutine, hasEffect, reply = '' } = exchange;
     const housekeeping = this.housekeeping();
-    if (!isSignificant || isRoutine || onlyEndsTransaction(exchange) || housekeeping.isStartupWork(exchange))
-      return false;
+    const isBareCommit = exchange.verb === 'commit' && onlyEndsTransaction(exchange);
+    if (!isSignificant || isRoutine || isBareCommit || housekeeping.isStartupWork(exchange)) return false;
     return !housekeeping.isPeriodic(exchange) || (hasEffect === true && !housekeeping.isRoutine(exchange, reply));
   }
 }
