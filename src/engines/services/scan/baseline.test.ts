@@ -18,6 +18,7 @@ test('a race with another symptom is existing only if the base has its pairs and
   const found = await new BaseSearch(options.cases[0]!, options).lookFor(executor, { symptom: symptomOf() });
   const race = {
     ...Object.values(found.races).flat()[0]!,
+    indirect: [],
     pairs: [{ read: ['get'], write: ['set'] }],
     statements: ['get', 'set'],
   };
@@ -27,8 +28,12 @@ test('a race with another symptom is existing only if the base has its pairs and
     { race, symptom: symptomOf('data.value') },
     { race, symptom: symptomOf('data.value', 'data.more') },
     { race: otherRace, symptom: symptomOf('data.value') },
+    ...[race, otherRace].map(({ pairs }) => ({
+      race: { ...race, pairs: [], indirect: pairs },
+      symptom: symptomOf('data.value'),
+    })),
   ];
-  expect(sightings.map((each) => occursIn(result, each)?.occurs)).toEqual([true, false, false]);
+  expect(sightings.map((each) => occursIn(result, each)?.occurs)).toEqual([true, false, false, true, false]);
 });
 
 test('the base first tries the schedule that has failed in the work tree', async () => {

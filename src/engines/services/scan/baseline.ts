@@ -68,12 +68,18 @@ function statementKeyOf({ order, deviations }: ServiceSchedule): string {
 export function occursIn(result: BaseResult | undefined, { symptom, race }: Sighting): BaseAnswer | undefined {
   const known = result?.races[fingerprint(symptom)] ?? [];
   // A partial fix leaves the same stale read and write, with a part of their damage.
-  const own = race?.pairs.length ? damageOf(symptom) : [];
+  const own = race && withIndirect(race).pairs.length > 0 ? damageOf(symptom) : [];
   const worse = Object.values(result?.races ?? {})
     .flat()
     .filter(({ damage }) => own.length > 0 && own.every((each) => damage?.includes(each)));
-  const occurs = race ? isAmong(race, [...known, ...worse]) : known.length > 0;
+  const occurs = race
+    ? isAmong(race, known) || isAmong(withIndirect(race), [...known, ...worse].map(withIndirect))
+    : known.length > 0;
   return occurs || result?.end ? { occurs, hasSymptom: known.length > 0 } : undefined;
+}
+
+function withIndirect(race: Race): Race {
+  return { ...race, pairs: [...race.pairs, ...(race.indirect ?? [])] };
 }
 
 function damageOf({ kind, details }: Sighting['symptom']): string[] {

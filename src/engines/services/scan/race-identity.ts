@@ -3,7 +3,7 @@
  * two bugs can share.
  */
 import { fingerprint } from '../../../kernel/canonical-json.ts';
-import { checkedResources, stalePairs } from '../findings/conflict.ts';
+import { checkedResources, findConflict, stalePairs } from '../findings/conflict.ts';
 import { resourcesOf } from '../model/conflicts.ts';
 import { Counter } from '../model/counter.ts';
 import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
@@ -20,6 +20,8 @@ type Keys = readonly string[];
 /** Plain JSON without any text of the application. */
 export interface Race {
   readonly pairs: readonly { readonly read: Keys; readonly write: Keys }[];
+  /** Without pairs: a stale read of data other than the damaged one. It is weaker evidence, and makes no race new. */
+  readonly indirect?: Race['pairs'];
   /** The keys of all statements of the run. */
   readonly statements: readonly string[];
   readonly successes: number;
@@ -33,12 +35,15 @@ export function raceOf(run: ServiceRun): Race {
   const isHarmful = (write: Exchange): boolean =>
     differences.some(({ fields }) => fields.length === 0 || fields.some(({ name }) => mentions(write, name)));
   const harmful = stale.filter(({ write }) => isHarmful(write));
-  const keys = keysOf(stale.length === 0 ? [] : workOf(run));
+  const conflict =
+    differences.length > 0 && stale.length === 0 ? findConflict(run, checkedResources(run, [])) : undefined;
+  const indirect = conflict?.staleRead ? [{ read: conflict.statements[0], write: conflict.staleRead.next }] : [];
+  const keys = keysOf(stale.length + indirect.length === 0 ? [] : workOf(run));
+  const identify = (pairs: typeof stale): Race['pairs'] =>
+    pairs.map(({ read, write }) => ({ read: keys.get(read) ?? [], write: keys.get(write) ?? [] }));
   return {
-    pairs: (harmful.length > 0 ? harmful : stale).map(({ read, write }) => ({
-      read: keys.get(read) ?? [],
-      write: keys.get(write) ?? [],
-    })),
+    pairs: identify(harmful.length > 0 ? harmful : stale),
+    ...(indirect.length > 0 && { indirect: identify(indirect) }),
     statements: [...new Set([...keys.values()].flat())].sort(),
     successes: differences.length === 0 ? 0 : run.responses.filter(({ ok }) => ok).length,
   };
