@@ -62,3 +62,16 @@ test('a read that only a fresh process sends counts as removed', () => {
 test('a stored replay does not depend on a secret', () => {
   expect(behavior("update seats set key = 'opensesame'")).toEqual(behavior("update seats set key = '***'"));
 });
+
+test.each([
+  [false, []],
+  [true, ['statement']],
+])('a job in one revision, with hasEffect %s, gives the differences %j', (hasEffect, expected) => {
+  const jobs = postgresSession('delete from seats where expired').map((each) => ({ ...each, hasEffect }));
+  const withJob = behaviorOf(
+    [[stepWith({ work: [...postgresSession(SALE), ...jobs], jobs })]],
+    new Map(),
+    (text) => text,
+  );
+  expect(compareBehavior(withJob, behavior(SALE)).map(({ kind }) => kind)).toEqual(expected);
+});

@@ -6,7 +6,7 @@ import type { IsolationLevel } from '../../../kernel/services/statement.ts';
 import { ANY_DATA, isOpaque, unqualified } from '../model/conflicts.ts';
 import { statementName } from '../model/masks.ts';
 import { clausesOf, lockingClauseOf, onlyEndsTransaction } from '../model/meaning.ts';
-import type { Exchange } from '../model/schedule.ts';
+import { type Exchange, effectsOf } from '../model/schedule.ts';
 import { distinctiveLines } from '../model/source-lines.ts';
 import { unlocked } from '../plans/locks.ts';
 import type { Step } from '../recording/step.ts';
@@ -36,6 +36,8 @@ export interface RequestBehavior extends Pick<Step, 'number' | 'status'> {
   readonly accesses: readonly Access[];
   /** The rows and keys that it added or removed. */
   readonly rows: readonly ColumnChange[];
+  /** No background statement after it has changed anything. */
+  readonly hasIdleJobs?: boolean;
 }
 
 export interface Behavior {
@@ -72,7 +74,7 @@ export function behaviorOf(
       { ...step, work: step.work.filter((each) => !isCached(each)) },
       { mask, dataOf, valuesOf, lineOf },
     );
-    return { number, status, accesses, rows: rowsOf(dataOf) };
+    return { number, status, accesses, rows: rowsOf(dataOf), hasIdleJobs: effectsOf(step.jobs).length === 0 };
   });
   const columns = [...catalog].flatMap(([name, relation]) =>
     relation.columns.map((each) => ({ data: unqualified(name), column: each.name })),

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import { ANY_DATA } from '../model/conflicts.ts';
-import type { Access, Behavior } from './behavior.ts';
+import type { Access, Behavior, RequestBehavior } from './behavior.ts';
 import { type ColumnChange, type Matcher, matcherOf } from './replay-values.ts';
 import { compareSchemas, type SchemaDifference } from './schema-parts.ts';
 
@@ -48,7 +48,9 @@ export function compareBehavior(base: Behavior, current: Behavior): BehaviorDiff
     // Such a request has taken another path, so a list of its statements would say no more.
     if (before === undefined || before.status !== after.status)
       return [{ kind: 'status', number, before: before?.status, after: after.status }, ...rows];
-    const accesses = compareAccesses(before.accesses.filter(mayConflict), after.accesses.filter(mayConflict), matches);
+    const hasTick = isFollowedByTick([before, after]);
+    const isCompared = (each: Access): boolean => mayConflict(each) && !(hasTick && each.job !== undefined);
+    const accesses = compareAccesses(before.accesses.filter(isCompared), after.accesses.filter(isCompared), matches);
     return [...accesses.map((each) => ({ ...each, number })), ...rows];
   });
   return [
@@ -57,6 +59,14 @@ export function compareBehavior(base: Behavior, current: Behavior): BehaviorDiff
     ...added.map(({ data, column }) => ({ kind: 'column', data, after: column }) as const),
     ...ofRequests,
   ];
+}
+
+/** The time of day decides after which request a cron job runs, so only one revision may have its idle tick. */
+function isFollowedByTick(revisions: readonly RequestBehavior[]): boolean {
+  return (
+    revisions.every(({ hasIdleJobs }) => hasIdleJobs) &&
+    revisions.some(({ accesses }) => accesses.every(({ job }) => job === undefined))
+  );
 }
 
 /** The data that a statement writes, or else reads. */
