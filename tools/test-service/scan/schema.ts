@@ -30,7 +30,7 @@ const shard = z.object({
       z.object({
         prefix: z.string().describe('The id without its hashes.'),
         rank: z.number().describe('Lower is more severe.'),
-        position: z.int().optional().describe('The place of its first case in the whole scan.'),
+        position: z.int().min(-1).optional().describe('The place of its first case in the plan, or -1 if unplanned.'),
         keys: lines.describe('Findings with a common key have one cause.'),
         recorded: z
           .array(
