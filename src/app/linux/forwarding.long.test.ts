@@ -172,7 +172,7 @@ test.each(['the project', 'its parent'])('a server for %s uses the container fro
   env.QUORATE_STATE_DIR = home;
   mkdirSync(join(project, '.git'));
   writeFileSync(join(project, 'quorate.yaml'), 'redis: true');
-  writeFileSync(join(project, 'package-lock.json'), '{}');
+  for (const file of ['package.json', 'package-lock.json']) writeFileSync(join(project, file), '{}');
   writeScript(
     'docker',
     `echo "$*" >> ${home}/log; case $2 in --interactive) shift 3; ${WORKING};; ls) echo found;; esac`,
