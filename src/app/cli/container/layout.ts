@@ -1,4 +1,4 @@
-/** What the manifests of one ecosystem say about a project. */
+/** The layout of a project, as the manifests of one ecosystem declare it. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
