@@ -1,3 +1,4 @@
+import { execSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { callerIn } from '../testdata/project.ts';
 import { createShop } from '../testdata/shop.ts';
@@ -91,4 +92,46 @@ test('a base that does not start shows its error, and all shared files are named
   const { scan, summary } = await review();
   expect(scan.remarks.join()).toMatch(/FileNotFoundError.*upgrade\.install/s);
   expect(summary).toContain('writable_paths: ["a", "b"]');
+});
+
+const GO_SERVER = `package main
+
+import ("net"; "net/http"; "net/url"; "os")
+
+func main() {
+	http.ListenAndServe("127.0.0.1:"+os.Getenv("PORT"), http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		address, _ := url.Parse(os.Getenv("REDIS_URL"))
+		redis, _ := net.Dial("tcp", address.Host)
+		defer redis.Close()
+		redis.Write([]byte("*2\\r\\n$4\\r\\nINCR\\r\\n$5\\r\\nlikes\\r\\n"))
+		redis.Read(make([]byte, 64))
+	}))
+}
+`;
+
+test('a Go comment plans no case although the program differs, and a Go statement does', async () => {
+  const install = 'sh build.sh';
+  const { root, edit } = createShop(
+    {
+      '.gitignore': 'node_modules\nserver\n',
+      'server.go': GO_SERVER,
+      'build.sh': 'go build -o server server.go',
+      'requests.yaml': '[{ post: /likes }]',
+    },
+    { service: './server', postgres: undefined, redis: true, upgrade: { install } },
+  );
+  // biome-ignore lint/suspicious/noExplicitAny: the tool has several kinds of results.
+  const { resultOf } = callerIn<any>(root, true, 'test_service');
+  const review = (text: string, replacement: string) => {
+    edit('server.go', text, replacement);
+    execSync(install, { cwd: root });
+    return resultOf({ scan: 'requests.yaml', since: 'HEAD', threads: 1 });
+  };
+  expect(await review('func main', '// Counts likes.\nfunc main')).toMatchObject({
+    verdict: 'holds',
+    scan: { cases: { planned: 0 } },
+  });
+  const { scan, summary } = await review('64', '32');
+  expect(scan.cases.planned).toBeGreaterThan(0);
+  expect(summary).toContain('It is not known whether a request ran the changed code');
 });

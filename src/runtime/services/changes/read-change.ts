@@ -11,6 +11,7 @@ import { packageFolders } from '../upgrade/old-version.ts';
 import type { Repository } from '../upgrade/repository.ts';
 import { haveSameContent } from '../upgrade/version-pair.ts';
 import { usageOf } from './file-usage.ts';
+import { isGoProgram } from './syntax/go-code.ts';
 import { readSyntax } from './syntax/read-syntax.ts';
 
 const CODE = /\.(?:py|[cm]?[jt]sx?|rb|php|p[lm]|lua|sh|go|rs|java|kt|scala|cs|exs?|[jw]ar|class|dll|beam|so|wasm)$/;
@@ -54,7 +55,14 @@ export async function readChange(request: Request): Promise<CodeChange> {
     // An empty new file may hide another module.
     return !old || !change || change.edit !== undefined || change.functions.length > 0 || !isFile(join(old.root, name));
   };
-  const [sources, outputs, unrelated] = [edited.filter(differs), built.filter(differs), await unrelatedFiles(request)];
+  const [sources, rebuilt, unrelated] = [edited.filter(differs), built.filter(differs), await unrelatedFiles(request)];
+  // A comment changes the line numbers and the build id of a Go program. Any other file may be embedded in it.
+  const hasSameCode =
+    sources.length === 0 &&
+    edited.every((name) => name.endsWith('.go')) &&
+    edited.length > 0 &&
+    rebuilt.every((name) => kindOf(root, name) === 'code' && isGoProgram(join(root, name)));
+  const outputs = hasSameCode ? [] : rebuilt;
   const change = { root, directory, sources, outputs, unrelated };
   const maps = new SourceMaps(directory, (path) => readFileSync(path, 'utf8'));
   return {

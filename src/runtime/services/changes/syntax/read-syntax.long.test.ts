@@ -14,6 +14,17 @@ class Seat { save() {} free() {} }
 app.post('/sell', (request) => sell(request.id));
 module.exports = { sell };`,
   ts: "import { lock, type Id } from './locks';\nexport function sell(id: Id): void { lock(id); }",
+  go: `package main
+
+//go:embed schema.sql
+var schema string
+
+// Sells a seat.
+func sell() int {
+	send('"', "http://a b", \`/* raw */\`)
+	return seats / 2
+}
+`,
   py: `from locks import lock
 ATOMIC = True
 class Seat:
@@ -51,6 +62,14 @@ test.each<[keyof typeof SOURCES, string | RegExp, string, string]>([
   ['ts', /$/, '\ninterface Seat { id: Id }', ''],
   ['ts', /$/, '\nexport const retries = 0;', 'module'],
   ['ts', /$/, '\nnamespace Setup { lock(1); }', 'not parsed'],
+  ['go', 'Sells a seat.', "Sells\n// a user's seat.", ''],
+  ['go', '/ 2', '/   2 /* half */ // of them\r\n', ''],
+  ['go', /^/, '/* A license.\n */\n\n', ''],
+  ['go', 'return ', 'return /*\n*/', 'not parsed'],
+  ['go', '//a b', '//a  b', 'not parsed'],
+  ['go', 'raw', 'text', 'not parsed'],
+  ['go', 'schema.sql', 'other.sql', 'not parsed'],
+  ['go', /^/, '//go:build linux\n\n', 'not parsed'],
   ['py', 'Sells a seat."""', 'Sells."""  # once', ''],
   ['py', "'sold'", '\n"sold",\n', ''],
   ['py', '    write', 'write', 'Seat.sell'],
@@ -73,4 +92,9 @@ test.each<[keyof typeof SOURCES, string | RegExp, string, string]>([
   ];
   expect(edited).not.toBe(source);
   expect(parts?.filter(Boolean).join(', ') ?? 'not parsed').toBe(expected);
+});
+
+test('a comment of a cgo file is code', async () => {
+  const withLimit = (limit: number) => createProject({ 'a.go': `package a\n// #define LIMIT ${limit}\nimport "C"\n` });
+  expect(await readSyntax({ root: withLimit(1), newRoot: withLimit(2) }, ['a.go'], [])).toEqual(new Map());
 });

@@ -1,4 +1,4 @@
-/** Compares the syntax trees of the changed files in the languages with a hook. */
+/** Compares the syntax trees of the changed files in the languages with a hook, and the tokens of Go files. */
 import { execFile } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,14 +8,19 @@ import type { OldVersion } from '../../../../kernel/services/versions.ts';
 import { isFile } from '../../../files/find-program.ts';
 import { HOOK_SOURCES } from '../../host/sources/hook-sources.generated.ts';
 import { compareSyntax } from './compare-syntax.ts';
+import { goCode } from './go-code.ts';
 import type { ModuleSyntax } from './syntax.ts';
 
-const PARSED = /\.(?:py|[cm]?[jt]s)$/;
+const PARSED = /\.(?:py|go|[cm]?[jt]s)$/;
 const BYTES_MAX = { file: 1024 ** 2, total: 8 * 1024 ** 2, output: 256 * 1024 ** 2 };
 const TIMEOUT_MS = 120_000;
 const EMPTY: ModuleSyntax = { names: [], statements: [] };
+const UNCHANGED: SyntaxChange = { edit: undefined, functions: [] };
 
-/** Omits a file that is deleted, too large or not parsable. The first of `interpreters` that runs parses Python. */
+/**
+ * Omits a file that is deleted, too large or not parsable, and a Go file whose code has changed.
+ * The first of `interpreters` that runs parses Python.
+ */
 export async function readSyntax(
   { root, newRoot }: Pick<OldVersion, 'root' | 'newRoot'>,
   names: readonly string[],
@@ -38,10 +43,16 @@ export async function readSyntax(
     path.endsWith('.py') ? modules[python.indexOf(path)] : parseJavaScript(path, readFileSync(path, 'utf8'));
   return new Map(
     selected.flatMap((name) => {
+      if (name.endsWith('.go')) return hasSameGoCode(pathsOf(name)) ? [[name, UNCHANGED] as const] : [];
       const [before, after] = pathsOf(name).map((path) => (isFile(path) ? parse(path) : EMPTY));
       return before && after ? [[name, compareSyntax(name, before, after)] as const] : [];
     }),
   );
+}
+
+function hasSameGoCode(paths: readonly string[]): boolean {
+  const [before, after] = paths.map((path) => isFile(path) && goCode(readFileSync(path, 'utf8')));
+  return before === after;
 }
 
 /** The options keep the interpreter from loading any code of the project. */
