@@ -120,7 +120,9 @@ export class MemoryTestbed implements Partial<Testbed> {
     this.leads.delete(actor);
     this.starts.push(actor);
     this.launch(actor, String(command), (status) => {
-      if (status === 500) onExit({ reason: 'exit code 1', code: 1, isSuccess: false, stdout: '', output: '' });
+      const code = status === 500 ? 1 : status;
+      if (code === 0 || code === 1)
+        onExit({ reason: `exit code ${code}`, code, isSuccess: code === 0, stdout: '', output: '' });
     });
   };
 

@@ -5,11 +5,11 @@ import { search } from '../../testdata/search-in-memory.ts';
 
 const service = { actions: [steps(['push', 'n']), steps(['push', 'm'])], finally: passes };
 
-test('a replica that loses the race for a migration starts again', async () => {
+test.each([1, 0])('a replica that loses the race for a migration and exits with %i starts again', async (code) => {
   function* migrate(): Routine {
     if (yield ['get', 'table']) return 200;
     yield ['sleep', 1];
-    return (yield ['claim', 'table']) ? 500 : 200;
+    return (yield ['claim', 'table']) ? code : 200;
   }
   const record = await search({ ...service, background: migrate, workers: { w: steps() } });
   expect(resultOf(record)).toBe('holds');

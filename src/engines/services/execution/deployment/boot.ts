@@ -113,13 +113,13 @@ export async function awaitStartup(
 
 /**
  * A process may crash because a replica migrated after both had read the catalog. It gets one more start, once the other
- * replicas listen or seem to wait for it. Returns whether a process was restarted.
+ * replicas listen or seem to wait for it. Some programs exit with 0 after an error. Returns whether a process was restarted.
  */
 async function restartCrashed(supervisor: Supervisor, restarted: Set<string>, nowMs: number): Promise<boolean> {
   const { plan, testbed, exits, starting } = supervisor;
   const replicas = [...plan.processes.keys()].filter((actor) => !plan.workers.includes(actor) && !exits.has(actor));
   for (const [actor, { reason, isSuccess }] of exits)
-    if (isSuccess || restarted.has(actor) || replicas.length === 0)
+    if (restarted.has(actor) || replicas.length === 0)
       failToStart(supervisor, actor, `ended at startup with ${reason}`, remedyForExit(isSuccess, testbed, actor));
   const [crashed] = exits.keys();
   if (crashed === undefined || (nowMs < MINUTE_MS && replicas.some((actor) => starting.has(actor)))) return false;
