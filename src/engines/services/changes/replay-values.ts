@@ -19,6 +19,8 @@ const DATE = new RegExp(
   'g',
 );
 const EPOCH = /(?<!\d)\d{10}(?:\d{3}){0,3}(?:\.\d+)?$/;
+/** Go's protojson varies these spaces with the hash of the program, so repetitions do not reveal them. */
+const PADDING = /(?<=[,:]) +/g;
 const WORD = /([\p{L}\w+/.$-]+=*)/u;
 const MAY_BE_ID = /^(?=.{4})(?:.*\d|.+[A-Z])|^.{20}/;
 /** These precede the hash of a word that may be an id, a token or a port, and of one that may be a time. */
@@ -86,6 +88,7 @@ function changeOf(added: readonly string[], removed: readonly string[]): string 
 function tokensOf(text: string): Tokens {
   return text
     .replace(DATE, 'date')
+    .replace(PADDING, '')
     .split(WORD)
     .map((part) => tokenOf(part));
 }
