@@ -16,7 +16,7 @@ import { plural } from '../../../src/kernel/format.ts';
 import type { Reason } from '../../../src/kernel/services/reason-codes.ts';
 import { SecretDetector } from '../../../src/kernel/services/secret-detector.ts';
 import { createSecretMask, maskDeep } from '../../../src/kernel/services/secret-mask.ts';
-import { Inconclusive, type IsolatedTestbeds } from '../../../src/kernel/services/testbed.ts';
+import { Inconclusive, type IsolatedTestbeds, type Testbed } from '../../../src/kernel/services/testbed.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
 import { describeTime, withCost } from '../report/cost.ts';
@@ -41,6 +41,7 @@ const DECIDED =
   'The scan stopped early, because the change has a new finding: repeat it, or set seconds, for the rest.';
 /** A shorter scan ends before another testbed could help. */
 const CASES_PER_TESTBED = 8;
+const STARTING = 'starting the service and replaying the recording';
 
 interface Settings
   extends Pick<Destination, 'source' | 'writeFile' | 'relativePath' | 'origin'>,
@@ -71,7 +72,7 @@ export class ScanSession {
   private readonly startMs: number;
   private readonly review: ChangeReview | undefined;
   /** A clause that says what the scan is doing. */
-  private status = 'starting the service and replaying the recording';
+  private status = STARTING;
   private memory: ProcessMemory | undefined;
   private invented: ReadonlySet<string> = new Set();
   private mask = createSecretMask([]);
@@ -217,9 +218,8 @@ export class ScanSession {
   private async scan(input: RecordingInput): Promise<void> {
     const { settings, testbeds, context, result, review } = this;
     const opener = review ?? testbeds;
-    context.progress(0, 1_000, this.status);
     const recording = input.recording instanceof Recording ? input.recording : undefined;
-    const first = { open: () => review?.open(recording) ?? testbeds.open() };
+    const first = { open: () => this.openFirst(recording) };
     const executor = await openForReplay(settings.plan, first, settings.execution);
     this.memory = executor.context.memory;
     const executors: Promise<Executor | undefined>[] = [Promise.resolve(executor)];
@@ -273,6 +273,14 @@ export class ScanSession {
     if (review?.base.problem !== undefined && !isCompared(scan.progress))
       throw new Inconclusive('scan/no_baseline', `${result.revision} could not be scanned: ${review.base.problem}`);
     if (!isFinished(scan.progress)) throw new Inconclusive('search/stopped', OUT_OF_BUDGET);
+  }
+
+  private async openFirst(recording: Recording | undefined): Promise<Testbed> {
+    if (this.settings.since?.install !== undefined) this.status = 'migrating, and running upgrade.install for the base';
+    this.context.progress(0, 1_000, this.status);
+    const testbed = await (this.review?.open(recording) ?? this.testbeds.open());
+    this.status = STARTING;
+    return testbed;
   }
 
   private async plan(input: RecordingInput, executor: Executor): Promise<Pick<ScanOptions<never>, 'plan' | 'cases'>> {
