@@ -54,6 +54,12 @@ test('a new join is one line', () => {
   ]);
 });
 
+test('an insert that gains a locking query is one line', () => {
+  expect(differences('insert into holds select 1', 'insert into holds select 1 from seats for key share')).toEqual([
+    'POST /holds writes or locks holds and seats with `from seats for key share`',
+  ]);
+});
+
 test('a read that only a fresh process sends counts as removed', () => {
   const script = 'select n from seats; update seats set n = 1';
   expect(differences(script, script, 'update seats set n = 1')).toEqual(['POST /holds no longer reads seats']);

@@ -126,7 +126,7 @@ function describeDefinition({ before, after }: SchemaDifference): Line['parts'] 
 function lineOfAccess({ kind, before, after }: AccessDifference, request: string): Line {
   const access = itemAt([after ?? [], before ?? []].flat(), 0);
   const subject = access.job === undefined ? request : `A job of ${request}`;
-  const verb = VERBS[access.kind];
+  const verb = access.hasLock ? 'writes or locks' : VERBS[access.kind];
   const partsOf = (): Line['parts'] => {
     if (before === undefined || after === undefined) return [`${subject} ${after ? 'now' : 'no longer'} ${verb}`];
     if (before.name === after.name && before.script !== after.script)

@@ -22,6 +22,8 @@ export interface Access {
   readonly values: Values;
   readonly reads: readonly string[];
   readonly writes: readonly string[];
+  /** A write with a locking clause also lists the tables that it only locks. */
+  readonly hasLock?: true;
   readonly followsResponse?: true;
   readonly foreignKeys?: string;
   readonly isInTransaction?: true;
@@ -104,7 +106,18 @@ function accessesOf({ work, trailing = [], jobs }: Step, { mask, dataOf, valuesO
     const clause = lockingClauseOf(exchange);
     if (clause === undefined) {
       const kind = verb === 'call' ? 'call' : onlyEndsTransaction(exchange) ? 'commit' : isRead ? 'read' : 'write';
-      return [{ ...common, kind, name: nameOf(exchange), values: valuesOf(exchange), reads, writes }];
+      const hasLock = kind === 'write' && writes.length > 1 && clausesOf(exchange).some(({ lock }) => lock);
+      return [
+        {
+          ...common,
+          ...(hasLock && { hasLock }),
+          kind,
+          name: nameOf(exchange),
+          values: valuesOf(exchange),
+          reads,
+          writes,
+        },
+      ];
     }
     const read = { name: nameOf(unlocked(exchange)), values: valuesOf(exchange, clause) };
     return [

@@ -109,11 +109,11 @@ function compareAccesses(
       if (partner !== undefined && unmatched.delete(partner)) partners.set(each, partner);
     }
   }
-  // A query that gains or loses a join still reads its other tables.
-  for (const each of after.filter((own) => own.kind === 'read' && !partners.has(own))) {
+  // A statement that gains or loses a table still uses its other tables.
+  for (const each of after.filter((own) => (own.kind === 'read' || own.kind === 'write') && !partners.has(own))) {
+    const sharesData = (old: Access): boolean => dataOf(old).some((data) => dataOf(each).includes(data));
     const partner = [...unmatched].find(
-      ({ kind, job, name, reads }) =>
-        kind === 'read' && job === each.job && name !== each.name && reads.some((data) => each.reads.includes(data)),
+      (old) => old.kind === each.kind && old.job === each.job && old.name !== each.name && sharesData(old),
     );
     if (partner !== undefined && unmatched.delete(partner)) partners.set(each, partner);
   }
