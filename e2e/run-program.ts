@@ -13,7 +13,8 @@ export interface ProgramResult {
   readonly stderr: string;
 }
 
-const TIMEOUT_MS = 120_000;
+/** Only detects a hang, because `.ci/run --all` runs these programs beside the long tests. */
+const TIMEOUT_MS = 600_000;
 const ERROR_OUTPUT_MAX = 4_000;
 
 export function runProgram(
