@@ -38,6 +38,26 @@ test.each([{ a }, { a, b }])(
   },
 );
 
+test.each([
+  [9, 3],
+  [3, 9],
+])('a stalled disk of etcd is the cause of outages of %i and %i s, an hour apart', async (...lengths) => {
+  const { findings, outages } = await interpret({
+    etcd: [100, 3_700].map((start) => at(start, 'W | wal: sync duration of 2.870605s, expected less than 1s')),
+    a: lengths.flatMap((length, hour) => {
+      const start = 102 + 3_600 * hour;
+      return [
+        at(start - 5, leads('a')),
+        at(start, 'ERROR: Error communicating with DCS'),
+        at(start, 'INFO: demoting self because DCS is not accessible and I was a leader'),
+        at(start + length, leads('a')),
+      ];
+    }),
+  });
+  expect(outages).toHaveLength(2);
+  expect(findings[0]).toMatchObject({ mode: 'disk_stall', nodes: ['etcd'] });
+});
+
 const TICK = 'INFO cache has 12 items';
 
 test.each<[string, boolean, string[]]>([

@@ -41,7 +41,7 @@ import { SEVERITY, severityOf } from './failure-modes.ts';
 import { type CitedLine, isEvent, type LineGroup, rankLineGroups } from './key-lines.ts';
 import { findOutages } from './outages/find-outages.ts';
 import type { LoggedOutage } from './outages/outage.ts';
-import { describes, lossFinding, outageFinding, outranks } from './outages/outage-finding.ts';
+import { coincides, describes, lossFinding, outageFinding, outranks } from './outages/outage-finding.ts';
 import { byHarm } from './outages/outage-record.ts';
 import { withPrecedingException } from './preceding-exception.ts';
 import { findLineObjections } from './refutation/line-objections.ts';
@@ -107,7 +107,7 @@ type Detection = Omit<Interpretation, 'outages'>;
 
 /** Puts the fault of the worst outage first, unless a finding names a deeper cause. */
 function withWorstOutage(
-  { situation, findings, unexplained }: Detection,
+  { situation, findings, episodes, unexplained }: Detection,
   outages: readonly LoggedOutage[],
 ): readonly Diagnosis[] {
   const outage = outages.find(({ trigger }) => trigger !== undefined);
@@ -116,10 +116,16 @@ function withWorstOutage(
     const isVague = first.mode === 'insufficient_evidence' || first.mode === 'replica_lost';
     return isVague ? [{ ...first, ...defined({ outage: outages[0] }) }, ...others] : findings;
   }
-  if (describes(first, outage, outage.trigger))
+  const { trigger } = outage;
+  if (describes(first, outage, trigger))
     return [{ ...first, untilMs: Math.max(first.untilMs, outage.untilMs), outage }, ...others];
   if (outranks(first, outage)) return findings;
-  const own = outageFinding(outage, outage.trigger, situation);
+  // The first finding may belong to another episode than the outage.
+  const deeper = episodes.find(
+    (each) => coincides(each, outage) && !describes(each, outage, trigger) && outranks(each, outage),
+  );
+  if (deeper !== undefined) return [...new Set([deeper, ...findings])];
+  const own = outageFinding(outage, trigger, situation);
   const { certainty, confirmWith } = assessCertainty(own, situation, unexplained, []);
   const rest = findings.filter(({ mode }) => mode !== own.mode && severityOf(mode) > SEVERITY.routine);
   return [{ ...own, certainty, ...defined({ confirmWith }), consequences: [], outage }, ...rest];

@@ -78,7 +78,7 @@ const DEEPER_MODES: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'unsafe_bootstrap',
 ]);
 
-function coincides({ fromMs, untilMs }: Finding, outage: LoggedOutage): boolean {
+export function coincides({ fromMs, untilMs }: Finding, outage: LoggedOutage): boolean {
   return fromMs <= outage.untilMs + DETECTION_MS && untilMs >= startOf(outage) - DETECTION_MS;
 }
 
