@@ -32,7 +32,7 @@ cases:
     large: true
     calls:
       - tool: check_model
-        input: { model: two_phase_commit, config: { rms: 8 }, symmetry: false }
+        input: { model: two_phase_commit, config: { rms: 8 }, symmetry: false, time_limit_ms: 45000 }
         finds: { states: states.unique }
 
   - id: model-commit-on-majority
