@@ -14,6 +14,7 @@ const FULL_SIZE_ONLY = testFiles('.full.long');
  * The slowest files start first, so that none of them runs alone at the end; a fresh clone has no recorded durations.
  */
 const SLOWEST = [
+  'tools/test-service/guards/guards.long.test.ts',
   'src/app/evals/answer-keys.long.test.ts',
   'src/app/evals/large-sizes.full.long.test.ts',
   'src/engines/services/execution/reference.long.test.ts',
