@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import { minimizeViolation } from '../explanation/minimize-history.ts';
-import type { History } from '../history.ts';
+import type { History, Operation } from '../history.ts';
 import { modelOf } from '../models/catalog.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { type ClockSlack, findClockSlack } from './clock-slack.ts';
@@ -41,11 +41,23 @@ function bruteForceSlack({ operations }: History, orders: BruteForceChecker): Cl
   return slackNs === undefined ? { outcome: 'never' } : { outcome: 'holds_from', slackNs };
 }
 
+/** Clock errors allow any order that keeps the order of each client. */
+function hasLegalInterleaving(orders: BruteForceChecker, rest: readonly Operation[], done: Operation[] = []): boolean {
+  if (rest.length === 0) return orders.hasLegalOrder(interpretAll(done, modelOf(REGISTER.spec)));
+  const invoked = 2 * done.length;
+  return rest.some((next, index) => {
+    if (rest.some(({ process, completed }) => process === next.process && completed < next.invoked)) return false;
+    const placed = { ...next, invoked, completed: next.completed === Infinity ? Infinity : invoked + 1 };
+    return hasLegalInterleaving(orders, rest.toSpliced(index, 1), [...done, placed]);
+  });
+}
+
 describe('the clock slack that explains a violation', () => {
   it('equals the minimum found by brute force', () => {
     const rng = createPrng(3);
     const orders = new BruteForceChecker(modelOf(REGISTER.spec));
     const outcomes = { holds_from: 0, never: 0, unknown: 0, no_times: 0 };
+    let explicable = 0;
     for (let index = 0; index < 2000; index++) {
       const shape = { operations: 5, processes: 3, openOneIn: 5, faultyOneIn: 1 };
       const history = withTimes(randomHistory(rng, REGISTER, shape), rng);
@@ -53,13 +65,16 @@ describe('the clock slack that explains a violation', () => {
       if (violation === undefined) continue;
       const actual = findClockSlack(history, REGISTER.spec, stepBudget(1e7));
       const proof = minimizeViolation(violation, REGISTER.spec, stepBudget(1e6)).operations;
-      expect(findClockSlack(history, REGISTER.spec, stepBudget(1e7), proof)).toEqual(actual);
+      const withProof = findClockSlack(history, REGISTER.spec, stepBudget(1e7), proof);
+      const isExplicable = hasLegalInterleaving(orders, history.operations);
+      expect(isExplicable ? [actual] : [actual, { outcome: 'never' }]).toContainEqual(withProof);
+      explicable += Number(isExplicable);
       const expected = bruteForceSlack(history, orders);
       if (JSON.stringify(actual) !== JSON.stringify(expected)) expect({ history, actual }).toEqual(expected);
       outcomes[actual.outcome] += 1;
     }
     expect(outcomes).toMatchObject({ unknown: 0, no_times: 0 });
-    expect(Math.min(outcomes.holds_from, outcomes.never)).toBeGreaterThan(20);
+    expect(Math.min(outcomes.holds_from, outcomes.never, explicable)).toBeGreaterThan(20);
   });
 
   it('is not computed without timestamps', () => {
