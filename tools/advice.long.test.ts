@@ -88,7 +88,8 @@ test('the solution for Kafka has its in-sync replicas and its session timeout, n
     failure_tolerance: 1,
     election_timeout_min_ms: 9000,
   });
-  expect(scenarios.map(({ behavior }) => /writes can stop/.test(behavior))).toEqual([false, true]);
+  expect(scenarios.map(({ behavior }) => /writes can stop/.test(behavior))).toEqual([false, true, false]);
+  expect(scenarios[2]?.behavior).toContain('calibrated on Kafka');
   expect(JSON.stringify([summary, protocol, scenarios])).not.toContain('Raft');
 });
 
