@@ -193,7 +193,8 @@ describe('a service that cannot be tested', () => {
     expect(
       resultOf(await search({ actions: [enqueue], finally: notCalled, testbed: { escapes: () => escapes } })),
     ).toMatch(expected);
-    expect(escapeRequirements(escapes)).toMatchObject([{ isMet: false }]);
+    const kinds = new Set(escapes.map(({ kind }) => kind));
+    expect(escapeRequirements(escapes)).toMatchObject([...kinds].map(() => ({ isMet: false })));
   });
 });
 
