@@ -19,7 +19,7 @@ import { withNotes } from '../../src/kernel/verdict.ts';
 import { type ObjectPlan, planCheck } from './check-plan.ts';
 import { Coverage } from './coverage.ts';
 import type { HistoryContext } from './history-case.ts';
-import { type DraftReport, withUnusedNotes, withVerdict } from './history-verdict.ts';
+import { type DraftReport, withUnusedInput, withVerdict } from './history-verdict.ts';
 import { ignoredArguments, ignoredWhileStreaming } from './ignored.ts';
 import { readingNotes, reportedOperation, summarizeRemarks } from './input-summary.ts';
 import { citedReferences } from './references.ts';
@@ -53,14 +53,16 @@ export function checkStreaming(
     }
     if (stream.verdict.verdict === 'violated' || context.budget.exhausted !== undefined) break;
   }
+  // A violation ends the reading early, and a mapped field may first occur after it.
+  if (stream.verdict.verdict === 'violated')
+    for (const _ of watcher.watch(chunks)) if (watcher.remarks.length === 0) break;
   // Unread operations were not checked, so an exhausted budget cannot yield `holds`.
   const { exhausted } = context.budget;
   const result = exhausted === undefined ? stream.finish() : stream.verdict;
   const verdict: StreamVerdict =
     exhausted !== undefined && result.verdict !== 'violated' ? { verdict: 'unknown', reason: exhausted } : result;
   counts.open = counts.total - counts.ok - counts.failed;
-  const remarks = [...source.remarks, ...(verdict.verdict === 'holds' ? watcher.remarks : [])];
-  const unused = unusedInputOf(remarks);
+  const remarks = [...source.remarks, ...(verdict.verdict === 'unknown' ? [] : watcher.remarks)];
   const draft: DraftReport = {
     ...findingOf(verdict, counts.total, source, plan),
     consistency: plan.consistency,
@@ -70,9 +72,9 @@ export function checkStreaming(
     remarks: summarizeRemarks(remarks),
     assumptions: [...plan.assumptions],
   };
-  const report = withUnusedNotes(
-    withVerdict(draft, readWriteExercise(coverage, plan, source.hasRealTime), unused),
-    unused,
+  const report = withUnusedInput(
+    withVerdict(draft, readWriteExercise(coverage, plan, source.hasRealTime), unusedInputOf(remarks)),
+    remarks,
   );
   return withIgnored(withNotes(report, readingNotes(remarks)), input, [
     ...ignoredWhileStreaming(input),

@@ -36,7 +36,7 @@ import { checkWeakerModel } from './check-weaker-model.ts';
 import { Coverage } from './coverage.ts';
 import type { Assessment, FindingsWithCoverage, HistoryCase, HistoryContext } from './history-case.ts';
 import { withFinalVerdict } from './history-diagram.ts';
-import { type DraftReport, undecided, withUnusedNotes, withVerdict } from './history-verdict.ts';
+import { type DraftReport, undecided, withUnusedInput, withVerdict } from './history-verdict.ts';
 import { ignoredArguments } from './ignored.ts';
 import { describeInput, operationCounts, readingNotes, summarizeRemarks } from './input-summary.ts';
 import { assessWithPriorValues } from './prior-values.ts';
@@ -116,10 +116,7 @@ function assessHistory(
   const history = { ...read, remarks: [...read.remarks, ...watcher.remarks, ...sourceRemarks] };
   const assessed = assess(history, input, context);
   const { plan } = assessed;
-  const noted = withNotes(
-    withUnusedNotes(assessed.report, unusedInputOf(history.remarks)),
-    readingNotes(history.remarks),
-  );
+  const noted = withNotes(withUnusedInput(assessed.report, history.remarks), readingNotes(history.remarks));
   const ignored = [...ignoredArguments(input, plan, history.hasRealTime, noted), ...watcher.ignored];
   const report = context.isOwnRecording === true ? noted : withIgnored(noted, input, ignored);
   return { report, plan, toDiagram: () => withFinalVerdict(assessed.toDiagram(), report) };

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { parseNameMap } from '../../src/engines/histories/readers/name-map.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { checkStreaming } from './check-streaming.ts';
 import { handleCheckHistory } from './handler.ts';
@@ -236,6 +237,31 @@ describe('input that the reader cannot use', () => {
     ];
     const { verdict, summary } = check(history.map((each) => JSON.stringify(each)).join('\n'));
     expect([verdict, summary]).toEqual(['unknown', expect.stringContaining('No read has a result, and "got"')]);
+  });
+
+  const twoAccounts = serial(
+    { ...op('write', 1), Account: 'a' },
+    { ...op('write', 2), Account: 'b' },
+    { ...read(1), Account: 'a' },
+  );
+
+  test.each([
+    ['No read has a result, and "got"', serial(op('write', 1), { f: 'read', got: 1 }), [], ['output=got']],
+    ['Line 4 was treated as successful', table('2,write,6,,50,60,FAILED', '1,read,,5,70,80,'), [], ['outcome=note']],
+    ['The field "vaule" in line 4', events({ value: undefined, vaule: 1 }), [], ['output=vaule']],
+    ['No operation has a "acount" field', twoAccounts, ['key=acount'], ['key=Account']],
+  ])('a correct history with a dropped field is no violation: %s', (note, history, map, correctedMap) => {
+    const options = { names: parseNameMap(map) };
+    const streamed = checkStreaming([history], options, historyRequestSchema.parse({ map }), context());
+    for (const report of [check(history, { map }), streamed]) {
+      expect(report).toMatchObject({ verdict: 'unknown', anomalies: [], summary: expect.stringContaining(note) });
+    }
+    expect(check(history, { map: correctedMap }).verdict).toBe('holds');
+  });
+
+  test('a mapped field matches in any case, and the exact spelling takes precedence', () => {
+    expect(check(twoAccounts, { map: ['key=account'] }).verdict).toBe('holds');
+    expect(check(serial(op('write', 1), { f: 'read', GOT: 2, got: 1 }), { map: ['output=got'] }).verdict).toBe('holds');
   });
 
   test('a violation and the streaming checker name the skipped input too', () => {

@@ -2,6 +2,8 @@
  * Turns the result of a history checker into the kernel's verdict, with basis `observed`.
  */
 
+import type { Remark } from '../../src/engines/histories/history.ts';
+import { unusedInputOf } from '../../src/engines/histories/readers/unused-input.ts';
 import {
   describeUnused,
   holdsIfExercised,
@@ -48,11 +50,23 @@ export function withVerdict(
   };
 }
 
-/** Names the unused input in a summary that lacks it, as that of a violation does. */
-export function withUnusedNotes(report: HistoryReport, unused: readonly UnusedInput[]): HistoryReport {
+/** Withdraws a violation that a dropped field may have caused, and names the unused input in a summary that lacks it. */
+export function withUnusedInput(checked: HistoryReport, remarks: readonly Remark[]): HistoryReport {
+  const dropped = unusedInputOf(remarks.filter(({ unused }) => unused?.dropsField)).find((each) => 'remedy' in each);
+  const report =
+    checked.verdict === 'violated' && dropped !== undefined
+      ? undecided(checked, {
+          summary: `${describeUnused(dropped)} Without that field, the history violates ${checked.consistency}.`,
+          why: dropped.what,
+          advice: dropped.remedy,
+          claim: 'A field of the history was not read.',
+          method: 'count',
+        })
+      : checked;
+  const notes = unusedInputOf(remarks).map(describeUnused);
   return withNotes(
     report,
-    unused.map(describeUnused).filter((note) => !report.summary.includes(note)),
+    notes.filter((note) => !report.summary.includes(note)),
   );
 }
 

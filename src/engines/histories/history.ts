@@ -74,4 +74,6 @@ export interface Remark {
 export type Treatment = {
   /** Completes "Line 4 was …". Without it, the remark's text describes the input. */
   readonly was?: string;
+  /** The checked operations lack a recorded field, which can cause a violation as well as hide one. */
+  readonly dropsField?: true;
 } & ({ readonly remedy: string } | { readonly harmlessBecause: string });

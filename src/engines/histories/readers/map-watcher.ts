@@ -51,7 +51,7 @@ export class MapWatcher {
         line: 1,
         kind: 'unmatched_map_entry',
         text: `no operation has a ${excerpt(name)} field, so none has its ${field}`,
-        unused: { remedy: 'correct or remove the map entry' },
+        unused: { remedy: 'correct or remove the map entry', dropsField: true },
       }));
   }
 

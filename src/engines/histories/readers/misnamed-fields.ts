@@ -30,6 +30,7 @@ export function misnamedFieldWatcher(
       roles.set(name, 'other');
       notes.skip(event, 'misnamed_field', `the field ${excerpt(name)} in line ${event.line} was ignored`, {
         remedy: `if it is the ${role}, map it, as in map ["${role}=my_name"]; otherwise remove it`,
+        dropsField: true,
       });
     }
   };

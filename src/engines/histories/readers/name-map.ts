@@ -140,13 +140,17 @@ export function columnsOf(names: readonly string[], nameMap: NameMap): Columns {
 function resolveColumns(names: readonly string[], { fields }: NameMap): Columns {
   const columns: Partial<Record<Field, Column>> = {};
   const words = names.map((name) => ({ name, ...withoutUnit(name) }));
-  const taken = new Set([...fields.values()].map(({ name }) => name));
+  const taken = new Set<string>();
+  for (const [field, mapped] of fields) {
+    const name = names.includes(mapped.name)
+      ? mapped.name
+      : names.find((each) => each.toLowerCase() === mapped.name.toLowerCase());
+    if (name === undefined) continue;
+    columns[field] = { ...mapped, name };
+    taken.add(name);
+  }
   for (const field of FIELD_NAMES) {
-    const mapped = fields.get(field);
-    if (mapped !== undefined) {
-      if (names.includes(mapped.name)) columns[field] = mapped;
-      continue;
-    }
+    if (fields.has(field)) continue;
     for (const alias of FIELD_ALIASES[field]) {
       const match = words.find(({ word, name }) => word === alias && !taken.has(name));
       if (match === undefined) continue;

@@ -125,6 +125,7 @@ export class OperationReader {
       `no read has a result, and ${names.slice(0, 10).map(excerpt).join(', ')} went unused`,
       {
         remedy: 'map the field that holds the result, as in map ["output=my_name"], or record an empty result as null',
+        dropsField: true,
       },
     );
   }
@@ -158,6 +159,7 @@ export class OperationReader {
     this.#notes.skip({ line }, 'unused_outcome', `treated as successful: ${excerpt(status)} is not the outcome field`, {
       was: `treated as successful although ${excerpt(status)} says otherwise`,
       remedy: 'map the field that holds the outcome, as in map ["outcome=my_name"]',
+      dropsField: true,
     });
   }
 

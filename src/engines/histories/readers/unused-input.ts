@@ -9,7 +9,7 @@ export function unusedInputOf(remarks: readonly Remark[]): readonly UnusedInput[
   return [...groups.values()].flatMap((group) => {
     const [{ line, text, unused }] = group as [Remark, ...Remark[]];
     if (unused === undefined) return [];
-    const { was, ...consequence } = unused;
+    const { was, dropsField: _, ...consequence } = unused;
     if (was === undefined) return [{ what: `${text.charAt(0).toUpperCase()}${text.slice(1)}`, ...consequence }];
     const count = group.reduce((sum, { more = 0 }) => sum + 1 + more, 0);
     const what = count === 1 ? `Line ${line} was ${was}` : `${count} lines were ${was} (first: line ${line})`;
