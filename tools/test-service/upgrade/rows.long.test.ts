@@ -45,7 +45,8 @@ test.each(STORES)('on %s, empty tables show each loss, and nothing else', async 
     tightened: [],
   });
   expect(report.reason_codes).toEqual(['upgrade/unaccepted_change', 'upgrade/untested_rows']);
-  expect(await migrate(schema, sql, { accepted: idsOf(report) }, store)).toMatchObject({ verdict: 'holds' });
+  const { verdict, summary } = await migrate(schema, sql, { accepted: idsOf(report) }, store);
+  expect(verdict, summary).toBe('holds');
 });
 
 const CONSTRAINED = `create table orgs (id int primary key, code char(2) not null unique, boss int, foreign key (boss) references orgs (id));

@@ -293,13 +293,29 @@ int select(int count, fd_set *reads, fd_set *writes, fd_set *errors, struct time
   return ready;
 }
 
+/*
+ * Timer slack turns a zero timeout of futex or nanosleep into a real sleep of 50 microseconds. The thread would look
+ * idle without a timer and then continue unobserved, so these calls do not reach the kernel.
+ */
+static int is_expired(const struct timespec *timeout) {
+  return has_timers && timeout && !timeout->tv_sec && !timeout->tv_nsec;
+}
+
+static long wait_on_futex(int *word, long operation, int expected, const struct timespec *timeout, long bitset) {
+  if (!is_expired(timeout)) return system_call(SYS_futex, (long)word, operation, expected, (long)timeout, 0, bitset);
+  errno = __atomic_load_n(word, __ATOMIC_SEQ_CST) == expected ? ETIMEDOUT : EAGAIN;
+  return -1;
+}
+
 #include "yields.h"
 
 int clock_nanosleep(clockid_t id, int flags, const struct timespec *timeout, struct timespec *rest) {
   int is_absolute = flags & TIMER_ABSTIME;
   int64_t deadline = is_absolute ? at(timeout) : after(timeout);
-  if (deadline == NEVER) return REAL(clock_nanosleep)(id, flags, timeout, rest);
-  int is_brief = deadline - now() <= BRIEF_MS * MILLISECOND;
+  if (deadline == NEVER && !is_expired(timeout)) return REAL(clock_nanosleep)(id, flags, timeout, rest);
+  int64_t duration = deadline == NEVER ? 0 : deadline - now();
+  if (duration <= 0) return system_call(SYS_sched_yield, 0, 0, 0, 0, 0, 0);
+  int is_brief = duration <= BRIEF_MS * MILLISECOND;
   long result = is_brief ? sleep_briefly(deadline) : WAIT(deadline, 0, -1, 0, REAL(poll)(NULL, 0, limit));
   if (!is_brief) end_sleep();
   if (result == 0) return 0;
@@ -378,8 +394,10 @@ long syscall(long number, ...) {
   if (number == SYS_statx) return virtual_statx(args[0], (const char *)args[1], args[2], args[3], (void *)args[4]);
   const struct timespec *timeout = (const struct timespec *)args[3];
   int operation = number == SYS_futex ? (int)args[1] & FUTEX_CMD_MASK : -1;
-  int64_t deadline = operation == FUTEX_WAIT ? after(timeout) : operation == FUTEX_WAIT_BITSET ? at(timeout) : NEVER;
-  return WAIT(deadline, timeout, &distant, &ZERO, system_call(number, args[0], args[1], args[2], (long)limit, args[4], args[5]));
+  if (operation != FUTEX_WAIT && operation != FUTEX_WAIT_BITSET)
+    return system_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
+  int64_t deadline = operation == FUTEX_WAIT ? after(timeout) : at(timeout);
+  return WAIT(deadline, timeout, &distant, &ZERO, wait_on_futex((int *)args[0], args[1], args[2], limit, args[5]));
 }
 
 __attribute__((constructor)) static void attach(void) {

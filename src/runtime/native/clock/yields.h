@@ -18,7 +18,7 @@ int sched_yield(void) {
 static int sleep_briefly(int64_t deadline) {
   int seen = __atomic_load_n(&yields, __ATOMIC_SEQ_CST);
   __atomic_add_fetch(&brief_sleepers, 1, __ATOMIC_SEQ_CST);
-  long result = WAIT(deadline, &ZERO, &distant, &ZERO, system_call(SYS_futex, (long)&yields, FUTEX_WAIT_PRIVATE, seen, (long)limit, 0, 0));
+  long result = WAIT(deadline, &ZERO, &distant, &ZERO, wait_on_futex(&yields, FUTEX_WAIT_PRIVATE, seen, limit, 0));
   __atomic_sub_fetch(&brief_sleepers, 1, __ATOMIC_SEQ_CST);
   return result < 0 && errno == EINTR ? -1 : 0;
 }

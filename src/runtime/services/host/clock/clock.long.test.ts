@@ -16,6 +16,14 @@ test('the library compiles without warnings, and each kind of wait ends at its d
   expect(outputOf(testbed)).toEqual(['done']);
 });
 
+test('an expired wait does not sleep in real time, in which its thread would look idle', async () => {
+  const source = readFileSync(new URL('../testdata/expired-waits.c', import.meta.url), 'utf8');
+  const testbed = await openTestbed({ 'waits.c': source });
+  execFileSync('cc', ['-o', 'waits', 'waits.c'], { cwd: testbed.spec.directory });
+  await runToExit(testbed, './waits');
+  expect(outputOf(testbed)).toEqual(['done']);
+});
+
 test('a brief sleep ends while another thread yields until it has', async () => {
   const script = `import os, threading, time
 sleeper = threading.Thread(target=time.sleep, args=[0.001])
