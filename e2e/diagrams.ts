@@ -102,7 +102,9 @@ async function callTool(client: Client, name: string): Promise<ToolView> {
   const result = await client.callTool({ name, arguments: { ...DIAGRAM_CALLS[name] } });
   const text = result.content.map((each) => (each.type === 'text' ? each.text : '')).join('');
   const tokens = countTokens(text);
-  expectThat(tokens <= TOKENS_MAX, `the result of ${name} has ${tokens} tokens:\n${text}`);
+  // The answer about logs quotes them, and is limited in bytes.
+  const fits = name === 'interpret_logs' ? Buffer.byteLength(text) < 4096 : tokens <= TOKENS_MAX;
+  expectThat(fits, `the result of ${name} has ${tokens} tokens:\n${text}`);
   expectThat(result._meta?.[PAGE_KEY] !== undefined, `${name} returned no diagram: ${text}`);
   const [content] = (await client.readResource({ uri: 'ui://quorate/viewer' })).contents;
   expectThat(content !== undefined && 'text' in content, 'the viewer resource has no text');

@@ -15,8 +15,6 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { countTokens } from 'gpt-tokenizer/encoding/o200k_base';
 import type { Interpretation } from '../src/engines/logs/diagnose.ts';
-import { matchKeywords } from '../src/engines/logs/heuristics/match-keywords.ts';
-import { isEvent } from '../src/engines/logs/key-lines.ts';
 import {
   allMutations,
   diagnoseMutation,
@@ -25,10 +23,11 @@ import {
   type LogText,
 } from '../src/engines/logs/testdata/mutations.ts';
 import { readRuns } from '../src/engines/logs/testdata/runs.ts';
+import { isEvent } from '../src/engines/logs/timeline/incident.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import { createTextFiles } from '../src/runtime/files/text-files.ts';
 import { toBriefResult } from '../src/runtime/registry/brief-result.ts';
-import { chooseKeyLines } from '../tools/interpret-logs/key-line-rows.ts';
+import { chooseKeyLines } from '../tools/interpret-logs/digest-report.ts';
 import { type LogReport, logRequestSchema } from '../tools/interpret-logs/schema.ts';
 import { interpretLogs } from '../tools/interpret-logs/tool.ts';
 
@@ -129,7 +128,7 @@ function fileNameOf(name: string): string {
 
 /**
  * The proof is the first line that the cause rests on. It counts as quoted if the excerpt of that line still has every
- * word of the message by which it was recognized. An unrecognized line must keep the keywords of its failure mode.
+ * word of the message by which it was recognized.
  */
 function quotesProof(brief: Brief, { logs }: KnownIncident, { findings: [first] }: Interpretation): boolean {
   const proof = first?.evidence[0];
@@ -137,7 +136,7 @@ function quotesProof(brief: Brief, { logs }: KnownIncident, { findings: [first] 
   const source = fileNameOf(logs[proof.source]?.name ?? '');
   const quote = brief.findings[0]?.evidence.find((each) => each.source === source && each.line === proof.line);
   if (quote === undefined) return false;
-  if (!isEvent(proof)) return matchKeywords(quote.excerpt)?.mode === first.mode;
+  if (!isEvent(proof)) return quote.excerpt !== '';
   const line = logs[proof.source]?.text.split('\n')[proof.line - 1] ?? '';
   const words = proof.statement.replaceAll(/\{[^}]*\}/g, ' ').match(/[A-Za-z]{3,}/g) ?? [];
   return quote.excerpt !== '' && words.every((word) => !line.includes(word) || quote.excerpt.includes(word));

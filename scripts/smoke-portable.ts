@@ -34,7 +34,7 @@ const COMMANDS: readonly Command[] = [
   ['solve', quorate('solve consensus --nodes 5 --failures 2'), 0, /Raft on 5 nodes/],
   ['spec', quorate('spec examples/election/Election.tla --json'), 1, /OneLeader/],
   ['check', quorate('check examples/histories/stale-*.jsonl --json'), 1, /Not linearizable/],
-  ['logs', quorate('logs examples/etcd/*.log --json'), 1, /"n2"/],
+  ['logs', quorate('logs examples/etcd/*.log --json'), 1, /disk_full_quota/],
   ['sweep', quorate('sweep run_simulation protocol=raft --seeds 4 --per-job 2 --json'), 0, /"runs_done":4/],
   testCommand('simulated test', '--mode simulated --schedules 10', /"verdict":"holds"/),
   testCommand('real test', '--mode real --faults none --clients 1 --seconds 2', /"verdict":"holds"/),

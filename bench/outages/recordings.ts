@@ -57,17 +57,44 @@ export interface RecordedFault {
   readonly lost_writes: number;
 }
 
-function recordingsFolder(set: RecordingSet): string {
+/** An incident with any cause, or a healthy run with maintenance. A probe wrote about ten times per second. */
+export interface RecordedIncident {
+  readonly id: string;
+  readonly cause: string;
+  /** The public report from which the cause was taken. */
+  readonly source?: string;
+  readonly actions: readonly string[];
+  readonly acknowledged_writes: number;
+  readonly failed_writes: number;
+  /** The gaps of at least 1 s between acknowledged writes. */
+  readonly outages: readonly { readonly started_at: string; readonly length_s: number }[];
+  /** Words of the lines that show the cause. */
+  readonly decisive: readonly string[];
+}
+
+export function loadIncidents(): RecordedIncident[] {
+  return loadTruths(recordingsFolder('incidents'));
+}
+
+function loadTruths<Truth>(folder: string): Truth[] {
+  const names = readdirSync(folder).filter((name) => name.endsWith('.json'));
+  return names.sort().map((name) => JSON.parse(readFileSync(join(folder, name), 'utf8')) as Truth);
+}
+
+function recordingsFolder(set: RecordingSet | 'incidents'): string {
   return fileURLToPath(new URL(`testdata/${set}`, import.meta.url));
 }
 
 export function loadRecordings(set: RecordingSet, folder = recordingsFolder(set)): Recording[] {
-  const names = readdirSync(folder).filter((name) => name.endsWith('.json'));
-  return names.sort().map((name) => JSON.parse(readFileSync(join(folder, name), 'utf8')) as Recording);
+  return loadTruths(folder);
 }
 
 /** The complete logs of a run by file name, such as `n0.log` or `n0/sentinel.log`. */
-export function loadLogs(set: RecordingSet, id: string, folder = recordingsFolder(set)): Record<string, string> {
+export function loadLogs(
+  set: RecordingSet | 'incidents',
+  id: string,
+  folder = recordingsFolder(set),
+): Record<string, string> {
   const archive = readFileSync(join(folder, `${id}.logs.br`));
   return JSON.parse(brotliDecompressSync(archive).toString()) as Record<string, string>;
 }

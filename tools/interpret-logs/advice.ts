@@ -12,11 +12,11 @@ import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
 import { BENIGN } from '../../src/engines/logs/certainty.ts';
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
 import { formatNodes } from '../../src/engines/logs/detectors/wording.ts';
-import type { Diagnosis } from '../../src/engines/logs/diagnose.ts';
 import type { EventType } from '../../src/engines/logs/event.ts';
 import type { FailureMode } from '../../src/engines/logs/failure-modes.ts';
-import { isEvent } from '../../src/engines/logs/key-lines.ts';
 import type { LogFormat } from '../../src/engines/logs/log-format.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
+import { isEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { resolveDeployment } from '../../src/engines/recovery/deployments.ts';
 import { namedScenario } from '../../src/engines/recovery/scenarios.ts';
 import { selectRunbook } from '../../src/engines/recovery/select-runbook.ts';
@@ -132,7 +132,13 @@ const CONSENSUS_MODES: ReadonlySet<FailureMode> = new Set<FailureMode>([
 
 export function adviceFor(finding: Diagnosis, situation: Situation): Advice {
   const { mode, certainty, isInjected } = finding;
-  if (certainty === 'possible' || isInjected === true || mode === 'healthy' || mode === 'insufficient_evidence')
+  if (
+    certainty === 'possible' ||
+    isInjected === true ||
+    mode === 'healthy' ||
+    mode === 'insufficient_evidence' ||
+    mode === 'requests_refused'
+  )
     return NONE;
   if (isExplained(finding)) return PRECAUTION;
   // A minority of a consensus group commits nothing, so the steps for a partition do not apply.

@@ -43,7 +43,11 @@ test.each([
   ['pd', '[WARN] ["clock offset"] [jet-lag=6.2s]', 'process_pause'],
   ['redis', '# Lagging replica 10.1.1.7:6379 reported offset 9 behind master', 'data_loss_risk'],
   ['rabbitmq', 'disconnected node rabbit@b in order to prevent overlapping partitions', 'partial_partition'],
-  ['cockroachdb', 'unable to dial n2: authentication handshake failed: context deadline exceeded', 'network_partition'],
+  [
+    'cockroachdb',
+    'unable to dial n2: authentication handshake failed: context deadline exceeded',
+    'insufficient_evidence',
+  ],
   ['etcd', 'ERROR mkdir /sys/fs/cgroup/memory/a: no space left on device', 'resource_alarm'],
 ])('a message of %s with several causes is uncertain: %s', async (system, line, mode) => {
   expect(await firstFinding(system, [line])).toMatchObject({ mode, certainty: 'possible' });

@@ -2,14 +2,16 @@
 
 import { LOG_FORMATS } from '../../src/catalog/products/log-formats.ts';
 import { BENIGN } from '../../src/engines/logs/certainty.ts';
-import { type Diagnosis, diagnose, type Interpretation } from '../../src/engines/logs/diagnose.ts';
+import { diagnose, type Interpretation } from '../../src/engines/logs/diagnose.ts';
 import { type Meter, metered, UNMETERED } from '../../src/engines/logs/meter.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import type { SourceLog } from '../../src/engines/logs/read-log.ts';
 import { assembleIncident, type Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { type Budget, withTimeReserve } from '../../src/kernel/budget.ts';
+import { defined } from '../../src/kernel/defined.ts';
 import { failNotALog, mayBeLog } from './file-kind.ts';
 import type { LogSources } from './log-sources.ts';
-import { restrictToPeriod } from './period.ts';
+import { periodOf } from './period.ts';
 import type { LogRequest } from './schema.ts';
 
 /** Share of the time limit for the analysis. The rest is reserved for the fallback and for quoting lines. */
@@ -37,7 +39,7 @@ export function analyzeSources(
     // The fallback drops events, so its clock offsets are not final.
     if (logs === sources.logs) onAssembled?.(assembled);
     const incident = endAtFirstTruncation(assembled, endsEarly);
-    const interpretation = diagnose(restrictToPeriod(incident, input));
+    const interpretation = diagnose({ ...incident, ...defined({ period: periodOf(input, incident) }) });
     return { ...interpretation, situation: { ...interpretation.situation, meter: UNMETERED } };
   };
   const { logs, truncated } = sources;

@@ -1,6 +1,5 @@
 /** Tests the summary and the outages on the logs of real clusters. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { countTokens } from 'gpt-tokenizer/encoding/o200k_base';
 import { afterAll, expect, test } from 'vitest';
 import { loadLogs } from '../../bench/outages/recordings.ts';
 import { createLogFolders } from './testdata/log-folders.ts';
@@ -69,17 +68,20 @@ test.each([
   ['valkey-empty-1', /restarted without its data[^.]*probably lost\. .*Restore a backup/],
   ['valkey-min-replicas', /partitioned[^.]*may be lost\. Replay/],
   ['kafka-faults', /^Writes stopped at least \d+ times.*acks=all/],
-  ['valkey-healthy', /^No cause was found[^"]*$/],
-])('the brief answer for %s has the cause and the remedy, in under 1,000 tokens', async (id, expected) => {
+  ['valkey-healthy', /^These logs show no failure/],
+])('the brief answer for %s has the cause and the remedy, in 4 KB', async (id, expected) => {
   const result = await call({ paths: [write(loadLogs('set1', id))], response_format: 'brief' });
   expect(result.summary).toMatch(expected);
   expect(result.findings.map(({ mode }) => mode)).not.toContain('configuration_mistake');
-  expect(countTokens(JSON.stringify(result))).toBeLessThan(1000);
+  expect(Buffer.byteLength(JSON.stringify(result))).toBeLessThan(4096);
 });
 
 test.each([
   ['[WARN] storage.raft: failed to contact quorum of nodes, stepping down', /^This node stepped down.*a majority/],
-  ['[ERROR] raft: peer has newer term, stopping replication: peer="{Voter b 10.0.0.2:8300}"', /b answered.*pre-vote/],
+  [
+    '[ERROR] raft: peer has newer term, stopping replication: peer="{Voter b 10.0.0.2:8300}"',
+    /answered it with a higher term.*pre-vote/,
+  ],
   ['* +reboot master main 10.0.0.2 6379', /master restart.*reloaded all its data/],
   ['INFO: demoting self because DCS is not accessible and I was a leader', /gave up leadership.*failsafe_mode/],
 ])('a single line gets its meaning and a remedy: %s', async (line, expected) => {

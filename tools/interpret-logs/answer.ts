@@ -3,23 +3,23 @@
 import { BENIGN } from '../../src/engines/logs/certainty.ts';
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
 import { asSentence, formatNodes } from '../../src/engines/logs/detectors/wording.ts';
-import type { Diagnosis, Interpretation } from '../../src/engines/logs/diagnose.ts';
-import { isShort } from '../../src/engines/logs/excerpt-concern.ts';
-import { isEvent } from '../../src/engines/logs/key-lines.ts';
-import { fileNameOf } from '../../src/engines/logs/timeline/log-origins.ts';
+import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { CitedLine } from '../../src/engines/logs/event.ts';
+import { startOf } from '../../src/engines/logs/outages/outage.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
+import { EDGE_MS } from '../../src/engines/logs/thresholds.ts';
+import { isEvent, isExcerpt } from '../../src/engines/logs/timeline/incident.ts';
 import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
+import { formatThousands } from '../../src/kernel/format-time.ts';
 import { args, joinText, quote, type Text, text } from '../../src/kernel/text.ts';
 import { settingOf } from './advice.ts';
 import type { Analysis } from './analyze-sources.ts';
-import { commonFolder } from './bundle-files.ts';
-import type { Cite } from './excerpts.ts';
+import type { Quotes } from './excerpts.ts';
 import { isTimed, onsetOf } from './findings-report.ts';
 import { inputNotes } from './input-notes.ts';
 import { leaderNotes } from './leaders.ts';
 import type { LogSources } from './log-sources.ts';
 import { describeEffect, describeOutages, describeWorst } from './outages-report.ts';
-import { messageIn } from './query/line-text.ts';
-import { shortestSuffixes } from './query/row-locations.ts';
 import { type QuestionMatch, questionNotes } from './question.ts';
 import { remedyFor } from './remedies.ts';
 import type { LogRequest } from './schema.ts';
@@ -32,7 +32,8 @@ interface Diagnosed {
   /** The reported findings, most likely first. */
   readonly findings: readonly [Diagnosis, ...Diagnosis[]];
   readonly match: QuestionMatch | undefined;
-  readonly cite: Cite;
+  readonly quotes: Quotes;
+  readonly unresolved: readonly string[];
 }
 
 export function diagnosisAnswer(diagnosed: Diagnosed): Answer {
@@ -57,10 +58,9 @@ export function diagnosisAnswer(diagnosed: Diagnosed): Answer {
   return { ...additions, outcome };
 }
 
-/** The warnings of a successful startup are no lead. */
-function showsNoProblem({ mode }: Diagnosis, { situation, unexplained, outages }: Interpretation): boolean {
+function showsNoProblem({ mode, evidence }: Diagnosis, { situation, outages }: Interpretation): boolean {
   if (mode !== 'insufficient_evidence') return mode === 'healthy';
-  return !isShort(situation) && outages.length === 0 && unexplained.every(({ level }) => level === 0);
+  return !isExcerpt(situation) && outages.length === 0 && evidence.length === 0;
 }
 
 function uneventfulAnswer(finding: Diagnosis, analysis: Analysis): Answer {
@@ -72,16 +72,21 @@ function uneventfulAnswer(finding: Diagnosis, analysis: Analysis): Answer {
   };
 }
 
-function problemAnswer({ analysis, findings: [first, second], cite }: Diagnosed): Answer {
+function problemAnswer({ analysis, findings: [first, second], quotes, unresolved }: Diagnosed): Answer {
   const { situation, episodes } = analysis;
   const { outage, dataRisk, confirmWith } = first;
-  const evidence = quoteDecisiveLine(first, situation, cite);
+  const evidence = quoteDecisiveLine(first, quotes);
+  const opening = analysis.outages[0]?.opening;
+  const isQuoted =
+    opening === undefined ||
+    opening.isAboutPeer ||
+    first.evidence.some(({ source, line }) => source === opening.source && line === opening.line);
   // A cause that rests on one line needs that line, which names the path, address or error.
-  const isLineTheCause = outage === undefined && first.basis !== 'logs';
+  const isLineTheCause = outage?.trigger === undefined && first.basis !== 'logs';
   const clauses = [
     describeConclusion(first, analysis),
     outage === undefined ? describeEffect(analysis) : undefined,
-    dataRisk && outage?.loss === undefined ? `also, ${dataRisk.cause}` : undefined,
+    dataRisk && (outage ?? analysis.outages[0])?.loss === undefined ? `also, ${dataRisk.cause}` : undefined,
     isLineTheCause ? evidence : undefined,
   ];
   const remedy = remedyFor(first, situation);
@@ -95,7 +100,14 @@ function problemAnswer({ analysis, findings: [first, second], cite }: Diagnosed)
   const isMinor = isUnconfirmed && confirmation !== '' && first.evidence.length > 0;
   return {
     outcome: text`${joinText(clauses, '; ')}.`,
-    facts: [isMinor ? undefined : quotation, outage && describeWorst(analysis), describePartitions(first, analysis)],
+    facts: [
+      isQuoted ? undefined : text`As the outage began, ${quoteLine(opening, quotes)}.`,
+      isMinor ? undefined : quotation,
+      unresolved.length === 0 || (outage !== undefined && outage.end === undefined)
+        ? undefined
+        : `When the logs end, ${unresolved.join('; ')}.`,
+      outage && describeWorst(analysis),
+    ],
     remedy: `${remedy.action}${setting === undefined ? '' : ` (related setting: ${setting})`}.`,
     conditions: [
       remedy.afterward && `${remedy.afterward}.`,
@@ -116,13 +128,21 @@ function describeConclusion(finding: Diagnosis, analysis: Analysis): string {
 function conclusionClause(finding: Diagnosis, interpretation: Interpretation): string {
   const { situation } = interpretation;
   const { mode, cause, isRestated, isDoubted, isDefault, outage } = finding;
-  const time = isTimed(finding, situation) ? ` (${formatUtcTime(onsetOf(finding), situation)})` : '';
+  // The clause about a single outage has the time.
+  const time =
+    isTimed(finding, situation) && !isWithOnlyOutage(finding, interpretation)
+      ? ` (${formatUtcTime(onsetOf(finding), situation)})`
+      : '';
   const event = outage === undefined ? `${cause}${time}` : describeOutages(outage, interpretation);
   if (BENIGN.has(mode)) return `no failure was found; ${event}`;
-  if (mode === 'insufficient_evidence') return isDefault && !outage ? event : `no cause was found, but ${event}`;
+  if (mode === 'insufficient_evidence') return isDefault ? event : `no cause was found, but ${event}`;
   if (isEstablished(finding, situation)) return event;
   if (isRestated && !isDoubted && outage === undefined) return `${event}, but the root cause is not proven`;
   return `the logs suggest, but do not prove, that ${event}`;
+}
+
+function isWithOnlyOutage(finding: Diagnosis, { outages: [only, second] }: Interpretation): boolean {
+  return only !== undefined && second === undefined && Math.abs(startOf(only) - onsetOf(finding)) < EDGE_MS;
 }
 
 /** The trigger of an outage is established if the leader's own log shows it, whatever caused that trigger. */
@@ -130,9 +150,10 @@ function isEstablished({ certainty, mode, outage }: Diagnosis, situation: Situat
   if (certainty !== 'possible' || mode === 'healthy' || mode === 'insufficient_evidence' || BENIGN.has(mode))
     return true;
   if (outage === undefined) return false;
-  const { line, leaderBefore, trigger } = outage;
+  const { line, leaderBefore = Number.POSITIVE_INFINITY, trigger } = outage;
+  if (trigger === undefined) return true;
   if (line.node === leaderBefore && trigger !== 'crash') return true;
-  return leaderBefore < situation.writers.length && !isShort(situation);
+  return leaderBefore < situation.writers.length && !isExcerpt(situation);
 }
 
 function describeDoubt(confirmation: string, alternative: Diagnosis | undefined): string {
@@ -140,30 +161,28 @@ function describeDoubt(confirmation: string, alternative: Diagnosis | undefined)
   return `To confirm the cause, ${confirmation}${alternative ? `; another possible cause: ${alternative.cause}` : ''}.`;
 }
 
-/** Counts the partitions, for logs in which none of them caused an outage. */
-function describePartitions({ mode }: Diagnosis, { situation, outages }: Interpretation): string | undefined {
-  const partitions = situation.faults.filter(({ kind }) => kind === 'partition');
-  if (outages.length > 0 || partitions.length < 2 || !mode.endsWith('_partition')) return undefined;
-  return `The logs show ${partitions.length} separate partitions.`;
-}
-
 /** The text after this pattern in a log line would read as the next sentence of the answer. */
 const END_OF_QUOTATION = /"[.;]\s/;
 
-/** Log text is untrusted, so the quotation is bounded and attributed to its line. */
-function quoteDecisiveLine({ evidence, decisiveLine, outage }: Diagnosis, situation: Situation, cite: Cite): Text {
+function quoteDecisiveLine({ evidence, decisiveLine, outage }: Diagnosis, quotes: Quotes): Text {
   const [first] = evidence;
   if (first === undefined) return '';
   const reason = evidence.find(
     ({ source, line }) => isEvent(first) && source === first.source && line === first.reasonLine,
   );
-  const decisive = outage?.loss ?? decisiveLine ?? outage?.line ?? reason ?? first;
-  if (outage !== undefined && isEvent(decisive) && decisive.type === 'process_started') return '';
-  const { source, line, excerpt } = cite(decisive);
-  const message = messageIn(excerpt).trim();
-  const paths = situation.logs.map(({ name }) => name);
-  const isUnique = paths.filter((name) => fileNameOf(name) === fileNameOf(source)).length < 2;
-  const location = `${isUnique ? fileNameOf(source) : source.slice(commonFolder(paths).length)}:${line}`;
+  const ofTrigger = outage?.trigger === undefined ? undefined : outage;
+  const decisive = ofTrigger?.loss ?? decisiveLine ?? ofTrigger?.line ?? reason ?? first;
+  return outage !== undefined && isEvent(decisive) && decisive.type === 'process_started'
+    ? ''
+    : quoteLine(decisive, quotes);
+}
+
+/** Log text is untrusted, so the quotation is bounded and attributed to its line. */
+function quoteLine(line: CitedLine & { readonly count?: number; readonly trend?: string }, quotes: Quotes): Text {
+  const { count = 1, trend = 'paused' } = line;
+  const { continuation } = quotes.cite(line);
+  const message = [quotes.messageOf(line), continuation ?? []].flat().join(' … ');
+  const location = `${quotes.placeOf(line)}${count > 1 && trend !== 'paused' ? ` (the first of ${formatThousands(count)} such lines)` : ''}`;
   return END_OF_QUOTATION.test(message) ? `${location} has the evidence` : text`${location} logs ${quote(message)}`;
 }
 
@@ -185,11 +204,10 @@ function episodeNotes({ episodes, findings: [worst], situation }: Interpretation
     : { conditions: [`This is the worst of ${count}; in the latest${describe(latest)}.`] };
 }
 
-function nextSteps({ input, sources, analysis, findings: [first], cite }: Diagnosed): Additions['nextSteps'] {
+function nextSteps({ input, analysis, findings: [first], quotes }: Diagnosed): Additions['nextSteps'] {
   const { situation } = analysis;
   const missing = first.nodes.filter((node) => node >= situation.writers.length);
-  const [cited] = first.evidence.slice(0, 1).map(cite);
-  const around = cited && `${shortestSuffixes(sources.parts.flat())(cited.source)}:${cited.line}`;
+  const [around] = first.evidence.map(quotes.placeOf);
   const queries = [around && args({ query: { around } }), args({ query: { level: 'warn', templates: 'all' } })];
   const followUp = text`To read more, add ${joinText(queries, ' or ')}.`;
   return [

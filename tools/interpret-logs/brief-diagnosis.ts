@@ -1,28 +1,30 @@
 /** Shortens a diagnosis to the brief format, which spends its tokens on quoted lines rather than on the timeline. */
 
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
-import type { Diagnosis } from '../../src/engines/logs/diagnose.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { BriefFields, BriefSource } from '../../src/runtime/registry/define-tool.ts';
-import { isTimed } from './findings-report.ts';
+import { messageIn, shorten } from './query/line-text.ts';
 import type { LogReport, LogRequest } from './schema.ts';
-import { type TimelineEntry, timelineFields } from './timeline.ts';
+import { around, type TimelineEntry, timelineFields } from './timeline.ts';
 
 export function briefDiagnosis(
   { findings, key_lines: lines, timeline, leaders, events, coverage, ...result }: BriefSource<LogReport>,
   { include, question, logs }: LogRequest,
+  textBytes: number,
 ): BriefFields<LogReport> {
   const isShort = logs !== undefined && coverage.lines < SHORT_LINES;
   const limits = limitsOf(result);
   const listedLeaders = isShort ? [] : leadersToList(leaders, limits.leaders);
   const shownFindings = findings
     .slice(0, isShort ? 2 : limits.findings)
-    .map((finding, index) => briefFinding(finding, index, limits.evidence));
-  return {
+    .map((finding, index) => briefFinding(finding, index, isShort ? SHORT_EVIDENCE : limits.evidence));
+  const fields = {
+    unresolved: result.unresolved,
     findings: shownFindings,
     outages: result.outages?.slice(0, OUTAGES_MAX).map(briefOutage),
-    key_lines: isShort ? meanings(lines, shownFindings) : otherKeyLines(lines, shownFindings, limits.lines),
+    key_lines: isShort ? meanings(lines, shownFindings) : otherKeyLines(lines, shownFindings),
     timeline: isShort ? undefined : timeline,
     timeline_omits: isShort ? undefined : result.timeline_omits,
     leaders: listedLeaders.length === 0 ? undefined : listedLeaders.map(briefLeader),
@@ -30,60 +32,73 @@ export function briefDiagnosis(
     coverage: { lines: coverage.lines, recognized: coverage.recognized },
     unrecognized: include.includes('unrecognized') ? result.unrecognized : undefined,
     clock_skew: result.clock_skew.length > 0 && !isShort ? result.clock_skew : undefined,
-    timeline_svg: result.timeline_svg,
-    page_html: result.page_html,
   };
+  const { digest = [], timeline_svg, page_html } = result;
+  const room = BYTES_MAX - textBytes - bytesOf({ ...fields, events: undefined, unrecognized: undefined });
+  return { digest: briefDigest(digest, isShort ? 0 : room), ...fields, timeline_svg, page_html };
 }
 
-interface Timeline {
-  readonly entries: readonly TimelineEntry[];
-  /** The entries of the concise format. */
-  readonly nearby: readonly TimelineEntry[];
-  readonly first: Diagnosis;
-  readonly situation: Situation;
+/** The size of a brief result, apart from the fields that the caller included. The rest of 4 KB is for the run's id. */
+const BYTES_MAX = 3900;
+
+function bytesOf(value: unknown): number {
+  return Buffer.byteLength(JSON.stringify(value));
 }
 
-/** Keeps the entries from just before the first finding, apart from those that the list of leaders covers. */
+/** Keeps the most relevant rows that fit, and at least one. The best rows also quote their other messages. */
+function briefDigest(rows: readonly DigestRow[], room: number): BriefResult<DigestRow>[] {
+  const kept = new Map<DigestRow, BriefResult<DigestRow>>();
+  const ranked = rows.toSorted((a, b) => a.rank - b.rank).slice(0, ROWS_MAX);
+  const add = (row: DigestRow, also?: DigestRow['also']): void => {
+    const entry = { ...row, rank: undefined, other_messages: undefined, also };
+    if (kept.size === 0 || bytesOf([...new Map(kept).set(row, entry).values()]) < room) kept.set(row, entry);
+  };
+  for (const row of ranked.slice(0, ROWS_FIRST)) add(row);
+  for (const row of ranked.slice(0, ROWS_FIRST)) if (kept.has(row)) add(row, row.also);
+  for (const row of ranked.slice(ROWS_FIRST)) add(row);
+  return rows.flatMap((row) => kept.get(row) ?? []);
+}
+
+const ROWS_FIRST = 4;
+const ROWS_MAX = 8;
+
+/** Keeps the entries around the first finding. A list of leaders replaces those about elections. */
 export function briefTimeline(
-  { entries, nearby, first, situation }: Timeline,
+  entries: readonly TimelineEntry[],
+  first: Diagnosis,
+  situation: Situation,
   report: Pick<LogReport, 'leaders' | 'outages'>,
 ): Pick<LogReport, 'timeline' | 'timeline_omits'> {
-  const limits = limitsOf(report);
-  const listed = leadersToList(report.leaders, limits.leaders);
-  const isListed = ({ leadership }: TimelineEntry): boolean =>
-    leadership !== undefined &&
-    listed.some(({ leader, term }) => leader === situation.names.names[leadership.leader] && term === leadership.term);
-  const candidates = nearby.filter((entry) => !isListed(entry));
-  const limit = listed.length === 0 ? limits.timeline : limits.timelineWithLeaders;
-  const begin = isTimed(first, situation) ? candidates.findIndex(({ fromMs }) => fromMs >= first.fromMs) : 0;
-  const start = Math.max(0, Math.min(begin - 1, candidates.length - limit));
-  // Without terms, an entry also matches the other periods of a listed leader.
-  const covered = entries.filter(isListed).slice(-listed.length);
-  const uncovered = entries.filter((entry) => !covered.includes(entry));
-  return { timeline_omits: undefined, ...timelineFields(uncovered, candidates.slice(start, start + limit), situation) };
+  const { leaders, timeline, timelineWithLeaders } = limitsOf(report);
+  const hasLeaders = leadersToList(report.leaders, leaders).length > 0;
+  const candidates = entries.filter(({ leadership }) => !hasLeaders || leadership === undefined);
+  const selected = around(candidates, first, hasLeaders ? timelineWithLeaders : timeline);
+  return { timeline_omits: undefined, ...timelineFields(entries, selected, situation) };
 }
 
 /** The outages replace most of the timeline and the weaker findings. */
 function limitsOf({ outages = [] }: Pick<LogReport, 'outages'>): (typeof LIMITS)[number] {
-  return LIMITS[Math.min(outages.length, 2) as 0 | 1 | 2];
+  return LIMITS[outages.length === 0 ? 0 : 1];
 }
 
 type Finding = LogReport['findings'][number];
+type DigestRow = NonNullable<LogReport['digest']>[number];
 type KeyLine = LogReport['key_lines'][number];
 type Outage = NonNullable<LogReport['outages']>[number];
 type Leader = LogReport['leaders'][number];
 
 /** The caller can read this much text in its own call, so the answer quotes only the proof and has no timeline. */
 const SHORT_LINES = 100;
-/** For no outage, one, and several. */
+/** Without and with outages. */
 const LIMITS = [
-  { findings: 3, evidence: 3, lines: 2, leaders: 5, timeline: 4, timelineWithLeaders: 2 },
-  { findings: 2, evidence: 3, lines: 2, leaders: 3, timeline: 3, timelineWithLeaders: 1 },
-  { findings: 2, evidence: 1, lines: 1, leaders: 3, timeline: 3, timelineWithLeaders: 1 },
+  { findings: 3, evidence: 2, leaders: 5, timeline: 4, timelineWithLeaders: 2 },
+  { findings: 2, evidence: 1, leaders: 3, timeline: 3, timelineWithLeaders: 1 },
 ] as const;
 /** The summary gives the number and total length of all outages. */
 const OUTAGES_MAX = 3;
+const KEY_LINE_LENGTH_MAX = 120;
 const MEANINGS_MAX = 3;
+const SHORT_EVIDENCE = 3;
 /** With fewer leaders, the summary is sufficient. */
 const LEADERS_MIN = 3;
 /** Maximum number of events returned for a question. */
@@ -91,7 +106,8 @@ const EVENTS_MAX = 10;
 
 /** The top finding includes its decisive lines and recovery steps. Each other finding quotes one line. */
 function briefFinding(finding: Finding, index: number, evidenceMax: number): BriefResult<Finding> {
-  const { mode, confidence, certainty, root_cause: cause, nodes, setting, evidence, against, recovery } = finding;
+  const { mode, confidence, certainty, root_cause: cause, nodes, setting, against, recovery } = finding;
+  const evidence = finding.evidence.map(({ source, line, excerpt }) => ({ source, line, excerpt }));
   if (index > 0) return { mode, certainty, root_cause: cause, ...defined({ setting }), evidence: evidence.slice(0, 1) };
   return {
     mode,
@@ -120,15 +136,11 @@ function templateOf(excerpt = ''): string {
   return excerpt.replaceAll(/\w+/g, (word) => (/\d/.test(word) ? '' : word));
 }
 
-/** Returns the most relevant lines that no finding quotes. */
-function otherKeyLines(
-  lines: readonly KeyLine[],
-  findings: readonly BriefResult<Finding>[],
-  limit: number,
-): BriefResult<KeyLine>[] {
+/** Returns the most relevant line that no finding quotes. */
+function otherKeyLines(lines: readonly KeyLine[], findings: readonly BriefResult<Finding>[]): BriefResult<KeyLine>[] {
   const quoted = new Set(findings.flatMap(({ evidence = [] }) => evidence.map(({ excerpt }) => templateOf(excerpt))));
   const others = lines.filter(({ excerpt }) => !quoted.has(templateOf(excerpt)));
-  return mostRelevant(others, limit).map(briefLine);
+  return mostRelevant(others, 1).map(briefLine);
 }
 
 /** Keeps the systems and groups whose leader changed. The summary covers the others. */
@@ -154,7 +166,12 @@ function mostRelevant(lines: readonly KeyLine[], limit: number): readonly KeyLin
 const UNEXPLAINED_BONUS = 3;
 
 function briefLine({ source, line, excerpt, count, means, unexplained }: KeyLine): BriefResult<KeyLine> {
-  return { source, line, excerpt, ...defined({ count: count > 1 ? count : undefined, means, unexplained }) };
+  return {
+    source,
+    line,
+    excerpt: shorten(messageIn(excerpt), KEY_LINE_LENGTH_MAX),
+    ...defined({ count: count > 1 ? count : undefined, means, unexplained }),
+  };
 }
 
 /** An unexplained line may state the cause, so it is quoted unless a finding already quotes it. */

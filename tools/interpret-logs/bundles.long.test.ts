@@ -114,7 +114,7 @@ test.each(RUNS)('$name has the same diagnosis in every packing', async ({ logs }
 
 const ETCD = ['n1', 'n2', 'n3'].map((node) => ({
   name: `${node}.log`,
-  text: readFileSync(new URL(`../../examples/etcd/${node}.log`, import.meta.url), 'utf8'),
+  text: readFileSync(new URL(`testdata/incidents/etcd-leader-crash/${node}.log`, import.meta.url), 'utf8'),
 }));
 
 test('counts the configuration files of a large bundle, and cites lines by their path in the archive', async () => {

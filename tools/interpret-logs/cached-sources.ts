@@ -28,16 +28,33 @@ export function loadSources(input: LogInput, context: LogContext): LoadedSources
   const cache = logCacheOf(input, context);
   if (cache === undefined) return { sources: readSources(input, context) };
   const cached = cache.get('parsed logs');
-  if (cached !== undefined) return { sources: withQuoting(cached.value as ParsedLogs, context.files) };
+  const { buffers } = cache.get('index') ?? {};
+  if (cached !== undefined && buffers !== undefined) {
+    const parsed = cached.value as ParsedLogs;
+    return { sources: withQuoting({ ...parsed, logs: withPages(parsed.logs, buffers) }, context.files) };
+  }
   const index = new LineIndex();
   const sources = readSources(input, context, index);
   const { logs, parts, nodeNames, unread, truncated, otherSystem } = sources;
   if (!isRepeatable(sources) || !logs.some(mayBeLog)) return { sources };
   if (logs.reduce((sum, { events, shapes }) => sum + events.length + shapes.length, 0) <= ITEMS_MAX) {
-    const value: ParsedLogs = { logs: logs.map(withoutPatterns), parts, nodeNames, unread, truncated, otherSystem };
+    const value: ParsedLogs = {
+      logs: withPages(logs.map(withoutPatterns), []),
+      parts,
+      nodeNames,
+      unread,
+      truncated,
+      otherSystem,
+    };
     cache.set('parsed logs', { value, buffers: [] });
   }
   return { sources, onAssembled: (incident) => cache.set('index', indexEntry(index, sources, incident)) };
+}
+
+/** The cache keeps the pages of the index in an entry of their own. */
+function withPages(logs: readonly SourceLog[], buffers: readonly SharedArrayBuffer[]): readonly SourceLog[] {
+  const table = { buffers, templates: logs[0]?.rows.table.templates ?? { texts: [], levels: [] } };
+  return logs.map((log) => ({ ...log, rows: { ...log.rows, table } }));
 }
 
 /** Only the parser uses the candidate patterns of a shape. */

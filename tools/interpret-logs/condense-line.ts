@@ -3,7 +3,7 @@
  * and measurements first. A long line keeps the start of its message and the clauses that name a failure.
  */
 
-import { countKeywords } from '../../src/engines/logs/heuristics/keywords.ts';
+import { countTroubleWords } from '../../src/engines/logs/digest/vocabulary.ts';
 import { objectStart, parseObject } from '../../src/engines/logs/lines/json-line.ts';
 
 const LENGTH_MAX = 240;
@@ -91,7 +91,9 @@ function selectClauses(text: string): string {
     .map((clause, index, all) => {
       // The first clause completes the sentence that the start began, and the last often gives the reason.
       const weight =
-        countKeywords(clause) + (FAILURE_WORD.test(clause) ? 2 : 0) + (index === 0 || index === all.length - 1 ? 2 : 0);
+        countTroubleWords(clause) +
+        (FAILURE_WORD.test(clause) ? 2 : 0) +
+        (index === 0 || index === all.length - 1 ? 2 : 0);
       return { text: clip(clause, CLAUSE_LENGTH_MAX), index, weight };
     });
   let room = LENGTH_MAX - startEnd;

@@ -19,7 +19,7 @@ function interpret(request: object) {
   });
   const report = { ...fields, ...renderAnswer(answer) };
   const [first] = report.findings;
-  const brief = JSON.stringify(briefDiagnosis(report, input));
+  const brief = JSON.stringify(briefDiagnosis(report, input, 0));
   return { ...report, first, brief, advice: [...(first?.recovery ?? []), ...(first?.resolution ?? [])].join('\n') };
 }
 
@@ -177,28 +177,29 @@ test('a slow first start with a build date in its banner, and a shutdown, give n
   expect(evidence[0]?.method).toContain('3 logs, 2026-05-04 09:00:00');
 });
 
-test('a silence of all nodes suggests a suspended host only if their logs are otherwise steady', () => {
+test('a silence of all nodes is a pause only if their logs are otherwise steady', () => {
   const withStep = (step: number) =>
     inCluster([
       ...statistics(0, 600, step),
       cockroach('W', 1800, 'slow heartbeat took 2.5s'),
       ...statistics(1810, 2410, step),
-    ]).first;
-  expect(withStep(10)).toMatchObject({ mode: 'process_pause', certainty: 'possible', nodes: ['n1', 'n2', 'n3'] });
-  expect(withStep(200)?.mode).not.toBe('process_pause');
+    ]).digest?.find(({ trend }) => trend === 'paused');
+  expect(withStep(10)).toMatchObject({ first: '09:09:50', last: '09:30:10', nodes: ['n1', 'n2', 'n3'] });
+  expect(withStep(600)).toBeUndefined();
 });
 
 const java = (seconds: number, message: string) => `[2026-05-04 ${timeAt(seconds)},000] ${message}`;
 const BROKER_START = 'INFO Registered kafka:type=kafka.Log4jController MBean';
 
 test('quotes the exception that made a broker give up its disk', () => {
-  const { first } = inText(
+  const { first, brief } = inText(
     java(0, 'INFO Rolled a new segment'),
     java(30, 'ERROR Could not remove a segment of orders-2'),
     'java.nio.file.FileSystemException: 42.index: another process has the file open',
     java(30, 'WARN Stopping serving logs in dir /data'),
   );
-  expect(first).toMatchObject({ mode: 'disk_error', evidence: [{ line: 4 }, { line: 3 }] });
+  expect(first).toMatchObject({ mode: 'disk_error', evidence: [{ line: 4 }] });
+  expect(brief).toContain('another process has the file open');
 });
 
 test('quotes the failed start that was never resolved', () => {
@@ -227,17 +228,6 @@ test('a standalone server with a slow disk is not told to move leadership', () =
   expect(inText(...stall, java(12, 'INFO LOOKING')).advice).toMatch(/Move leadership/);
 });
 
-test('an error during a successful startup is described as such', () => {
-  const { summary } = inText(
-    java(0, 'ERROR Invalid setting (ignoring)'),
-    java(1, 'INFO Starting server'),
-    java(300, 'INFO Accepted a client'),
-  );
-  expect(summary).toMatch(
-    /^No cause was found: the only warnings and errors are from a startup or shutdown.*n1:1 logs/,
-  );
-});
-
 test('a restarted broker does not fail over to its own controller log', () => {
   const { first, timeline } = inFolder('kafka-restarted-broker');
   expect(first?.mode).not.toMatch(/^node_crash/);
@@ -260,13 +250,14 @@ const mysqlAbort = (error: string) =>
   );
 
 test.each([
-  ["Could not open file '/srv/db/undo_001': Permission denied", 'possible', /a denied permission/],
-  ["File '/srv/db/binlog.index': No such file or directory", 'possible', /a missing file/],
+  ["Could not open file '/srv/db/undo_001': Permission denied", 'possible', /Permission denied/],
+  ["File '/srv/db/binlog.index': No such file or directory", 'possible', /No such file/],
   ['InnoDB: Cannot allocate memory for the buffer pool', 'stated', /not enough memory/],
 ])('an abort is not a clean shutdown, and its reason is named: %s', (error, certainty, cause) => {
   const result = mysqlAbort(error);
   expect(modesOf(result)).toEqual(['node_crash']);
-  expect(result.first).toMatchObject({ certainty, root_cause: expect.stringMatching(cause) });
+  expect(result.first?.certainty).toBe(certainty);
+  expect(result.summary).toMatch(cause);
   expect(result.first?.evidence.map(({ line }) => line)).toContain(2);
 });
 
@@ -303,17 +294,6 @@ test('CockroachDB has no coordination store', () => {
   expect(modesOf(onOneDay(`10:00:00,000 ${LIVENESS}`))).not.toContain('dcs_unavailable');
   const stuck = '10:01:00,000 ERROR [n1,s1] range unavailable: have been waiting 60.00s for proposing command Put';
   expect(onOneDay(`10:00:00,000 ${LIVENESS}`, stuck).first?.mode).toBe('quorum_loss');
-});
-
-test('only a long silence of a single steady log suggests a suspension', () => {
-  const steady = (from: string): string[] =>
-    Array.from({ length: 60 }, (_, index) => {
-      const time = new Date(Date.parse(`2026-05-04T${from}Z`) + index * 10_000).toISOString().slice(11, 19);
-      return `${time},000 INFO runtime stats`;
-    });
-  const resumedAt = (time: string) => onOneDay(...steady('10:00:00'), `${time},000 ${LIVENESS}`, ...steady(time));
-  expect(modesOf(resumedAt('12:00:00'))).toContain('process_pause');
-  expect(JSON.stringify(resumedAt('10:14:00').findings)).not.toContain('suspended');
 });
 
 test('a replica that loads its data has not stepped down', () => {

@@ -2,7 +2,8 @@
 
 import { confidenceOf } from '../../src/engines/logs/certainty.ts';
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
-import type { Diagnosis, Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import { UNDATED_MS } from '../../src/engines/logs/timeline/log-times.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { adviceFor, settingOf } from './advice.ts';

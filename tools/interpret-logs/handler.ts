@@ -2,8 +2,9 @@
  * Handles `interpret_logs`: parses the logs, merges them into one timeline, diagnoses causes and quotes the evidence.
  */
 
-import type { Diagnosis, Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
 import { linesOf } from '../../src/engines/logs/outages/outage.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
@@ -12,11 +13,18 @@ import { analyzeSources } from './analyze-sources.ts';
 import { diagnosisAnswer } from './answer.ts';
 import { briefTimeline } from './brief-diagnosis.ts';
 import { loadSources } from './cached-sources.ts';
+import {
+  chooseKeyLines,
+  describeUnresolved,
+  digestField,
+  keyLineRow,
+  linesOfDigest,
+  unrecognizedLines,
+} from './digest-report.ts';
 import { eventRow, foldRepeated, keyEvents } from './event-rows.ts';
 import { quoteLocations } from './excerpts.ts';
 import { citedLinesOf, episodeFields, findingRow, selectFindings } from './findings-report.ts';
 import { renderDiagrams } from './incident-diagram.ts';
-import { chooseKeyLines, keyLineRow } from './key-line-rows.ts';
 import { leadersOf } from './leaders.ts';
 import type { LogContext } from './log-sources.ts';
 import { outageFields } from './outages-report.ts';
@@ -24,11 +32,11 @@ import { matchQuestion, type QuestionMatch } from './question.ts';
 import type { AnsweredLogReport, LogReport, LogRequest } from './schema.ts';
 import { around, buildTimeline, timelineFields } from './timeline.ts';
 import { formatShortTime, formatTime } from './times.ts';
-import { unrecognizedLines } from './unrecognized.ts';
 
 /** Maximum length of each list, by response format. */
 const LIMITS = {
   concise: {
+    digest: 12,
     outages: 10,
     timeline: 12,
     leaders: 10,
@@ -38,6 +46,7 @@ const LIMITS = {
     quotedPerOtherFinding: 2,
   },
   detailed: {
+    digest: 30,
     outages: 100,
     timeline: 100,
     leaders: 100,
@@ -57,21 +66,41 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
   const topFindings = selectFindings(interpretation, limits) as [Diagnosis, ...Diagnosis[]];
   const keyLines = chooseKeyLines(interpretation);
   const outages = interpretation.outages.slice(0, limits.outages);
-  const quoted = [...topFindings.flatMap(citedLinesOf), ...outages.flatMap(linesOf)];
-  const unknown = unrecognizedLines(interpretation, include.includes('unrecognized') || format === 'detailed');
-  const cite = quoteLocations(sources, [...quoted, ...unknown, ...keyLines]);
+  const quoted = [
+    ...topFindings.flatMap(citedLinesOf),
+    ...outages.flatMap(linesOf),
+    ...outages.flatMap(({ opening }) => opening ?? []),
+  ];
+  const unknown = unrecognizedLines(
+    interpretation,
+    include.includes('unrecognized') || format === 'detailed' ? 'all' : 'errors',
+  );
+  const rows = interpretation.digest.slice(0, limits.digest);
+  const lines = linesOfDigest(rows);
+  const quotes = quoteLocations(sources, [...quoted, ...keyLines, ...lines.quoted], [...unknown, ...lines.sampled]);
+  const { cite } = quotes;
+  const unresolved = describeUnresolved(interpretation, quotes);
   const match = question === undefined ? undefined : matchQuestion(question, situation);
   const [first] = topFindings;
   const findings = topFindings.map((finding, index) =>
     findingRow(finding, cite, interpretation, index === 0 || format === 'detailed'),
   );
   const entries = buildTimeline(situation);
-  const nearby = around(entries, first, limits.timeline);
-  const timeline = timelineFields(entries, nearby, situation);
+  const timeline = timelineFields(entries, around(entries, first, limits.timeline), situation);
   const calls = runbookCalls(first, situation, input.system);
   const fields = {
-    answer: diagnosisAnswer({ input, sources, analysis: interpretation, findings: topFindings, match, cite }),
-    key_lines: keyLines.map((group) => keyLineRow(group, interpretation, cite)),
+    answer: diagnosisAnswer({
+      input,
+      sources,
+      analysis: interpretation,
+      findings: topFindings,
+      match,
+      quotes,
+      unresolved,
+    }),
+    digest: digestField(rows, situation, quotes),
+    ...(unresolved.length > 0 && { unresolved: [...unresolved] }),
+    key_lines: keyLines.map((group) => keyLineRow(group, interpretation, quotes)),
     findings,
     ...outageFields(outages, situation, cite),
     ...episodeFields(interpretation),
@@ -80,8 +109,8 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
     events: selectEvents(match, first, situation, input).map((event) => eventRow(event, situation, sources)),
     clock_skew: clocksOf(situation),
     coverage: coverageOf(situation, format),
-    unrecognized: unknown.map((line) => ({ ...cite(line), count: line.count })),
-    ...renderDiagrams(include, { findings, timeline: timeline.timeline }, first, interpretation, cite),
+    unrecognized: unknown.map((line) => ({ ...cite(line), continuation: undefined, count: line.message.count })),
+    ...renderDiagrams(include, { findings, timeline: timeline.timeline }, first, interpretation, quotes),
   };
   const evidence = {
     kind: 'log',
@@ -89,7 +118,7 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
     method: `${describeLogs(situation)}: merged into one timeline, and checked by every detector`,
     result: `${plural(first.evidence.length, 'line')} of ${plural(situation.events.length, 'event')}`,
   } as const;
-  const shortened = format === 'brief' && briefTimeline({ entries, nearby, first, situation }, fields);
+  const shortened = format === 'brief' && briefTimeline(entries, first, situation, fields);
   return {
     ...fields,
     ...shortened,
@@ -127,7 +156,8 @@ function describeLogs(situation: Interpretation['situation']): string {
 function periodOf(incident: Incident): string {
   const { period } = incident;
   if (incident.fromMs === undefined || incident.untilMs === undefined) return '';
-  const overlaps = period !== undefined && period.fromMs <= incident.untilMs && period.untilMs >= incident.fromMs;
+  const overlaps =
+    period !== undefined && !period.isDaily && period.fromMs <= incident.untilMs && period.untilMs >= incident.fromMs;
   const fromMs = overlaps ? Math.max(incident.fromMs, period.fromMs) : incident.fromMs;
   const untilMs = overlaps ? Math.min(incident.untilMs, period.untilMs) : incident.untilMs;
   const from = formatShortTime(fromMs, incident);

@@ -6,19 +6,20 @@
 import { indexSpans } from '../../src/engines/logs/analysis/time-index.ts';
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
 import { asSentence } from '../../src/engines/logs/detectors/wording.ts';
-import type { Diagnosis, Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { RankedBurst } from '../../src/engines/logs/digest/rank-bursts.ts';
 import { UNMETERED } from '../../src/engines/logs/meter.ts';
 import { outageRecord } from '../../src/engines/logs/outages/outage-record.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import { ZOOM_MARGIN_MS, ZOOM_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import type { DiagramIncident, DiagramLogNode } from '../../src/render/diagrams/incident-data.ts';
+import type { DiagramIncident, DiagramLogNode, MessageStrip } from '../../src/render/diagrams/incident-data.ts';
 import { renderIncidentPage } from '../../src/render/diagrams/incident-page.ts';
 import { renderIncidentTimeline } from '../../src/render/diagrams/incident-timeline.ts';
 import { PAGE_EVENTS_MAX } from '../../src/render/diagrams/page/scene.ts';
 import { detailOf, keyEvents } from './event-rows.ts';
-import type { Citation } from './excerpts.ts';
-import type { LogLocation } from './log-sources.ts';
+import type { Cite, Quotes } from './excerpts.ts';
 import type { LogReport, LogRequest } from './schema.ts';
 import { describeFault } from './timeline.ts';
 
@@ -34,11 +35,11 @@ export function renderDiagrams(
   include: LogRequest['include'],
   report: Pick<LogReport, 'findings' | 'timeline'>,
   first: Diagnosis,
-  { situation: incident, outages }: Interpretation,
-  cite: (location: LogLocation) => Citation,
+  { situation: incident, outages, digest }: Interpretation,
+  quotes: Quotes,
 ): Pick<LogReport, 'timeline_svg' | 'page_html'> {
   if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};
-  const diagram = incidentDiagram(first, incident, cite);
+  const diagram = incidentDiagram(first, incident, quotes.cite);
   const { findings, timeline: story } = report;
   const [cause, ...others] = findings;
   const title = `Incident on ${incident.writers.length === 1 ? 'one node' : `${incident.writers.length} nodes`}`;
@@ -46,6 +47,7 @@ export function renderDiagrams(
     title,
     incident: diagram,
     outages: outages.map((outage) => outageRecord(outage, incident)),
+    strips: digest.slice(0, STRIPS_MAX).map(({ head }) => stripOf(head, diagram, quotes)),
     story,
     recovery: cause?.recovery ?? [],
     resolution: cause?.resolution ?? [],
@@ -57,11 +59,17 @@ export function renderDiagrams(
   });
 }
 
-function incidentDiagram(
-  first: Diagnosis,
-  incident: Situation,
-  cite: (location: LogLocation) => Citation,
-): DiagramIncident {
+const STRIPS_MAX = 12;
+const STRIP_BINS = 120;
+
+function stripOf(burst: RankedBurst, { wholeFromMs, wholeUntilMs }: DiagramIncident, quotes: Quotes): MessageStrip {
+  const { fromMs, untilMs, trend, count, maintenance } = burst;
+  const counts = burst.histogram({ fromMs: wholeFromMs, untilMs: wholeUntilMs }, STRIP_BINS);
+  const label = maintenance === undefined ? trend : 'maintenance';
+  return { fromMs, untilMs, label, count, counts, place: quotes.placeOf(burst), text: quotes.messageOf(burst) };
+}
+
+function incidentDiagram(first: Diagnosis, incident: Situation, cite: Cite): DiagramIncident {
   const { names } = incident.names;
   const evidence = first.evidence.map((event) => {
     const { source, line, excerpt } = cite(event);

@@ -12,7 +12,6 @@ import type { Analysis } from './analyze-sources.ts';
 import { commonFolder } from './bundle-files.ts';
 import { type LogSources, NOT_A_LOG } from './log-sources.ts';
 import type { UnreadFile } from './open-logs.ts';
-import { periodOf } from './period.ts';
 import { ignoredQueryArguments } from './query/query-arguments.ts';
 import type { LogRequest } from './schema.ts';
 import { formatShortTime } from './times.ts';
@@ -140,7 +139,7 @@ function periodNotes({ since, until }: LogRequest, incident: Incident): Addition
   ]);
   const unused = (harmlessBecause: string): IgnoredInput[] => [{ what: text`${given} had no effect`, harmlessBecause }];
   if (fromMs === undefined || untilMs === undefined) return { ignored: unused('the logs have no timestamps') };
-  if (periodOf({ since, until }, incident)?.isDaily === true) {
+  if (period.isDaily === true) {
     const daily = `from ${since} until ${until} UTC`;
     return {
       conditions: [

@@ -2,7 +2,7 @@
 
 import { LOG_FORMATS, logFormatsFor } from '../../src/catalog/products/log-formats.ts';
 import { arrayLines, startsArray } from '../../src/engines/logs/lines/array-lines.ts';
-import type { LineIndex } from '../../src/engines/logs/query/line-index.ts';
+import { LineIndex } from '../../src/engines/logs/query/line-index.ts';
 import {
   createLogParser,
   type LogParser,
@@ -59,7 +59,7 @@ export interface LogSources extends ParsedLogs {
   quote(source: number, lines: ReadonlySet<number>): ReadonlyMap<number, string>;
 }
 
-export function readSources(input: LogInput, context: LogContext, index?: LineIndex): LogSources {
+export function readSources(input: LogInput, context: LogContext, index = new LineIndex()): LogSources {
   const files = filesOf(input, context.files);
   return withQuoting(parseLogs(input, { ...context, files }, index), files);
 }
@@ -80,7 +80,7 @@ export function withQuoting(parsed: ParsedLogs, files: TextFiles): LogSources {
   };
 }
 
-function parseLogs(input: LogInput, { files, budget, progress }: LogContext, index: LineIndex | undefined): ParsedLogs {
+function parseLogs(input: LogInput, { files, budget, progress }: LogContext, index: LineIndex): ParsedLogs {
   const options = { ...optionsFor(input), index };
   const unread: UnreadFile[] = [];
   const listed = listLogs(input, files, budget, unread);

@@ -1,11 +1,13 @@
 /** Reports the outages: their records with the proving lines, and their clauses of the summary. */
 
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
+import { formatNodes } from '../../src/engines/logs/detectors/wording.ts';
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
 import { SEVERITY, severityOf } from '../../src/engines/logs/failure-modes.ts';
 import { type LoggedOutage, linesOf, startOf } from '../../src/engines/logs/outages/outage.ts';
-import { describeTrigger } from '../../src/engines/logs/outages/outage-finding.ts';
+import { describeAbsence, describeTrigger } from '../../src/engines/logs/outages/outage-finding.ts';
 import { outageRecord } from '../../src/engines/logs/outages/outage-record.ts';
+import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import { formatSeconds, type Outage, type OutageTrigger } from '../../src/kernel/outage.ts';
@@ -23,6 +25,14 @@ export function outageFields(
     outages: outages.map((outage) => ({
       started_at: formatTime(Math.round(startOf(outage)), situation),
       ...outageRecord(outage, situation),
+      basis: outage.basis,
+      scope: outage.scope,
+      ...defined({
+        missing: outage.missing?.length
+          ? outage.missing.map((fault) => `${formatNodes([fault.node], situation.names)} ${describeAbsence(fault)}`)
+          : undefined,
+        discarded_writes: outage.discardedWrites,
+      }),
       evidence: linesOf(outage).map(cite),
     })),
   };
@@ -31,6 +41,7 @@ export function outageFields(
 /** Returns the conclusion: `writes stopped at TIME for about 3.5 s because n1, the leader, died; n2 took over`. */
 export function describeOutages(outage: LoggedOutage, interpretation: Interpretation): string {
   const { outages, situation } = interpretation;
+  if (outage.basis !== 'failover') return describeRefusals(outage, interpretation);
   const records = outages.map((each) => outageRecord(each, situation));
   const length = describeLength(records);
   const writes = outages.every(({ isReplicaStall }) => isReplicaStall) ? 'synchronous writes' : 'writes';
@@ -40,25 +51,36 @@ export function describeOutages(outage: LoggedOutage, interpretation: Interpreta
   const ending = loss && `; ${loss}`;
   if (outages.length === 1) {
     const end = outage.end === undefined ? ' (until the logs end)' : '';
-    return `${writes} stopped${start}${length && ` for ${length}`}${end} because ${triggerOf(outage, interpretation)}${ending}`;
+    return `${writes} stopped${start}${length && ` for ${length}`}${end} because ${describeTrigger(outage, situation)}${ending}`;
   }
   const rank = outage === outages[0] ? 'the worst of these outages' : 'one outage';
   const isUniform = outages.every((each) => each.trigger === outage.trigger);
-  const trigger = triggerOf({ ...outage, leaderAfter: undefined }, interpretation);
+  const trigger = describeTrigger({ ...outage, leaderAfter: undefined }, situation);
   const cause = (isUniform && describeRepeats(records)) || `${rank} began when ${trigger}`;
   // An outage may leave no line in the logs.
   return `${writes} stopped at least ${outages.length} times${start && `, first${start}`}${length && `, for ${length} in all`}; ${cause}${ending}`;
 }
 
-/** The trigger is one node, but a quorum is lost by several. */
-function triggerOf(outage: LoggedOutage, { situation, findings: [first] }: Interpretation): string {
-  const isMajorityDown = first?.mode === 'quorum_loss' && first.basis === 'logs' && outage.trigger === 'crash';
-  return isMajorityDown ? first.cause : describeTrigger(outage, situation);
+/** The lines show the requests that failed, and not whether others succeeded. */
+function describeRefusals(outage: LoggedOutage, interpretation: Interpretation): string {
+  const { situation } = interpretation;
+  const { leaderBefore, leaderAfter, loss } = outage;
+  const takeover =
+    leaderAfter === leaderBefore ? '' : `, until ${formatNodes([leaderAfter ?? -1], situation.names)} took over`;
+  const refusals = describeTrigger({ ...outage, leaderAfter: leaderBefore }, situation);
+  return `${refusals} ${describeTime(outage, situation)}${takeover}${loss ? `; ${describeLoss(interpretation)}` : ''}`;
+}
+
+function describeTime(outage: LoggedOutage, situation: Situation): string {
+  const length = describeLength([outageRecord(outage, situation)]);
+  return `from ${formatUtcTime(startOf(outage), situation)}${length && ` for ${length}`}${outage.end === undefined ? ' (until the logs end)' : ''}`;
 }
 
 /** Returns an empty string if the first finding has a risk to data, which the answer states itself. */
 function describeLoss({ outages, findings }: Interpretation): string {
   const lossy = outages.find(({ loss }) => loss !== undefined);
+  if (lossy?.discardedWrites !== undefined)
+    return `${plural(lossy.discardedWrites, 'unreplicated write')} ${lossy.discardedWrites === 1 ? 'was' : 'were'} rolled back`;
   if (lossy !== undefined)
     return lossy.leaderAfter === lossy.leaderBefore
       ? 'acknowledged writes are probably lost'
@@ -70,8 +92,10 @@ function describeLoss({ outages, findings }: Interpretation): string {
 }
 
 /** Dates the worst of several outages. */
-export function describeWorst({ outages: [worst, second], situation }: Interpretation): string | undefined {
+export function describeWorst({ outages, situation }: Interpretation): string | undefined {
+  const [worst, second] = outages;
   if (worst === undefined || second === undefined) return undefined;
+  if (worst.basis !== 'failover') return `This is the worst of ${outages.length} outages.`;
   const length = describeLength([outageRecord(worst, situation)]);
   return `The worst outage began at ${formatUtcTime(startOf(worst), situation)}${length && ` and lasted ${length}`}.`;
 }
@@ -81,6 +105,9 @@ export function describeEffect(interpretation: Interpretation): string | undefin
   const { outages, situation } = interpretation;
   const total = describeLength(outages.map((each) => outageRecord(each, situation)));
   const loss = outages[0]?.loss === undefined ? '' : `, and ${describeLoss(interpretation)}`;
+  const [only, second] = outages;
+  if (only !== undefined && second === undefined)
+    return `writes ${only.scope === 'node' ? 'failed there' : 'stopped'} ${describeTime(only, situation)}${loss}`;
   return total === '' ? undefined : `the logs show ${plural(outages.length, 'outage')}, ${total} in all${loss}`;
 }
 

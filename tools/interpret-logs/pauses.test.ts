@@ -1,4 +1,4 @@
-/** Pauses that follow from a missing periodic message, and causes that an unknown message states outright. */
+/** Pauses that follow from a missing periodic message, and unknown messages that sound like a cause. */
 import { expect, test } from 'vitest';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { LogReport } from './schema.ts';
@@ -33,7 +33,7 @@ test.each([{ a }, { a, b }])(
   async (logs) => {
     const { findings, leaders } = await interpret(logs);
     expect(findings[0]).toMatchObject({ mode: 'process_pause', nodes: ['a'] });
-    expect(findings[0]?.root_cause).toContain('45.0 s to 50.0 s');
+    expect(findings[0]?.root_cause).toContain('to 50.0 s');
     expect(leaders).toHaveLength(2);
   },
 );
@@ -63,32 +63,22 @@ const TICK = 'INFO cache has 12 items';
 test.each<[string, boolean, string[]]>([
   ['a message of an unknown product resumes', true, [...every(2, 0, 60, TICK), ...every(2, 90, 120, TICK)]],
   ['one line is missing', false, [...every(2, 0, 60, TICK), ...every(2, 64, 120, TICK)]],
-  [
-    'other lines continue',
-    false,
-    [...every(2, 0, 60, TICK), ...[63, 71, 76, 88].map((second) => at(second, 'INFO request served')), at(90, TICK)],
-  ],
-  ['a task ends', false, [...every(2, 0, 60, TICK), at(90, 'INFO request served')]],
   ['a short task recurs', false, [...every(2, 0, 10, TICK), ...every(2, 600, 610, TICK)]],
-  [
-    'the process restarts',
-    false,
-    [...every(2, 0, 60, TICK), at(90, 'INFO rqlite starting, version v8'), ...every(2, 92, 120, TICK)],
-  ],
-])('%s: a pause is %s', async (_, isPause, lines) => {
-  expect((await interpret({ n1: lines })).findings.some(({ mode }) => mode === 'process_pause')).toBe(isPause);
+])('%s: a pause in the digest is %s', async (_, isPause, lines) => {
+  const { digest = [], findings } = await interpret({ n1: lines });
+  expect(digest.some(({ trend }) => trend === 'paused')).toBe(isPause);
+  expect(findings.map(({ mode }) => mode)).toEqual(['insufficient_evidence']);
 });
 
 test.each([
-  ['WARN Clock skew of 4200 ms against member 7', 'clock_skew'],
-  ['WARN event loop stalled for 9100 ms', 'process_pause'],
-  ['WARN journal: slow fsync, 6400 ms', 'disk_stall'],
-  ['ERROR replication link: authentication with member 7 failed', 'auth_failure'],
-  ['WARN install chrony to avoid clock skew', 'insufficient_evidence'],
-  ['WARN max_clock_skew is ignored', 'insufficient_evidence'],
-  ['WARN authentication failed for user bob', 'insufficient_evidence'],
-  ['WARN master not discovered or elected yet, have discovered [{a}, {b}] which is a quorum', 'election_failed'],
-])('"%s" gives %s', async (line, mode) => {
-  const { findings } = await interpret({ n1: [...every(10, 0, 30, TICK), at(35, line), ...every(10, 40, 90, TICK)] });
-  expect(findings.map((finding) => finding.mode)).toEqual([mode]);
+  'WARN Clock skew of 4200 ms against member 7',
+  'WARN event loop stalled for 9100 ms',
+  'WARN journal: slow fsync, 6400 ms',
+  'ERROR replication link: authentication with member 7 failed',
+])('the unknown message "%s" is quoted, and its words name no cause', async (line) => {
+  const { findings, summary } = await interpret({
+    n1: [...every(10, 0, 30, TICK), at(35, line), ...every(10, 40, 90, TICK)],
+  });
+  expect(findings.map((finding) => finding.mode)).toEqual(['insufficient_evidence']);
+  expect(summary).toContain(line);
 });

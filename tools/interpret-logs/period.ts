@@ -1,7 +1,7 @@
-/** Parses the times in a request, and restricts an incident to the requested period. */
+/** Parses the times in a request. */
 
 import { emptyTimestamp, readTimestamp } from '../../src/engines/logs/lines/timestamp.ts';
-import { DAY_MS, isInPeriod, type Period } from '../../src/engines/logs/query/scan-rows.ts';
+import { DAY_MS, type Period } from '../../src/engines/logs/period.ts';
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { dateOf, nearestYear } from '../../src/kernel/calendar.ts';
 import { fail } from '../../src/kernel/failure.ts';
@@ -11,20 +11,6 @@ import type { LogRequest } from './schema.ts';
 /** The first and the last timestamp of the logs. */
 export type LogSpan = Pick<Incident, 'fromMs' | 'untilMs'>;
 type PeriodArguments = Pick<LogRequest, 'since' | 'until'>;
-
-export function restrictToPeriod(incident: Incident, input: PeriodArguments): Incident {
-  const period = periodOf(input, incident);
-  if (period === undefined) return incident;
-  // The events of a log without timestamps cannot be placed in or out of the period.
-  const isUndated = (node: number): boolean => incident.writers[node]?.firstMs === undefined;
-  const events = incident.events.filter(({ node, timeMs }) => isUndated(node) || isInPeriod(period, timeMs));
-  const dated = events.filter(({ node }) => !isUndated(node));
-  // A daily period extends from its first to its last occurrence with an event.
-  const daysAfter = (event: (typeof dated)[number] | undefined): number =>
-    period.isDaily === true && event !== undefined ? Math.floor((event.timeMs - period.fromMs) / DAY_MS) * DAY_MS : 0;
-  const fromMs = period.fromMs + daysAfter(dated[0]);
-  return { ...incident, events, period: { fromMs, untilMs: period.untilMs + daysAfter(dated.at(-1)) } };
-}
 
 export function periodOf({ since, until }: PeriodArguments, span: LogSpan): Period | undefined {
   if (since === undefined && until === undefined) return undefined;

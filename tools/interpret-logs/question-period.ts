@@ -1,5 +1,5 @@
 /** Finds the period that a question names by its dates and times. A time without a date matches on every day. */
-import { DAY_MS, type Period } from '../../src/engines/logs/query/scan-rows.ts';
+import { DAY_MS, type Period } from '../../src/engines/logs/period.ts';
 import { QUESTION_WINDOW_MS } from '../../src/engines/logs/thresholds.ts';
 import { dailyPeriod, type LogSpan, parseTime } from './period.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import { EVENT_TYPES, type EventType } from '../../src/engines/logs/event.ts';
-import { isInPeriod } from '../../src/engines/logs/query/scan-rows.ts';
+import { isInPeriod } from '../../src/engines/logs/period.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import type { Additions } from '../../src/kernel/answer.ts';
 import { plural } from '../../src/kernel/format.ts';

@@ -4,12 +4,11 @@
  */
 
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
-import type { Diagnosis } from '../../src/engines/logs/diagnose.ts';
 import { isFatal } from '../../src/engines/logs/event.ts';
 import type { FailureMode } from '../../src/engines/logs/failure-modes.ts';
-import { isEvent } from '../../src/engines/logs/key-lines.ts';
 import type { LoggedOutage } from '../../src/engines/logs/outages/outage.ts';
-import type { IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
+import { type IncidentEvent, isEvent } from '../../src/engines/logs/timeline/incident.ts';
 import type { OutageTrigger } from '../../src/kernel/outage.ts';
 import { formatsOf } from './advice.ts';
 
@@ -31,7 +30,8 @@ export function remedyFor(finding: Diagnosis, situation: Situation): Remedy {
   if (outage?.trigger !== undefined) return outageRemedy(outage, outage.trigger, situation);
   if (outage?.isReplicaStall)
     return { action: "Check that replica's disk and CPU, and its network path to the leader" };
-  if (outage !== undefined) return { action: BY_MODE.leader_starvation_or_network };
+  if (outage?.basis === 'failover' && outage.opening?.isAboutPeer !== false && mode !== 'quorum_loss')
+    return { action: BY_MODE.leader_starvation_or_network };
   if (mode === 'insufficient_evidence' && line === undefined) return check(confirmWith);
   const event = line !== undefined && isEvent(line) && basis !== 'logs' ? line : undefined;
   const { explanation } = event?.details ?? {};
@@ -116,6 +116,7 @@ const BY_MODE: Readonly<Record<FailureMode, string>> = {
   timestamp_oracle_fallback: CHECK_CLOCKS,
   deadlock: 'Retry the aborted transaction, and make the transactions take their locks in the same order',
   overload: 'Check the load, CPU and disk latency of that node, and any limit that the line names',
+  requests_refused: 'Check the limit, permission or resource that the line names, and what changed just before it',
   resource_alarm: 'Free the resource that the line names, or raise its limit',
   disk_full_quota: "Add space or raise the quota, and do not delete the server's data or write-ahead log by hand",
   dns_failure: 'Check that the name resolves from this node, and that the node with that name is running',

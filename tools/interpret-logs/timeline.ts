@@ -6,15 +6,15 @@
 import type { LeadershipPeriod } from '../../src/engines/logs/analysis/leadership.ts';
 import type { NodeFault } from '../../src/engines/logs/analysis/node-faults.ts';
 import type { Finding, Situation } from '../../src/engines/logs/detectors/finding.ts';
-import { isInferredRestart } from '../../src/engines/logs/detectors/node-failure.ts';
 import { formatDuration, formatNodes } from '../../src/engines/logs/detectors/wording.ts';
 import type { EventType } from '../../src/engines/logs/event.ts';
 import { DEDUPLICATION_MS, TIMELINE_DURATION_MIN_MS } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
-import { formatTimeOfDay, formatTimestamp } from '../../src/kernel/calendar.ts';
+import { formatTimeOfDay } from '../../src/kernel/calendar.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { detailOf, keyEvents } from './event-rows.ts';
 import type { LogReport } from './schema.ts';
+import { formatEntryTime } from './times.ts';
 
 export interface TimelineEntry {
   readonly fromMs: number;
@@ -45,12 +45,6 @@ export function timelineFields(
     ),
     ...(omitted.length > 0 && { timeline_omits: { elections, other_events: omitted.length - elections } }),
   };
-}
-
-/** Formats `10:20:57.255`, or `11-22T10:20:57.255` if the logs span several days. */
-function formatEntryTime(ms: number, { fromMs = ms, untilMs = ms }: Situation): string {
-  const isOneDay = formatTimestamp(fromMs).slice(0, 10) === formatTimestamp(untilMs).slice(0, 10);
-  return isOneDay ? formatTimeOfDay(ms) : formatTimestamp(ms).slice(5, -1);
 }
 
 /** Returns up to `limit` items, starting shortly before the finding. */
@@ -117,11 +111,7 @@ function describeLeadership({ leader, term, group, untilMs, end }: LeadershipPer
 /** A startup message alone shows neither that the node ran before nor how that process ended. */
 function isPlainStart(fault: NodeFault): boolean {
   const { kind, evidence } = fault;
-  return (
-    kind === 'crash' &&
-    !isInferredRestart(fault) &&
-    evidence.every(({ type, node }) => type === 'process_started' && node === fault.node)
-  );
+  return kind === 'crash' && evidence.every(({ type, node }) => type === 'process_started' && node === fault.node);
 }
 
 /** Describes a fault. A crash is timed by the node's last line or, if the node was idle, by its peers' reports. */
@@ -139,19 +129,17 @@ export function describeFault(fault: NodeFault, { names, writers }: Incident): s
         : ' to the end of the logs';
   switch (kind) {
     case 'crash':
-      if (hasLog && isInferredRestart(fault))
-        return `${name} went silent and seems to have restarted after ${formatDuration(length)}`;
       if (isPlainStart(fault)) return `${name} started; no shutdown was recognized before`;
       if (fault.lastLineMs !== undefined) return `${name} died: its peers lost it; ${recovery}`;
       return hasLog ? `${name} logged its last line before it died; ${recovery}` : `${name} was down${duration}`;
     case 'stop':
-      return hasLog ? `${name} was stopped; ${recovery}` : `${name} was stopped`;
+      return hasLog ? `${name} ${fault.isUnlogged ? 'went down' : 'was stopped'}; ${recovery}` : `${name} was stopped`;
     case 'pause':
       return `${name} paused${fault.lastLineMs === undefined ? duration.replace('for', 'for up to') : duration}`;
     case 'partition':
       return `${name} was partitioned from ${formatNodes(apart, names)}${duration}`;
     case 'unreachable':
-      return `${name}, whose log is missing, was unreachable${duration}`;
+      return `${name}${hasLog ? '' : ', whose log is missing,'} was unreachable${duration}`;
   }
 }
 

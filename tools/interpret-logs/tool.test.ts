@@ -14,7 +14,7 @@ const PLAIN = `[INFO] raft_election: Node 3 became leader for term 42
 [INFO] conflict_resolved: Applied LWW resolution`;
 
 const logOf = (node: string): string =>
-  readFileSync(new URL(`../../examples/etcd/${node}.log`, import.meta.url), 'utf8').trimEnd();
+  readFileSync(new URL(`testdata/incidents/etcd-leader-crash/${node}.log`, import.meta.url), 'utf8').trimEnd();
 
 /** Logs of a killed and restarted leader and its two followers. */
 const KILLED = { n1: logOf('n1'), n2: logOf('n2'), n3: logOf('n3') };

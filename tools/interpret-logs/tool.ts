@@ -13,8 +13,8 @@ export const interpretLogs = defineTool({
   name: 'interpret_logs',
   title: 'Find the cause in logs',
   description:
-    'Finds the root cause of an incident in the logs of etcd, ZooKeeper, Kafka, Redis, Postgres, Patroni, MongoDB, ' +
-    'Elasticsearch, Cassandra, CockroachDB, Consul, RabbitMQ, NATS and others, with a timeline and the key lines.',
+    'Finds the root cause of an incident in any logs, with outages and new or paused messages. Knows etcd, ZooKeeper, ' +
+    'Kafka, Redis, Postgres, Patroni, MongoDB, Elasticsearch, Cassandra, Consul, RabbitMQ and others.',
   useWhen: 'debugging an outage, split brain or failover, or writing a postmortem',
   notFor: 'client-observed results (check_history)',
   input: logRequestSchema,
@@ -86,6 +86,6 @@ export const interpretLogs = defineTool({
   },
   ignored: ignoredArguments,
   isAlwaysBrief: ({ query }) => query !== undefined,
-  brief: (result, request) =>
-    request.query === undefined ? briefDiagnosis(result, request) : briefQueryResult(result),
+  brief: (result, request, textBytes) =>
+    request.query === undefined ? briefDiagnosis(result, request, textBytes) : briefQueryResult(result),
 });

@@ -5,9 +5,9 @@
  */
 import type { Finding, Situation } from './detectors/finding.ts';
 import { formatNodes } from './detectors/wording.ts';
+import type { RankedBurst } from './digest/rank-bursts.ts';
 import type { EventType } from './event.ts';
 import { SEVERITY, severityOf } from './failure-modes.ts';
-import type { LineGroup } from './key-lines.ts';
 import {
   COMPARABLE_SILENCE_RATIO,
   EDGE_MS,
@@ -30,16 +30,14 @@ export interface CertaintyAssessment {
   readonly confirmWith?: string | undefined;
 }
 
-/** `errors` are the unexplained errors outside startups and shutdowns. */
 export function assessCertainty(
   finding: Finding,
   situation: Situation,
-  unexplained: readonly LineGroup[],
-  errors: readonly LineGroup[],
+  unexplained: readonly RankedBurst[],
 ): CertaintyAssessment {
   if (finding.isDoubted === true)
     return { certainty: 'possible', confirmWith: finding.confirmWith ?? OTHER_NODES_LOGS };
-  if (isOvershadowed(finding, errors)) return { certainty: 'possible', confirmWith: 'the unexplained errors' };
+  if (isOvershadowed(finding, unexplained)) return { certainty: 'possible', confirmWith: 'the unexplained errors' };
   if (finding.basis === 'line') return { certainty: 'stated' };
   if (finding.basis !== 'logs') return { certainty: 'possible', confirmWith: finding.confirmWith ?? OTHER_NODES_LOGS };
   const widest = { ...finding, fromMs: earliestOnset(finding, situation) };
@@ -55,10 +53,11 @@ export function assessCertainty(
  * Whether unexplained errors may be the real incident: errors long after the finding ended, or a fatal line beside a
  * mild finding. A risk to data stays certain whatever else happened.
  */
-function isOvershadowed({ mode, untilMs, isInjected }: Finding, errors: readonly LineGroup[]): boolean {
+function isOvershadowed({ mode, untilMs, isInjected }: Finding, unexplained: readonly RankedBurst[]): boolean {
   const severity = severityOf(mode);
   if (severity === SEVERITY.dataLoss || isInjected === true) return false;
-  return errors.some(({ level, timeMs = 0 }) => {
+  return unexplained.some(({ message: { level }, timeMs }) => {
+    if (level < 2) return false;
     const isMild = severity === SEVERITY.routine || (severity === SEVERITY.degradation && level === 3);
     return isMild || timeMs > untilMs + EPISODE_GAP_MS;
   });
@@ -85,7 +84,11 @@ export function confidenceOf({ basis, score, isDoubted }: Finding, certainty: Ce
 /** A log that shows only symptoms needs the logs of the nodes that saw the cause. */
 const OTHER_NODES_LOGS = 'the logs of the other nodes for that time';
 
-type CertaintyCheck = (finding: Finding, situation: Situation, unexplained: readonly LineGroup[]) => string | undefined;
+type CertaintyCheck = (
+  finding: Finding,
+  situation: Situation,
+  unexplained: readonly RankedBurst[],
+) => string | undefined;
 
 const CERTAINTY_CHECKS: readonly CertaintyCheck[] = [
   checkMissingLog,
@@ -200,23 +203,13 @@ function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 }
 
-/**
- * Checks for an unrecognized line whose keywords suggest a different cause. Planned maintenance is not accepted as the
- * cause while any nearby line is unexplained.
- */
-function checkUnrecognizedLines(
-  { fromMs, untilMs, mode }: Finding,
-  { lineGroups }: Situation,
-  unexplained: readonly LineGroup[],
-) {
-  const isNear = ({ timeMs }: LineGroup): boolean =>
-    timeMs !== undefined && timeMs >= fromMs - UNRECOGNIZED_WINDOW_MS && timeMs <= untilMs + UNRECOGNIZED_WINDOW_MS;
-  const isBenign = BENIGN.has(mode);
-  const others = isBenign
-    ? [...unexplained, ...lineGroups.filter(({ keywordMatch }) => keywordMatch !== undefined)]
-    : unexplained;
-  const other = others.find((group) => (isBenign || group.keywordMatch !== undefined) && isNear(group));
-  return other === undefined ? undefined : 'the unexplained lines';
+/** An unexplained message that began with the failure, and is not about a peer, may be its cause. */
+function checkUnrecognizedLines({ fromMs, mode }: Finding, { bursts }: Situation, unexplained: readonly RankedBurst[]) {
+  const isNear = ({ timeMs, isAboutPeer, trend }: RankedBurst): boolean =>
+    BENIGN.has(mode) || (!isAboutPeer && trend !== 'paused' && Math.abs(timeMs - fromMs) <= UNRECOGNIZED_WINDOW_MS);
+  const isUnknownError = ({ maintenance, message, isAboutPeer }: RankedBurst): boolean =>
+    BENIGN.has(mode) && maintenance !== undefined && message.level >= 2 && message.types.size === 0 && !isAboutPeer;
+  return unexplained.some(isNear) || bursts.some(isUnknownError) ? 'the unexplained lines' : undefined;
 }
 
 /** Failure modes that are intentional operations. */
@@ -226,17 +219,16 @@ export const BENIGN: ReadonlySet<string> = new Set(['planned_restart', 'leadersh
  * Checks for an unrecognized line at the start of a silence. It may show that an operator stopped the node, or that the
  * node was running but isolated. Lines at the end of the silence are ignored, because a pause explains them too.
  */
-function checkLineBeforeSilence({ mode, nodes, fromMs }: Finding, { lineGroups }: Situation): string | undefined {
+function checkLineBeforeSilence({ mode, nodes, fromMs }: Finding, { bursts }: Situation): string | undefined {
   const isPause = mode === 'process_pause';
   if (!isPause && !SILENCE_BASED_MODES.has(mode)) return undefined;
-  const isEdge = (timeMs: number): boolean => Math.abs(timeMs - fromMs) < EDGE_MS;
-  const unknown = lineGroups.find(
-    ({ types, timeMs, nodes: [node = -1], text, keywordMatch, level }) =>
+  const unknown = bursts.find(
+    ({ message: { types, text }, trend, timeMs, node, isAlarming }) =>
       types.size === 0 &&
-      timeMs !== undefined &&
-      isEdge(timeMs) &&
+      trend === 'new' &&
+      Math.abs(timeMs - fromMs) < EDGE_MS &&
       nodes.includes(node) &&
-      (isPause ? keywordMatch !== undefined || level > 1 : SHUTDOWN_KEYWORDS.test(text)),
+      (isPause ? isAlarming : SHUTDOWN_KEYWORDS.test(text)),
   );
   if (unknown === undefined) return undefined;
   return isPause ? 'whether the node was running the whole time' : 'whether an operator stopped the node';

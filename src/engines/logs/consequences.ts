@@ -19,7 +19,6 @@ const NODE_LOSS_CONSEQUENCES: readonly FailureMode[] = [
   'stale_leader',
   'data_loss_risk',
   'no_failover',
-  'leader_starvation_or_network',
   'membership_flapping',
   'overload',
   'node_crash',
@@ -69,7 +68,6 @@ export const CONSEQUENCES: Partial<Record<FailureMode, readonly FailureMode[]>> 
     'replica_lost',
     'overload',
     'stale_leader',
-    'leader_starvation_or_network',
   ],
   election_failed: ['leadership_transfer'],
   split_brain: [
@@ -95,7 +93,6 @@ export const CONSEQUENCES: Partial<Record<FailureMode, readonly FailureMode[]>> 
     'stale_leader',
     'network_partition',
     'partial_partition',
-    'leader_starvation_or_network',
   ],
   process_pause: [
     ...without(NODE_LOSS_CONSEQUENCES, 'leadership_transfer', 'process_pause', 'no_failover'),

@@ -9,13 +9,15 @@ import { assembleTestIncident, readTestLog } from './testdata/all-formats.ts';
 import { readRuns } from './testdata/runs.ts';
 
 describe.each(['runs', 'cases'])('%s', (folder) => {
-  test.each(readRuns(folder))('$name', ({ accept, never, clocks, logs }) => {
+  test.each(readRuns(folder))('$name', ({ accept, quotes, never, clocks, logs }) => {
     const incident = assembleTestIncident(
       logs.map(({ name, text }, source) => readTestLog({ name, text: [text] }, source)),
     );
     const { findings } = diagnose(incident);
 
     expect(accept).toContain(findings[0]?.mode);
+    const { source: log = 0, line: decisive = 1 } = findings[0]?.evidence[0] ?? {};
+    expect(logs[log]?.text.split('\n')[decisive - 1]).toContain(quotes);
     const reported = findings.flatMap(({ mode, consequences }) => [mode, ...consequences.map((each) => each.mode)]);
     expect(reported.filter((mode) => never.includes(mode))).toEqual([]);
 

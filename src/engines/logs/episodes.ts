@@ -3,52 +3,37 @@
 import { groupBy } from '../../kernel/group-by.ts';
 import type { Situation } from './detectors/finding.ts';
 import { type EventType, lastRepeatMs } from './event.ts';
-import { isDisruption, SLOWNESS_EVENTS } from './refutation/objection.ts';
+import { isDisruption, TROUBLE_EVENTS } from './event-groups.ts';
 import { EPISODE_GAP_MS } from './thresholds.ts';
 import type { IncidentEvent } from './timeline/incident.ts';
 
 /** Every detector runs once per episode. With more episodes, the shortest gaps are ignored. */
 const EPISODES_MAX = 50;
 
-const TROUBLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
-  ...SLOWNESS_EVENTS,
+const CHANGES: ReadonlySet<EventType> = new Set([
   'process_started',
   'shutdown_requested',
   'promotion',
   'leader_stepped_down',
-  'membership_mistake',
-  'partition_detected',
-  'partial_partition_detected',
-  'replication_error',
-  'data_inconsistency',
-  'log_lost',
-  'data_loss',
-  'disk_error',
-  'clock_skew',
-  'clock_jump',
-  'alarm_raised',
-  'deadlock',
 ]);
 
 /** Returns one situation per episode, oldest first. Every event belongs to exactly one. */
 export function splitEpisodes(situation: Situation): readonly Situation[] {
-  const { events, faults, leaderships, lineGroups } = situation;
+  const { events, faults, leaderships, bursts } = situation;
   const boundaries = findBoundaries(events);
   if (boundaries.length === 0) return [situation];
   const episodeAt = (timeMs = 0): number => boundaries.findLastIndex((boundary) => boundary <= timeMs) + 1;
   const eventsOf = groupBy(events, ({ timeMs }) => episodeAt(timeMs));
   // A node may be silent for days before it fails, so a fault belongs to the episode of its evidence.
   const faultsOf = groupBy(faults, ({ evidence, fromMs }) => episodeAt(evidence[0]?.timeMs ?? fromMs));
-  const gapsOf = groupBy(situation.gaps, ({ untilMs }) => episodeAt(untilMs));
-  const groupsOf = groupBy(lineGroups, ({ timeMs }) => episodeAt(timeMs));
+  const groupsOf = groupBy(bursts, ({ timeMs }) => episodeAt(timeMs));
   return [Number.NEGATIVE_INFINITY, ...boundaries].map((fromMs, index) => {
     const untilMs = boundaries[index] ?? Number.POSITIVE_INFINITY;
     return {
       ...situation,
       events: eventsOf.get(index) ?? [],
       faults: faultsOf.get(index) ?? [],
-      gaps: gapsOf.get(index) ?? [],
-      lineGroups: groupsOf.get(index) ?? [],
+      bursts: groupsOf.get(index) ?? [],
       leaderships: leaderships.filter((each) => each.fromMs < untilMs && each.untilMs >= fromMs),
     };
   });
@@ -60,7 +45,8 @@ function findBoundaries(events: readonly IncidentEvent[]): readonly number[] {
   let lastMs: number | undefined;
   for (const event of events) {
     // Events of a log without timestamps have the time 0.
-    if (event.timeMs === 0 || (!isDisruption(event) && !TROUBLE_EVENTS.has(event.type))) continue;
+    if (event.timeMs === 0 || (!isDisruption(event) && !TROUBLE_EVENTS.has(event.type) && !CHANGES.has(event.type)))
+      continue;
     const lengthMs = event.timeMs - (lastMs ?? event.timeMs);
     if (lengthMs > EPISODE_GAP_MS) gaps.push({ middleMs: event.timeMs - lengthMs / 2, lengthMs });
     lastMs = Math.max(lastMs ?? 0, lastRepeatMs(event));

@@ -1,13 +1,5 @@
 /** Collects the events of one source as it is read, counting repeats and attaching reasons found on later lines. */
-import {
-  type AllDetails,
-  type EventDetails,
-  type EventType,
-  INFERRED_RESTART,
-  type LogEvent,
-  NO_DETAILS,
-} from './event.ts';
-import type { Restart } from './lines/restarts.ts';
+import type { AllDetails, EventDetails, EventType, LogEvent } from './event.ts';
 import { errorKindOf } from './patterns/error-kind.ts';
 import type { StringPool } from './string-pool.ts';
 import { EPISODE_GAP_MS, OUTAGE_GAP_MS, PHASE_MIN_MS } from './thresholds.ts';
@@ -72,7 +64,6 @@ export class EventList {
   private readonly steppedDown = new Set<number>();
   /** The line of each writer's last stored transition. */
   private readonly transitionLines = new Map<number, number>();
-  private readonly withKnownStart = new Set<number>();
   /** Startup events that have no timestamp. */
   private readonly undated = new Map<number, MutableEvent>();
 
@@ -91,9 +82,7 @@ export class EventList {
     const lacksReason = type === 'process_crashed' || (tally.isConnectionFailure && details.kind === undefined);
     if (lacksReason) this.unexplained.set(writer, event);
     else if (this.unexplained.size > 0) this.unexplained.delete(writer);
-    if (type !== 'process_started') return;
-    this.withKnownStart.add(writer);
-    if (!hasTimestamp) this.undated.set(writer, event);
+    if (type === 'process_started' && !hasTimestamp) this.undated.set(writer, event);
   }
 
   /** Returns the stored copy, or the given event if it was only counted as a repeat. */
@@ -163,22 +152,6 @@ export class EventList {
       this.tallies.set(type, tally);
     }
     return tally;
-  }
-
-  /** Adds an inferred restart, unless a format recognizes this writer's startup messages. */
-  addRestart({ line, atMs }: Restart, source: number, writer: number): void {
-    if (this.withKnownStart.has(writer)) return;
-    const index = this.events.findLastIndex((event) => event.line < line) + 1;
-    this.events.splice(index, 0, {
-      type: 'process_started',
-      system: '',
-      source,
-      writer,
-      line,
-      atMs,
-      details: { ...NO_DETAILS },
-      statement: INFERRED_RESTART,
-    });
   }
 
   move(writer: number, byMs: number): void {

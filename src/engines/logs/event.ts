@@ -195,8 +195,6 @@ export const NO_DETAILS: Readonly<AllDetails> = {
 
 /** The `statement` of an event that was recognized heuristically rather than by a format. */
 export const HEURISTIC_STATEMENT = 'recognized heuristically';
-/** The `statement` of an inferred restart. */
-export const INFERRED_RESTART = 'restart inferred from repeated first lines';
 
 export interface LogEvent {
   readonly type: EventType;
@@ -218,6 +216,12 @@ export interface LogEvent {
   readonly repeatedForMs?: number;
   /** The later line that gives the reason, if any. */
   readonly reasonLine?: number;
+}
+
+/** A line cited as evidence, whether or not a format recognizes it. `timeMs` is corrected for clock skew. */
+export interface CitedLine extends Pick<LogEvent, 'source' | 'line'> {
+  readonly node: number;
+  readonly timeMs: number;
 }
 
 /** Returns the time of the last event that was folded into this one, or else its own time. */

@@ -7,10 +7,8 @@ import { indexByTimestamp, largest } from './analysis/time-index.ts';
 import { type Finding, type Situation, spanOf } from './detectors/finding.ts';
 import { formatDuration, formatNodes } from './detectors/wording.ts';
 import { type Explanation, lastRepeatMs, namesLeader, RESOLUTIONS } from './event.ts';
-import { isShort } from './excerpt-concern.ts';
-import { isEvent } from './key-lines.ts';
 import { ONE_INCIDENT_MS } from './thresholds.ts';
-import type { IncidentEvent } from './timeline/incident.ts';
+import { type IncidentEvent, isEvent, isExcerpt } from './timeline/incident.ts';
 
 /** A message that is a finding of its own ranks above bare symptoms, and below a reported failure of a node or disk. */
 const SCORE = 0.83;
@@ -48,10 +46,10 @@ function restate(finding: Finding, situation: Situation): Finding | undefined {
 /** An uncertain message is dropped if a leader was elected afterward, because clusters log these while they form. */
 function ownFindings(situation: Situation): readonly Finding[] {
   const { events, writers } = situation;
-  const isExcerpt = isShort(situation) && !writers.some(({ hasStart }) => hasStart);
+  const isPasted = isExcerpt(situation) && !writers.some(({ hasStart }) => hasStart);
   const explained = events.filter(
     ({ details: { explanation } }) =>
-      explanation?.isFinding === true || (explanation?.isFinding === 'in_excerpt' && isExcerpt),
+      explanation?.isFinding === true || (explanation?.isFinding === 'in_excerpt' && isPasted),
   );
   return [...groupBy(explained, ({ details }) => details.explanation as Explanation)].flatMap(([explanation, same]) => {
     const span = spanOf(same);

@@ -31,6 +31,7 @@ export const FAILURE_MODES = {
   timestamp_oracle_fallback: 'the timestamp oracle was ahead of the clock',
   deadlock: 'transactions waited for each other, or aborted each other',
   overload: 'the cluster received more work than it could handle',
+  requests_refused: 'a running node refused or failed the requests of its clients',
   resource_alarm: 'a node blocked its clients because a resource ran out',
   disk_full_quota: 'the disk or its quota is full',
   dns_failure: 'names did not resolve, or resolved to the wrong node',
@@ -71,3 +72,16 @@ const SEVERITIES: Partial<Record<FailureMode, number>> = {
 export function severityOf(mode: FailureMode): number {
   return SEVERITIES[mode] ?? SEVERITY.outage;
 }
+
+/** Failure modes whose weak evidence also appears in healthy clusters. */
+export const SYMPTOM_MODES: ReadonlySet<FailureMode> = new Set<FailureMode>([
+  'insufficient_evidence',
+  'quorum_loss',
+  'dcs_unavailable',
+  'replica_lost',
+  'election_failed',
+  'stale_leader',
+  'disk_stall',
+  'overload',
+  'deadlock',
+]);

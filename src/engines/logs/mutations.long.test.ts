@@ -87,6 +87,6 @@ test.each(
       logs: [{ ...first, text: `${first.text}\n${error}` }, ...others],
     });
     expect(findings[0]?.mode).not.toBe('healthy');
-    expect(unexplained.some(({ text }) => text.includes('flux vent jammed'))).toBe(true);
+    expect(unexplained.some(({ message }) => message.text.includes('flux vent jammed'))).toBe(true);
   }
 });

@@ -108,11 +108,11 @@ test('stores the first repeats of an event and only counts the rest', () => {
   expect([log.events.length < 100, last?.lastLine]).toEqual([true, 1000]);
 });
 
-test('counts unrecognized lines by shape, with their first and last line numbers', () => {
+test('counts unrecognized lines by shape, with their first line numbers', () => {
   const { shapes, recognized } = read('job 1 of a ended\nnothing\njob 22 of a ended');
-  expect(shapes.map(({ shape, count, firstLine, lastLine }) => [shape.text, count, firstLine, lastLine])).toEqual([
-    ['job <*> of a ended', 2, 1, 3],
-    ['nothing', 1, 2, 2],
+  expect(shapes.map(({ shape, count, firstLine }) => [shape.text, count, firstLine])).toEqual([
+    ['job <*> of a ended', 2, 1],
+    ['nothing', 1, 2],
   ]);
   expect(recognized).toBe(0);
 });

@@ -7,7 +7,6 @@
 
 import { type EventType, HEURISTIC_STATEMENT, type LogEvent, NO_DETAILS } from './event.ts';
 import { EventList } from './event-list.ts';
-import { clusterIdIn } from './heuristics/cluster-id.ts';
 import { BuildDateFilter } from './lines/build-date.ts';
 import { messageOfJson, parseObject, readFieldTime, valueAt } from './lines/json-line.ts';
 import { type Level, levelOf } from './lines/level.ts';
@@ -21,21 +20,19 @@ import {
 } from './lines/line-head.ts';
 import { findLayout } from './lines/line-layout.ts';
 import { eachBlock, LINE_LENGTH_MAX, plainText } from './lines/lines.ts';
-import { RestartDetector } from './lines/restarts.ts';
 import { Sections } from './lines/section.ts';
 import { emptyTimestamp } from './lines/timestamp.ts';
 import { unwrapLine } from './lines/wrapped-line.ts';
 import type { LogFormat } from './log-format.ts';
+import { clusterIdIn } from './patterns/cluster-id.ts';
 import { aliasesOf, emptyFields, type Fields, readField } from './patterns/fields.ts';
-import { emptyShapeHash, keyOf, readShapeHash } from './patterns/message-shape.ts';
+import { emptyShapeHash, failedStatusIn, keyOf, readShapeHash, withStatus } from './patterns/message-shape.ts';
 import { matchPattern } from './patterns/pattern.ts';
 import type { IndexedRow } from './patterns/row-index.ts';
 import { createShapeCache, type MessageShape, type ShapeCache } from './patterns/shape-cache.ts';
-import type { LineIndex } from './query/line-index.ts';
+import { LineIndex, type LineTable } from './query/line-index.ts';
 import { StringPool } from './string-pool.ts';
-import { START_MS } from './thresholds.ts';
 import { type NodeClock, newNodeClock, tick } from './timeline/node-clock.ts';
-import { type Cadence, gapBefore, isOngoing, isStatusMessage, recordOccurrence } from './timeline/periodic-messages.ts';
 
 export interface LogSource {
   /** A file name or a caller-supplied label. */
@@ -57,6 +54,13 @@ export interface SourceLog {
   readonly aliases: readonly (readonly string[])[];
   /** Message shapes, most frequent first. */
   readonly shapes: readonly ShapeStats[];
+  /** The log's range in the line index, and the first time of each writer as the index has it. */
+  readonly rows: {
+    readonly table: LineTable;
+    readonly from: number;
+    readonly until: number;
+    readonly firstMs: readonly (number | undefined)[];
+  };
 }
 
 export interface LogWriter {
@@ -69,31 +73,16 @@ export interface LogWriter {
   readonly clock: NodeClock;
 }
 
-export interface LineLocation {
-  readonly line: number;
-  readonly writer: number;
-  /** Time by the writer's clock; undefined before the first timestamp. */
-  readonly atMs: number | undefined;
-}
-
 export interface ShapeStats {
   /** The result of {@link keyOf}. */
   readonly key: number;
   readonly shape: MessageShape;
-  /** The shape's template in the line index, if there is one. */
+  /** The shape's template in the line index. */
   readonly template: number;
   count: number;
   readonly firstLine: number;
-  lastLine: number;
   /** The level of the first line. */
   readonly level: Level;
-  /** Indexes of the writers that logged this shape. */
-  writers: readonly number[];
-  /** The first occurrence after startup, or else the first occurrence. */
-  location: LineLocation;
-  isSettled: boolean;
-  /** By writer; undefined until the shape has repeated. */
-  cadences: (Cadence | undefined)[] | undefined;
   /** The event types recognized in lines of this shape, including `identity`. */
   types: ReadonlySet<EventType | 'identity'>;
 }
@@ -105,10 +94,7 @@ const NUMBERS_PER_ITEM = 16;
 /** Leaves 9 bits of a hash, for 512 recent shapes. */
 const RECENT_SHIFT = 23;
 const WRITERS_MAX = 200;
-const GAPS_MAX = 200;
-/** Shared initial values, to avoid allocations for each shape. */
-const NO_WRITERS: readonly number[] = [];
-const NO_LOCATION: LineLocation = { line: 0, writer: 0, atMs: undefined };
+/** Shared initial value, to avoid an allocation for each shape. */
 const NO_TYPES: ReadonlySet<EventType | 'identity'> = new Set();
 
 /** Reusable buffer for the current block. A UTF-16 code unit takes at most three bytes. */
@@ -133,7 +119,7 @@ export interface ReadLogOptions {
   readonly formats: readonly LogFormat[];
   /** Called after each block with the number of events, shapes and names stored so far. */
   readonly onRead?: (items: number) => void;
-  /** Receives one row for each line. */
+  /** Receives one row for each line. Default: an index for this log alone. */
   readonly index?: LineIndex | undefined;
 }
 
@@ -160,11 +146,6 @@ type MutableWriter = Omit<LogWriter, 'name'> & {
   name: string;
   readonly ownNames: Set<string>;
   readonly systems: Map<string, number>;
-  readonly restarts: RestartDetector;
-  /** Time of the writer's most recent startup event. */
-  startedMs: number | undefined;
-  /** The ongoing periodic message with the shortest period. */
-  periodic: Cadence | undefined;
   readonly number: number;
 };
 
@@ -177,7 +158,7 @@ interface RecentShape {
 class LogReader implements LogParser {
   private readonly source: number;
   private readonly shapeCache: ShapeCache;
-  private readonly index: LineIndex | undefined;
+  private readonly index: LineIndex;
   private readonly onRead: ReadLogOptions['onRead'];
   private readonly firstRow: number;
   private readonly head = emptyLineHead();
@@ -201,12 +182,12 @@ class LogReader implements LogParser {
   private timestamped = 0;
   private recognized = 0;
 
-  constructor(source: number, { formats, index, onRead }: ReadLogOptions) {
+  constructor(source: number, { formats, index = new LineIndex(), onRead }: ReadLogOptions) {
     this.source = source;
     this.shapeCache = shapeCacheFor(formats);
     this.onRead = onRead;
     this.index = index;
-    this.firstRow = index?.rows ?? 0;
+    this.firstRow = index.rows;
   }
 
   read(chunks: Iterable<string>): void {
@@ -251,7 +232,7 @@ class LogReader implements LogParser {
     if (mayEmbedLine && unwrapLine(head, layout)) stats = this.shapeStatsOf(0);
     else if (stats.shape.isJson && layout?.writerField !== undefined) this.readWriterField(layout.writerField);
     if (stats.shape.isHeading) this.sections.read(messageOf(head), this.lines);
-    this.readMessage(stats);
+    this.readMessage(stats.shape.hasStatus ? this.withStatus(stats) : stats);
     return end;
   }
 
@@ -263,15 +244,12 @@ class LogReader implements LogParser {
   private readMessage(stats: ShapeStats): void {
     const { head } = this;
     stats.count++;
-    stats.lastLine = this.lines;
     const { shape } = stats;
     const hasTimestamp = this.readTime(shape);
     const writer = this.writerOf(hasTimestamp);
-    if (hasTimestamp) this.advanceClock(writer, stats);
-    this.index?.add(stats.template, writer.number, writer.clock.nowMs ?? Number.NaN);
-    if (stats.writers[0] !== writer.number && !stats.writers.includes(writer.number))
-      stats.writers = [...stats.writers, writer.number];
-    if (!stats.isSettled) this.updateLocation(stats, writer);
+    const movedMs = hasTimestamp ? tick(writer.clock, this.now) : 0;
+    if (movedMs !== 0) this.shiftTimes(writer, movedMs);
+    this.index.add(stats.template, writer.number, writer.clock.nowMs ?? Number.NaN);
     if (hasTimestamp) this.events.close(writer.number, writer.clock.nowMs);
     else if (this.events.isUnexplained(writer.number)) this.events.explain(messageOf(head), writer.number, this.lines);
     if (shape.rows.length === 0 && !shape.mayHaveClusterId) return;
@@ -303,62 +281,10 @@ class LogReader implements LogParser {
     this.events.add({ ...event, statement: HEURISTIC_STATEMENT }, text, hasTimestamp);
   }
 
-  private advanceClock(writer: MutableWriter, stats: ShapeStats): void {
-    const { clock, number, restarts } = writer;
-    let beforeMs = clock.nowMs;
-    const movedMs = tick(clock, this.now);
-    if (movedMs !== 0 && beforeMs !== undefined) {
-      beforeMs += movedMs;
-      this.shiftTimes(writer, movedMs);
-    }
-    const { nowMs = 0 } = clock;
-    const silentMs = nowMs - (beforeMs ?? nowMs);
-    this.trackPeriod(writer, stats, nowMs - silentMs, nowMs);
-    if (!restarts.isWatching(silentMs)) return;
-    const restart = restarts.next(stats, this.lines, nowMs, silentMs);
-    if (restart !== undefined) this.events.addRestart(restart, this.source, number);
-  }
-
-  private trackPeriod(writer: MutableWriter, stats: ShapeStats, previousMs: number, nowMs: number): void {
-    const { periodic, clock, number } = writer;
-    const gap = periodic && gapBefore(periodic, previousMs, nowMs, this.source, this.lines);
-    if (gap !== undefined && clock.gaps.length < GAPS_MAX) clock.gaps.push(gap);
-    // A repeated warning is a retry, which ends when it succeeds.
-    if (stats.level > 0 || stats.count === 1) return;
-    stats.cadences ??= [];
-    stats.cadences[number] ??= {
-      lastMs: stats.location.atMs ?? nowMs,
-      lastLine: 0,
-      periodMs: 0,
-      intervals: 0,
-      gap: undefined,
-    };
-    const cadence = stats.cadences[number];
-    if (!recordOccurrence(cadence, nowMs, this.lines) || !isStatusMessage(stats.types)) return;
-    if (periodic === undefined || cadence.periodMs < periodic.periodMs || !isOngoing(periodic, nowMs))
-      writer.periodic = cadence;
-  }
-
   /** Shifts the times that a writer logged before its first timestamp with a year. */
   private shiftTimes(writer: MutableWriter, byMs: number): void {
     this.events.move(writer.number, byMs);
-    this.index?.shift(this.firstRow, writer.number, byMs);
-    if (writer.startedMs !== undefined) writer.startedMs += byMs;
-    for (const stats of this.shapes.values()) {
-      const { location } = stats;
-      if (location.writer === writer.number && location.atMs !== undefined)
-        stats.location = { ...location, atMs: location.atMs + byMs };
-    }
-  }
-
-  private updateLocation(
-    stats: ShapeStats,
-    { number: writer, startedMs, clock: { firstMs = 0, nowMs: atMs } }: MutableWriter,
-  ): void {
-    const isSettled = atMs !== undefined && atMs - (startedMs ?? firstMs) >= START_MS;
-    if (stats.location !== NO_LOCATION && !isSettled) return;
-    stats.location = { line: this.lines, writer, atMs };
-    stats.isSettled = isSettled;
+    this.index.shift(this.firstRow, writer.number, byMs);
   }
 
   /** If no wrapper names the writer, the line belongs to the current section. */
@@ -390,6 +316,12 @@ class LogReader implements LogParser {
       events,
       aliases: [...this.aliases.values()],
       shapes,
+      rows: {
+        table: this.index,
+        from: this.firstRow,
+        until: this.index.rows,
+        firstMs: writers.map(({ clock }) => clock.firstMs),
+      },
     };
   }
 
@@ -416,9 +348,6 @@ class LogReader implements LogParser {
       number,
       ownNames: new Set<string>(),
       systems: new Map<string, number>(),
-      restarts: new RestartDetector(),
-      startedMs: undefined,
-      periodic: undefined,
       clock: newNodeClock(),
     };
     this.writers.set(name, writer);
@@ -440,22 +369,32 @@ class LogReader implements LogParser {
     return stats;
   }
 
+  /** A mask would hide the status of a failed request, so each such status has its own shape. */
+  private withStatus(stats: ShapeStats): ShapeStats {
+    const status = failedStatusIn(borrowMessage(this.head));
+    if (status === undefined) return stats;
+    const key = stats.key - status;
+    const level = Math.max(stats.level, status >= 500 ? 2 : 1) as Level;
+    return (
+      this.shapes.get(key) ?? this.addShape(key, { ...stats.shape, text: withStatus(stats.shape.text, status) }, level)
+    );
+  }
+
   private newShape(key: number, start: number): ShapeStats {
     const { head } = this;
     const shape = this.shapeCache.find(key, () => messageOf(head));
     const level = hasWordsBefore(head, start) ? levelOf(head.text.toString('latin1', start, head.end)) : shape.level;
+    return this.addShape(key, shape, level);
+  }
+
+  private addShape(key: number, shape: MessageShape, level: Level): ShapeStats {
     const stats = {
       key,
       shape,
-      template: this.index?.templateOf(key, shape.text, level) ?? 0,
+      template: this.index.templateOf(key, shape.text, level),
       count: 0,
       firstLine: this.lines,
-      lastLine: this.lines,
       level,
-      writers: NO_WRITERS,
-      location: NO_LOCATION,
-      isSettled: false,
-      cadences: undefined,
       types: NO_TYPES,
     };
     if (this.shapes.size < SHAPES_MAX) this.shapes.set(key, stats);
@@ -492,7 +431,6 @@ class LogReader implements LogParser {
     const { source, lines: line } = this;
     const { details } = fields;
     const { clock, number } = writer;
-    if (type === 'process_started' && details.about === undefined) writer.startedMs = clock.nowMs;
     const statement = row.pattern.source;
     this.events.add(
       { type, system, source, writer: number, line, atMs: clock.nowMs, details, statement },

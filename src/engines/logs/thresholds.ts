@@ -18,12 +18,6 @@ export const HEADING_NEAR_LINES = 8;
 export const HEADING_WORDS_MAX = 4;
 /** Minimum backward time jump that starts a new log. Concurrent threads can cause smaller jumps. */
 export const NEW_LOG_JUMP_MIN_MS = 1000;
-/** Number of lines compared at the start of a log and after a silence. */
-export const BEGINNING_LINES = 12;
-/** Minimum number of those initial lines that must recur to infer a restart. */
-export const REPEATED_LINES_MIN = 3;
-/** Minimum time that a restart takes. */
-export const RESTART_SILENCE_MIN_MS = 1000;
 
 // Clock offset estimation.
 /** Minimum gap between lines that counts as a silence. */
@@ -79,19 +73,6 @@ export const PAUSE_MIN_MS = 1400;
 export const REPORTED_PAUSE_MIN_MS = 1000;
 /** One-second timestamps and concurrent threads can cause smaller backward steps. */
 export const CLOCK_STEP_MIN_MS = 1500;
-
-// Periodic messages.
-
-/** A message is periodic after this many intervals that differ by at most `PERIOD_TOLERANCE`. */
-export const REGULAR_INTERVALS_MIN = 3;
-export const PERIOD_TOLERANCE = 0.15;
-/** Shorter intervals come from a burst of work, and longer ones bound no pause usefully. */
-export const PERIOD_MIN_MS = 400;
-export const PERIOD_MAX_MS = 120_000;
-/** A periodic message that is overdue by this many periods indicates a pause. */
-export const MISSED_PERIODS_MIN = 2;
-/** Unless a peer confirms it, a gap counts only up to this multiple of the time for which the message was periodic. */
-export const GAP_TO_OBSERVED_MAX = 4;
 
 // Outages reported by peers.
 /** Reports further apart are separate outages. Some systems use a 10 s timeout and retry 2 s later. */
@@ -158,10 +139,6 @@ export const MEASUREMENT_MIN_MS = 10;
 export const SEVERE_STALL_MS = 5000;
 /** A kernel fails a disk request within minutes, so a longer write usually spans a suspension of the machine. */
 export const SUSPENSION_MIN_MS = 900_000;
-/** Shortest silence of all nodes that suggests a suspended host. */
-export const SHARED_SILENCE_MIN_MS = 120_000;
-/** A node that logs frequently for this long is not expected to fall silent. */
-export const STEADY_LOG_MS = 300_000;
 /** Slowness without a logged effect ranks below every stated failure. */
 export const UNCONFIRMED_SLOWNESS_SCORE = 0.6;
 /** An error whose cause persists is logged again within this time. */
@@ -192,12 +169,6 @@ export const LOG_SHIFT_MS = 5000;
 export const UNRECOGNIZED_WINDOW_MS = 30_000;
 /** A node with another silence of this length, relative to the suspected pause, may have been idle. */
 export const COMPARABLE_SILENCE_RATIO = 0.5;
-/** Keyword matches never outrank a recognized line. */
-export const KEYWORD_SCORE_MAX = 0.6;
-/** Number of distinct keywords that makes an info-level line suspicious, or an error a possible cause. */
-export const KEYWORDS_MIN = 3;
-/** An error ends a log if at most this many different informational messages follow it. */
-export const FINAL_MESSAGES = 5;
 
 // Reporting.
 /** Identical events within this interval, from one node or several, are reported once. */

@@ -66,3 +66,16 @@ export interface DiagramEvidence extends DiagramLogLine {
   /** `node1.log:71` */
   readonly place: string;
 }
+
+/** The rate of one message over the whole logs. The times are those of its burst or pause. */
+export interface MessageStrip {
+  readonly fromMs: number;
+  readonly untilMs: number;
+  /** `new`, `surge` or `paused`, for example. */
+  readonly label: string;
+  readonly count: number;
+  /** The number of lines in equal parts of the time that the logs cover. */
+  readonly counts: readonly number[];
+  readonly place: string;
+  readonly text: string;
+}

@@ -6,8 +6,9 @@
 import { escapeXml } from '../../kernel/escape-xml.ts';
 import type { Outage } from '../../kernel/outage.ts';
 import { oneLine } from './describe-event.ts';
-import type { DiagramIncident } from './incident-data.ts';
+import type { DiagramIncident, MessageStrip } from './incident-data.ts';
 import { incidentLanes, withFullRange, withKeyEventsOnly } from './incident-timeline.ts';
+import { stripsFigure } from './message-strips.ts';
 import { outageFigure } from './outage-timeline.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
@@ -17,6 +18,7 @@ export interface IncidentPage {
   readonly title: string;
   readonly incident: DiagramIncident;
   readonly outages?: readonly Outage[];
+  readonly strips?: readonly MessageStrip[];
   /** The narrative, one line per event. */
   readonly story: readonly string[];
   readonly recovery: readonly string[];
@@ -38,6 +40,7 @@ export function renderIncidentPage(page: IncidentPage): string {
     `<h1>${escapeXml(title)}</h1>`,
     `<p class="cause${incident.isFailure ? ' failure' : ''}">${escapeXml(oneLine(incident.sentence, TEXT_LENGTH_MAX))}</p>`,
     outageFigure(page.outages ?? []),
+    stripsFigure(page.strips ?? [], page.outages ?? [], incident),
     listSection('What to do now', recovery, 'ol'),
     lanesFigure({
       scene: { kind: 'incident', data: withFullRange(incident) },

@@ -250,7 +250,11 @@ const STEPS_MS = [
 ];
 
 /** Time-of-day ticks at round intervals. */
-function ticksOf(fromMs: number, untilMs: number, minStepMs: number): { readonly ms: number; readonly text: string }[] {
+export function ticksOf(
+  fromMs: number,
+  untilMs: number,
+  minStepMs: number,
+): { readonly ms: number; readonly text: string }[] {
   const stepMs = STEPS_MS.find((step) => step >= minStepMs) ?? Math.ceil(minStepMs / DAY_MS) * DAY_MS;
   const first = Math.ceil(fromMs / stepMs);
   return Array.from({ length: Math.max(0, Math.floor(untilMs / stepMs) - first + 1) }, (_, index) => {

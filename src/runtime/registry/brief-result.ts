@@ -8,6 +8,7 @@
 
 import { withoutMinorNotes } from '../../kernel/answer.ts';
 import { defined } from '../../kernel/defined.ts';
+import { renderAnswer } from '../../kernel/render-answer.ts';
 import { includedDiagrams } from './result-page.ts';
 import type { AnyTool } from './tool-registry.ts';
 import { renderReport, type ToolReport, withoutAnswer } from './tool-report.ts';
@@ -24,13 +25,15 @@ export function toBriefResult(tool: AnyTool, input: Fields, report: ToolReport):
   const { summary, verdict, basis, exercised, evidence: _, reproduce: __, answer, ...rest } = report;
   const { premises, assumptions, references, next_steps, run, ...toolFields } = rest;
   const diagrams = Object.fromEntries(includedDiagrams(input).map((name) => [name, report[name]]));
-  const kept: Fields = { ...(tool.brief?.(withoutAnswer(report), input) ?? toolFields), ...diagrams };
+  const briefAnswer = withoutMinorNotes(answer);
+  const textBytes = Buffer.byteLength(JSON.stringify(renderAnswer(briefAnswer)));
+  const kept: Fields = { ...(tool.brief?.(withoutAnswer(report), input, textBytes) ?? toolFields), ...diagrams };
   const trailing = { premises: decisiveLink(premises), assumptions, references: idsOf(references), next_steps, run };
   // A violation is supported by its counterexample, so the counts are omitted.
   const counts = verdict === 'violated' ? undefined : exercised;
   // Tool-specific fields come first, and override trailing fields of the same name.
   const fields = defined({ summary, verdict, basis, exercised: counts, ...kept, ...trailing, ...kept });
-  return renderReport({ ...fields, answer: withoutMinorNotes(answer) });
+  return renderReport({ ...fields, answer: briefAnswer });
 }
 
 function decisiveLink(premises: unknown): unknown {

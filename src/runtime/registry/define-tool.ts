@@ -187,9 +187,13 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
   readonly ignored?: (input: z.output<Input>, isProvided: IsProvided) => readonly IgnoredArgument[];
   /**
    * Selects the tool-specific fields of a brief result; default all. It may omit nested fields but must not add any.
-   * The answer itself marks the notes that a brief result omits.
+   * The answer itself marks the notes that a brief result omits; `textBytes` is the size of the rest of its text.
    */
-  readonly brief?: (result: BriefSource<z.output<Output>>, input: z.output<Input>) => BriefFields<z.output<Output>>;
+  readonly brief?: (
+    result: BriefSource<z.output<Output>>,
+    input: z.output<Input>,
+    textBytes: number,
+  ) => BriefFields<z.output<Output>>;
   /**
    * The paths that `brief` keeps with all their required fields, which define the brief schema. A path passes through
    * lists, and `?` marks a field that `brief` may omit: `['warnings', 'findings.kind', 'policy?']`.

@@ -149,7 +149,7 @@ const ask = (text: string, args: object) => call({ paths: [write({ 'db.log': tex
 
 test('merges lines by corrected clocks, and reports the correction', async () => {
   const example = (node: string): string =>
-    readFileSync(new URL(`../../../examples/etcd/${node}.log`, import.meta.url), 'utf8');
+    readFileSync(new URL(`../testdata/incidents/etcd-leader-crash/${node}.log`, import.meta.url), 'utf8');
   const files = { 'n1.log': example('n1'), 'n2.log': example('n2'), 'n3.log': example('n3') };
   const query = { match: 'term 3' };
   const skewed = await call({

@@ -1,8 +1,9 @@
 /** Answers a follow-up query with lines or message templates, and with nothing of the diagnosis. */
 
 import { shapeText } from '../../../src/engines/logs/patterns/message-shape.ts';
+import { DAY_MS, type Period } from '../../../src/engines/logs/period.ts';
 import { createLineMatcher } from '../../../src/engines/logs/query/line-matcher.ts';
-import { DAY_MS, type Period, UNDATED } from '../../../src/engines/logs/query/scan-rows.ts';
+import { UNDATED } from '../../../src/engines/logs/query/scan-rows.ts';
 import { collapseMasks } from '../../../src/engines/logs/query/template-groups.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail } from '../../../src/kernel/failure.ts';

@@ -1,7 +1,8 @@
 /** Counts the selected lines by message template, optionally without the templates that a baseline also has. */
 import type { Level } from '../../../src/engines/logs/lines/level.ts';
+import type { Period } from '../../../src/engines/logs/period.ts';
 import { OVERFLOW_TEMPLATES } from '../../../src/engines/logs/query/line-index.ts';
-import { type Period, scanRows } from '../../../src/engines/logs/query/scan-rows.ts';
+import { scanRows } from '../../../src/engines/logs/query/scan-rows.ts';
 import { groupTemplates, type TemplateGroup } from '../../../src/engines/logs/query/template-groups.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import type { IndexedLogs } from './indexed-logs.ts';

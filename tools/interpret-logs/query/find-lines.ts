@@ -1,5 +1,6 @@
 /** Answers a query for lines: the first lines that match, or the lines around a location or a time. */
 
+import { DAY_MS } from '../../../src/engines/logs/period.ts';
 import {
   comparePositions,
   type FoundRow,
@@ -7,7 +8,7 @@ import {
   type Position,
   START,
 } from '../../../src/engines/logs/query/nearest-rows.ts';
-import { DAY_MS, scanRows } from '../../../src/engines/logs/query/scan-rows.ts';
+import { scanRows } from '../../../src/engines/logs/query/scan-rows.ts';
 import { QUESTION_WINDOW_MS } from '../../../src/engines/logs/thresholds.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { plural } from '../../../src/kernel/format.ts';

@@ -2,13 +2,12 @@
 import { LOG_FORMATS } from '../../../src/catalog/products/log-formats.ts';
 import { metered } from '../../../src/engines/logs/meter.ts';
 import { LineIndex, pageOf, ROWS_MAX, type Templates } from '../../../src/engines/logs/query/line-index.ts';
-import { type IndexedRows, type IndexedWriter, UNDATED } from '../../../src/engines/logs/query/scan-rows.ts';
+import { type IndexedRows, type IndexedWriter, rowRangesOf } from '../../../src/engines/logs/query/scan-rows.ts';
 import type { SourceLog } from '../../../src/engines/logs/read-log.ts';
 import { assembleIncident, type Incident } from '../../../src/engines/logs/timeline/incident.ts';
 import { stemOf } from '../../../src/engines/logs/timeline/log-origins.ts';
 import { withTimeReserve } from '../../../src/kernel/budget.ts';
 import type { CacheEntry, TextFiles } from '../../../src/kernel/call-services.ts';
-import { groupBy } from '../../../src/kernel/group-by.ts';
 import { failNotALog, mayBeLog } from '../file-kind.ts';
 import { type LogCache, logCacheOf } from '../log-cache.ts';
 import type { LogPart } from '../log-parts.ts';
@@ -80,25 +79,16 @@ export function indexEntry(
   incident: Incident,
 ): CacheEntry & { readonly value: Catalog } {
   const nodes = incident.writers.map(({ name, offset }): IndexedNode => ({ name, offsetMs: offset.offsetMs }));
-  const pairs = incident.writers.flatMap(({ sources }, node) => sources.map((source) => ({ source, node })));
-  const nodesBySource = groupBy(pairs, ({ source }) => source);
-  let row = 0;
-  const indexed = logs.flatMap((log, source): IndexedLog[] => {
-    const firstRow = row;
-    const files = parts[source] ?? [];
-    row = Math.min(index.rows, row + files.reduce((sum, { lines }) => sum + lines, 0));
-    // A skipped file has rows, but no parsed lines.
-    if (log.lines === 0) return [];
-    const writers = log.writers.map(({ name, clock }, writer): IndexedWriter => {
-      // A log without timestamps or known messages is no node of the incident, but it can be searched.
-      const node =
-        nodesBySource.get(source)?.[writer]?.node ?? nodes.push({ name: name || stemOf(log.name), offsetMs: 0 }) - 1;
-      if (clock.firstMs === undefined) return { node, shiftMs: 0, firstMs: UNDATED };
-      const withYearMs = incident.logs[source]?.writers[writer]?.clock.firstMs ?? clock.firstMs;
-      const shiftMs = withYearMs - clock.firstMs - (nodes[node]?.offsetMs ?? 0);
-      return { node, shiftMs, firstMs: clock.firstMs + shiftMs };
-    });
-    return [{ firstRow, rows: row - firstRow, parts: files, writers }];
+  const indexed = rowRangesOf(incident).flatMap(({ from, until, writers }, source): IndexedLog[] => {
+    const log = logs[source] as SourceLog;
+    // A log without timestamps or known messages is no node of the incident, but it can be searched.
+    const withNode = (writer: IndexedWriter, at: number): IndexedWriter =>
+      writer.node >= 0
+        ? writer
+        : { ...writer, node: nodes.push({ name: log.writers[at]?.name || stemOf(log.name), offsetMs: 0 }) - 1 };
+    return log.lines === 0
+      ? []
+      : [{ firstRow: from, rows: until - from, parts: parts[source] ?? [], writers: writers.map(withNode) }];
   });
   const gaps = unread
     .filter(({ mayHoldLog }) => mayHoldLog)

@@ -16,6 +16,12 @@ export function messageIn(line: string): string {
   return typeof otherLevel === 'string' ? `${otherLevel} ${flattened}` : flattened;
 }
 
+export function hasTimestamp(line: string): boolean {
+  const head = emptyLineHead();
+  readHeadOf(line, head);
+  return head.hasTimestamp || messageOf(head).startsWith('{');
+}
+
 /** Some formats put the level before the timestamp: `E0224 03:15:44`, `WARN  [main] 2026-11-22`. */
 function levelBefore(head: string): string {
   const [level] = /\b(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)\b|\b[IWEF](?=\d{4,8} \d)/.exec(head) ?? [];

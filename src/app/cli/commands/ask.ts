@@ -57,7 +57,7 @@ export function addAskCommand(program: Command, cli: CommandContext): void {
     examples: [
       ['quorate ask "Do 4 Raft nodes survive 2 failures?"', 'ask a question'],
       [
-        'quorate ask "Why did the cluster in examples/etcd lose its leader?"',
+        'quorate ask "Why did the cluster in examples/etcd refuse writes?"',
         'the tools may read files below the working directory',
       ],
       ['quorate ask --run . "Does raft.mjs lose writes?"', 'the model may test the programs in this folder'],

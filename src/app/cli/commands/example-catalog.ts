@@ -100,7 +100,7 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
     description: 'a counter node that departs from its TLA+ specification',
     command: 'quorate test ./counter.mjs --workload g-counter --spec Counter.tla',
   },
-  { name: 'etcd', description: 'the logs of an etcd cluster during an incident', command: 'quorate logs .' },
+  { name: 'etcd', description: 'recorded logs of an etcd cluster that exceeded its quota', command: 'quorate logs .' },
   {
     name: 'status',
     description: 'status output of Kafka, Redis, etcd, Patroni, MongoDB and Elasticsearch',

@@ -13,7 +13,10 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 type Files = Readonly<Record<string, string | Uint8Array>>;
 
 const example = (node: string): string =>
-  readFileSync(new URL(`../../../../examples/etcd/${node}.log`, import.meta.url), 'utf8');
+  readFileSync(
+    new URL(`../../../../tools/interpret-logs/testdata/incidents/etcd-leader-crash/${node}.log`, import.meta.url),
+    'utf8',
+  );
 const CRASH = { 'n1.log': example('n1'), 'n2.log': example('n2'), 'n3.log': example('n3') };
 /** The same logs up to the first election. */
 const HEALTHY = Object.fromEntries(
@@ -71,7 +74,7 @@ test.each([
   [
     'app.log',
     '2026-11-22 10:00:00 INFO cart passed the gate\n',
-    /cannot be ruled out.*No line was recognized in app.log/,
+    /no line shows whether.*No line was recognized in app.log/,
   ],
 ])('%s alone is inconclusive', async (name, content, expected) => {
   const { exitCode, summary } = await run({ [name]: content });

@@ -5,7 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { runQuorate } from './testdata/run-quorate.ts';
 
-const EXAMPLE = fileURLToPath(new URL('../../../../examples/etcd', import.meta.url));
+const EXAMPLE = fileURLToPath(
+  new URL('../../../../tools/interpret-logs/testdata/incidents/etcd-leader-crash', import.meta.url),
+);
 const folder = mkdtempSync(join(tmpdir(), 'quorate-logs-test-'));
 
 const quorate = (args: readonly string[], input = '') => runQuorate(['logs', ...args], input, 100);
@@ -19,7 +21,7 @@ test('reports the cause, the remedy and the evidence for a folder of logs, and r
     /^Writes stopped at 2026-11-22 10:20:30 UTC for about 1.4 s because n2, the leader, died; n3 took\sover/,
   );
   expect(out.indexOf('Do now')).toBeLessThan(out.indexOf('Evidence'));
-  expect(out).toMatch(/n2\.log:4\n +2026-11-22 10:20:40\.000000 I \| etcdmain/);
+  expect(out).toMatch(/n1\.log:4\n +2026-11-22 10:20:30\.100000 E \| rafthttp/);
   expect(err).toBe(`wrote ${svg}\nwrote ${html}\n`);
   expect(readFileSync(svg, 'utf8')).toMatch(/^<svg .*leader, term 3.*<\/svg>\s*$/s);
   expect(readFileSync(html, 'utf8')).toMatch(/^<!doctype html>.*<\/html>\s*$/is);
@@ -51,13 +53,15 @@ test('only cites a line whose end would read as a sentence of the summary', asyn
   expect(sections.join()).toContain(line);
 });
 
-test('if no cause is found, lists the notable lines in time order, including harmless-looking lines', async () => {
+test('if no cause is found, lists the new messages, including harmless-looking ones', async () => {
   const at = (second: number, text: string): string => `2026-11-22 10:${second < 10 ? '00:0' : '00:'}${second} ${text}`;
   const carts = Array.from({ length: 50 }, (_, second) => at(second, 'INFO cart passed the gate'));
   const log = [...carts.slice(0, 30), at(30, 'INFO gate 4 stopped for repair'), at(31, 'ERROR no gate for cart')];
   const { exitCode, out } = await quorate(['-'], [...log, ...log.slice(-1), ...carts.slice(32)].join('\n'));
   expect(exitCode).toBe(3);
-  expect(out).toMatch(/Lines to inspect\n.*:31\n.*gate 4 stopped.*\n.*:32\n +2 times: .*no gate for cart\n\nNotes/);
+  expect(out).toMatch(
+    /Changed messages\n.*new, 2 lines.*:32\n +ERROR no gate for cart\n +also INFO gate 4 stopped.*\n\nLines/,
+  );
 });
 
 test('uses the given node names, and merges rotated logs while citing the original files', async () => {

@@ -66,7 +66,7 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
     calls: { tool: 'interpret_logs', argument: 'paths', fields: FIELDS },
     summary: 'diagnose a cluster incident from its logs',
     description:
-      'Reads the logs of several nodes, aligns their clocks, and reports the root cause, the supporting lines and the recovery steps. Supports etcd, ' +
+      'Reads the logs of several nodes, aligns their clocks, and reports the outages, the messages that are new or paused, and the cause with its recovery steps. Any log works; causes are known for etcd, ' +
       'Consul, ZooKeeper, Kafka, Redis, MongoDB, PostgreSQL with Patroni, Galera, Cassandra, RabbitMQ and others, including output from journald, ' +
       'docker compose and kubectl. Archives and support bundles are read as they are; files named after a node, or in its ' +
       'folder, belong to that node. The options from --lines to --offset query the logs instead of diagnosing them.\n\n' +
@@ -79,14 +79,14 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
       ['quorate logs examples/etcd --html incident.html', 'read a folder recursively, and visualize the incident'],
       ["quorate logs examples/etcd --node paris='**/n1.log'", 'name the node that wrote some files'],
       [
-        "quorate logs examples/etcd -q 'why did n3 become leader'",
+        "quorate logs examples/etcd -q 'why did n1 become leader'",
         'show the events of one node and what preceded them',
       ],
       [
-        'quorate logs examples/etcd --around n1.log:4',
+        'quorate logs examples/etcd --around n1.log:90',
         'print the lines of all nodes around a line, with corrected clocks',
       ],
-      ['quorate logs examples/etcd --since 10:20:30 --templates new', 'count the messages that did not occur before'],
+      ['quorate logs examples/etcd --since 15:20:20 --templates new', 'count the messages that did not occur before'],
       ['kubectl logs -l app=etcd --prefix --timestamps | quorate logs -', 'several nodes in one stream'],
     ],
   })

@@ -16,31 +16,25 @@ type Finding = LogReport['findings'][number];
 
 export function incidentSections(report: LogReport, isDetailed: boolean, page: Page): Section[] {
   const { summary, findings, timeline, events, clock_skew: clocks, coverage, unrecognized, assumptions } = report;
-  const { outages = [] } = report;
+  const { outages = [], digest = [] } = report;
   const [first, ...others] = findings;
-  const isInconclusive = first?.mode === 'insufficient_evidence';
-  const citedLocations = new Set(findings.flatMap(({ evidence }) => evidence.map(locationOf)));
-  const unexplained = report.key_lines.filter(
-    (line) => line.unexplained === true && !citedLocations.has(locationOf(line)),
-  );
   const inner = narrower(page);
   const section = (heading: string, lines: readonly string[], isPinned = false): Section[] =>
     lines.length === 0 ? [] : [{ lines: [page.paint('heading', heading), ...indented(lines)], isPinned }];
   return [
     { lines: wrapText(withoutControls(summary), page.columns), isPinned: true },
     ...section('Do now', numbered(first?.recovery ?? [], inner), true),
-    // Without a diagnosis, the earliest lines may be the clue, even if they look harmless.
-    ...(isInconclusive
-      ? section(
-          'Lines to inspect',
-          (first.evidence.length === 0 ? [] : linesToInspect(first, report.key_lines)).flatMap((line) =>
-            renderCitation(line, inner, countPrefix(line)),
-          ),
-        )
-      : section(
-          'Evidence',
-          (first?.evidence ?? []).flatMap((line) => renderCitation(line, inner)),
-        )),
+    ...section(
+      'Changed messages',
+      (isDetailed ? digest : digest.toSorted((a, b) => a.rank - b.rank).slice(0, DIGEST_ROWS)).flatMap((row) =>
+        renderDigestRow(row, inner),
+      ),
+      true,
+    ),
+    ...section(
+      first?.mode === 'insufficient_evidence' ? 'Lines to inspect' : 'Evidence',
+      (first?.evidence ?? []).flatMap((line) => renderCitation(line, inner)),
+    ),
     ...section(
       'Contradicting evidence',
       (first?.against ?? []).flatMap((line) => renderCitation(line, inner)),
@@ -60,12 +54,6 @@ export function incidentSections(report: LogReport, isDetailed: boolean, page: P
     ...section('Prevention', bullets(first?.resolution ?? [], inner)),
     ...section('Events', isDetailed ? events.flatMap((event) => renderTimestamped(eventText(event), inner)) : [], true),
     ...section(
-      'Unexplained lines',
-      (isInconclusive ? [] : mostSignificant(unexplained)).flatMap((line) =>
-        renderCitation(line, inner, countPrefix(line)),
-      ),
-    ),
-    ...section(
       'Unrecognized lines',
       isDetailed ? unrecognized.flatMap((line) => renderCitation(line, inner, countPrefix(line))) : [],
     ),
@@ -84,11 +72,13 @@ function modeText({ mode, certainty, confidence }: Finding): string {
 }
 
 function outageText(outage: NonNullable<LogReport['outages']>[number]): string {
-  const { started_at: start = '', length_s: length, min_length_s: min = 0, trigger = 'unknown trigger', node } = outage;
+  const { started_at: start = '', length_s: length, min_length_s: min = 0, trigger, basis, node } = outage;
   const parts = [
     length === undefined ? `at least ${formatSeconds(min)}` : formatSeconds(length),
-    `${trigger.replaceAll('_', ' ')}${node === undefined ? '' : ` (${node})`}`,
-    `leader ${outage.leader_before} → ${outage.leader_after ?? 'none'}`,
+    `${trigger?.replaceAll('_', ' ') ?? (basis === 'failover' ? 'unknown trigger' : basis)}${node === undefined ? '' : ` (${node})`}`,
+    ...(outage.leader_before === undefined
+      ? []
+      : [`leader ${outage.leader_before} → ${outage.leader_after ?? 'none'}`]),
     ...(outage.lost_writes === undefined ? [] : ['writes may be lost']),
   ];
   return withoutControls(`${start.replace('T', ' ').slice(0, -5)} ${parts.join(', ')}`);
@@ -105,27 +95,25 @@ function omitted(omits: LogReport['timeline_omits']): readonly string[] {
   return [`not shown: ${counts.filter((each) => each !== '').join(', ')}`];
 }
 
-/** Returns the cited and the most significant lines, in time order as far as the key lines give it. */
-function linesToInspect({ evidence }: Finding, keyLines: LogReport['key_lines']) {
-  const cited = new Set(evidence.map(locationOf));
-  const significant = new Set(mostSignificant(keyLines));
-  const listed = new Set(keyLines.map(locationOf));
-  return [
-    ...evidence.filter((line) => !listed.has(locationOf(line))).map((line) => ({ ...line, count: 1 })),
-    ...keyLines.filter((line) => significant.has(line) || cited.has(locationOf(line))),
+/** One screen shows this many rows, most relevant first. */
+const DIGEST_ROWS = 3;
+
+function renderDigestRow(row: NonNullable<LogReport['digest']>[number], page: Page): string[] {
+  const { trend, first, last, ongoing, count, nodes, at, excerpt, continuation, dominant, also = [] } = row;
+  const times = [first, ongoing ? 'the end' : last].filter(Boolean).join(' to ');
+  const facts = [trend === 'paused' ? trend : `${trend}, ${plural(count, 'line')}`, nodes.join(' '), at];
+  const texts = [
+    excerpt,
+    continuation,
+    dominant && `mostly ${dominant}`,
+    ...also.map((each) => `also ${countPrefix(each)}${each.excerpt}`),
   ];
-}
-
-const UNEXPLAINED_MAX = 5;
-
-/** Selects the lines with the highest weight, keeping their original order. */
-function mostSignificant(lines: LogReport['key_lines']): LogReport['key_lines'] {
-  const chosen = new Set([...lines].sort((a, b) => b.weight - a.weight).slice(0, UNEXPLAINED_MAX));
-  return lines.filter((line) => chosen.has(line));
-}
-
-function locationOf({ source, line }: { readonly source: string; readonly line: number }): string {
-  return `${source}:${line}`;
+  return [
+    ...wrapText(withoutControls(`${times} ${facts.join(', ')}`.trimStart()), page.columns).map((line) =>
+      page.paint('label', line),
+    ),
+    ...indented(texts.flatMap((text) => (text ? wrapText(withoutControls(text), page.columns - 2) : []))),
+  ];
 }
 
 function countPrefix({ count }: { readonly count: number }): string {
@@ -137,11 +125,11 @@ function numbered(items: readonly string[], page: Page): string[] {
 }
 
 function renderCitation(
-  { source, line, excerpt }: { readonly source: string; readonly line: number; readonly excerpt: string },
+  { source, line, excerpt, continuation = '' }: Finding['evidence'][number],
   page: Page,
   note = '',
 ): string[] {
-  const text = wrapText(withoutControls(note + excerpt), page.columns - 2);
+  const text = wrapText(withoutControls(`${note}${excerpt} ${continuation}`.trimEnd()), page.columns - 2);
   return [page.paint('label', withoutControls(`${source}:${line}`)), ...indented(text)];
 }
 

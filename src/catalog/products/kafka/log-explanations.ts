@@ -50,7 +50,7 @@ export const CLOSED_HANDSHAKE: Explanation = {
 };
 
 export const CLIENT_CONNECTION: Explanation = {
-  mode: 'network_partition',
+  mode: 'insufficient_evidence',
   cause: 'could not connect to a broker as a client',
   remedy: 'Check that the broker is running, and that the client can reach the address that it advertises',
   isAmbiguous: true,

@@ -260,6 +260,7 @@ export const log: LogLines = {
     ['log_truncated', 'Starting rollback', { kind: 'rollback' }],
     ['log_truncated', 'starting rollback', { kind: 'rollback', unless: 'rollback manager' }],
     ['log_truncated', 'Transition to ROLLBACK', { kind: 'rollback' }],
+    ['log_truncated', 'Rollback summary …totalEntriesRolledBackIncludingNoops={have}', { kind: 'rollback' }],
     ['log_truncated', 'Rollback summary', { kind: 'rollback' }],
     ['data_loss', 'Preparing to write deleted documents to a rollback file', { kind: 'rollback' }],
 

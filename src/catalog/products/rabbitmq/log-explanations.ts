@@ -60,8 +60,7 @@ export const ACK_TIMEOUT: Explanation = {
 };
 
 export const MISSED_HEARTBEATS: Explanation = {
-  mode: 'network_partition',
-  replaces: 'insufficient_evidence',
+  mode: 'insufficient_evidence',
   isFinding: 'in_excerpt',
   cause: 'closed the connection of a client that sent no heartbeats',
   remedy: 'Check whether the client blocks its connection thread, or a proxy drops idle connections',

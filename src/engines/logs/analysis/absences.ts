@@ -2,17 +2,17 @@
  * Groups reports of unreachable nodes into absences. `node-faults.ts` decides whether the node was down, paused or
  * partitioned.
  *
- * Ignores reports from a node that is starting or stopping, reports about a node that had not started yet, and reports
- * that give a different cause.
+ * Ignores reports from a node that is starting or stopping, reports about a node that had not started yet, reports
+ * that give a different cause, and the loss of a leader that handed over its role.
  */
 
 import { type EventType, lastRepeatMs } from '../event.ts';
-import { EDGE_MS, END_MS, OUTAGE_GAP_MS, START_MS } from '../thresholds.ts';
+import { EDGE_MS, END_MS, HANDOVER_MS, OUTAGE_GAP_MS, START_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import { findLeadershipPeriods, type LeadershipPeriod } from './leadership.ts';
 import type { Links } from './links.ts';
 import { createStartupCheck, readyTimes } from './readiness.ts';
-import { indexSpans, widened } from './time-index.ts';
+import { around, indexByTimestamp, indexSpans, widened } from './time-index.ts';
 
 export interface Absence {
   readonly node: number;
@@ -56,7 +56,16 @@ const OTHER_CAUSE_KINDS: ReadonlySet<string | undefined> = new Set([
 
 /** Returns the absences sorted by start time. */
 export function findAbsences(incident: Incident, links: Links): readonly Absence[] {
-  const reports = [...steadyStateReports(incident), ...replacements(incident)].sort((a, b) => a.timeMs - b.timeMs);
+  const transfers = indexByTimestamp(
+    incident.events.filter(({ type, details }) => type === 'leadership_transfer' && details.kind !== 'failed'),
+    ({ system }) => system,
+    incident.meter,
+  );
+  const isHandover = ({ type, system, timeMs }: IncidentEvent): boolean =>
+    (type === 'leader_lost' || type === 'leader_elected') && transfers.has(system, around(timeMs, HANDOVER_MS));
+  const reports = [...steadyStateReports(incident), ...replacements(incident)]
+    .filter((report) => !isHandover(report))
+    .sort((a, b) => a.timeMs - b.timeMs);
   return groupReports(reports, links).map((group) => absenceOf(group, links));
 }
 

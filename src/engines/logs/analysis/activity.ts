@@ -1,7 +1,7 @@
 /** Derives the lifecycle of each node from its own log: restarts, silent periods and the final shutdown. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import { type EventType, INFERRED_RESTART, isFatal, lastRepeatMs } from '../event.ts';
+import { type EventType, isFatal, lastRepeatMs } from '../event.ts';
 import type { Meter } from '../meter.ts';
 import {
   DETECTION_MS,
@@ -159,7 +159,7 @@ function restartsOf(ownEvents: readonly IncidentEvent[], { firstMs = 0 }: NodeLo
     // A supervisor's first message stays known while only its database restarts.
     const before = statement === supervisor?.statement ? supervisor.timeMs : lastSeenMs.get(statement);
     if (details.kind === 'supervisor') supervisor = event;
-    const isRepeated = statement === INFERRED_RESTART || (before !== undefined && timeMs - before > START_REPEATED_MS);
+    const isRepeated = before !== undefined && timeMs - before > START_REPEATED_MS;
     // A slow startup announces that it is ready long after its first line.
     const isLate = timeMs - firstMs > (details.kind === 'ready' ? SLOW_START_MS : LATE_FIRST_START_MS);
     const isFirst = lastSeenMs.size === 0 && (hasStopped || isLate);
@@ -172,7 +172,7 @@ function restartsOf(ownEvents: readonly IncidentEvent[], { firstMs = 0 }: NodeLo
   return restarts;
 }
 
-function silencesOf({ writer, offset, isReversed }: NodeLog): readonly Span[] {
+export function silencesOf({ writer, offset, isReversed }: NodeLog): readonly Span[] {
   const { silences, steps } = writer.clock;
   const all = isReversed
     ? spansIn(steps).map(({ fromMs, untilMs }) => ({ fromMs: untilMs, untilMs: fromMs }))

@@ -3,8 +3,8 @@
 import { namesLeader } from '../event.ts';
 import { EDGE_MS, TIMESTAMP_RESOLUTION_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
-import { findPeriodicGaps } from './periodic-gaps.ts';
-import { around, indexByTimestamp, indexSpans, upTo } from './time-index.ts';
+import { silencesOf } from './activity.ts';
+import { ANY, around, indexByTimestamp, indexSpans, upTo } from './time-index.ts';
 
 export interface LeadershipPeriod {
   /** The Raft group, partition or master name; empty if the log has only one. */
@@ -22,15 +22,20 @@ export interface LeadershipPeriod {
 /** Returns the periods sorted by start time. */
 export function findLeadershipPeriods(incident: Incident): readonly LeadershipPeriod[] {
   const { events, untilMs = Number.POSITIVE_INFINITY, meter } = incident;
-  const pauses = indexSpans(findPeriodicGaps(incident), ({ node }) => node, meter);
+  const silences = incident.writers.map((log) => indexSpans(silencesOf(log), () => ANY, meter));
   // A resumed node first logs the leader that it knew before its pause.
-  const isStale = ({ node, timeMs, details }: IncidentEvent, { fromMs: electedMs }: LeadershipPeriod): boolean =>
+  const isStale = (
+    { node, timeMs, details }: IncidentEvent,
+    { fromMs: electedMs, leader }: LeadershipPeriod,
+  ): boolean =>
     details.term === undefined &&
-    pauses.has(
-      node,
-      { fromMs: timeMs - EDGE_MS, untilMs: timeMs },
-      (gap) => gap.fromMs < electedMs && electedMs < gap.untilMs,
-    );
+    leader !== node &&
+    silences[node]?.has(
+      ANY,
+      around(electedMs, 0),
+      ({ fromMs, untilMs }) => electedMs - fromMs > EDGE_MS && Math.abs(timeMs - untilMs) < EDGE_MS,
+    ) === true &&
+    (details.kind === 'lock_owner' || details.kind === 'lock_held');
   const isHearsay = createHearsayCheck(incident);
   const open = new Map<string, LeadershipPeriod>();
   const leaderships: LeadershipPeriod[] = [];

@@ -4,19 +4,22 @@
  *
  * - If it restarted, its log ended, or it refused connections, it was down: a crash, unless it logged a shutdown.
  * - If it logged nothing and then resumed without a restart, it was paused.
- * - If it kept logging, it was partitioned.
+ * - If both sides kept logging that the other did not answer, it was partitioned (`partitions.ts`).
  *
- * A node without a log can be classified only by a refused connection or a shutdown that it announced to peers.
- * Otherwise it is `unreachable`, for an unknown reason.
+ * A node without a log can be classified only by a refused connection or a shutdown that it announced to peers. Every
+ * other absence is `unreachable`, for an unknown reason.
  */
 import { groupBy } from '../../../kernel/group-by.ts';
+import type { Burst } from '../digest/bursts.ts';
 import type { EventType } from '../event.ts';
 import {
   DETECTION_MS,
   EDGE_MS,
   ISOLATION_REPORT_MS,
+  NODES_MIN,
   QUIET_END_MS,
   REPORTED_PAUSE_MIN_MS,
+  ROLLING_RESTART_STEP_MS,
   SILENCE_OVERLAP_MS,
   START_MS,
   SUSPICION_MS,
@@ -27,7 +30,7 @@ import { type Absence, createObserverChecks, findAbsences, type ObserverChecks }
 import { type Activity, findActivities, type Restart } from './activity.ts';
 import { withCrashTimes } from './crash-times.ts';
 import { findLinks } from './links.ts';
-import { mergePartitions } from './merge-partitions.ts';
+import { findPartitions } from './partitions.ts';
 import { ANY, indexByTimestamp, indexSpans, type Span, TimeIndex, widened } from './time-index.ts';
 
 export interface NodeFault {
@@ -38,15 +41,17 @@ export interface NodeFault {
   readonly untilMs: number;
   /** Supporting events, most relevant first. */
   readonly evidence: readonly IncidentEvent[];
-  /** For a partition: the nodes on the other side. */
+  /** For a partition or an unreachable node: the nodes on the other side. */
   readonly apart: readonly number[];
   /** The time of the node's last line, if that was long before its peers lost contact with it at `fromMs`. */
   readonly lastLineMs?: number;
   /** For a crash: the line of a peer whose connection closed at that moment. */
   readonly closed?: IncidentEvent;
+  /** For a stop: no line reports it, but it is part of a rolling restart. */
+  readonly isUnlogged?: true;
 }
 
-export function findNodeFaults(incident: Incident): readonly NodeFault[] {
+export function findNodeFaults(incident: Incident, bursts: readonly Burst[]): readonly NodeFault[] {
   const { meter } = incident;
   const activities = findActivities(incident);
   const links = findLinks(incident);
@@ -63,10 +68,8 @@ export function findNodeFaults(incident: Incident): readonly NodeFault[] {
       .filter(({ startMs }) => !detected.has(node, { fromMs: startMs - DETECTION_MS, untilMs: startMs }))
       .map((restart) => restartFault(node, restart, { fromMs: restart.downMs }, [])),
   );
-  const all = mergePartitions(
-    withCrashTimes([...mergeDuplicates(classified), ...undetected], links, incident),
-    incident,
-  );
+  const dated = withCrashTimes([...mergeDuplicates(classified), ...undetected], links, incident);
+  const all = findPartitions(dated, incident, bursts);
   // An address that matches no log is assumed to belong to a node that had a fault at that time, if there is one.
   const identified = indexSpans(
     all.filter(({ kind }) => kind !== 'unreachable'),
@@ -81,7 +84,29 @@ export function findNodeFaults(incident: Incident): readonly NodeFault[] {
       other.node !== each.node && (each.kind === 'unreachable' || isStopping(other));
     return identified.has(ANY, widened(each, START_MS), fits);
   };
-  return all.filter((each) => !isExplained(each)).sort((a, b) => a.fromMs - b.fromMs);
+  return withRollingRestart(
+    all.filter((each) => !isExplained(each)).sort((a, b) => a.fromMs - b.fromMs),
+    incident,
+  );
+}
+
+/** Some servers log nothing when they are stopped. Crashes do not hit each node exactly once, and one at a time. */
+function withRollingRestart(faults: readonly NodeFault[], { writers }: Incident): readonly NodeFault[] {
+  const restarts = faults.filter(({ kind, untilMs }) => kind === 'crash' && Number.isFinite(untilMs));
+  const isInTurn = restarts.every(({ node, fromMs, evidence }, index) => {
+    const gapMs = fromMs - (restarts[index - 1]?.untilMs ?? fromMs);
+    return node < writers.length && gapMs >= 0 && gapMs < ROLLING_RESTART_STEP_MS && !evidence.some(isUnplanned);
+  });
+  const nodes = new Set(restarts.map(({ node }) => node));
+  if (!isInTurn || nodes.size < NODES_MIN || nodes.size < Math.max(writers.length, restarts.length)) return faults;
+  return faults.map((fault) => (restarts.includes(fault) ? { ...fault, kind: 'stop', isUnlogged: true } : fault));
+}
+
+const UNPLANNED_KINDS: ReadonlySet<string | undefined> = new Set(['timeout', 'session_expired', 'dcs_unreachable']);
+
+/** A stopped process closes or refuses connections at once. It causes no timeout, and logs no crash. */
+export function isUnplanned({ type, details: { kind } }: IncidentEvent): boolean {
+  return type === 'process_crashed' || UNPLANNED_KINDS.has(kind);
 }
 
 /** Suspicions are confirmed or withdrawn within seconds, so a node that stayed silent much longer was merely idle. */
@@ -208,14 +233,7 @@ function classifyAbsence(absence: Absence, context: AbsenceContext): NodeFault {
       reports.filter((report) => isExplicit(report) || isolationEvents.length > 0).map((report) => report.node),
     ),
   ];
-  return {
-    kind: activity === undefined ? 'unreachable' : 'partition',
-    node,
-    fromMs,
-    untilMs,
-    evidence: [...evidence, ...isolationEvents],
-    apart,
-  };
+  return { kind: 'unreachable', node, fromMs, untilMs, evidence: [...evidence, ...isolationEvents], apart };
 }
 
 /** An idle node may recover from one fault and crash later, with no line between the two. */

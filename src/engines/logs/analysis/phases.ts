@@ -1,8 +1,8 @@
 /** Finds the periods in which each node was starting or stopping. Connection errors are routine in both. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
+import type { Burst } from '../digest/bursts.ts';
 import type { EventType } from '../event.ts';
-import type { LineGroup } from '../key-lines.ts';
 import { EDGE_MS, SLOW_START_MS, START_MS, STOP_ANNOUNCED_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent, NodeLog } from '../timeline/incident.ts';
 import { findActivities, type Restart } from './activity.ts';
@@ -21,7 +21,7 @@ export interface Phases {
   readonly shutdowns: TimeIndex<Phase>;
 }
 
-export function findPhases(incident: Incident, lineGroups: readonly LineGroup[]): Phases {
+export function findPhases(incident: Incident, bursts: readonly Burst[]): Phases {
   const { events, writers, meter } = incident;
   const byWriter = indexByTimestamp(events, ({ node }) => node, meter);
   const runs = findActivities(incident).flatMap(({ node, restarts }) =>
@@ -29,11 +29,7 @@ export function findPhases(incident: Incident, lineGroups: readonly LineGroup[])
   );
   const startups = runs.flatMap((run) => startupOf(run, byWriter));
   const logged = runs.flatMap((run) => shutdownOf(run, byWriter));
-  const shutdowns = [
-    ...logged,
-    ...clusterShutdown(logged, writers),
-    ...keywordShutdowns(lineGroups, writers, byWriter),
-  ];
+  const shutdowns = [...logged, ...clusterShutdown(logged, writers), ...keywordShutdowns(bursts, writers, byWriter)];
   const index = (phases: readonly Phase[]): TimeIndex<Phase> => indexSpans(phases, ({ node }) => node, meter);
   return { runs: index(runs), startups: index(startups), shutdowns: index(shutdowns) };
 }
@@ -98,13 +94,14 @@ const SHUTDOWN_WORDS = /\b(?:shutting down|shutdown|stopping)\b/i;
  * the node takes no further part in its cluster.
  */
 function keywordShutdowns(
-  lineGroups: readonly LineGroup[],
+  bursts: readonly Burst[],
   writers: readonly NodeLog[],
   byWriter: TimeIndex<IncidentEvent>,
 ): readonly Phase[] {
-  const candidates = lineGroups.flatMap(({ level, text, isStartup, timeMs: fromMs, nodes: [node = 0] }): Phase[] => {
-    const untilMs = writers[node]?.lastMs ?? 0;
-    const isNearEnd = fromMs !== undefined && untilMs - fromMs < STOP_ANNOUNCED_MS;
+  const candidates = bursts.flatMap(({ message: { level, text }, trend, fromMs, node }): Phase[] => {
+    const { firstMs, lastMs: untilMs = 0, hasStart } = writers[node] ?? {};
+    const isStartup = firstMs === undefined || (hasStart === true && fromMs - firstMs < START_MS);
+    const isNearEnd = trend === 'new' && untilMs - fromMs < STOP_ANNOUNCED_MS;
     return isNearEnd && level === 0 && !isStartup && SHUTDOWN_WORDS.test(text) ? [{ node, fromMs, untilMs }] : [];
   });
   const isActive = ({ type }: IncidentEvent): boolean =>

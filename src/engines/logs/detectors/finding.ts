@@ -2,16 +2,16 @@
 
 import type { LeadershipPeriod } from '../analysis/leadership.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
-import type { NodeGap } from '../analysis/periodic-gaps.ts';
+import { hullOf, type Span } from '../analysis/time-index.ts';
+import type { RankedBurst } from '../digest/rank-bursts.ts';
+import type { CitedLine } from '../event.ts';
 import type { FailureMode } from '../failure-modes.ts';
-import type { CitedLine, LineGroup } from '../key-lines.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 
 /**
- * The basis of a finding: an explicit log line, a comparison of several logs, keywords in an unrecognized line, or
- * circumstantial evidence.
+ * The basis of a finding: an explicit log line, a comparison of several logs, or circumstantial evidence.
  */
-export type Basis = 'line' | 'logs' | 'words' | 'hint';
+export type Basis = 'line' | 'logs' | 'hint';
 
 export interface Finding {
   readonly mode: FailureMode;
@@ -43,21 +43,14 @@ export interface Finding {
 /** The input of every detector. */
 export interface Situation extends Incident {
   /** Most relevant first. */
-  readonly lineGroups: readonly LineGroup[];
+  readonly bursts: readonly RankedBurst[];
   readonly faults: readonly NodeFault[];
-  readonly gaps: readonly NodeGap[];
   readonly leaderships: readonly LeadershipPeriod[];
 }
 
-/** Returns the time span from the earliest line to the latest. */
-export function spanOf(lines: readonly Pick<CitedLine, 'timeMs'>[]): Pick<Finding, 'fromMs' | 'untilMs'> {
-  let fromMs = Number.POSITIVE_INFINITY;
-  let untilMs = Number.NEGATIVE_INFINITY;
-  for (const { timeMs } of lines) {
-    fromMs = Math.min(fromMs, timeMs);
-    untilMs = Math.max(untilMs, timeMs);
-  }
-  return { fromMs, untilMs };
+/** Returns the time span from the earliest line to the last repeat of any. */
+export function spanOf(lines: readonly (CitedLine & { readonly repeatedForMs?: number })[]): Span {
+  return hullOf(lines.map(({ timeMs, repeatedForMs = 0 }) => ({ fromMs: timeMs, untilMs: timeMs + repeatedForMs })));
 }
 
 /** Also cites the line with the reason: `Cannot open channel to 2` means little without `UnknownHostException`. */

@@ -4,7 +4,6 @@
  * Ignores one node that wrote several logs (different systems, the same startup, or consecutive logs). Also ignores
  * addresses and ports, which can be the same on every machine.
  */
-import { INFERRED_RESTART } from '../event.ts';
 import type { IncidentEvent, NodeLog } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
 
@@ -22,9 +21,7 @@ function sharedIdentityFindings(
   { events, writers }: Situation,
 ): readonly Finding[] {
   const starts = nodes.flatMap((node) => {
-    const start = events.find(
-      (event) => event.node === node && event.type === 'process_started' && event.statement !== INFERRED_RESTART,
-    );
+    const start = events.find((event) => event.node === node && event.type === 'process_started');
     return start === undefined ? [] : [start];
   });
   const [first, second] = starts.filter(

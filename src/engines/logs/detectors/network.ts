@@ -8,7 +8,7 @@
 import { type Contact, findContacts } from '../analysis/contacts.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
 import { createSuccessorFinder } from '../analysis/successors.ts';
-import { ANY, indexByTimestamp, indexSpans, type TimeIndex, widened } from '../analysis/time-index.ts';
+import { ANY, around, indexByTimestamp, indexSpans, type TimeIndex, widened } from '../analysis/time-index.ts';
 import { LONG_ABSENCE_MS, SIMULTANEOUS_MS } from '../thresholds.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
 import { formatDuration, formatNodes } from './wording.ts';
@@ -81,116 +81,44 @@ function pairOf(one: number, other: number): string {
   return `${Math.min(one, other)} ${Math.max(one, other)}`;
 }
 
-/** Handles nodes without a log. Only the connection errors hint at whether they crashed or were partitioned. */
+/** The reports do not show whether the node died, stalled or was cut off, so the finding only restates them. */
 function unreachableFindings(situation: Situation): readonly Finding[] {
-  const unreachable = situation.faults.filter(({ kind }) => kind === 'unreachable');
-  if (unreachable.length === 0) return [];
+  const { faults, events, names, writers } = situation;
   const successorOf = createSuccessorFinder(situation);
   const longestAbsences = new Map<number, number>();
-  for (const { about, details } of situation.events)
+  for (const { about, details } of events)
     longestAbsences.set(about, Math.max(longestAbsences.get(about) ?? 0, details.durationMs ?? 0));
-  const lostTogether = groupSimultaneous(
-    unreachable.filter(
-      (fault) => successorOf([fault]) === undefined && (longestAbsences.get(fault.node) ?? 0) <= LONG_ABSENCE_MS,
-    ),
-  );
-  return unreachable.flatMap((fault): readonly Finding[] => {
+  const unreachable = faults.filter(({ kind, apart }) => kind === 'unreachable' && apart.length > 0);
+  const byObservers = indexSpans(unreachable, ({ apart }) => apart.join(), situation.meter);
+  return unreachable.map((fault): Finding => {
     const { node, apart, fromMs, untilMs, evidence } = fault;
-    const successor = successorOf([fault]);
-    const isClosed = evidence.some(({ details }) => isClosedKind(details.kind));
-    const nodeName = formatNodes([node], situation.names);
+    const lost = byObservers.all(apart.join(), around(fromMs, SIMULTANEOUS_MS)).map((each) => each.node);
+    const name = formatNodes(lost, names);
+    const confirmWith =
+      node < writers.length ? `the network, disk and CPU of ${name}` : `the log of ${name} for that time`;
     const common = {
-      basis: 'hint' as const,
-      nodes: [node, ...apart],
+      basis: 'hint',
+      isRestated: true,
+      nodes: [...lost, ...apart],
       fromMs,
       untilMs,
-      evidence: evidence.slice(0, 6),
-      confirmWith: `the log of ${nodeName} for that time`,
-    };
-    const lostContact = `${formatNodes(apart, situation.names)} lost contact with ${nodeName}`;
-    const absenceMs = longestAbsences.get(node) ?? 0;
+      confirmWith,
+    } as const;
+    const absenceMs = node < writers.length ? 0 : (longestAbsences.get(node) ?? 0);
     if (absenceMs > LONG_ABSENCE_MS) {
-      const cause = `${nodeName} has been unreachable for ${formatDuration(absenceMs)}, but is still a cluster member`;
-      return [{ ...common, mode: 'membership_mistake', score: 0.65, cause }];
+      const cause = `${formatNodes([node], names)} has been unreachable for ${formatDuration(absenceMs)}, but is still a cluster member`;
+      return { ...common, mode: 'membership_mistake', score: 0.65, cause, evidence: evidence.slice(0, 6) };
     }
-    if (successor !== undefined) {
-      const cause = `${lostContact}, and ${formatNodes([successor.about], situation.names)} took over as leader`;
-      return [
-        {
-          ...common,
-          mode: 'node_crash_leader_failover',
-          score: 0.8,
-          cause,
-        },
-      ];
-    }
-    const wasLeader = evidence.some(({ type }) => type === 'leader_lost');
-    if (wasLeader && isClosed) {
-      const cause = `${lostContact}, their leader, whose connections closed at once: it may have died`;
-      return [{ ...common, mode: 'node_crash_leader_failover', score: 0.65, cause }];
-    }
-    const losses = evidence.filter(({ type }) => type === 'leader_lost').map(({ timeMs }) => timeMs);
-    const isSimultaneous = losses.length > 1 && Math.max(...losses) - Math.min(...losses) < SIMULTANEOUS_MS;
-    const starved = {
+    const successor = successorOf([fault]);
+    const takeover =
+      successor === undefined ? '' : `, and ${formatNodes([successor.about], names)} took over as leader`;
+    const cause = `${formatNodes(apart, names)} lost contact with ${name}${takeover}`;
+    return {
       ...common,
-      mode: 'leader_starvation_or_network' as const,
-      score: 0.5,
-      cause: `${lostContact}, their leader, simultaneously: it was starved, or its network failed`,
-    };
-    const together = lostTogether.get(fault) ?? [];
-    if (together.length > 1) return together[0] === fault ? [isolationFinding(together, situation)] : [];
-    // The lines cannot distinguish these causes, so they form one finding with the more likely mode.
-    const cause = isClosed
-      ? `${lostContact}: it died, was partitioned, or changed its address`
-      : `${lostContact}: it was partitioned, stalled, died, or changed its address`;
-    const unreachable = {
-      ...common,
-      mode: isClosed ? 'node_crash' : 'network_partition',
-      score: isClosed ? 0.6 : 0.55,
+      mode: 'insufficient_evidence',
+      score: successor ? 0.8 : 0.55,
       cause,
+      evidence: evidence.slice(0, 6),
     };
-    return [...(isSimultaneous ? [starved] : []), unreachable as Finding];
   });
-}
-
-/** Groups the peers that a single observer lost at about the same time, with no sign that they died or led it. */
-function groupSimultaneous(faults: readonly NodeFault[]): ReadonlyMap<NodeFault, readonly NodeFault[]> {
-  const silent = faults.filter(
-    ({ apart, evidence }) =>
-      apart.length === 1 &&
-      evidence.every(({ type, details }) => type !== 'leader_lost' && !isClosedKind(details.kind)),
-  );
-  const latest = new Map<number | undefined, NodeFault[]>();
-  return new Map(
-    silent
-      .toSorted((a, b) => a.fromMs - b.fromMs)
-      .map((fault) => {
-        const previous = latest.get(fault.apart[0]) ?? [];
-        const group = fault.fromMs - (previous[0]?.fromMs ?? -Infinity) <= SIMULTANEOUS_MS ? previous : [];
-        group.push(fault);
-        latest.set(fault.apart[0], group);
-        return [fault, group];
-      }),
-  );
-}
-
-function isClosedKind(kind: string | undefined): boolean {
-  return kind === 'reset' || kind === 'closed';
-}
-
-/** The loss of several peers at once points to the observer, so the finding must not blame one of them. */
-function isolationFinding(faults: readonly NodeFault[], { names }: Situation): Finding {
-  const peers = faults.map(({ node }) => node);
-  const observer = faults[0]?.apart ?? [];
-  const evidence = faults.flatMap((fault) => fault.evidence.slice(0, 2));
-  return {
-    mode: 'network_partition',
-    basis: 'hint',
-    score: 0.55,
-    cause: `${formatNodes(observer, names)} lost contact with ${formatNodes(peers, names)} at the same time: it was itself partitioned or stalled, or they failed together`,
-    nodes: [...peers, ...observer],
-    ...spanOf(faults.flatMap((fault) => fault.evidence)),
-    evidence: evidence.slice(0, 6),
-    confirmWith: 'the logs of those nodes for that time',
-  };
 }

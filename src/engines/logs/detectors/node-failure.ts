@@ -8,7 +8,6 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
 import { createSuccessorFinder, type SuccessorFinder } from '../analysis/successors.ts';
 import { hullOf, indexByTimestamp, largest } from '../analysis/time-index.ts';
-import { INFERRED_RESTART } from '../event.ts';
 import { ONE_INCIDENT_MS, RECURRENCES_MIN, START_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, withReason } from './finding.ts';
@@ -31,41 +30,8 @@ export function detectNodeFailure(situation: Situation): readonly Finding[] {
     isQuorumLost: situation.events.some(({ type }) => type === 'quorum_lost'),
   };
   return [
-    ...crashGroups(crashes.filter((crash) => !isInferredRestart(crash))).map((group) =>
-      crashFinding(group, situation, facts),
-    ),
-    ...inferredRestartFindings(crashes.filter(isInferredRestart), situation),
+    ...crashGroups(crashes).map((group) => crashFinding(group, situation, facts)),
     ...(stops.length === 0 ? [] : [shutdownFinding(stops, situation)]),
-  ];
-}
-
-/**
- * Whether the restart was only inferred from repeated lines. In such a log, a clean shutdown would go unrecognized too.
- */
-export function isInferredRestart({ evidence }: NodeFault): boolean {
-  return evidence.every(({ statement }) => statement === INFERRED_RESTART);
-}
-
-/** A single inferred restart may be a coincidence, but repeated restarts are not. */
-function inferredRestartFindings(starts: readonly NodeFault[], { names }: Situation): readonly Finding[] {
-  if (starts.length === 0) return [];
-  const nodes = [...new Set(starts.map(({ node }) => node))];
-  const nodeNames = formatNodes(nodes, names);
-  const isRecurring = starts.length >= RECURRENCES_MIN;
-  const cause = isRecurring
-    ? `${nodeNames} restarted ${starts.length} times${nodes.length > 1 ? ' in total' : ''}, judging by repeated startup lines`
-    : `${nodeNames} ${nodes.length > 1 ? 'seem' : 'seems'} to have restarted: after a gap, the log repeats its first lines`;
-  return [
-    {
-      mode: 'node_crash',
-      basis: isRecurring ? 'logs' : 'hint',
-      score: isRecurring ? 0.7 : 0.5,
-      cause,
-      nodes,
-      ...hullOf(starts),
-      evidence: starts.flatMap(({ evidence }) => evidence.slice(0, 1)).slice(0, 5),
-      confirmWith: isRecurring ? 'the last lines before each start' : `whether and why ${nodeNames} exited`,
-    },
   ];
 }
 
@@ -123,7 +89,14 @@ function crashFinding(group: readonly NodeFault[], situation: Situation, facts: 
   }
   if (hasLog) return { ...common, mode: 'node_crash', score: 0.9, cause: `${nodeNames} died` };
   const cause = `${nodeNames} refused connections: the process was not running, or listens at another address`;
-  return { ...common, basis: 'hint', mode: 'node_crash', score: 0.7, cause, confirmWith: `the log of ${nodeNames}` };
+  return {
+    ...common,
+    basis: 'hint',
+    mode: 'insufficient_evidence',
+    score: 0.7,
+    cause,
+    confirmWith: `the log of ${nodeNames}`,
+  };
 }
 
 /** One crash can appear twice: as failed connections and as a leader change. */
@@ -178,11 +151,13 @@ function shutdownFinding(stops: readonly NodeFault[], { names }: Situation): Fin
     count < RECURRENCES_MIN
       ? ''
       : ` up to ${count} times, which a failing liveness probe or service timeout also causes`;
+  const isUnlogged = stops.some((stop) => stop.isUnlogged);
   return {
     mode: 'planned_restart',
-    basis: 'logs',
+    basis: isUnlogged ? 'hint' : 'logs',
     score: 0.8,
-    cause: `${formatNodes(nodes, names)} shut down cleanly${repeats}`,
+    cause: `${formatNodes(nodes, names)} ${isUnlogged ? 'restarted one at a time, as in a rolling restart' : `shut down cleanly${repeats}`}`,
+    ...(isUnlogged && { confirmWith: 'whether an operator stopped them, because no line reports a shutdown' }),
     nodes,
     ...hullOf(stops),
     evidence,

@@ -159,7 +159,7 @@ const RULES: readonly Rule[] = [
     kinds: ['already_registered'],
     score: 0.96,
     isHint: true,
-    description: 'found its id already registered, by its own session from before a restart or by another node',
+    description: 'found its id still registered, by one of its own earlier sessions or by another node',
     confirmWith: 'whether the node starts once its earlier session has expired',
   },
   {
@@ -240,7 +240,7 @@ const RULES: readonly Rule[] = [
     description: 'reported clock skew',
   },
   {
-    mode: 'network_partition',
+    mode: 'insufficient_evidence',
     types: ['member_unreachable'],
     kinds: ['timeout'],
     atLeast: 2,
@@ -379,6 +379,14 @@ const RULES: readonly Rule[] = [
     score: 0.8,
     description:
       'left its consumer group because it did not poll within max.poll.interval.ms, which must exceed the longest processing time',
+  },
+  {
+    mode: 'insufficient_evidence',
+    types: ['term_advanced'],
+    kinds: ['response'],
+    score: 0.83,
+    isHint: true,
+    description: 'lost its leadership, because another member answered it with a higher term',
   },
   { mode: 'stale_read', types: ['stale_read'], score: 0.7, isHint: true, description: 'reported stale reads' },
   {

@@ -24,7 +24,7 @@ export function detectSeparateClusters({ events, names }: Situation): readonly F
   return [
     {
       mode: 'unsafe_bootstrap',
-      basis: idEvents.some(({ statement }) => statement === HEURISTIC_STATEMENT) ? 'words' : 'line',
+      basis: idEvents.some(({ statement }) => statement === HEURISTIC_STATEMENT) ? 'hint' : 'line',
       score: 0.95,
       cause: `${formatMembers(smallest)} formed a separate cluster from ${formatMembers(others.flat())}: their cluster ids differ`,
       nodes: [...last.keys()],

@@ -21,7 +21,9 @@ export function detectSplitBrain(situation: Situation): readonly Finding[] {
     ...twoLeadersInOneTerm(situation),
     ...overlappingPrimaries(situation),
   ];
-  return findings.length > 0 ? findings : discardedWrites(situation);
+  // If the logs show the promotion, `overlappingPrimaries` has decided.
+  const hasPromotion = situation.events.some(({ type }) => type === 'promotion');
+  return findings.length > 0 || hasPromotion ? findings : discardedWrites(situation);
 }
 
 /** Ignores the report if the minority side had paused itself, because systems log the same message when it rejoins. */
@@ -157,7 +159,7 @@ const DEMOTED = new Set(['leader_stepped_down', 'became_follower']);
 const AFTER_FAILOVER = {
   mode: 'split_brain',
   cause:
-    'acted as primary until it was demoted, then fully resynced from another node: the writes that it had accepted meanwhile are lost',
+    'acted as primary until it was demoted, then fully resynced from another node: any writes that it had accepted meanwhile are lost',
   confirmWith: 'when the other node was promoted, and what clients have written here since',
 } as const;
 
@@ -192,7 +194,7 @@ function discardedWrites(situation: Situation): readonly Finding[] {
     return [
       {
         mode,
-        basis: command === undefined ? 'logs' : 'hint',
+        basis: 'hint',
         score: 0.65,
         cause: `${formatNodes([demoted.node], names)} ${cause}`,
         nodes: [demoted.node],

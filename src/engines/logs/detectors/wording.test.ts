@@ -35,7 +35,7 @@ test.each([
 test('reports a single finding for a node that became unreachable for an unknown reason', () => {
   const findings = findingsIn('1:M 22 Nov 2026 10:28:31.000 # Connection with replica 10.0.0.7:6379 lost.');
   expect(findings.map(({ certainty, cause, consequences }) => [certainty, cause, consequences])).toEqual([
-    ['possible', 'n1 lost contact with 10.0.0.7:6379: it was partitioned, stalled, died, or changed its address', []],
+    ['possible', 'n1 lost contact with 10.0.0.7:6379', []],
   ]);
 });
 
@@ -47,26 +47,10 @@ test('cites the exception line together with the error that it explains', () => 
   expect(first).toMatchObject({ mode: 'dns_failure', evidence: [{ line: 1 }, { line: 2 }] });
 });
 
-test('reports a restart inferred from repeated startup lines as no cause, unless it recurs with errors', () => {
-  const start = ['reading rules', 'opening the ledger', 'waiting for carts', 'gate is open'];
-  const work = Array.from({ length: 40 }, (_, index) => `cart ${index} passed`);
-  const at = (time: string, texts: readonly string[]) => texts.map((text) => `2026-11-22 ${time} ${text}`);
-  const [first] = findingsIn(...at('10:00:00', [...start, ...work]), ...at('10:00:30', start));
-  expect(first).toMatchObject({
-    mode: 'insufficient_evidence',
-    cause: expect.stringMatching(/n1 seems to have restarted/),
-  });
-
-  const [recurring] = findingsIn(
-    ...['00', '01', '02', '03'].flatMap((minute) => at(`10:${minute}:00`, [...start, ...work, 'ERROR cart stuck'])),
-  );
-  expect(recurring?.cause).toMatch(/^n1 restarted 3 times/);
-});
-
 test('reports insufficient evidence for an uneventful log in an unknown format', () => {
   const [first] = findingsIn('2026-11-22 10:00:00 INFO a cart passed', '2026-11-22 10:00:09 INFO a cart passed');
   expect(first).toMatchObject({
     mode: 'insufficient_evidence',
-    cause: expect.stringMatching(/a failure cannot be ruled out/),
+    cause: expect.stringMatching(/no line shows whether the servers were working/),
   });
 });

@@ -31,13 +31,17 @@ const CRASH =
 const EXCEPTION = /^(?:Caused by: |Exception in thread .{1,80} )?[a-z][\w$]*(?:\.[\w$]+)+(?:Exception|Error)\b/;
 const COLUMN_MAX = 160;
 
+export function isCrash(line: string): boolean {
+  return CRASH.test(line);
+}
+
 export function isException(line: string): boolean {
   return EXCEPTION.test(line);
 }
 
 /** `line` may include or omit its timestamps. */
 export function levelOf(line: string): Level {
-  if (CRASH.test(line)) return 3;
+  if (isCrash(line)) return 3;
   const begin = line.slice(0, COLUMN_MAX);
   const [, letter, field, mark] = LETTER.exec(begin) ?? [];
   const short = letter ?? field ?? mark;

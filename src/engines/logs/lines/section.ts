@@ -11,7 +11,7 @@ const MARKED = /^(?:[*#=<>~[(-]+\s*)(\S.{0,60}?)\s*[*#=<>~\])-]*:?$|^(\S.{0,60}?
 
 /** Whether a line of this shape could be a section heading. */
 export function mayBeHeading(text: string): boolean {
-  return text.length < 200 && (FENCE.test(text) || headingIn(text) !== undefined);
+  return text.length < 200 && (TAIL.test(text) || FENCE.test(text) || headingIn(text) !== undefined);
 }
 
 export class Sections {
@@ -25,7 +25,8 @@ export class Sections {
   read(text: string, line: number): void {
     const tail = TAIL.exec(text)?.[1];
     if (tail !== undefined) {
-      this.name = nameOf(tail);
+      // The files may differ only in their folders. The reader later removes the parts that all names share.
+      this.name = tail;
     } else if (FENCE.test(text)) {
       this.hasFence = true;
       if (this.heading !== undefined && line - this.heading.line < HEADING_NEAR_LINES) this.name = this.heading.name;
@@ -50,8 +51,6 @@ export class Sections {
 }
 
 function headingIn(line: string): string | undefined {
-  const tail = TAIL.exec(line)?.[1];
-  if (tail !== undefined) return nameOf(tail);
   const [, marked, named] = MARKED.exec(line) ?? [];
   const text = marked ?? named ?? '';
   const words = text.split(/\s+/);

@@ -11,10 +11,12 @@ import type { Term } from './terms.ts';
 
 type CauseFinder = (term: Term, cluster: Cluster) => Cause | undefined;
 
-const FINDERS: readonly CauseFinder[] = [crash, lostLease, lostMajority, pause, rejoin, partition, unknownCause];
+const FINDERS: readonly CauseFinder[] = [crash, lostLease, pause, rejoin, partition, unknownCause];
 
 /** Returns undefined for a planned handover, and for a term that did not end in a failure. */
 export function causeOf(term: Term, cluster: Cluster): Cause | undefined {
+  const majority = lostMajority(term, cluster);
+  if (majority !== undefined) return majority;
   const recent = { fromMs: Math.max(term.fromMs + 1, term.untilMs - TRANSFER_MS), untilMs: term.untilMs };
   if (cluster.last('leadership_transfer', recent) !== undefined) return undefined;
   // A fault before the leader's last renewal did not end its term.
@@ -87,17 +89,29 @@ function rejoin(term: Term, cluster: Cluster): Cause | undefined {
   return { ...onsetAt(line, cluster), trigger: 'rejoin', node: line.peer };
 }
 
-/** A leader steps down when a majority of the members is down. The last of them is the trigger. */
+/** A leader steps down, or is stopped, while a majority of the members is down. The last of them is the trigger. */
 function lostMajority(term: Term, cluster: Cluster): Cause | undefined {
-  const line = cluster.last('leader_stepped_down', term, loggedBy(term.leader));
-  if (line === undefined) return undefined;
-  const down = cluster
-    .faultsIn(around(line.timeMs, 0))
-    .filter(({ kind, node }) => node !== term.leader && (kind === 'crash' || kind === 'pause'));
-  const last = down.at(-1);
-  if (last === undefined || 2 * down.length < Math.max(3, cluster.members.size)) return undefined;
-  const trigger = last.kind === 'crash' ? 'crash' : 'pause';
-  return { estimatedMs: last.closed?.timeMs, latestMs: line.timeMs, line, trigger, node: last.node };
+  const stepDown = cluster.last('leader_stepped_down', { ...term, fromMs: term.fromMs + 1 }, loggedBy(term.leader));
+  const atMs = stepDown?.timeMs ?? (leaderFault('crash', term, cluster) ?? leaderFault('stop', term, cluster))?.fromMs;
+  if (atMs === undefined || cluster.lines.hasSynchronousSet || cluster.lines.takeover === 'promotion') return undefined;
+  const isDown = ({ kind, node, fromMs }: NodeFault): boolean =>
+    node === term.leader
+      ? kind === 'stop'
+      : kind !== 'partition' && kind !== 'unreachable' && (stepDown !== undefined || fromMs < atMs - EDGE_MS);
+  const down = cluster.faultsIn(around(atMs, 0)).filter(isDown);
+  const needed = Math.ceil(Math.max(3, cluster.members.size) / 2);
+  const last = down[needed - 1];
+  if (last === undefined || term.untilMs - atMs < EDGE_MS) return undefined;
+  const line = stepDown ?? (last.evidence[0] as IncidentEvent);
+  const trigger = last.kind === 'crash' || last.kind === 'pause' ? last.kind : undefined;
+  const estimatedMs = last.kind === 'stop' ? last.fromMs : last.closed?.timeMs;
+  return {
+    estimatedMs,
+    latestMs: Math.min(atMs, estimatedMs === undefined ? atMs : estimatedMs + EDGE_MS),
+    line,
+    trigger,
+    node: last.node,
+  };
 }
 
 function partition(term: Term, cluster: Cluster): Cause | undefined {
@@ -105,12 +119,9 @@ function partition(term: Term, cluster: Cluster): Cause | undefined {
   if (onset === undefined) return undefined;
   const host = cluster.host(term.leader);
   const hostsOf = ({ node, apart }: NodeFault): number[] => [node, ...apart].map((each) => cluster.host(each));
-  // Followers also lose a leader that is only slow, so the leader or a monitor must have lost a peer too.
-  const isOwnReport = ({ node, type }: IncidentEvent): boolean =>
-    type === 'suspected_down' || (type === 'member_unreachable' && cluster.host(node) === host);
   const fault = cluster
     .faultsIn({ fromMs: onset.line.timeMs, untilMs: term.untilMs + EDGE_MS })
-    .findLast((each) => each.kind === 'partition' && hostsOf(each).includes(host) && each.evidence.some(isOwnReport));
+    .findLast((each) => each.kind === 'partition' && hostsOf(each).includes(host));
   if (fault === undefined) return undefined;
   const [peer = host, ...others] = hostsOf(fault).filter((each) => each !== host);
   const { leader: node, next } = term;

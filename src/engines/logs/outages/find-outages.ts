@@ -1,30 +1,47 @@
 /**
- * Lists the outages of each product whose log table describes its failover. An outage lasts from the failure that ended
- * a term to the first commit of the next one. Every lookup is indexed, so n events cost O(n log n).
+ * Lists the outages. For a product whose log table describes its failover, one lasts from the failure that ended a term
+ * to the first commit of the next one. Every lookup is indexed, so n events cost O(n log n).
  */
 
-import type { NodeFault } from '../analysis/node-faults.ts';
-import { around } from '../analysis/time-index.ts';
-import { EDGE_MS, IMMEDIATE_FAILURE_MS, NODES_MIN, ONE_INCIDENT_MS } from '../thresholds.ts';
-import type { Incident, IncidentEvent } from '../timeline/incident.ts';
+import { ANY, around, indexByTimestamp, indexSpans } from '../analysis/time-index.ts';
+import type { Situation } from '../detectors/finding.ts';
+import { EDGE_MS, IMMEDIATE_FAILURE_MS, NODES_MIN, ONE_INCIDENT_MS, TRANSFER_MS } from '../thresholds.ts';
+import type { IncidentEvent } from '../timeline/incident.ts';
 import { causeOf } from './causes.ts';
 import { Cluster, loggedBy, matches } from './cluster.ts';
-import { type LoggedOutage, startOf } from './outage.ts';
+import { FAILOVER, type LoggedOutage, startOf } from './outage.ts';
+import { withRefusals } from './refusals.ts';
 import { findReplicaStalls } from './replica-stalls.ts';
 import { findTerms, type Term } from './terms.ts';
 
 /** Returns the outages sorted by start time. */
-export function findOutages(incident: Incident, faults: readonly NodeFault[]): readonly LoggedOutage[] {
-  if (incident.fromMs === undefined) return [];
-  const systems = new Set<string | undefined>(incident.events.map(({ system }) => system));
-  return incident.formats
+export function findOutages(situation: Situation): readonly LoggedOutage[] {
+  const { events, formats, faults, bursts, meter } = situation;
+  if (situation.fromMs === undefined) return [];
+  const systems = new Set<string | undefined>(events.map(({ system }) => system));
+  const failovers = formats
     .filter(({ failover }) => !failover?.except?.some((other) => systems.has(other)))
     .flatMap(({ id, failover }) =>
       failover !== undefined && (systems.has(id) || systems.has(failover.with))
-        ? outagesOf(new Cluster(id, failover, incident, faults))
+        ? outagesOf(new Cluster(id, failover, situation, faults))
         : [],
-    )
-    .sort((a, b) => startOf(a) - startOf(b));
+    );
+  const downtimes = indexSpans(faults, () => ANY, meter);
+  const onsets = indexByTimestamp(
+    bursts.filter(({ isAlarming, trend }) => isAlarming && trend !== 'paused'),
+    () => ANY,
+    meter,
+  );
+  return withRefusals(failovers, situation).map((outage) => {
+    const fromMs = startOf(outage);
+    const missing = downtimes.all(ANY, {
+      fromMs: Math.min(fromMs + EDGE_MS, outage.latestMs),
+      untilMs: Math.max(fromMs, outage.untilMs - EDGE_MS),
+    });
+    const beginning = onsets.all(ANY, { fromMs: fromMs - TRANSFER_MS, untilMs: outage.latestMs + EDGE_MS });
+    const [opening] = beginning.toSorted((a, b) => b.weight - a.weight);
+    return { ...outage, missing: [...new Map(missing.map((fault) => [fault.node, fault])).values()], opening };
+  });
 }
 
 function outagesOf(cluster: Cluster): readonly LoggedOutage[] {
@@ -62,10 +79,18 @@ function failoverOf(term: Term, cluster: Cluster): LoggedOutage | undefined {
   const roles = { leaderBefore: leader, leaderAfter: next?.about, takeoverMs: next && cluster.timeOf(next) };
   // A new leader commits only when its synchronous replicas follow it, so the takeover gives no upper bound.
   const earliestMs = cluster.lines.hasSynchronousSet ? undefined : cause.earliestMs;
-  const outage = { ...cause, ...roles, earliestMs, system: cluster.system, end, untilMs };
+  const outage = { ...cause, ...roles, ...FAILOVER, earliestMs, system: cluster.system, end, untilMs };
   if (next === undefined) return outage;
   if (matches(next, cluster.lines.resumes)) return withLossAtRestart(outage, next, cluster);
-  return next.about === leader ? outage : { ...outage, loss: discardedWrites(term, cluster) };
+  const loss = next.about === leader ? undefined : discardedWrites(term, cluster);
+  if (loss === undefined) return outage;
+  const soon = { fromMs: loss.timeMs, untilMs: loss.timeMs + ONE_INCIDENT_MS };
+  const counted = cluster.first(
+    'log_truncated',
+    soon,
+    ({ node, details }) => node === leader && details.have !== undefined,
+  );
+  return { ...outage, loss, discardedWrites: counted?.details.have };
 }
 
 function firstCommit(takeover: IncidentEvent, cluster: Cluster): IncidentEvent {

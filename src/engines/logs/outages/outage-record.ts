@@ -10,12 +10,16 @@ export function outageRecord(outage: LoggedOutage, { writers, names, fromMs = 0 
   const nameOf = (node = -1): string | undefined => writers[node]?.hostName ?? names.names[node];
   const resolutionMs = writers[line.node]?.writer.clock.resolutionMs ?? 0;
   const isOver = end !== undefined;
+  const length = isOver && estimatedMs !== undefined ? seconds(lengthOf(outage)) : undefined;
+  const min = seconds(takeoverMs - latestMs - resolutionMs, Math.floor);
+  const max = isOver && earliestMs ? seconds(untilMs - earliestMs + resolutionMs, Math.ceil) : undefined;
   return {
     start_s: seconds(startOf(outage) - fromMs),
     ...defined({
-      length_s: isOver && estimatedMs !== undefined ? seconds(lengthOf(outage)) : undefined,
-      min_length_s: seconds(takeoverMs - latestMs - resolutionMs, Math.floor) || undefined,
-      max_length_s: isOver && earliestMs ? seconds(untilMs - earliestMs + resolutionMs, Math.ceil) : undefined,
+      length_s: length,
+      min_length_s: min || undefined,
+      // The last line of one node bounds an outage only if that node's failure began it.
+      max_length_s: max !== undefined && max >= (length ?? min) ? max : undefined,
       ongoing: !isOver || undefined,
       trigger,
       node: nameOf(outage.node),

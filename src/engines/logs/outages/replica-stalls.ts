@@ -7,13 +7,13 @@ import { EDGE_MS, OUTAGE_GAP_MS, SYNC_CONFIRMATION_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Cluster, loggedBy } from './cluster.ts';
 import { onsetAt, timeoutAt } from './onsets.ts';
-import type { Cause, LoggedOutage, Onset } from './outage.ts';
+import { type Cause, FAILOVER, type LoggedOutage, type Onset } from './outage.ts';
 import type { Term } from './terms.ts';
 
 export function findReplicaStalls(term: Term, cluster: Cluster): readonly LoggedOutage[] {
   const { leader } = term;
   const stall = (end: IncidentEvent, cause: Cause | undefined): LoggedOutage[] => {
-    const roles = { leaderBefore: leader, leaderAfter: leader, isReplicaStall: true } as const;
+    const roles = { ...FAILOVER, leaderBefore: leader, leaderAfter: leader, isReplicaStall: true } as const;
     return cause === undefined ? [] : [{ ...cause, ...roles, system: cluster.system, end, untilMs: end.timeMs }];
   };
   const removals = [
@@ -38,6 +38,9 @@ function removalCause(removal: IncidentEvent, term: Term, cluster: Cluster): Cau
   if (lostStore !== undefined)
     return { estimatedMs: lostStore.timeMs, latestMs: timeMs, line: lostStore, trigger: 'partition', node };
   const onset = timeoutOnset(removal, cluster);
+  // The session of a replica that shut down cleanly also expires, but no commit waits for it.
+  const waiting = { fromMs: onset?.estimatedMs ?? timeMs, untilMs: timeMs };
+  if (cluster.faultsIn(waiting).some((each) => each.node === node && each.kind === 'stop')) return undefined;
   if (onset === undefined && fault?.kind === 'crash' && fault.fromMs < timeMs)
     return { earliestMs: fault.lastLineMs ?? fault.fromMs, latestMs: timeMs, line: removal, trigger: 'crash', node };
   if (onset === undefined) return undefined;

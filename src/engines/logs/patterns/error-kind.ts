@@ -86,3 +86,9 @@ export function errorKindOf(message: string): ErrorKind | undefined {
   const lower = message.toLowerCase().replace(GRPC_HANDSHAKE, '');
   return PATTERNS.find(([, pattern]) => pattern.test(lower))?.[0];
 }
+
+/** An error about names or credentials has a cause of its own. The other kinds follow from any failure of the peer. */
+export function namesOwnReason(message: string): boolean {
+  const kind = errorKindOf(message);
+  return kind === 'auth' || kind === 'forbidden' || kind === 'dns';
+}

@@ -86,3 +86,20 @@ const IS_WORD = Uint8Array.from({ length: 256 }, (_, code) =>
 export function shapeText(message: string): string {
   return message.slice(0, SHAPE_LENGTH_MAX).replace(/[A-Za-z0-9_\u0080-\uffff]*\d[A-Za-z0-9_\u0080-\uffff]*/g, MASK);
 }
+
+const STATUS_LABEL = String.raw`HTTP/\S{1,9}" |\bstatus(?:[ _-]?code)?"?[=:] ?"?`;
+const MASKED_STATUS = new RegExp(`(${STATUS_LABEL})<\\*>`, 'i');
+const FAILED_STATUS = new RegExp(`(?:${STATUS_LABEL})([45]\\d\\d)\\b`, 'i');
+
+/** Whether lines of this shape have the status of an HTTP request. */
+export function hasStatus(shape: string): boolean {
+  return MASKED_STATUS.test(shape);
+}
+
+export function failedStatusIn(message: string): number | undefined {
+  return Number(FAILED_STATUS.exec(message)?.[1]) || undefined;
+}
+
+export function withStatus(shape: string, status: number): string {
+  return shape.replace(MASKED_STATUS, (_, label) => `${label}${status}`);
+}

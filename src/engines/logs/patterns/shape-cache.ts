@@ -3,13 +3,13 @@
  * cache is shared by all logs.
  */
 
-import { mayHaveClusterId } from '../heuristics/cluster-id.ts';
 import { objectStart, timeFieldOf } from '../lines/json-line.ts';
 import { type Level, levelOf } from '../lines/level.ts';
 import { mayBeHeading } from '../lines/section.ts';
 import { isWrappedLine } from '../lines/wrapped-line.ts';
 import type { LogFormat } from '../log-format.ts';
-import { SHAPE_LENGTH_MAX, shapeText } from './message-shape.ts';
+import { mayHaveClusterId } from './cluster-id.ts';
+import { hasStatus, SHAPE_LENGTH_MAX, shapeText } from './message-shape.ts';
 import { type IndexedRow, indexRows, rowsFor } from './row-index.ts';
 
 export interface MessageShape {
@@ -27,6 +27,7 @@ export interface MessageShape {
   readonly mayHaveClusterId: boolean;
   /** Whether the message may be a section heading. */
   readonly isHeading: boolean;
+  readonly hasStatus: boolean;
 }
 
 export interface ShapeCache {
@@ -47,8 +48,9 @@ export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
       const text = message();
       const objectAt = objectStart(text);
       const timeField = objectAt === 0 ? timeFieldOf(text) : undefined;
+      const masked = shapeText(text);
       const shape: MessageShape = {
-        text: shapeText(text),
+        text: masked,
         rows: rowsFor(index, text.slice(0, SHAPE_LENGTH_MAX)),
         isJson: objectAt >= 0,
         timeField: timeField === undefined ? undefined : Buffer.from(timeField),
@@ -56,6 +58,7 @@ export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
         level: levelOf(text),
         mayHaveClusterId: mayHaveClusterId(text),
         isHeading: mayBeHeading(text),
+        hasStatus: hasStatus(masked),
       };
       if (shapes.size >= SHAPES_MAX) shapes.clear();
       shapes.set(key, shape);

@@ -1,6 +1,6 @@
 /**
  * Records the time, the writer and the message template of every line while logs are parsed, in 12 bytes per line.
- * Queries by time, node, level or template scan this index and read only the lines that they return.
+ * The digest, and queries by time, node, level or template, scan this index and read only the lines that they return.
  *
  * The logs of a call share one index, in which each log has a range of rows. The pages are shared memory, so that a
  * server can keep them between calls without copying.
@@ -35,7 +35,12 @@ export function pageOf(buffer: SharedArrayBuffer): IndexPage {
   return { times: new Float64Array(buffer, 0, PAGE_ROWS), kinds: new Uint32Array(buffer, 8 * PAGE_ROWS, PAGE_ROWS) };
 }
 
-export class LineIndex {
+export interface LineTable {
+  readonly buffers: readonly SharedArrayBuffer[];
+  readonly templates: Templates;
+}
+
+export class LineIndex implements LineTable {
   readonly buffers: SharedArrayBuffer[] = [];
   readonly templates = { texts: LEVELS.map(() => ''), levels: [...LEVELS] };
   rows = 0;

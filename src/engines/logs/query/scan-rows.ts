@@ -1,20 +1,9 @@
 /** Selects rows of a line index by corrected time, node and level. A scan takes about 10 ns per row. */
+import { groupBy } from '../../../kernel/group-by.ts';
 import type { Level } from '../lines/level.ts';
+import { isInPeriod, type Period } from '../period.ts';
+import type { Incident } from '../timeline/incident.ts';
 import { type IndexPage, PAGE_ROWS, WRITER_BITS, WRITER_MASK } from './line-index.ts';
-
-export const DAY_MS = 86_400_000;
-
-export interface Period {
-  readonly fromMs: number;
-  readonly untilMs: number;
-  /** The period recurs on every earlier and later day. */
-  readonly isDaily?: boolean;
-}
-
-export function isInPeriod({ fromMs, untilMs, isDaily }: Period, ms: number): boolean {
-  if (isDaily !== true) return ms >= fromMs && ms <= untilMs;
-  return ms - fromMs - Math.floor((ms - fromMs) / DAY_MS) * DAY_MS <= untilMs - fromMs;
-}
 
 export interface IndexedWriter {
   readonly node: number;
@@ -46,6 +35,22 @@ export interface RowRange {
   readonly writers: readonly IndexedWriter[];
 }
 
+/** Returns the rows of each log. The node is -1 for a log that has neither timestamps nor known messages. */
+export function rowRangesOf({ logs, writers }: Incident): readonly RowRange[] {
+  const pairs = writers.flatMap(({ sources }, node) => sources.map((source) => ({ source, node })));
+  const nodesBySource = groupBy(pairs, ({ source }) => source);
+  return logs.map(({ rows: { from, until, firstMs }, writers: own }, source) => ({
+    from,
+    until,
+    writers: own.map(({ clock }, writer): IndexedWriter => {
+      const node = nodesBySource.get(source)?.[writer]?.node ?? -1;
+      if (clock.firstMs === undefined) return { node, shiftMs: 0, firstMs: UNDATED };
+      const correctedMs = clock.firstMs - (writers[node]?.offset.offsetMs ?? 0);
+      return { node, shiftMs: correctedMs - (firstMs[writer] ?? 0), firstMs: correctedMs };
+    }),
+  }));
+}
+
 export type RowVisitor = (row: number, timeMs: number, template: number, node: number) => void;
 
 export function scanRows(
@@ -64,7 +69,7 @@ export function scanRows(
       if (levelMin > 0 && (levels[template] as Level) < levelMin) continue;
       const writer = writers[kind & WRITER_MASK] as IndexedWriter;
       const ownMs = times[row & (PAGE_ROWS - 1)] as number;
-      const timeMs = Number.isNaN(ownMs) ? writer.firstMs : ownMs + writer.shiftMs;
+      const timeMs = Number.isNaN(ownMs) || writer.firstMs === UNDATED ? writer.firstMs : ownMs + writer.shiftMs;
       if (period !== undefined && (timeMs === UNDATED || !isInPeriod(period, timeMs))) continue;
       if (nodes === undefined || writers.length === 1 || nodes.has(writer.node))
         visit(row, timeMs, template, writer.node);

@@ -1,14 +1,15 @@
 /** Checks a finding as a whole against the logs: who witnessed it, who still heard from the node, and what followed. */
 
 import { type Contact, findContacts } from '../analysis/contacts.ts';
-import type { NodeFault } from '../analysis/node-faults.ts';
+import { isUnplanned, type NodeFault } from '../analysis/node-faults.ts';
 import { ANY, indexByTimestamp, indexSpans, type TimeIndex, widened } from '../analysis/time-index.ts';
 import type { Finding, Situation } from '../detectors/finding.ts';
 import { formatDuration, formatNodes } from '../detectors/wording.ts';
-import { INFERRED_RESTART } from '../event.ts';
-import type { FailureMode } from '../failure-modes.ts';
-import { type CitedLine, citedLine, isEvent } from '../key-lines.ts';
+import { type CitedLine, namesLeader } from '../event.ts';
+import { isDisruption } from '../event-groups.ts';
+import { type FailureMode, SYMPTOM_MODES } from '../failure-modes.ts';
 import {
+  CLUSTER_SHUTDOWN_MS,
   DETECTION_MS,
   EPISODE_GAP_MS,
   FLAPPING_WINDOW_MS,
@@ -16,20 +17,20 @@ import {
   RECURRENCE_MS,
   RECURRENCES_MIN,
   SEVERE_STALL_MS,
-  SIMULTANEOUS_MS,
   SLOW_START_MS,
   START_MS,
   SUSPENSION_MIN_MS,
 } from '../thresholds.ts';
-import type { IncidentEvent } from '../timeline/incident.ts';
-import { createMaintenanceCheck } from './maintenance-objections.ts';
-import { isDisruption, type Objection } from './objection.ts';
+import { type IncidentEvent, isEvent } from '../timeline/incident.ts';
+import type { Objection } from './objection.ts';
 
 interface Context extends Situation {
   /** Keyed by the sender. */
   readonly contacts: TimeIndex<Contact>;
   /** Keyed by the writer. */
   readonly disruptions: TimeIndex<IncidentEvent>;
+  /** Starts, shutdowns and recoveries, keyed by the writer. */
+  readonly lifecycle: TimeIndex<IncidentEvent>;
   readonly faultsByNode: TimeIndex<NodeFault>;
   /** For each node that came up and crashed afterward, the time of its last successful start. */
   readonly readyBeforeCrashMs: ReadonlyMap<number, number>;
@@ -38,41 +39,46 @@ interface Context extends Situation {
   readonly errors: TimeIndex<{ readonly timeMs: number }>;
 }
 
+const LIFECYCLE_EVENTS: ReadonlySet<string> = new Set(['process_started', 'shutdown_requested']);
+
 type FindingCheck = (finding: Finding, context: Context) => Objection | undefined;
 
 const CHECKS: readonly FindingCheck[] = [
+  checkClusterShutdown,
   checkUnwitnessedRestart,
   checkSuperseded,
-  checkInferredRestart,
-  checkDeparture,
-  checkMomentaryLoss,
   checkBootstrapElection,
   checkStillHeard,
-  checkOneSidedPartition,
   checkUndisturbedCluster,
   checkSingleClockSample,
   checkStalledClient,
-  checkInaccessibleFile,
   checkHarmlessSymptom,
   checkEndedByItself,
 ];
 
 /** Returns a function that finds the first objection to a finding. */
 export function createFindingCheck(situation: Situation): (finding: Finding) => Objection | undefined {
-  const { events, faults, lineGroups, meter } = situation;
+  const { events, faults, bursts, meter } = situation;
   const disruptions = events.filter(isDisruption);
+  const lifecycle = events.filter(
+    (event) => isRecovery(event) || (event.node === event.about && LIFECYCLE_EVENTS.has(event.type)),
+  );
   const context: Context = {
     ...situation,
     contacts: indexByTimestamp(findContacts(situation), ({ sender }) => sender, meter),
     disruptions: indexByTimestamp(disruptions, ({ node }) => node, meter),
+    lifecycle: indexByTimestamp(lifecycle, ({ node }) => node, meter),
     faultsByNode: indexSpans(faults, ({ node }) => node, meter),
     readyBeforeCrashMs: findReadyBeforeCrash(events),
     hasDisruption: disruptions.length > 0,
-    errors: indexByTimestamp(lineGroups.filter(({ level }) => level >= 2).map(citedLine), () => ANY, meter),
+    errors: indexByTimestamp(
+      bursts.filter(({ message }) => message.level >= 2),
+      () => ANY,
+      meter,
+    ),
   };
-  const checks = [createMaintenanceCheck(situation), ...CHECKS];
   return (finding) =>
-    checks.reduce<Objection | undefined>((found, check) => found ?? check(finding, context), undefined);
+    CHECKS.reduce<Objection | undefined>((found, check) => found ?? check(finding, context), undefined);
 }
 
 function findReadyBeforeCrash(events: readonly IncidentEvent[]): ReadonlyMap<number, number> {
@@ -90,9 +96,40 @@ function findReadyBeforeCrash(events: readonly IncidentEvent[]): ReadonlyMap<num
   return found;
 }
 
+/** The last node of a cluster that is being stopped loses its peers first. Many servers do not log their own exit. */
+function checkClusterShutdown(
+  { mode, basis, nodes, fromMs, evidence }: Finding,
+  context: Context,
+): Objection | undefined {
+  const { writers, lifecycle } = context;
+  if (basis === 'line' || !(DOWN_MODES.has(mode) || SYMPTOM_MODES.has(mode))) return undefined;
+  const soon = { fromMs, untilMs: fromMs + CLUSTER_SHUTDOWN_MS };
+  const isStopping = ({ node }: CitedLine): boolean => {
+    const { hasStart, firstMs = 0, lastMs = 0 } = writers[node] ?? {};
+    if (lifecycle.has(node, soon, ({ type }) => type === 'shutdown_requested')) return true;
+    // An excerpt ends where its author cut it, and a startup that cannot connect also ends its log with these errors.
+    const last = lifecycle.findLast(node, { fromMs: fromMs - CLUSTER_SHUTDOWN_MS, untilMs: fromMs });
+    const isStarting = last?.type === 'process_started' && last.details.kind !== 'ready';
+    return (hasStart === true || fromMs - firstMs > SLOW_START_MS) && !isStarting && lastMs - fromMs < DETECTION_MS;
+  };
+  // The log of a lost node shows whether it was shut down.
+  const hasLostLog = nodes.some((node) => node < writers.length && evidence.every((line) => line.node !== node));
+  const hasRecovered = writers.some((_, node) => lifecycle.has(node, soon, isRecovery));
+  const isClosed = (line: CitedLine): boolean => isEvent(line) && !isUnplanned(line) && isStopping(line);
+  return evidence.length > 0 && !hasLostLog && !hasRecovered && evidence.every(isClosed)
+    ? { effect: 'dismiss', reason: 'connections closed just before a shutdown or the end of the log' }
+    : undefined;
+}
+
+function isRecovery(event: IncidentEvent): boolean {
+  return (
+    namesLeader(event) || ['member_recovered', 'member_joined', 'became_follower', 'promotion'].includes(event.type)
+  );
+}
+
 /** An exit that a successful start followed must not hide a later exit, after which the node stayed down. */
 function checkSuperseded({ mode, basis, evidence }: Finding, { readyBeforeCrashMs }: Context): Objection | undefined {
-  const isWeak = (mode === 'node_crash' && basis === 'hint') || (mode === 'configuration_mistake' && basis === 'words');
+  const isWeak = mode === 'node_crash' && basis === 'hint';
   const isSuperseded = ({ node, timeMs }: CitedLine): boolean => timeMs < (readyBeforeCrashMs.get(node) ?? 0);
   return isWeak && evidence.length > 0 && evidence.every(isSuperseded)
     ? { effect: 'dismiss', reason: 'the node started successfully afterward' }
@@ -120,36 +157,11 @@ function checkUnwitnessedRestart(finding: Finding, { names, errors }: Context): 
   };
 }
 
-/** An idle node that resumes its work repeats earlier lines too. */
-function checkInferredRestart({ evidence }: Finding): Objection | undefined {
-  const isInferred = evidence.some((line) => isEvent(line) && line.statement === INFERRED_RESTART);
-  return isInferred ? { effect: 'doubt', reason: 'no startup message confirms a restart' } : undefined;
-}
-
 const DOWN_MODES: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'node_crash',
   'node_crash_leader_failover',
   'quorum_loss',
 ]);
-
-/** A member that leaves on purpose is removed without a timeout or a failed connection. */
-function checkDeparture({ basis, mode, evidence, nodes }: Finding, { names }: Context): Objection | undefined {
-  const isPlainLeave = (line: CitedLine): boolean =>
-    isEvent(line) && line.type === 'member_left' && (line.details.kind ?? line.details.reason) === undefined;
-  if (basis !== 'hint' || mode !== 'network_partition' || !evidence.every(isPlainLeave)) return undefined;
-  return { effect: 'dismiss', reason: `${formatNodes(nodes.slice(0, 1), names)} left the cluster without an error` };
-}
-
-/** A peer that answers again at once has neither crashed nor been partitioned. */
-function checkMomentaryLoss(finding: Finding, { faultsByNode, names }: Context): Objection | undefined {
-  const { mode, basis, nodes } = finding;
-  if (basis !== 'hint' || !(DOWN_MODES.has(mode) || mode === 'network_partition')) return undefined;
-  const [fault] = faultsByNode.all(nodes[0] ?? -1, finding);
-  // Only a logged recovery extends an outage beyond its last report.
-  const hasRecovered = fault?.kind === 'unreachable' && fault.evidence.every(({ timeMs }) => timeMs < fault.untilMs);
-  if (!hasRecovered || fault.evidence.length > 1 || fault.untilMs - fault.fromMs >= SIMULTANEOUS_MS) return undefined;
-  return { effect: 'dismiss', reason: `${formatNodes([fault.node], names)} was reachable again within a second` };
-}
 
 /** Events that show that a node was still starting or joining. */
 const JOIN_EVENTS: ReadonlySet<string> = new Set([
@@ -189,19 +201,6 @@ function checkStillHeard(finding: Finding, { contacts, faultsByNode, names }: Co
 /** Other contact events can name a node on the word of a third one. */
 function isDirectContact({ sender, event: { type, peer } }: Contact): boolean {
   return type === 'member_recovered' || (sender === peer && (type === 'term_advanced' || type.startsWith('vote_')));
-}
-
-/** Both sides of a partition notice it. */
-function checkOneSidedPartition(finding: Finding, { disruptions, writers, names }: Context): Objection | undefined {
-  const { mode, basis, nodes } = finding;
-  if (basis !== 'logs' || (mode !== 'network_partition' && mode !== 'partial_partition')) return undefined;
-  const [node = 0, ...others] = nodes;
-  const hasComplained = (each: number): boolean =>
-    each >= writers.length || disruptions.has(each, widened(finding, DETECTION_MS));
-  const quiet = [[node], others].find((side) => side.length > 0 && !side.some(hasComplained));
-  return quiet === undefined
-    ? undefined
-    : { effect: 'doubt', reason: `${formatNodes(quiet, names)} reported no problem` };
 }
 
 /** Roles also change on an operator's command. A failure would have left a timeout, an election or a lost peer. */
@@ -245,22 +244,6 @@ function checkStalledClient({ mode, evidence: [first] }: Finding, context: Conte
   };
 }
 
-const FILE_ERRORS = [
-  [/AccessDenied|Permission denied|used by another process|cannot access the file/, 'was locked or protected'],
-  [/NoSuchFile|No such file/, 'was missing'],
-] as const;
-
-/** A server gives up its data directory after any I/O exception, including those that a working disk causes. */
-function checkInaccessibleFile({ mode, basis, nodes }: Finding, { lineGroups, names }: Context): Objection | undefined {
-  if (mode !== 'disk_error' || basis !== 'hint') return undefined;
-  const own = lineGroups.filter((group) => group.nodes.some((node) => nodes.includes(node)));
-  const [, problem] = FILE_ERRORS.find(([pattern]) => own.some(({ text }) => pattern.test(text))) ?? [];
-  if (problem === undefined) return undefined;
-  const cause = `${formatNodes(nodes, names)} stopped because a data file ${problem}`;
-  const confirmWith = 'the permissions of that file, and which process opened or deleted it';
-  return { effect: 'doubt', reason: `a file ${problem}`, instead: { mode: 'node_crash', cause, confirmWith } };
-}
-
 /** Events that a busy machine causes while its cluster keeps working. */
 const DELAY_EVENTS: ReadonlySet<string> = new Set(['heartbeat_late', 'slow_apply', 'overload']);
 
@@ -284,20 +267,6 @@ const LASTING_MODES: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'auth_failure',
   'dns_failure',
   'membership_mistake',
-]);
-
-/** Failure modes whose weak evidence also appears in healthy clusters. */
-const SYMPTOM_MODES: ReadonlySet<FailureMode> = new Set<FailureMode>([
-  'insufficient_evidence',
-  'network_partition',
-  'quorum_loss',
-  'dcs_unavailable',
-  'replica_lost',
-  'election_failed',
-  'stale_leader',
-  'disk_stall',
-  'overload',
-  'deadlock',
 ]);
 
 /** Checks whether the writers kept running for a long time without repeating the message. */

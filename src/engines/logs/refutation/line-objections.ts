@@ -7,6 +7,7 @@ import type { Phases } from '../analysis/phases.ts';
 import { ANY, around, indexByTimestamp, since } from '../analysis/time-index.ts';
 import { formatDuration, formatNodes } from '../detectors/wording.ts';
 import { type EventType, isFatal, lastRepeatMs } from '../event.ts';
+import { CONNECTIVITY_EVENTS, isDisruption, SLOWNESS_EVENTS } from '../event-groups.ts';
 import {
   DETECTION_MS,
   EDGE_MS,
@@ -16,12 +17,11 @@ import {
   SEVERE_STALL_MS,
   SLOW_START_MS,
   SLOW_WRITES_TOLERATED,
-  STALE_REPORT_MS,
   START_MS,
   SUSPENSION_MIN_MS,
 } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
-import { CONNECTIVITY_EVENTS, isDisruption, type Objection, SLOWNESS_EVENTS } from './objection.ts';
+import type { Objection } from './objection.ts';
 
 type LineCheck = (event: IncidentEvent) => Objection | undefined;
 
@@ -38,7 +38,6 @@ export function findLineObjections(incident: Incident, phases: Phases): Readonly
   apply(shutdownCheck(incident, phases));
   apply(abortCheck());
   apply(startupCheck(incident, phases));
-  apply(firstContactCheck(incident, phases));
   apply(laterSuccessCheck(incident, phases));
   apply(abortedRecoveryCheck(incident));
   apply(suspensionCheck(incident));
@@ -126,25 +125,6 @@ function startupCheck({ writers }: Incident, { startups, runs }: Phases): LineCh
   };
 }
 
-/** While a cluster forms, a node reports a peer as unreachable until shortly after their first contact. */
-function firstContactCheck({ events, writers, meter }: Incident, { startups, runs }: Phases): LineCheck {
-  const contacts = indexByTimestamp(
-    events.filter(({ type }) => PEER_SUCCESSES.has(type)),
-    ({ node, about }) => `${node} ${about}`,
-    meter,
-  );
-  return (event) => {
-    const { type, node, about, timeMs, details } = event;
-    const isClosed = type === 'member_unreachable' && (details.kind === 'refused' || details.kind === 'reset');
-    const run = isClosed && about >= writers.length ? runs.find(node, around(timeMs, 0)) : undefined;
-    if (run === undefined || !startups.has(node, run)) return undefined;
-    const contact = contacts.find(`${node} ${about}`, { fromMs: run.fromMs, untilMs: run.fromMs + SLOW_START_MS });
-    return contact !== undefined && lastRepeatMs(event) <= contact.timeMs + STALE_REPORT_MS
-      ? { effect: 'dismiss', reason: 'the peer was not up yet' }
-      : undefined;
-  };
-}
-
 /** A server that expires a session has lost a client, not its own session. */
 function checkRole({ details }: IncidentEvent): Objection | undefined {
   return details.kind === 'client_session_expired' ? ABOUT_A_CLIENT : undefined;
@@ -200,7 +180,8 @@ function laterSuccessCheck({ events, names, meter }: Incident, { runs }: Phases)
     const delay = formatDuration(line.timeMs - timeMs);
     const reason = `${about === node ? 'the node started or joined' : `${formatNodes([about], names)} was reached`} ${delay} later`;
     const isRetry = line.timeMs <= (run?.untilMs ?? 0) && line.timeMs - timeMs < ONE_INCIDENT_MS;
-    if (isRetry) return { effect: 'dismiss', reason, line };
+    // A credential is not corrected by a retry.
+    if (isRetry && !CREDENTIAL_KINDS.has(details.kind)) return { effect: 'dismiss', reason, line };
     if (details.kind !== 'already_registered') return { effect: 'doubt', reason, line };
     const cause = `${formatNodes([node], names)} failed to start because its own earlier session was still registered, and started ${delay} later, once that session had expired`;
     return { effect: 'doubt', reason, line, instead: { mode: 'node_crash', cause } };

@@ -5,7 +5,7 @@
  */
 
 import type { Detector, Finding, Situation } from '../detectors/finding.ts';
-import type { CitedLine } from '../key-lines.ts';
+import type { CitedLine } from '../event.ts';
 import { UNCONFIRMED_SLOWNESS_SCORE } from '../thresholds.ts';
 import { createFindingCheck } from './finding-objections.ts';
 import type { Objection } from './objection.ts';

@@ -2,6 +2,7 @@
  * Loads the incidents in `runs/` and `cases/`. Each file starts with a header:
  *
  * - `first:` the modes accepted as the top finding.
+ * - `quotes:` words of the line that the top finding must cite first, if it may name no cause.
  * - `never:` the modes that must not be reported.
  * - `clocks:` the clock offset of each log in ms.
  * - `source:` the origin of a public incident, whose names, times and ids were changed.
@@ -12,6 +13,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { KnownIncident } from './mutations.ts';
 
 export interface TestIncident extends KnownIncident {
+  readonly quotes: string;
   readonly never: readonly string[];
   readonly clocks: readonly number[];
 }
@@ -25,6 +27,7 @@ export function readRuns(folder = 'runs'): readonly TestIncident[] {
     return {
       name: file,
       accept: headerValues('first'),
+      quotes: headerValues('quotes').join(' '),
       never: headerValues('never'),
       clocks: headerValues('clocks').map(Number),
       logs: logs.map((text) => {

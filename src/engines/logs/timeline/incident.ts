@@ -7,14 +7,14 @@
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import { type LogEvent, namesLeader } from '../event.ts';
+import { type CitedLine, type LogEvent, namesLeader } from '../event.ts';
 import type { LogFormat } from '../log-format.ts';
 import { type Meter, UNMETERED } from '../meter.ts';
+import type { Period } from '../period.ts';
 import type { LogWriter, SourceLog } from '../read-log.ts';
 import { BEGINS_WITH_START_MS, ORDER_TOLERANCE_MS, SAME_LOSS_MS } from '../thresholds.ts';
 import { type ClockOffset, estimateOffsets } from './clock-offsets.ts';
 import { UNDATED_MS, withoutReportTimes, withZones } from './log-times.ts';
-import { findMissingMember } from './missing-member.ts';
 import { type NodeNames, nameNodes } from './names.ts';
 import { joinNodeLogs } from './node-logs.ts';
 import type { NodeEvent } from './shared-moments.ts';
@@ -33,7 +33,7 @@ export interface Incident {
   /** Every loop that is not linear in the events charges its steps here. */
   readonly meter: Meter;
   /** The requested time range, if the caller restricted it. */
-  readonly period?: { readonly fromMs: number; readonly untilMs: number };
+  readonly period?: Period;
 }
 
 export interface NodeLog {
@@ -66,6 +66,18 @@ export interface IncidentEvent extends LogEvent {
   readonly timeMs: number;
 }
 
+/** Whether a format recognized the line. */
+export function isEvent(line: CitedLine): line is IncidentEvent {
+  return 'type' in line;
+}
+
+const EXCERPT_LINES_MAX = 100;
+
+/** People paste the lines around a problem, so nothing in an excerpt is routine. */
+export function isExcerpt({ logs }: Incident): boolean {
+  return logs.reduce((sum, { lines }) => sum + lines, 0) < EXCERPT_LINES_MAX;
+}
+
 export function assembleIncident(
   parsed: readonly SourceLog[],
   formats: readonly LogFormat[],
@@ -74,19 +86,14 @@ export function assembleIncident(
 ): Incident {
   const logs = withZones(withYears(parsed.map(withoutReportTimes)));
   const joined = joinNodeLogs(logs, formats, nodeNames);
-  const resolvedNames = nameNodes(joined);
+  const names = nameNodes(joined);
   const writers = joined.flatMap(({ log, sources, machine }) =>
     log.writers.map((writer) => ({ sources, writer, machine: log.writers.length === 1 ? machine : '' })),
   );
   const nodeEvents = joined.flatMap(({ log }, index) =>
-    log.events.map((event) => resolveEvent(event, index, resolvedNames, writers)),
+    log.events.map((event) => resolveEvent(event, index, names, writers)),
   );
   meter(nodeEvents.length);
-  const missing = findMissingMember(nodeEvents, resolvedNames.names, writers);
-  const names =
-    missing === undefined
-      ? resolvedNames
-      : { ...resolvedNames, names: resolvedNames.names.with(missing.node, missing.name) };
   const starts = startsOf(nodeEvents, writers);
   const clocks = writers.map(({ writer }, node) => ({
     startedMs: starts[node],
@@ -103,7 +110,8 @@ export function assembleIncident(
     return {
       name: names.names[node] as string,
       host: colocated[0] ?? node,
-      hostName: colocated.length > 1 ? machine : undefined,
+      // The bare number of `redis-1` and `sentinel-1` is no name.
+      hostName: colocated.length > 1 && /\D/.test(machine) ? machine : undefined,
       sources,
       writer,
       offset,

@@ -14,7 +14,6 @@ export function shiftLog(log: SourceLog, shiftsMs: readonly number[]): SourceLog
     ...log,
     writers: log.writers.map((writer, index) => ({ ...writer, clock: shiftClock(writer.clock, shiftsMs[index] ?? 0) })),
     events: log.events.map(shift),
-    shapes: log.shapes.map((shape) => ({ ...shape, location: shift(shape.location) })),
   };
 }
 

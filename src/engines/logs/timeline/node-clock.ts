@@ -3,7 +3,6 @@
 import { nearestYear } from '../../../kernel/calendar.ts';
 import { inNearestYear, type Timestamp } from '../lines/timestamp.ts';
 import { SILENCE_MIN_MS } from '../thresholds.ts';
-import type { PeriodicGap } from './periodic-messages.ts';
 
 export interface NodeClock {
   /** The most recent timestamp; undefined before the first. */
@@ -21,8 +20,6 @@ export interface NodeClock {
   silences: number[];
   /** Backward jumps, in the same encoding. */
   steps: number[];
-  /** The silences in which a periodic message was due. */
-  gaps: PeriodicGap[];
   yearsAdded: number;
   /** UTC offset of the most recent time zone. */
   zoneMs: number;
@@ -58,7 +55,6 @@ export function shiftClock(clock: NodeClock, byMs: number): NodeClock {
     nowMs: nowMs === undefined ? undefined : move(nowMs),
     silences: silences.map(move),
     steps: steps.map(move),
-    gaps: clock.gaps.map((gap) => ({ ...gap, untilMs: move(gap.untilMs) })),
   };
 }
 
@@ -73,7 +69,6 @@ export function newNodeClock(): NodeClock {
     resolutionMs: 1,
     silences: [],
     steps: [],
-    gaps: [],
     yearsAdded: 0,
     zoneMs: 0,
   };
@@ -147,7 +142,6 @@ export function joinClocks(clocks: readonly NodeClock[]): NodeClock {
       .filter(({ fromMs, untilMs }) => Number.isFinite(fromMs) && Number.isFinite(untilMs))
       .flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]),
     steps: clocks.flatMap(({ steps }) => steps),
-    gaps: clocks.flatMap(({ gaps }) => gaps),
     yearsAdded: 0,
     zoneMs: 0,
   };

@@ -5,7 +5,6 @@
  * and its supervisor count as one node, because they start and fail together.
  */
 import { groupBy } from '../../../kernel/group-by.ts';
-import { INFERRED_RESTART, type LogEvent } from '../event.ts';
 import type { LogFormat } from '../log-format.ts';
 import type { LogWriter, SourceLog } from '../read-log.ts';
 import { TIMESTAMPED_SHARE_MIN } from '../thresholds.ts';
@@ -76,12 +75,7 @@ interface Member extends Origin {
 }
 
 function startsOf({ events }: SourceLog): readonly (number | undefined)[] {
-  return events.filter(isLoggedStart).map(({ atMs }) => atMs);
-}
-
-/** A restart that is only inferred has the time of that log's next line, which differs among the logs of one server. */
-function isLoggedStart({ type, statement }: LogEvent): boolean {
-  return type === 'process_started' && statement !== INFERRED_RESTART;
+  return events.filter(({ type }) => type === 'process_started').map(({ atMs }) => atMs);
 }
 
 /** A log is compared with this many servers of its machine and logs of each, which bounds the work. */
@@ -191,11 +185,7 @@ function joinLogs(logs: readonly SourceLog[]): JoinedLog {
   for (const [system, lines] of writers.flatMap((writer) => [...writer.systems]))
     systems.set(system, (systems.get(system) ?? 0) + lines);
   const ownNames = new Set(writers.flatMap((writer) => [...writer.ownNames]));
-  const hasLoggedStart = logs.some((log) => log.events.some(isLoggedStart));
-  const events = logs
-    .flatMap((log) => withMonotonicTimes(log.events))
-    .filter(({ event }) => !hasLoggedStart || event.statement !== INFERRED_RESTART)
-    .sort((a, b) => a.atMs - b.atMs);
+  const events = logs.flatMap((log) => withMonotonicTimes(log.events)).sort((a, b) => a.atMs - b.atMs);
   // A sidecar keeps logging while the server is down, so only logs with known messages show that the node was running.
   const known = writers.filter((writer) => writer.systems.size > 0 && writer.clock.firstMs !== undefined);
   const clock = joinClocks((known.length > 0 ? known : writers).map((writer) => writer.clock));

@@ -1,0 +1,54 @@
+/** Checks the brief answer about each recorded incident against the write probe and the known cause. */
+import { afterAll, expect, test } from 'vitest';
+import { createLogFolders } from '../../tools/interpret-logs/testdata/log-folders.ts';
+import { loadIncidents, loadLogs } from './recordings.ts';
+
+const { write, call, remove } = createLogFolders();
+afterAll(remove);
+
+const briefOf = (id: string) =>
+  call({ paths: [write(loadLogs('incidents', id))], response_format: 'brief' }, { form: 'limited' });
+
+test.each(loadIncidents())('$id', async ({ id, outages: [real], decisive }) => {
+  const brief = await briefOf(id);
+  const text = JSON.stringify(brief);
+  expect(Buffer.byteLength(text)).toBeLessThan(4096);
+  for (const words of decisive) expect(text).toContain(words);
+  expect(brief.findings.map(({ mode }) => mode).join()).not.toMatch(/partition|split_brain|process_pause/);
+  if (real === undefined) return expect(brief.outages).toBeUndefined();
+  const { started_at = '', min_length_s = 0, length_s = min_length_s } = brief.outages?.[0] ?? {};
+  expect(Math.abs(Date.parse(started_at) - Date.parse(real.started_at))).toBeLessThan(5000);
+  expect(Math.abs(length_s / real.length_s - 1)).toBeLessThan(0.3);
+});
+
+test.each([
+  ['etcd-transfer', 'leadership_transfer', 'transfer'],
+  ['kafka-rolling-restart', 'planned_restart', 'restart'],
+])('%s is a %s, which takes one row of the digest', async (id, mode, trend) => {
+  const { findings, digest = [] } = await briefOf(id);
+  expect(findings[0]?.mode).toBe(mode);
+  expect(digest.filter((row) => row.trend === trend)).toHaveLength(1);
+});
+
+test('a lost quorum lists every missing member', async () => {
+  const { summary, outages } = await briefOf('zookeeper-fast-restart');
+  expect(summary).toContain('zk-1, zk-2 and zk-3 went down without a logged shutdown');
+  expect(outages?.[0]?.missing).toHaveLength(3);
+});
+
+test('a node that has not returned is unresolved', async () => {
+  expect((await briefOf('redis-disk')).unresolved).toContain('redis-1 exited with a fatal error, and has not returned');
+});
+
+test('a rollback gives the number of discarded writes', async () => {
+  const { summary, outages } = await call({ paths: [write(loadLogs('set2', 'mongodb-w1'))] });
+  expect(outages?.[0]?.discarded_writes).toBe(69);
+  expect(summary).toContain('69 unreplicated writes were rolled back');
+});
+
+test('the page has a strip for each row of the digest', async () => {
+  const paths = [write(loadLogs('incidents', 'mongodb-connections'))];
+  const { page_html = '', digest = [] } = await call({ paths, include: ['page_html'] });
+  expect(page_html.match(/ per second · /g)).toHaveLength(digest.length);
+  expect(page_html).toContain('new · 09:26:10 to 09:26:48 · 2,482 ×');
+});

@@ -1,0 +1,144 @@
+/**
+ * Finds the outages in which the servers kept running: a run of refusals, an alarm that blocks writes, or a pause in the
+ * log of writes that begins with an error.
+ */
+import { groupBy } from '../../../kernel/group-by.ts';
+import { ANY, around, indexSpans, type Span, widened } from '../analysis/time-index.ts';
+import type { Situation } from '../detectors/finding.ts';
+import type { RankedBurst } from '../digest/rank-bursts.ts';
+import { isAboutWrites } from '../digest/vocabulary.ts';
+import { type CitedLine, type EventDetails, lastRepeatMs } from '../event.ts';
+import { DETECTION_MS, EDGE_MS, OUTAGE_GAP_MS, SEVERE_STALL_MS } from '../thresholds.ts';
+import { hostOf, type IncidentEvent } from '../timeline/incident.ts';
+import { type LoggedOutage, startOf } from './outage.ts';
+
+interface Run extends Span {
+  readonly basis: LoggedOutage['basis'];
+  readonly line: CitedLine;
+  /** Undefined if the run lasts to the end of the logs. */
+  readonly end: CitedLine | undefined;
+  readonly nodes: readonly number[];
+}
+
+/** Returns the failovers and the runs, of which those that overlap are joined. */
+export function withRefusals(failovers: readonly LoggedOutage[], situation: Situation): readonly LoggedOutage[] {
+  const { bursts, faults, meter } = situation;
+  const runs = [
+    ...bursts.filter(({ isRefusal }) => isRefusal).map((burst) => runOf('refusals', burst)),
+    ...alarmRuns(situation),
+    ...bursts.filter((burst) => isStalledTraffic(burst, situation)).map((burst) => runOf('silence', burst)),
+  ].sort((a, b) => a.fromMs - b.fromMs);
+  const downtimes = indexSpans(faults, ({ node }) => hostOf(node, situation), meter);
+  const spans = failovers.map((outage) => ({ fromMs: startOf(outage), untilMs: outage.untilMs, outage }));
+  const known = indexSpans(spans, () => ANY, meter);
+  const outages = new Set(failovers);
+  for (const run of joinRuns(runs)) {
+    const { fromMs, untilMs, nodes } = run;
+    const isSymptom = (fault: Span): boolean =>
+      fault.fromMs <= fromMs + EDGE_MS && untilMs <= fault.untilMs + DETECTION_MS;
+    const hosts = nodes.map((node) => hostOf(node, situation));
+    const isLeader = (leader = -1): boolean => hosts.includes(hostOf(leader, situation));
+    const failover = known.find(
+      ANY,
+      widened(run, EDGE_MS),
+      (span) => span.fromMs > fromMs + EDGE_MS && isLeader(span.outage.leaderBefore),
+    )?.outage;
+    if (failover !== undefined && outages.delete(failover)) {
+      const { end, untilMs: resumedMs, leaderBefore, leaderAfter, loss, system } = failover;
+      const ending = leaderAfter === leaderBefore && untilMs > resumedMs ? {} : { end, untilMs: resumedMs };
+      outages.add({
+        ...outageOf(run, situation),
+        ...ending,
+        leaderBefore,
+        leaderAfter,
+        loss,
+        system,
+        scope: 'cluster',
+      });
+    } else if (
+      !known.has(ANY, around(fromMs, EDGE_MS), (span) => isSymptom(span) || !isLeader(span.outage.leaderAfter))
+    ) {
+      const outage = outageOf(run, situation);
+      // A member that is cut off or restarting refuses its clients, which then use the others.
+      const isExcused = hosts.every((host) => downtimes.has(host, widened(run, DETECTION_MS), isSymptom));
+      const isFollower = outage.scope === 'node' && outage.leaderBefore !== undefined;
+      if (!isExcused && (run.basis === 'refusals' || !isFollower)) outages.add(outage);
+    }
+  }
+  return [...outages].sort((a, b) => startOf(a) - startOf(b));
+}
+
+function runOf(basis: Run['basis'], burst: RankedBurst): Run {
+  const { fromMs, untilMs, nodes, last, isOngoing } = burst;
+  return { basis, fromMs, untilMs, nodes, line: burst, end: isOngoing ? undefined : last };
+}
+
+/** Clients also pause, so a gap in the log of their writes is an outage only if trouble begins with it. */
+function isStalledTraffic(burst: RankedBurst, { bursts, faults, meter }: Situation): boolean {
+  const { trend, message, maintenance, isAboutPeer, fromMs, untilMs } = burst;
+  if (trend !== 'paused' || maintenance || isAboutPeer || untilMs - fromMs < SEVERE_STALL_MS) return false;
+  if (message.level > 0 || !isAboutWrites(message.text)) return false;
+  meter(bursts.length);
+  const onset = { fromMs: fromMs - SEVERE_STALL_MS, untilMs: Math.min(untilMs, fromMs + DETECTION_MS) };
+  const troubles = [...faults, ...bursts.filter((other) => other.isAlarming && other.trend !== 'paused')];
+  return troubles.some((other) => other.fromMs >= onset.fromMs && other.fromMs <= onset.untilMs);
+}
+
+/** An alarm lasts until it is cleared. Without such a message, it lasts as long as it repeats. */
+function alarmRuns({ events }: Situation): readonly Run[] {
+  // A disk that is nearly full blocks writes only if its product says so.
+  const blocks = ({ explanation, kind }: EventDetails): boolean =>
+    explanation ? !explanation.isAmbiguous : kind !== 'disk';
+  const alarms = events.filter(
+    ({ type, details }) => type === 'alarm_cleared' || (type === 'alarm_raised' && blocks(details)),
+  );
+  return [...groupBy(alarms, ({ about, details }) => `${about} ${details.kind}`).values()].flatMap((same) => {
+    const isCleared = same.some(({ type }) => type === 'alarm_cleared');
+    const series: IncidentEvent[][] = [];
+    for (const event of same) {
+      const last = series.at(-1)?.at(-1);
+      const isOpen = last?.type === 'alarm_raised' && (isCleared || event.timeMs - lastRepeatMs(last) <= OUTAGE_GAP_MS);
+      if (isOpen) series.at(-1)?.push(event);
+      else if (event.type === 'alarm_raised') series.push([event]);
+    }
+    return series.flatMap((all): Run[] => {
+      const [line, last] = [all[0], all.at(-1)] as [IncidentEvent, IncidentEvent];
+      const run = { fromMs: line.timeMs, untilMs: lastRepeatMs(last), nodes: [line.about], line };
+      const end = { ...last, line: last.lastLine ?? last.line };
+      return run.untilMs - run.fromMs < EDGE_MS ? [] : [{ ...run, basis: 'alarm', end }];
+    });
+  });
+}
+
+/** Refusals are the strongest evidence, so they give the basis of the runs that they overlap. */
+function joinRuns(runs: readonly Run[]): readonly Run[] {
+  const joined: Run[] = [];
+  for (const run of runs) {
+    const last = joined.at(-1);
+    if (last === undefined || run.fromMs > last.untilMs + EDGE_MS) joined.push(run);
+    else {
+      const { untilMs, end } = run.untilMs > last.untilMs ? run : last;
+      const main = last.basis === 'silence' || (last.basis === 'alarm' && run.basis === 'refusals') ? run : last;
+      const nodes = [...new Set([...main.nodes, ...(run.basis === last.basis ? run.nodes : [])])];
+      joined[joined.length - 1] = { ...main, fromMs: last.fromMs, untilMs, end, nodes };
+    }
+  }
+  return joined;
+}
+
+function outageOf({ basis, fromMs, untilMs, nodes, line, end }: Run, situation: Situation): LoggedOutage {
+  const { leaderships, writers, meter } = situation;
+  meter(leaderships.length);
+  const hosts = new Set(nodes.map((node) => hostOf(node, situation)));
+  const isSameSystem = ({ system }: IncidentEvent): boolean =>
+    writers.some(({ host, writer }) => hosts.has(host) && writer.systems.has(system));
+  const leaders = leaderships
+    .filter((each) => each.fromMs <= fromMs && fromMs <= each.untilMs && isSameSystem(each.event))
+    .map(({ leader }) => leader);
+  const own = leaders.find((leader) => hosts.has(hostOf(leader, situation)));
+  const leader = own ?? leaders[0];
+  const isEverywhere = writers.length > 1 && writers.every(({ host }) => hosts.has(host));
+  const scope = own !== undefined || isEverywhere ? 'cluster' : 'node';
+  const times = { estimatedMs: fromMs, latestMs: fromMs, untilMs };
+  return { ...times, basis, scope, line, end, nodes, node: own ?? nodes[0], leaderBefore: leader, leaderAfter: leader };
+}

@@ -1,0 +1,22 @@
+/** The time range that a caller selected. */
+
+export const DAY_MS = 86_400_000;
+
+export interface Period {
+  readonly fromMs: number;
+  readonly untilMs: number;
+  /** The period recurs on every earlier and later day. */
+  readonly isDaily?: boolean;
+}
+
+export function isInPeriod({ fromMs, untilMs, isDaily }: Period, ms: number): boolean {
+  if (isDaily !== true) return ms >= fromMs && ms <= untilMs;
+  return ms - fromMs - Math.floor((ms - fromMs) / DAY_MS) * DAY_MS <= untilMs - fromMs;
+}
+
+export function overlapsPeriod(period: Period | undefined, span: Pick<Period, 'fromMs' | 'untilMs'>): boolean {
+  if (period === undefined || isInPeriod(period, span.fromMs)) return true;
+  const days = period.isDaily === true ? Math.ceil((span.fromMs - period.fromMs) / DAY_MS) : 0;
+  const nextMs = period.fromMs + days * DAY_MS;
+  return span.fromMs <= nextMs && nextMs <= span.untilMs;
+}

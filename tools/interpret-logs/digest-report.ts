@@ -1,0 +1,208 @@
+/** Reports the digest, the key lines that it ranks, and the trouble that lasts to the end of the logs. */
+
+import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
+import { formatNodes } from '../../src/engines/logs/detectors/wording.ts';
+import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { RankedBurst } from '../../src/engines/logs/digest/rank-bursts.ts';
+import type { DigestRow } from '../../src/engines/logs/digest/rows.ts';
+import { saysRefused } from '../../src/engines/logs/digest/vocabulary.ts';
+import { type CitedLine, EVENT_TYPES, isFatal } from '../../src/engines/logs/event.ts';
+import { describeAbsence } from '../../src/engines/logs/outages/outage-finding.ts';
+import { EDGE_MS } from '../../src/engines/logs/thresholds.ts';
+import { UNDATED_MS } from '../../src/engines/logs/timeline/log-times.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { groupBy } from '../../src/kernel/group-by.ts';
+import { describeDominantValue } from './dominant-value.ts';
+import type { Quotes } from './excerpts.ts';
+import { shorten } from './query/line-text.ts';
+import type { LogReport } from './schema.ts';
+import { formatEntryTime, formatTime } from './times.ts';
+
+const KEY_LINES_MAX = 40;
+const OTHERS_MAX = 2;
+/** Some of these lines turn out to continue the first line of their row. */
+const OTHERS_READ = 6;
+const FLOOD_LINES_MIN = 20;
+const FLOODS_MAX = 5;
+const SAMPLE_LINES = 50;
+const MESSAGE_LENGTH_MAX = 220;
+const OTHER_LENGTH_MAX = 130;
+const UNRESOLVED_MAX = 3;
+
+/** Returns one burst per message: the unexplained ones, and then the most relevant others. */
+export function chooseKeyLines({ situation: { bursts }, unexplained }: Interpretation): readonly RankedBurst[] {
+  const relevant = bursts.filter(
+    ({ trend, weight, message }) => trend !== 'paused' && (weight > 0 || message.level + message.types.size > 0),
+  );
+  return [
+    ...groupBy(
+      [...unexplained.filter(({ trend }) => trend !== 'paused'), ...relevant],
+      ({ message }) => message.text,
+    ).values(),
+  ]
+    .slice(0, KEY_LINES_MAX)
+    .flatMap((same) => same.slice(0, 1))
+    .sort((a, b) => a.timeMs - b.timeMs || a.source - b.source || a.line - b.line);
+}
+
+export function keyLineRow(
+  burst: RankedBurst,
+  interpretation: Interpretation,
+  { cite }: Quotes,
+): LogReport['key_lines'][number] {
+  const { situation, unexplained } = interpretation;
+  const { nodes, count, timeMs, message, weight } = burst;
+  const [type] = [...message.types].filter((each) => each !== 'identity');
+  return {
+    ...cite(burst),
+    nodes: nodes.map((node) => situation.names.names[node] ?? ''),
+    count,
+    weight: Math.round(weight * 10) / 10,
+    ...defined({
+      time: timeMs === UNDATED_MS ? undefined : formatTime(timeMs, situation),
+      means: type === undefined ? undefined : (explainedMeaning(burst, interpretation) ?? EVENT_TYPES[type]),
+      unexplained: unexplained.includes(burst) || undefined,
+    }),
+  };
+}
+
+/** The description of the event type could contradict a finding that an explanation restated, or overstate a lag. */
+function explainedMeaning(
+  { source, line, message }: RankedBurst,
+  { situation, findings }: Interpretation,
+): string | undefined {
+  const { explanation, kind = '' } =
+    situation.events.find((event) => event.line === line && event.source === source)?.details ?? {};
+  const contradicts = explanation?.replaces !== undefined && findings.some(({ mode }) => mode === explanation.mode);
+  if (contradicts) return `the node ${explanation.cause}`;
+  const isLag = message.types.has('replication_error') && ['replication_lag', 'catchup_stalled'].includes(kind);
+  return isLag ? 'a replica is lagging' : undefined;
+}
+
+const UNRECOGNIZED_MAX = { errors: 3, all: 500 };
+
+/** Returns one line per unrecognized message: those that look like errors first, and the rarest among them. */
+export function unrecognizedLines({ situation }: Interpretation, which: 'errors' | 'all'): readonly RankedBurst[] {
+  const isError = ({ message }: RankedBurst): number => Number(message.level > 1 || saysRefused(message.text));
+  const unknown = situation.bursts.filter(({ message, trend }) => message.types.size === 0 && trend !== 'paused');
+  return [...new Map(unknown.toReversed().map((burst) => [burst.message.text, burst])).values()]
+    .filter((burst) => which === 'all' || isError(burst) === 1)
+    .sort(
+      (a, b) => isError(b) - isError(a) || a.message.count - b.message.count || a.source - b.source || a.line - b.line,
+    )
+    .slice(0, UNRECOGNIZED_MAX[which]);
+}
+
+/** Returns the lines that the rows quote, and those that they sample. */
+export function linesOfDigest(rows: readonly DigestRow[]): { quoted: CitedLine[]; sampled: CitedLine[] } {
+  return {
+    quoted: rows.flatMap((row) => [row.head, ...companionsOf(row)]),
+    sampled: floodsOf(rows).flatMap((burst) => burst.sample(SAMPLE_LINES)),
+  };
+}
+
+function floodsOf(rows: readonly DigestRow[]): readonly RankedBurst[] {
+  const isFlood = ({ count, trend, maintenance }: RankedBurst): boolean =>
+    count >= FLOOD_LINES_MIN && trend !== 'paused' && maintenance === undefined;
+  return rows
+    .map(({ head }) => head)
+    .filter(isFlood)
+    .slice(0, FLOODS_MAX);
+}
+
+/** The first message of a row often names the action that caused the others. */
+function companionsOf({ head, others }: DigestRow): readonly RankedBurst[] {
+  if (head.trend === 'paused' || head.maintenance !== undefined) return [];
+  const earliest = others.reduce((first, each) => (each.fromMs < first.fromMs ? each : first), head);
+  return [...new Set([...others.slice(0, 1), earliest, ...others.slice(1, OTHERS_READ)])].filter(
+    (each) => each !== head,
+  );
+}
+
+/** Returns the rows in chronological order. */
+export function digestField(
+  rows: readonly DigestRow[],
+  situation: Situation,
+  quotes: Quotes,
+): NonNullable<LogReport['digest']> {
+  const floods = floodsOf(rows);
+  const timeOf = (ms: number): string | undefined =>
+    ms === UNDATED_MS ? undefined : formatEntryTime(ms, situation).slice(0, -4);
+  const timesOf = ({ fromMs, untilMs }: Pick<RankedBurst, 'fromMs' | 'untilMs'>) =>
+    defined({ first: timeOf(fromMs), last: timeOf(untilMs) === timeOf(fromMs) ? undefined : timeOf(untilMs) });
+  const entries = rows.map((row, index) => {
+    const { head, others } = row;
+    const { maintenance, trend, isOngoing } = head;
+    const all = maintenance === undefined ? [head] : [head, ...others];
+    const fromMs = maintenance === undefined ? head.fromMs : maintenance.fromMs + EDGE_MS;
+    const untilMs = all.reduce((last, each) => Math.max(last, each.untilMs), head.untilMs);
+    const also = companionsOf(row)
+      .filter((other) => !quotes.continues(head, other))
+      .slice(0, OTHERS_MAX);
+    const dominant = floods.includes(head)
+      ? describeDominantValue(head.sample(SAMPLE_LINES).map(quotes.textOf))
+      : undefined;
+    const entry = {
+      rank: index + 1,
+      trend:
+        maintenance === undefined
+          ? trend
+          : maintenance.stopped.length > 0
+            ? ('restart' as const)
+            : ('transfer' as const),
+      ...timesOf({ fromMs, untilMs }),
+      ...defined({ ongoing: (isOngoing && maintenance === undefined) || undefined }),
+      count: all.reduce((sum, { count }) => sum + count, 0),
+      nodes: [...new Set(maintenance?.stopped.length ? maintenance.stopped : head.nodes)].map(
+        (node) => situation.names.names[node] ?? '',
+      ),
+      at: quotes.placeOf(head),
+      excerpt: shorten(
+        quotes.messageOf(head),
+        trend === 'paused' || maintenance ? OTHER_LENGTH_MAX : MESSAGE_LENGTH_MAX,
+      ),
+      ...defined({
+        continuation: trend === 'paused' || maintenance ? undefined : quotes.cite(head).continuation,
+        dominant: dominant && shorten(dominant, MESSAGE_LENGTH_MAX),
+        also:
+          also.length === 0
+            ? undefined
+            : also.map((other) => ({
+                count: other.count,
+                ...defined({ last: timesOf(other).last }),
+                excerpt: shorten(quotes.messageOf(other), OTHER_LENGTH_MAX),
+              })),
+        other_messages: others.length - also.length || undefined,
+      }),
+    };
+    return { fromMs, entry };
+  });
+  return entries.sort((a, b) => a.fromMs - b.fromMs).map(({ entry }) => entry);
+}
+
+/** Returns one clause for each member that is still missing, and for each alarming message that still repeats. */
+export function describeUnresolved({ situation, digest }: Interpretation, quotes: Quotes): readonly string[] {
+  const { events, faults, names, writers, period, untilMs = 0 } = situation;
+  if (period !== undefined && period.untilMs < untilMs) return [];
+  const missing = faults.filter((fault) => fault.node < writers.length && fault.untilMs === Number.POSITIVE_INFINITY);
+  const lifecycle = events.filter(
+    (event) => event.node === event.about && (isFatal(event) || event.type === 'process_started'),
+  );
+  const exited = [...new Map(lifecycle.map((event) => [event.node, event])).values()].filter(
+    (event) =>
+      isFatal(event) &&
+      (writers[event.node]?.lastMs ?? 0) - event.timeMs < EDGE_MS &&
+      missing.every(({ node }) => node !== event.node),
+  );
+  const repeating = digest.map(({ head }) => head).filter(({ isOngoing, isAlarming }) => isOngoing && isAlarming);
+  return [
+    ...missing.map((fault) => `${formatNodes([fault.node], names)} ${describeAbsence(fault)}, and has not returned`),
+    ...(writers.length > 1 ? exited : []).map(
+      ({ node }) => `${formatNodes([node], names)} exited with a fatal error, and has not returned`,
+    ),
+    ...repeating.map(
+      (burst) =>
+        `the message of ${quotes.placeOf(burst)} ${burst.trend === 'paused' ? 'has not resumed' : 'still repeats'}`,
+    ),
+  ].slice(0, UNRESOLVED_MAX);
+}
