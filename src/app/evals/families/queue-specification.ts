@@ -21,7 +21,7 @@ export const queueSpecification: Family = {
  */
 const QUEUES = ['compares', 'asks whether leased', 'takes all', 'leases again'] as const;
 
-export interface QueueSetup {
+interface QueueSetup {
   readonly queue: (typeof QUEUES)[number];
   readonly jobs: number;
   readonly workers: number;
@@ -143,11 +143,11 @@ function pack(fields: Fields, { jobs, leases }: QueueSetup): number {
   return state;
 }
 
-export function hasTooManyResults(state: number, setup: QueueSetup): boolean {
+function hasTooManyResults(state: number, setup: QueueSetup): boolean {
   return unpack(state, setup).jobs.some(([, , results]) => results > setup.tolerated);
 }
 
-export function queueSteps(state: number, setup: QueueSetup): number[] {
+function queueSteps(state: number, setup: QueueSetup): number[] {
   const { jobs, workers } = unpack(state, setup);
   const next: Fields[] = [];
   for (const [j, [phase, lease, results]] of jobs.entries()) {

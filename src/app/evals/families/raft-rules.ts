@@ -19,7 +19,7 @@ const MISSING = [
 ] as const;
 type Missing = (typeof MISSING)[number];
 
-export const RAFT_PROPERTIES = {
+const RAFT_PROPERTIES = {
   OnePrimaryPerTerm: 'no two primaries are in the same term',
   LogMatching: 'two logs that have an entry of the same index and term are the same up to it',
   LeaderCompleteness: 'every primary has all entries that were committed by a primary of a lower term than its own',
@@ -36,7 +36,7 @@ const LIKELY_VIOLATED: Partial<Readonly<Record<Missing, readonly Property[]>>> =
   log_not_durable: ['LeaderCompleteness', 'StateMachineSafety'],
 };
 
-export interface RaftSetup {
+interface RaftSetup {
   readonly servers: number;
   readonly maxTerm: number;
   readonly maxLog: number;
@@ -155,7 +155,7 @@ function stateOf(text: string): State {
   };
 }
 
-export function initialRaftStates({ servers }: RaftSetup): string[] {
+function initialRaftStates({ servers }: RaftSetup): string[] {
   return upTo(servers).map((others) =>
     textOf({
       servers: upTo(servers).map((index) => ({ term: 0, isPrimary: false, isMember: index >= others, log: [] })),
@@ -165,7 +165,7 @@ export function initialRaftStates({ servers }: RaftSetup): string[] {
   );
 }
 
-export function raftSteps(text: string, setup: RaftSetup): string[] {
+function raftSteps(text: string, setup: RaftSetup): string[] {
   const state = stateOf(text);
   const { servers } = state;
   const next: State[] = servers.flatMap((server, i) => [
@@ -247,7 +247,7 @@ function restarts(state: State, i: number, { missing }: RaftSetup): State[] {
   return missing === 'log_not_durable' ? [{ ...withServer(state, i, { ...server, log: [] }), hasRestarted: true }] : [];
 }
 
-export function violatesRaft(text: string, property: Property): boolean {
+function violatesRaft(text: string, property: Property): boolean {
   const { servers, committed } = stateOf(text);
   const primaries = servers.filter(({ isPrimary }) => isPrimary);
   switch (property) {

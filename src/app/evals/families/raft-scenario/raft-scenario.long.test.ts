@@ -1,4 +1,4 @@
-/** `answer-keys.test.ts` checks that each reference scenario passes, and `baselines.test.ts` that a generic one fails. */
+/** `answer-keys.long.test.ts` checks that each reference scenario passes. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { ToolExecutor } from '../../../../runtime/threads/tool-executor.ts';
