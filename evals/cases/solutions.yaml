@@ -71,7 +71,7 @@ cases:
     calls:
       - tool: prepare_handoff
         input:
-          to: 03-database-design
+          agents: [01-system-design-fundamentals, 03-database-design, 06-message-queues]
           reason: The settings of PostgreSQL are a matter of that database.
           conversation: [{ kind: question, text: Which synchronous_standby_names fits two of four standbys? }]
         finds: { agent: handoff.to }

@@ -6,6 +6,8 @@ export interface JunitTest {
   readonly seconds: number;
   /** Absent for a test that passed. */
   readonly problem?: { readonly kind: 'failure' | 'error' | 'skipped'; readonly message: string } | undefined;
+  /** A remark on a test that passed. */
+  readonly output?: string;
 }
 
 export interface JunitSuite {
@@ -24,9 +26,10 @@ function renderSuite({ name, tests }: JunitSuite): string {
   return `<testsuite name="${attribute(name)}" ${counts}>\n${tests.map((test) => renderTest(name, test)).join('\n')}\n</testsuite>`;
 }
 
-function renderTest(suite: string, { name, seconds, problem }: JunitTest): string {
+function renderTest(suite: string, { name, seconds, problem, output = '' }: JunitTest): string {
   const start = `<testcase classname="${attribute(suite)}" name="${attribute(name)}" time="${seconds.toFixed(3)}"`;
-  if (problem === undefined) return `${start}/>`;
+  if (problem === undefined)
+    return output === '' ? `${start}/>` : `${start}><system-out>${attribute(output)}</system-out></testcase>`;
   return `${start}><${problem.kind} message="${attribute(problem.message)}"/></testcase>`;
 }
 

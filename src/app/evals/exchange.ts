@@ -5,8 +5,8 @@
  * ID, and an `answers.json` template. Submissions are parsed leniently (different spellings of a name, numbers as
  * strings), and unusable entries are reported.
  */
-import { mkdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import { fail } from '../../kernel/failure.ts';
 import { withWriteErrors } from '../../runtime/files/write-failure.ts';
@@ -19,13 +19,22 @@ import { NOTE_SCRIPT } from './effort-log.ts';
 import { isBlank } from './grading/grade-answer.ts';
 
 const ANSWERS = 'answers.json';
+const QUESTIONS = 'questions.jsonl';
 const TEXT_ONLY = 'text is ungraded: answer the typed fields that quorate eval export FOLDER lists';
 
 const answersSchema = z.object({
   /** The name of the agent, shown in the results table. */
-  agent: z.string().min(1).max(100).default('answers'),
+  agent: z
+    .string()
+    .max(100)
+    .default('')
+    .transform((name) => name || 'answers'),
   large: z.boolean().default(false),
   answers: z.record(z.string(), z.record(z.string(), z.unknown())),
+  /** The calls of quorate's tools per question. Absent for an agent without these tools. */
+  calls: z
+    .record(z.string(), z.array(z.object({ tool: z.string().min(1), input: z.unknown().default({}) })))
+    .optional(),
   /** Optional token counts per question. */
   cost: z
     .record(
@@ -36,6 +45,7 @@ const answersSchema = z.object({
 });
 
 export type Submission = z.output<typeof answersSchema>;
+export type SubmissionFile = Submission & { readonly path: string };
 
 /** Writes into an existing folder, and returns the paths of the files. */
 export function exportQuestions(cases: readonly EvalCase[], folder: string, isLarge: boolean): string[] {
@@ -50,11 +60,12 @@ export function exportQuestions(cases: readonly EvalCase[], folder: string, isLa
     for (const [name, text] of Object.entries(files)) write(join(folder, id, name), text);
     return { id, question, fields: fieldTypesOf(answer), ...(names.length === 0 ? {} : { files: names }) };
   });
-  write(join(folder, 'questions.jsonl'), questions.map((each) => `${JSON.stringify(each)}\n`).join(''));
+  write(join(folder, QUESTIONS), questions.map((each) => `${JSON.stringify(each)}\n`).join(''));
   const empty = Object.fromEntries(
     cases.map(({ id, answer }) => [id, Object.fromEntries(Object.keys(answer).map((field) => [field, null]))]),
   );
-  write(join(folder, ANSWERS), `${JSON.stringify({ agent: '', large: isLarge, answers: empty, cost: {} }, null, 2)}\n`);
+  const sheet = { agent: '', large: isLarge, answers: empty, calls: {}, cost: {} };
+  write(join(folder, ANSWERS), `${JSON.stringify(sheet, null, 2)}\n`);
   write(join(folder, 'note'), NOTE_SCRIPT);
   write(join(folder, 'README.md'), README);
   return paths;
@@ -64,7 +75,9 @@ const README = `# Questions about distributed systems
 
 Each line of \`questions.jsonl\` is a question, with the names and types of its answer fields and the files that it refers to.
 Write the answers into \`answers.json\` and your name into \`agent\`, then grade them with \`quorate eval grade answers.json\`. For a \`config\` or \`scenario\` field, you may give the name of a file in
-this folder instead of its content.
+this folder instead of its content. A question without an answer counts as wrong.
+
+List your calls of quorate's tools in \`calls\`: \`{"the-id": [{"tool": "NAME", "input": {}}]}\`. Delete \`calls\` if you do not have these tools.
 
 To measure effort, run commands through \`./note QUESTION-ID <<'END'\` (followed by the commands and \`END\`). It records characters written and read, calls and seconds
 for the comparison.
@@ -106,36 +119,38 @@ function failOnFile(path: string, reason: string): never {
   });
 }
 
-/** An arm that replays a submission stored in `folder`. An unanswered question counts as not covered, not as wrong. */
+/** An arm that replays a submission stored in `folder`. An unanswered question counts as wrong. */
 export function submissionArm(
-  { agent, answers, cost }: Submission,
+  { agent, answers, calls, cost }: Submission,
   efforts: ReadonlyMap<string, Effort>,
   folder: string,
 ): Arm {
   const byName = new Map(Object.entries(answers).map(([id, answer]) => [normalizeName(id), answer]));
   const costs = new Map(Object.entries(cost).map(([id, each]) => [normalizeName(id), each]));
+  const callsByName = new Map(Object.entries(calls ?? {}).map(([id, each]) => [normalizeName(id), each]));
   return {
     name: agent,
-    identity: efforts.size === 0 ? answers : { answers, efforts: [...efforts] },
+    identity: { answers, calls, efforts: [...efforts] },
     isPaid: false,
+    recordsCalls: calls !== undefined,
     answer: async ({ id, answer: expected, grading }): Promise<ArmAnswer> => {
       const submitted = byName.get(normalizeName(id));
       const spent = costs.get(normalizeName(id));
       const tokens = spent === undefined ? {} : { tokens: { input: spent.input_tokens, output: spent.output_tokens } };
       const effort = efforts.get(id);
-      const usage = { ...tokens, ...(effort === undefined ? {} : { effort }) };
+      const steps = (callsByName.get(normalizeName(id)) ?? []).map((call) => ({ ...call, output: null }));
+      const work = { steps, ...tokens, ...(effort === undefined ? {} : { effort }) };
       if (submitted === undefined || Object.values(submitted).every(isBlank))
-        return { steps: [], notCovered: 'no answer was submitted', ...usage };
+        return { failure: 'no answer was submitted', ...work };
       const fields = normalizeAnswer(submitted, expected);
       // Older exports asked some questions as `text`.
-      if (!isBlank(submitted.text) && Object.values(fields).every(isBlank))
-        return { steps: [], missing: TEXT_ONLY, ...usage };
+      if (!isBlank(submitted.text) && Object.values(fields).every(isBlank)) return { missing: TEXT_ONLY, ...work };
       const answer = Object.entries(fields).map(([field, value]) => {
         const rule = grading[field];
         const isFile = typeof rule === 'object' && ('behaves_in' in rule || 'exposes' in rule || 'detects' in rule);
         return [field, isFile ? contentOf(value, [folder, join(folder, id)]) : value];
       });
-      return { steps: [], answer: Object.fromEntries(answer), ...usage };
+      return { answer: Object.fromEntries(answer), ...work };
     },
   };
 }
@@ -150,15 +165,35 @@ function contentOf(submitted: unknown, folders: readonly string[]): unknown {
   return path === undefined ? submitted : readFileSync(path, 'utf8');
 }
 
-/** The cases that appear in any of the submissions. */
-export function casesOf(files: readonly Submission[], cases: readonly EvalCase[]): EvalCase[] {
-  const names = new Set(files.flatMap(({ answers }) => Object.keys(answers).map(normalizeName)));
+/** The cases that appear in a submission or were exported with it, so that deleting an entry cannot raise the score. */
+export function casesOf(files: readonly SubmissionFile[], cases: readonly EvalCase[]): EvalCase[] {
+  const ids = files.flatMap(({ answers, path }) => [...Object.keys(answers), ...exportedIds(dirname(path))]);
+  const names = new Set(ids.map(normalizeName));
   return cases.filter(({ id }) => names.has(normalizeName(id)));
 }
 
+function exportedIds(folder: string): string[] {
+  const path = join(folder, QUESTIONS);
+  if (!existsSync(path)) return [];
+  try {
+    const lines = readFileSync(path, 'utf8')
+      .split('\n')
+      .filter((line) => line.trim() !== '');
+    return lines.map((line) => z.object({ id: z.string() }).parse(JSON.parse(line)).id);
+  } catch {
+    return fail('file/unreadable', {
+      message: 'the list of exported questions is damaged',
+      path,
+      expected: 'one JSON object with an id per line',
+      nextStep: 'Restore the file, or delete it to grade only the questions that the answers file lists.',
+    });
+  }
+}
+
 /** Submitted IDs and fields (as `id.field`) that match no question. */
-export function unknownEntriesIn({ answers }: Submission, cases: readonly EvalCase[]): string[] {
-  return Object.entries(answers).flatMap(([id, answer]) => {
+export function unknownEntriesIn({ answers, calls = {} }: Submission, cases: readonly EvalCase[]): string[] {
+  const called = Object.keys(calls).map((id) => [id, {}] as const);
+  return [...Object.entries(answers), ...called].flatMap(([id, answer]) => {
     const evalCase = cases.find((each) => normalizeName(each.id) === normalizeName(id));
     if (evalCase === undefined) return [id];
     const fields = Object.keys(evalCase.answer).map(normalizeName);

@@ -25,6 +25,7 @@ test('an evaluation started by 0.1.0 resumes without asking again', async () => 
         name: 'offline',
         identity: { offline: '0.1.0' },
         isPaid: false,
+        recordsCalls: true,
         answer: async ({ id }) => {
           asked.push(id);
           return { steps: [] };

@@ -30,7 +30,7 @@ const resultSchema = z.object({
   /** `error` means that the request failed or the answer could not be checked, so the question does not count. */
   outcome: z.enum(['passed', 'failed', 'not_covered', 'error']),
   fields: z.array(fieldGradeSchema),
-  /** Deviations from the expected calls; they do not make an answer wrong. */
+  /** Deviations from the expected calls; they make an answer wrong only if the case grades its calls. */
   trajectory_faults: z.array(z.string()),
   /** Numbers in the answer that no tool returned. */
   numbers_without_source: z.array(z.number()),

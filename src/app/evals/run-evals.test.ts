@@ -35,6 +35,7 @@ function armOf(name: string, answers: Record<string, Partial<ArmAnswer>>, isPaid
     name,
     identity: name,
     isPaid,
+    recordsCalls: true,
     asked,
     answer: async (_, context) => {
       const id = readFileSync(join(context.directory, 'a.txt'), 'utf8');
@@ -139,6 +140,7 @@ test('an interruption keeps all answers, and does not count the question in flig
     name: 'model',
     identity: 1,
     isPaid: true,
+    recordsCalls: true,
     answer: async ({ id }) => {
       if (id === 'two') controller.abort();
       return id === 'two' ? { steps: [], costUsd: 1, failure: 'stopped' } : { steps: [], costUsd: 1, answer: { n: 1 } };

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
 import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
+import { FINAL_ANSWER } from '../agent/final-answer.ts';
 import type { Arm, ArmAnswer } from './arms/arm.ts';
 import type { EvalCase } from './cases/eval-case.ts';
 import { writeCaseFile } from './cases/write-case-file.ts';
@@ -117,7 +118,7 @@ async function regrade(
   const lacksJudge = judge === undefined && proseFields(evalCase).length > 0;
   if (stored.answer === undefined || (stored.outcome !== 'error' && !lacksJudge)) return stored;
   const fields = await gradeAnswer(stored.answer as Answer, evalCase, run.simulator);
-  let result: EvalResult = { ...stored, fields, outcome: outcomeOf(fields) };
+  let result: EvalResult = { ...stored, fields, outcome: outcomeOf(fields, stored.trajectory_faults, evalCase) };
   if (judge !== undefined && (await limiter.reserve()) === 'open') {
     const judged = await withJudgment(result, question, run);
     limiter.settle(judged.costUsd);
@@ -182,7 +183,8 @@ async function withJudgment(
     result.fields as FieldGrade[],
     signal,
   );
-  return { result: { ...result, fields: [...fields], outcome: outcomeOf(fields) }, costUsd };
+  const outcome = outcomeOf(fields, result.trajectory_faults, evalCase);
+  return { result: { ...result, fields: [...fields], outcome }, costUsd };
 }
 
 async function askAndGrade({ arm, evalCase, repeat, key }: Question, run: EvalRun): Promise<EvalResult> {
@@ -192,7 +194,7 @@ async function askAndGrade({ arm, evalCase, repeat, key }: Question, run: EvalRu
     for (const [name, text] of Object.entries(evalCase.files)) writeCaseFile(join(directory, name), text);
     const startMs = nowMs();
     const armAnswer = await arm.answer(evalCase, { directory, signal });
-    const graded = await grade(evalCase, armAnswer, run.simulator);
+    const graded = await grade(evalCase, arm, armAnswer, run.simulator);
     // An interruption can cause a wrong answer, but not a right one.
     const isInterrupted = signal.aborted && graded.outcome === 'failed';
     const family = familyOf(evalCase);
@@ -216,6 +218,7 @@ const STORED_CHARACTERS_MAX = 2_000;
 
 async function grade(
   evalCase: EvalCase,
+  { recordsCalls }: Arm,
   { answer, failure, isInfrastructure, notCovered, missing, steps, tokens, costUsd, effort }: ArmAnswer,
   simulator: ToolExecutor | undefined,
 ): Promise<Omit<EvalResult, 'key' | 'arm' | 'case' | 'topic' | 'family' | 'repeat' | 'ms'>> {
@@ -226,10 +229,14 @@ async function grade(
       ? graded
       : graded.map(({ field }): FieldGrade => ({ field, passed: false, unchecked: true, why: missing }));
   const unanswered = isInfrastructure === true || missing !== undefined ? 'error' : 'failed';
+  const toolCalls = calls.filter(({ tool }) => tool !== FINAL_ANSWER);
+  const { trajectory } = evalCase;
+  const deviations = recordsCalls && trajectory !== undefined ? trajectoryDeviations(toolCalls, trajectory) : [];
+  const outcome = answer === undefined ? unanswered : outcomeOf(fields, deviations, evalCase);
   return {
-    outcome: notCovered !== undefined ? 'not_covered' : answer === undefined ? unanswered : outcomeOf(fields),
+    outcome: notCovered === undefined ? outcome : 'not_covered',
     fields,
-    trajectory_faults: evalCase.trajectory === undefined ? [] : trajectoryDeviations(calls, evalCase.trajectory),
+    trajectory_faults: deviations,
     numbers_without_source: calls.length === 0 ? [] : numbersWithoutSource(answer, calls),
     steps: steps.map((step) => {
       if (!('tool' in step)) return step;
@@ -241,8 +248,13 @@ async function grade(
   };
 }
 
-/** An answer fails if any field fails, and passes only if every field was checked. */
-function outcomeOf(fields: readonly FieldGrade[]): EvalResult['outcome'] {
+/** An answer fails if a field or a graded call fails, and passes only if every field was checked. */
+function outcomeOf(
+  fields: readonly FieldGrade[],
+  deviations: readonly string[],
+  { trajectory }: EvalCase,
+): EvalResult['outcome'] {
+  if (trajectory?.graded === true && deviations.length > 0) return 'failed';
   if (fields.every(({ passed }) => passed)) return 'passed';
   return fields.every(({ passed, unchecked }) => passed || unchecked === true) ? 'error' : 'failed';
 }

@@ -54,6 +54,12 @@ export function costPerCorrectAnswer({ spent, correctAnswers }: ArmSummary): Rea
   };
 }
 
+/** Everything that is wrong with a result: a missing answer or its wrong fields, then the deviations of its calls. */
+export function problemsOf({ because, fields, trajectory_faults: deviations }: EvalResult): string[] {
+  const mismatches = fields.flatMap(({ field, why }) => (why === undefined ? [] : [`${field}: ${why}`]));
+  return [...(because === undefined ? mismatches : [because]), ...deviations];
+}
+
 export function armsOf(results: readonly EvalResult[]): string[] {
   return [...new Set(results.map(({ arm }) => arm))];
 }

@@ -18,7 +18,7 @@ import {
   casesOf,
   exportQuestions,
   readSubmission,
-  type Submission,
+  type SubmissionFile,
   submissionArm,
   unknownEntriesIn,
 } from '../../evals/exchange.ts';
@@ -77,10 +77,15 @@ export function addGradeCommand(command: Command, { terminal, setExitCode, creat
       const ignored = [...new Set(files.flatMap((each) => unknownEntriesIn(each, all)))];
       if (ignored.length > 0)
         terminal.err.write(`Ignored unknown questions or fields: ${withoutControls(ignored.join(', '))}.\n`);
+      const cases = casesOf(files, all);
+      if (cases.length === 0) failOnEmptySheets(paths);
+      for (const { path } of files.filter(({ calls }) => calls === undefined))
+        if (cases.some(({ trajectory }) => trajectory?.graded === true))
+          terminal.err.write(`${path} has no calls field, so only its answers are graded.\n`);
       const directory = withWriteErrors(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
       const simulator = createExecutor();
       const outcome = await runEvals({
-        cases: casesOf(files, all),
+        cases,
         arms: armsOfFiles(files),
         directory,
         simulator,
@@ -107,7 +112,14 @@ export function addGradeCommand(command: Command, { terminal, setExitCode, creat
     });
 }
 
-type SubmissionFile = Submission & { readonly path: string };
+function failOnEmptySheets(paths: readonly string[]): never {
+  return fail('eval/no_cases', {
+    message: 'the answers name no known question',
+    path: paths.join(', '),
+    expected: '{"agent":"…","answers":{"quorum-two-nodes":{"quorum":2}}}',
+    nextStep: 'Run quorate eval export FOLDER, and fill in its answers.json.',
+  });
+}
 
 /** Whether the large question size was used; all files must agree. */
 function isLargeSize(files: readonly SubmissionFile[]): boolean {

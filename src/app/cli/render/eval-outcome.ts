@@ -4,7 +4,7 @@
 import { type Effort, effortByFamily } from '../../evals/effort.ts';
 import type { EvalResult } from '../../evals/result-store.ts';
 import type { EvalOutcome, SkipReason } from '../../evals/run-evals.ts';
-import { type ArmSummary, type Comparison, costPerCorrectAnswer, summarize } from '../../evals/summary.ts';
+import { type ArmSummary, type Comparison, costPerCorrectAnswer, problemsOf, summarize } from '../../evals/summary.ts';
 import type { Page } from './page.ts';
 import { renderTable, type Table } from './table.ts';
 import { withoutControls, wrapText } from './wrap.ts';
@@ -15,6 +15,7 @@ export function renderEvalOutcome({ results, skipped, spentUsd }: EvalOutcome, p
   const wrap = (text: string): string[] => wrapText(withoutControls(text), page.columns);
   return `${[
     ...describeFailures(results).flatMap((failure) => wrap(failure).map((line) => page.paint('bad', line))),
+    ...describeDeviations(results).flatMap(wrap),
     ...(results.length === 0 ? [] : tableLines(tableOf(summaries), page)),
     ...(paid.length === 0 ? [] : ['', ...tableLines(ratesOf(paid), page)]),
     ...(summaries.length < 2 ? [] : ['', ...familyLines(results, page)]),
@@ -58,16 +59,22 @@ const LISTED_FAILURES_MAX = 40;
 
 /** Requests that failed for the same reason share a line. */
 function describeFailures(results: readonly EvalResult[]): string[] {
-  const wrong = results.flatMap(({ arm, case: id, outcome, fields, because }) => {
-    const reasons = fields.flatMap(({ field, why }) => (why === undefined ? [] : [`${field}: ${why}`]));
-    return outcome === 'failed' ? [`${arm} ${id}: ${because ?? reasons.join('; ')}`] : [];
-  });
+  const wrong = results
+    .filter(({ outcome }) => outcome === 'failed')
+    .map((result) => `${result.arm} ${result.case}: ${problemsOf(result).join('; ')}`);
   const more = wrong.length - LISTED_FAILURES_MAX;
   return [
     ...wrong.slice(0, LISTED_FAILURES_MAX),
     ...(more > 0 ? [`${more} more wrong answers; --html FILE shows all.`] : []),
     ...describeErrors(results),
   ];
+}
+
+/** The deviations from the expected calls that did not make an answer wrong. */
+function describeDeviations(results: readonly EvalResult[]): string[] {
+  return results
+    .filter(({ outcome, trajectory_faults: deviations }) => outcome !== 'failed' && deviations.length > 0)
+    .map(({ arm, case: id, trajectory_faults: deviations }) => `${arm} ${id} (not graded): ${deviations.join('; ')}`);
 }
 
 /** Summarizes the questions that were excluded from the score, grouped by reason. */
@@ -93,7 +100,7 @@ function describeErrors(results: readonly EvalResult[]): string[] {
 
 function tableOf(summaries: readonly ArmSummary[]) {
   return {
-    head: ['arm', 'correct', 'asked', '95% interval', 'not covered', 'errors'],
+    head: ['arm', 'correct', 'asked', '95% interval', 'not covered', 'errors', 'wrong calls'],
     rows: summaries.map((each) => [
       each.arm,
       String(each.correct),
@@ -101,6 +108,7 @@ function tableOf(summaries: readonly ArmSummary[]) {
       `${percent(each.interval.low)} to ${percent(each.interval.high)}`,
       String(each.notCovered),
       String(each.errors),
+      String(each.trajectoryDeviations),
     ]),
   };
 }
@@ -162,8 +170,11 @@ export function renderComparison(
     .filter(({ spent }) => spent.tokens > 0);
   const rates = paid.length === 0 ? [] : ['', ...tableLines(ratesOf(paid), page)];
   const labeledResults = resultSets.flatMap(({ name, results }) => results.map((result) => ({ ...result, arm: name })));
+  const deviations = labeledResults
+    .filter(({ trajectory_faults: faults }) => faults.length > 0)
+    .map(({ arm, case: id, trajectory_faults: faults }) => `${arm} ${id}: ${faults.join('; ')}`);
   const families = common === 0 ? [] : ['', ...familyLines(labeledResults, page)];
-  return `${[...lines.flatMap((line) => wrapText(withoutControls(line), page.columns)), ...rates, ...families].join('\n')}\n`;
+  return `${[...[...lines, ...deviations].flatMap((line) => wrapText(withoutControls(line), page.columns)), ...rates, ...families].join('\n')}\n`;
 }
 
 function list(ids: readonly string[]): string {

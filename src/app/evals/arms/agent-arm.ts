@@ -15,6 +15,7 @@ import { FINAL_ANSWER } from '../../agent/final-answer.ts';
 import type { AnswerFields } from '../cases/case-schema.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
 import type { Arm, ArmAnswer, ArmContext, Step } from './arm.ts';
+import { CODE_TOOL } from './code-tool.ts';
 
 export interface AgentArmOptions {
   readonly name: string;
@@ -36,6 +37,7 @@ export function createAgentArm(options: AgentArmOptions): Arm {
     name,
     identity: { model: backend.name, limits, system: fingerprint(system), tools: fingerprint(tools) },
     isPaid: true,
+    recordsCalls: tools.some(({ tool }) => tool !== CODE_TOOL),
     answer: async (evalCase, { directory, signal }) => {
       const caseTools = toolsIn(directory);
       const entries: Entry[] = [];

@@ -12,6 +12,8 @@ export interface Arm {
   readonly identity: unknown;
   /** Whether answering costs money. */
   readonly isPaid: boolean;
+  /** Whether the steps contain the arm's calls of quorate's tools. Only then are they compared with the expected calls. */
+  readonly recordsCalls: boolean;
   readonly answer: (evalCase: EvalCase, context: ArmContext) => Promise<ArmAnswer>;
 }
 

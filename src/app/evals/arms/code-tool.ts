@@ -13,13 +13,15 @@ import { attempt, fail, type Result } from '../../../kernel/failure.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { AgentTool } from '../../agent/agent-tools.ts';
 
+export const CODE_TOOL = 'run_code';
+
 const TIME_LIMIT_MS = 60_000;
 const MEMORY_MB = 2048;
 const OUTPUT_CHARACTERS_MAX = 20_000;
 
 export function createCodeTool(directory: string, timeLimitMs = TIME_LIMIT_MS): AgentTool {
   return {
-    name: 'run_code',
+    name: CODE_TOOL,
     description:
       'Runs a JavaScript program (an ES module in Node.js) and returns what it prints. It can read the files of the question with node:fs, and has ' +
       `${TIME_LIMIT_MS / 1000} seconds.`,

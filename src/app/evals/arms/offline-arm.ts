@@ -19,6 +19,7 @@ export function createOfflineArm(executor: ToolExecutor, version: string): Arm {
     name: 'offline',
     identity: { offline: version },
     isPaid: false,
+    recordsCalls: true,
     answer: (each, context) => answerByCalls(executor, each, context),
   };
 }

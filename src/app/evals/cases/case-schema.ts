@@ -70,9 +70,12 @@ const toolCallSchema = z.strictObject({
 
 const trajectorySchema = z.strictObject({
   required: z.array(z.string().min(1)).default([]),
+  /** `*` forbids every tool. */
   forbidden: z.array(z.string().min(1)).default([]),
   /** For each tool, arguments that at least one of its calls must have. */
   arguments: z.record(z.string(), z.record(z.string(), jsonSchema)).default({}),
+  /** A deviation makes the answer wrong. By default it is only reported. */
+  graded: z.literal(true).optional(),
 });
 
 const idSchema = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'expected lowercase words and digits joined by hyphens');
@@ -83,6 +86,8 @@ const headlineSchema = z.literal(true).optional();
 /** Marks a case that is slow or needs a rarely installed program. It runs only with --large. */
 const largeSchema = z.literal(true).optional();
 
+const instanceSchema = z.strictObject({ family: z.string().min(1), seed: z.int().min(0), size: z.int().min(1) });
+
 const writtenCaseSchema = z.strictObject({
   id: idSchema,
   headline: headlineSchema,
@@ -90,6 +95,10 @@ const writtenCaseSchema = z.strictObject({
   question: z.string().min(1),
   /** The question's files: a Brotli-compressed JSON object of texts by file name, relative to the case file. */
   archive: z.string().min(1).optional(),
+  /** Adds the files of a generated question. */
+  files_of: instanceSchema.optional(),
+  /** Adds short files, as texts by file name. */
+  files: filesSchema.optional(),
   answer: answerSchema,
   /** Per-field grading. The default is `exact`. */
   grading: z.record(z.string(), gradingSchema).default({}),
@@ -104,10 +113,7 @@ const writtenCaseSchema = z.strictObject({
 const generatedCaseSchema = z.strictObject({
   id: idSchema,
   headline: headlineSchema,
-  generate: z.strictObject({
-    family: z.string().min(1),
-    seed: z.int().min(0),
-    size: z.int().min(1),
+  generate: instanceSchema.extend({
     /** The size with --large. */
     large_size: z.int().min(1).optional(),
   }),

@@ -171,7 +171,11 @@ function writtenCase(topic: string, entry: WrittenCase, directory: string): Eval
     answer,
     grading,
     calls,
-    files: entry.archive === undefined ? {} : readArchive(join(directory, entry.archive), id),
+    files: {
+      ...(entry.archive === undefined ? {} : readArchive(join(directory, entry.archive), id)),
+      ...(entry.files_of === undefined ? {} : generateCase(entry.files_of).files),
+      ...entry.files,
+    },
     ...defined({ wrong, notCovered, trajectory }),
   };
 }

@@ -8,9 +8,12 @@ import type { Trajectory } from '../cases/case-schema.ts';
 export interface RecordedCall {
   readonly tool: string;
   readonly input: unknown;
-  /** The structured result, or the failure. */
+  /** The structured result, or the failure. Null if the agent reported only the call. */
   readonly output: unknown;
 }
+
+/** In `forbidden`, this name matches every tool. */
+export const ANY_TOOL = '*';
 
 /** The deviations from the expected calls; empty if there are none. */
 export function trajectoryDeviations(
@@ -20,7 +23,9 @@ export function trajectoryDeviations(
   const called = new Set(calls.map(({ tool }) => tool));
   return [
     ...required.filter((tool) => !called.has(tool)).map((tool) => `${tool} was not called`),
-    ...forbidden.filter((tool) => called.has(tool)).map((tool) => `${tool} was called`),
+    ...[...called]
+      .filter((tool) => forbidden.includes(tool) || forbidden.includes(ANY_TOOL))
+      .map((tool) => `${tool} was called`),
     ...Object.entries(requiredArguments)
       .filter(([tool, expected]) => !calls.some((call) => call.tool === tool && contains(call.input, expected)))
       .map(([tool, expected]) => `${tool} was never called with ${canonicalJson(expected)}`),
@@ -44,6 +49,7 @@ const ROUNDING = 0.005;
  * suggests such counts and almost any tool result contains them.
  */
 export function numbersWithoutSource(answer: unknown, calls: readonly RecordedCall[]): number[] {
+  if (calls.every(({ output }) => output === null)) return [];
   const returned = calls.flatMap(({ output }) => numbersIn(output));
   return numbersIn(answer).filter(
     (number) =>

@@ -4,6 +4,7 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import { type JunitTest, renderJunit } from '../../../kernel/junit.ts';
 import type { EvalResult } from '../result-store.ts';
+import { problemsOf } from '../summary.ts';
 
 export function renderJunitReport(results: readonly EvalResult[]): string {
   const suites = groupBy(results, ({ arm, topic }) => `${arm}.${topic}`);
@@ -12,11 +13,9 @@ export function renderJunitReport(results: readonly EvalResult[]): string {
 
 const KINDS = { failed: 'failure', error: 'error', not_covered: 'skipped' } as const;
 
-function testOf({ case: id, repeat, ms, outcome, fields, because }: EvalResult): JunitTest {
-  const mismatches = fields.flatMap(({ field, why }) => (why === undefined ? [] : [`${field}: ${why}`]));
-  return {
-    name: `${id} #${repeat}`,
-    seconds: ms / 1000,
-    problem: outcome === 'passed' ? undefined : { kind: KINDS[outcome], message: because ?? mismatches.join('; ') },
-  };
+function testOf(result: EvalResult): JunitTest {
+  const { case: id, repeat, ms, outcome } = result;
+  const test = { name: `${id} #${repeat}`, seconds: ms / 1000 };
+  const message = problemsOf(result).join('; ');
+  return outcome === 'passed' ? { ...test, output: message } : { ...test, problem: { kind: KINDS[outcome], message } };
 }
