@@ -3,10 +3,12 @@
  * without rewriting them, and exits with 1 if there are any.
  */
 
-import { writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import packageJson from '../package.json' with { type: 'json' };
 import { dependenciesOf } from '../src/app/bin/serve.ts';
+import { readCases } from '../src/app/evals/cases/read-cases.ts';
 import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../tools/index.ts';
@@ -22,6 +24,7 @@ import type { GeneratedFile } from './codegen/generated-file.ts';
 import { generateManifestVersions } from './codegen/manifest-versions.ts';
 import { generateModelReference } from './codegen/model-reference.ts';
 import { generateOutagePicture } from './codegen/outage-picture.ts';
+import { generatePluginEvals } from './codegen/plugin-evals.ts';
 import { generateRaftPicture } from './codegen/raft-picture.ts';
 import { sourceReader } from './codegen/read-source.ts';
 import { generateTestFileSchema } from './codegen/test-file-schema.ts';
@@ -36,10 +39,11 @@ let stale = 0;
 
 /** Writes the file if it is stale, or only reports it in check mode. */
 function emit({ path, content }: GeneratedFile): void {
-  if (read(path) === content) return;
+  if (existsSync(ROOT + path) && read(path) === content) return;
   stale += 1;
-  if (check) process.stderr.write(`stale: ${path}\n`);
-  else writeFileSync(ROOT + path, content);
+  if (check) return void process.stderr.write(`stale: ${path}\n`);
+  mkdirSync(dirname(ROOT + path), { recursive: true });
+  writeFileSync(ROOT + path, content);
 }
 
 // The clock is frozen, so that the output does not depend on the speed of the machine.
@@ -52,6 +56,7 @@ emit(generateReasonsTable(read));
 emit(generateExplorations());
 emit(generateModelReference());
 emit(generateTestFileSchema());
+for (const file of generatePluginEvals(readCases(`${ROOT}evals/cases`, { names: ['tasks'] }))) emit(file);
 emit(generateAgentTools(registry, read));
 emit(await generateRaftPicture(executor));
 emit(await generateOutagePicture(executor));
