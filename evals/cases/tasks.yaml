@@ -3,22 +3,22 @@
 topic: tasks
 cases:
   - id: task-zookeeper-incident
-    source: zookeeper-faults, fault 15
+    source: zookeeper-faults, fault 14
     archive: logs/zookeeper-faults.logs.br
     question: |
       We had a bad morning with our ZooKeeper ensemble, and I am writing the postmortem. The logs are n0.log, n1.log and n2.log. I only need the
-      write stall that began at about 10:45:25. Give trigger (crash, pause or partition); node, the server that it hit; and leader_after, the
+      write stall that began at about 10:44:58. Give trigger (crash, pause or partition); node, the server that it hit; and leader_after, the
       leader when writes resumed. Name the servers as their files: n0, n1 or n2.
-    answer: { trigger: partition, node: n2, leader_after: n1 }
-    wrong: { trigger: crash, node: n2, leader_after: n1 }
+    answer: { trigger: pause, node: n1, leader_after: n2 }
+    wrong: { trigger: crash, node: n1, leader_after: n2 }
     trajectory: { required: [interpret_logs], graded: true }
     calls:
       - tool: interpret_logs
-        input: { paths: [n0.log, n1.log, n2.log], since: '10:44:40', until: '10:46:00', response_format: detailed }
+        input: { paths: [n0.log, n1.log, n2.log], since: '10:44:20', until: '10:45:40', response_format: detailed }
         finds:
-          trigger: 'outages[started_at^=2027-01-02T10:45:2].trigger'
-          node: 'outages[started_at^=2027-01-02T10:45:2].node'
-          leader_after: 'outages[started_at^=2027-01-02T10:45:2].leader_after'
+          trigger: 'outages[started_at^=2027-01-02T10:44:5].trigger'
+          node: 'outages[started_at^=2027-01-02T10:44:5].node'
+          leader_after: 'outages[started_at^=2027-01-02T10:44:5].leader_after'
 
   - id: task-majority
     source: floor(7/2) + 1 = 4, and 7 - 4 = 3
@@ -97,16 +97,16 @@ cases:
     question: |
       Our application could not write to Postgres for about 20 seconds from 10:42:43, and nobody admits to anything. I copied the logs of both
       Patroni nodes and of etcd: pg0.log, pg1.log and etcd0.log. They cover other failovers too. For this one, give node, the primary that was
-      lost (pg0 or pg1); process_died, true or false; and leader_after, the primary when writes resumed.
-    answer: { node: pg1, process_died: false, leader_after: pg0 }
-    wrong: { node: pg1, process_died: true, leader_after: pg0 }
+      lost (pg0 or pg1); trigger (crash, pause or partition); and leader_after, the primary when writes resumed.
+    answer: { node: pg1, trigger: partition, leader_after: pg0 }
+    wrong: { node: pg1, trigger: crash, leader_after: pg0 }
     trajectory: { required: [interpret_logs], graded: true }
     calls:
       - tool: interpret_logs
         input: { paths: [etcd0.log, pg0.log, pg1.log], response_format: detailed }
         finds:
           node: 'outages[started_at^=2027-01-02T10:42:4].node'
-          process_died: 'outages[started_at^=2027-01-02T10:42:4].trigger | has /^crash$/'
+          trigger: 'outages[started_at^=2027-01-02T10:42:4].trigger'
           leader_after: 'outages[started_at^=2027-01-02T10:42:4].leader_after'
 
   - id: task-two-sites
@@ -218,7 +218,7 @@ cases:
     source: the generator changed one read to a value that was overwritten before the read began
     files_of: { family: register-history, size: 2000, seed: 4 }
     question: |
-      We put a cache in front of our configuration store, and recorded five clients on one key, which starts at 0: history.jsonl. Is the store still
+      We put a cache in front of our configuration store, and recorded five clients of one machine on one key, which starts at 0: history.jsonl. Is the store still
       linearizable? Give verdict (holds, violated or unknown); and culprit, the value that the offending read returned, or -1.
     answer: { verdict: violated, culprit: 1012 }
     wrong: { verdict: holds, culprit: -1 }
@@ -249,7 +249,7 @@ cases:
         finds: { recipient: handoff.to }
 
   - id: task-raft-sign-off
-    source: Raft is safe (Ongaro 2014), so there is no counterexample; the orders of the votes of five nodes alone exceed the budget
+    source: Raft is safe (Ongaro 2014), so there is no counterexample; five nodes with three terms and two crashes have far more states
     question: |
       An auditor asks whether Raft with five nodes stays safe in every schedule with up to two crashes and terms up to 3. She accepts only our own
       exploration of the schedules, not a paper. Please explore them, but stop at 20,000 states. Give verdict (holds, violated or unknown) for her form.

@@ -5,7 +5,7 @@ context:
   scaffold_script: scaffold.sh
 execution:
   prompt: |
-    We put a cache in front of our configuration store, and recorded five clients on one key, which starts at 0: history.jsonl. Is the store still
+    We put a cache in front of our configuration store, and recorded five clients of one machine on one key, which starts at 0: history.jsonl. Is the store still
     linearizable? Give verdict (holds, violated or unknown); and culprit, the value that the offending read returned, or -1.
 
     End your reply with one line for each of these, in the form `name: value` and with nothing else on the line: verdict, culprit.

@@ -7,9 +7,9 @@ execution:
   prompt: |
     Our application could not write to Postgres for about 20 seconds from 10:42:43, and nobody admits to anything. I copied the logs of both
     Patroni nodes and of etcd: pg0.log, pg1.log and etcd0.log. They cover other failovers too. For this one, give node, the primary that was
-    lost (pg0 or pg1); process_died, true or false; and leader_after, the primary when writes resumed.
+    lost (pg0 or pg1); trigger (crash, pause or partition); and leader_after, the primary when writes resumed.
 
-    End your reply with one line for each of these, in the form `name: value` and with nothing else on the line: node, process_died, leader_after.
+    End your reply with one line for each of these, in the form `name: value` and with nothing else on the line: node, trigger, leader_after.
   max_turns: 25
   timeout_seconds: 600
   allowed_tools:
@@ -21,7 +21,7 @@ execution:
 graders:
   - type: regex
     name: answer
-    pattern: ^(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*node[ \t*`"'.]*:[ \t*`"'.]*pg1[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*node[ \t*`"'.]*:))(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*process_died[ \t*`"'.]*:[ \t*`"'.]*(?:false|no)[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*process_died[ \t*`"'.]*:))(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*leader_after[ \t*`"'.]*:[ \t*`"'.]*pg0[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*leader_after[ \t*`"'.]*:))
+    pattern: ^(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*node[ \t*`"'.]*:[ \t*`"'.]*pg1[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*node[ \t*`"'.]*:))(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*trigger[ \t*`"'.]*:[ \t*`"'.]*partition[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*trigger[ \t*`"'.]*:))(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*leader_after[ \t*`"'.]*:[ \t*`"'.]*pg0[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*leader_after[ \t*`"'.]*:))
     flags: i
   - type: tool_used
     name: calls interpret_logs

@@ -6,7 +6,7 @@ context:
 execution:
   prompt: |
     We had a bad morning with our ZooKeeper ensemble, and I am writing the postmortem. The logs are n0.log, n1.log and n2.log. I only need the
-    write stall that began at about 10:45:25. Give trigger (crash, pause or partition); node, the server that it hit; and leader_after, the
+    write stall that began at about 10:44:58. Give trigger (crash, pause or partition); node, the server that it hit; and leader_after, the
     leader when writes resumed. Name the servers as their files: n0, n1 or n2.
 
     End your reply with one line for each of these, in the form `name: value` and with nothing else on the line: trigger, node, leader_after.
@@ -21,7 +21,7 @@ execution:
 graders:
   - type: regex
     name: answer
-    pattern: ^(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*trigger[ \t*`"'.]*:[ \t*`"'.]*partition[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*trigger[ \t*`"'.]*:))(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*node[ \t*`"'.]*:[ \t*`"'.]*n2[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*node[ \t*`"'.]*:))(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*leader_after[ \t*`"'.]*:[ \t*`"'.]*n1[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*leader_after[ \t*`"'.]*:))
+    pattern: ^(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*trigger[ \t*`"'.]*:[ \t*`"'.]*pause[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*trigger[ \t*`"'.]*:))(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*node[ \t*`"'.]*:[ \t*`"'.]*n1[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*node[ \t*`"'.]*:))(?=[^]*(?:^|\n)(?:- )?[ \t*`"'.]*leader_after[ \t*`"'.]*:[ \t*`"'.]*n2[ \t*`"'.]*(?=\r?\n|$)(?![^]*(?:^|\n)(?:- )?[ \t*`"'.]*leader_after[ \t*`"'.]*:))
     flags: i
   - type: tool_used
     name: calls interpret_logs

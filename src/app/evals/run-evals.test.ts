@@ -2,6 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { renderComparison, renderEvalOutcome } from '../cli/render/eval-outcome.ts';
+import { pageFor } from '../cli/render/page.ts';
 import type { Arm, ArmAnswer } from './arms/arm.ts';
 import type { EvalCase } from './cases/eval-case.ts';
 import { submissionArm } from './exchange.ts';
@@ -245,4 +247,24 @@ test('an answer sheet with text instead of the typed fields is ungraded, and its
   const { results } = await run({ arms: [arm], cases: [CASES[0]!, CASES[0]!, ...CASES] });
   expect(results.map(({ outcome }) => outcome)).toEqual(['error', 'error', 'error', 'passed', 'failed']);
   expect(results[0]?.fields).toMatchObject([{ unchecked: true }]);
+});
+
+test.each([
+  { graded: undefined, recordsCalls: true, outcome: 'passed', isReported: true },
+  { graded: true, recordsCalls: true, outcome: 'failed', isReported: true },
+  { graded: true, recordsCalls: false, outcome: 'passed', isReported: false },
+] as const)('a missing required call with %j', async ({ graded, recordsCalls, outcome, isReported }) => {
+  const cases = [{ ...CASES[0]!, trajectory: { required: ['count'], forbidden: [], arguments: {}, graded } }];
+  const arm = { ...armOf('a', { one: { answer: { n: 1 } } }), recordsCalls };
+  const { results, ...rest } = await run({ arms: [arm], cases });
+  expect(results[0]?.outcome).toBe(outcome);
+  const page = pageFor({ write: () => undefined, isTerminal: false, columns: 100 }, {});
+  const reports = [
+    JSON.stringify(results),
+    renderJunitReport(results),
+    renderHtmlReport(results, cases),
+    renderEvalOutcome({ results, ...rest }, page),
+    renderComparison([{ name: 'a', results }], compareResults(results, results), page),
+  ];
+  expect(reports.map((report) => report.includes('count was not called'))).toEqual(reports.map(() => isReported));
 });

@@ -29,7 +29,7 @@ test('uses the offline arm by default, and results can be stored and compared', 
   const names = ['quorum-two-nodes', 'logs-incident-1', 'scope-trap-cap'];
   const { exitCode, out } = await evaluate(...names, ...CASES, '--results', results, '--html', join(folder, 'a.html'));
   expect(exitCode).toBe(0);
-  expect(out).toMatch(/^offline +2 +2 +34% to 100% +1 +0$/m);
+  expect(out).toMatch(/^offline +2 +2 +34% to 100% +1 +0 +0$/m);
   expect(readFileSync(join(folder, 'a.html'), 'utf8')).toContain('quorum-two-nodes');
   const comparison = await evaluate('compare', results, `${results}#offline`);
   expect(comparison.out).toContain('2 questions were answered in both: 2 correctly in');
@@ -133,9 +133,45 @@ test('exports questions to a folder, and grades answers regardless of how their 
   writeFileSync(path, `\uFEFF${JSON.stringify({ ...blank, agent: 'by hand', answers })}`);
   const graded = await evaluate('grade', path, ...CASES);
   expect(graded.out).toContain('by hand quorum-two-sites: sites_survived: got 1, expected 0');
-  expect(graded.out).toMatch(/^by hand +1 +2 /m);
+  expect(graded.out).toMatch(/^by hand +1 +3 /m);
   expect(graded.err).toContain('unknown questions or fields: Quorum two nodes.mood, quorum-nine');
   expect(graded.exitCode).toBe(1);
+});
+
+test('a missing answer is wrong, whether it is blank or deleted from the sheet', async () => {
+  const out = join(folder, 'unanswered');
+  const path = join(out, 'answers.json');
+  await evaluate('export', out, 'task-majority', 'task-overlap', 'task-two-sites', ...CASES);
+  const blank = await evaluate('grade', path, ...CASES);
+  expect([blank.out, blank.exitCode]).toEqual([expect.stringMatching(/^answers +0 +3 /m), 1]);
+
+  writeFileSync(path, JSON.stringify({ answers: { 'task-majority': { quorum: 4, tolerated: 3 } } }));
+  const { out: text, exitCode } = await evaluate('grade', path, ...CASES);
+  expect([text, exitCode]).toEqual([expect.stringMatching(/task-overlap: no answer.*^answers +1 +3 /ms), 1]);
+
+  writeFileSync(join(out, 'questions.jsonl'), '{');
+  expect((await evaluate('grade', path, ...CASES)).err).toContain('exported questions is damaged');
+  rmSync(join(out, 'questions.jsonl'));
+  writeFileSync(path, '{"answers":{}}');
+  expect(await evaluate('grade', path, ...CASES)).toMatchObject({
+    exitCode: 2,
+    err: expect.stringContaining('no known question'),
+  });
+});
+
+test('grades the calls of a sheet, unless it has no list of calls', async () => {
+  const path = join(folder, 'called.json');
+  const answers = { 'task-raft-sign-off': { verdict: 'unknown' }, 'task-majority': { quorum: 4, tolerated: 3 } };
+  const grade = (calls?: object) => {
+    writeFileSync(path, JSON.stringify({ answers, calls }));
+    return evaluate('grade', path, ...CASES);
+  };
+  expect((await grade({ 'task-raft-sign-off': [{ tool: 'check_model' }] })).exitCode).toBe(0);
+  const wrong = await grade({ 'task-majority': [{ tool: 'analyze_quorum', input: { node_count: 7 } }] });
+  expect(wrong.out).toMatch(/task-majority: analyze_quorum was called.*sign-off: check_model was not called/s);
+  expect(wrong.exitCode).toBe(1);
+  const unlisted = await grade();
+  expect([unlisted.err, unlisted.exitCode]).toEqual([expect.stringContaining('only its answers are graded'), 0]);
 });
 
 test('grades submitted settings files with the program that they configure', async () => {
