@@ -33,6 +33,39 @@ export async function startModelStub(
 ): Promise<ModelStub> {
   const toolResults: string[] = [];
   let subagentRequest = '';
+  const api = await serveMessagesApi(({ body, firstMessage, results }) => {
+    const isSubagent = firstMessage.includes(SUBAGENT_PROMPT);
+    if (isSubagent) subagentRequest ||= body;
+    for (const { tool_use_id: id, content } of results)
+      toolResults[Number(String(id).slice(ID_PREFIX.length))] = JSON.stringify(content);
+    return {
+      calls: isSubagent ? subagentCalls.slice(results.length, results.length + 1) : calls.slice(results.length),
+      firstId: results.length + (isSubagent ? calls.length : 0),
+      text: 'The tool has answered.',
+    };
+  });
+  return { ...api, toolResults: () => toolResults, subagentRequest: () => subagentRequest };
+}
+
+export interface ModelRequest {
+  readonly body: string;
+  /** The first message of the conversation, as JSON. */
+  readonly firstMessage: string;
+  /** The `tool_result` blocks of the whole conversation. */
+  readonly results: readonly Readonly<Record<string, unknown>>[];
+}
+
+export interface ModelTurn {
+  readonly calls: readonly ToolCall[];
+  /** The number in the id of the first call. */
+  readonly firstId: number;
+  /** The final answer, which is sent if there is no call. */
+  readonly text: string;
+}
+
+export async function serveMessagesApi(
+  reply: (request: ModelRequest) => ModelTurn,
+): Promise<Pick<ModelStub, 'url' | 'close'>> {
   const server = createServer((request, response) => void handle(request, response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   // A TCP server's address is never a pipe name.
@@ -46,31 +79,24 @@ export async function startModelStub(
     }
     const body = Buffer.concat(chunks).toString('utf8');
     const { tools = [], messages } = requestBody.parse(JSON.parse(body));
-    const isSubagent = JSON.stringify(messages[0]).includes(SUBAGENT_PROMPT);
-    if (isSubagent) subagentRequest ||= body;
     const results = messages.flatMap(({ content }) =>
       typeof content === 'string' ? [] : content.filter(({ type }) => type === 'tool_result'),
     );
+    const { calls, firstId, text } = reply({ body, firstMessage: JSON.stringify(messages[0]), results });
     // Requests without tools come from the host itself, e.g. to generate a title.
-    for (const { tool_use_id: id, content } of results)
-      toolResults[Number(String(id).slice(ID_PREFIX.length))] = JSON.stringify(content);
-    const turn = isSubagent ? subagentCalls.slice(results.length, results.length + 1) : calls.slice(results.length);
-    const firstId = results.length + (isSubagent ? calls.length : 0);
-    const callTool = turn.length > 0 && tools.length > 0;
+    const callTool = calls.length > 0 && tools.length > 0;
     const blocks = callTool
-      ? turn.map(([name, input], index) => ({
+      ? calls.map(([name, input], index) => ({
           content: { type: 'tool_use', id: `${ID_PREFIX}${firstId + index}`, name, input: {} },
           delta: { type: 'input_json_delta', partial_json: JSON.stringify(input) },
         }))
-      : [{ content: { type: 'text', text: '' }, delta: { type: 'text_delta', text: 'The tool has answered.' } }];
+      : [{ content: { type: 'text', text: '' }, delta: { type: 'text_delta', text } }];
     response.writeHead(200, { 'content-type': 'text/event-stream' });
     response.end(eventsOf(blocks, callTool ? 'tool_use' : 'end_turn'));
   }
 
   return {
     url: `http://127.0.0.1:${port}`,
-    toolResults: () => toolResults,
-    subagentRequest: () => subagentRequest,
     close: () => {
       server.closeAllConnections();
       server.close();

@@ -27,6 +27,7 @@ import { linuxChecks } from './linux.ts';
 import { migrationToolChecks } from './migration-tools.ts';
 import { outboxChecks } from './outbox.ts';
 import { packageChecks } from './packages.ts';
+import { pluginEvalChecks } from './plugin-eval.ts';
 import { productChecks } from './products.ts';
 import { recordChecks } from './record.ts';
 import { recorderChecks } from './recorders.ts';
@@ -96,6 +97,7 @@ async function main(scratch: string): Promise<number> {
     ...shutdownChecks(context),
     ...inspectorChecks(context),
     ...claudeCodeChecks(context),
+    ...pluginEvalChecks(context),
     ...hostChecks(context),
     ...packageChecks(context),
     ...windowsChecks(context),
