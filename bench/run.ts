@@ -24,6 +24,7 @@
 import { cpus, loadavg } from 'node:os';
 import { applications } from './applications.ts';
 import { audit } from './audit.ts';
+import { commandStartUp } from './command-start-up.ts';
 import { consistency } from './consistency.ts';
 import { crash } from './crash.ts';
 import { histories } from './histories.ts';
@@ -79,6 +80,7 @@ const TOPICS: readonly Topic[] = [
   logs,
   outages,
   startUp,
+  commandStartUp,
 ];
 const OPTIONS = ['--json'];
 

@@ -67,14 +67,14 @@ writeFileSync(
 );
 
 /** The command line with inert actions, and the examples in the help of each command. */
-function inertProgram() {
+async function inertProgram() {
   let text = '';
   const write = (each: string): void => {
     text += each;
   };
   const out = { write, isTerminal: false, columns: 1_000 };
   const cli = { registry, version: '0', terminal: { out, err: out, environment: {} } } as unknown as CliContext;
-  const program = createProgram(cli, () => {});
+  const program = await createProgram(cli, () => {});
   const help = new Map<string, string[]>();
   const visit = (command: Command, name: string): void => {
     text = '';
@@ -100,7 +100,7 @@ const pages = [
 ];
 const sources = [
   // The examples in the help work in any folder, and those in the docs in a clone.
-  ...[...inertProgram().help].map(([name, commands]) => ({ name, commands, files: undefined })),
+  ...[...(await inertProgram()).help].map(([name, commands]) => ({ name, commands, files: undefined })),
   ...EXAMPLE_CATALOG.map(({ name, command }) => ({
     name: `the example ${name}`,
     commands: [`quorate example ${name} && cd ${name} && ${command}`],
@@ -144,7 +144,7 @@ test.for(sources)('$name', { timeout: TIMEOUT_MS }, async ({ name, commands, fil
       (FULL_SIZE_SOURCES.test(name) || Object.values(FULL_SIZE_ONLY).some((pattern) => pattern.test(command)));
     if (isSkipped || hasRun.has(command) || Object.values(NOT_RUN).some((pattern) => pattern.test(command))) {
       const words = splitShellWords(command.replace(/^(?:.*&& |.*?\b)quorate | [|>] .*|\)$/g, ''));
-      await inertProgram().program.parseAsync(words, { from: 'user' });
+      await (await inertProgram()).program.parseAsync(words, { from: 'user' });
       continue;
     }
     if (!/--save|quorate example| > /.test(command)) hasRun.add(command);

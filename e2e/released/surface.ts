@@ -66,7 +66,7 @@ export async function currentSurface(): Promise<Surface> {
   return {
     arguments: tools((tool) => shapeOf(inputSchemaOf(tool), 'input')),
     answers: tools((tool) => shapeOf(outputSchemaOf(tool), 'output')),
-    commands: commandShapes(createProgram(SILENT, () => {})),
+    commands: commandShapes(await createProgram(SILENT, () => {})),
     choices: choiceShapes(),
     prompts: Object.fromEntries(PROMPTS.map(({ name, arguments: parameters }) => [name, namesOf(parameters)])),
     files: {

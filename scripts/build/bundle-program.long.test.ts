@@ -2,7 +2,17 @@
  * Checks that the bundle behaves like the source, despite the esbuild plugins that optimize its size and startup time.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -68,6 +78,23 @@ test('returns the same bytes as the source', async () => {
   const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
   const expected = renderOutcome(await executor.call('solve_problem', problem));
   expect(quorate(['call', 'solve_problem', '--input', '-', '--json'], JSON.stringify(problem))).toBe(`${expected}\n`);
+});
+
+/** A static import of a heavy module would undo the lazy loading, and no result would show it. */
+test.each([
+  ['--help', 40, 250_000],
+  ['call analyze_quorum node_count=5', 120, 2_200_000],
+])('%s loads at most %i files with %i bytes', (command, filesMax, bytesMax) => {
+  const coverage = mkdtempSync(join(folder, 'coverage-'));
+  execFileSync(process.execPath, [program, ...command.split(' ')], {
+    env: { ...environment, NODE_V8_COVERAGE: coverage },
+  });
+  const files = readdirSync(coverage)
+    .flatMap((name): { url: string }[] => JSON.parse(readFileSync(join(coverage, name), 'utf8')).result)
+    .flatMap(({ url }) => (url.endsWith('.mjs') ? [new URL(url)] : []));
+  expect(files.length).toBeGreaterThan(1);
+  expect(files.length).toBeLessThanOrEqual(filesMax);
+  expect(files.reduce((bytes, file) => bytes + statSync(file).size, 0)).toBeLessThanOrEqual(bytesMax);
 });
 
 test('reads YAML input', () => {

@@ -8,13 +8,16 @@ import { join, resolve } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 import { bundlePageScript } from '../codegen/page-script.ts';
+import { commonChunk } from './common-chunk.ts';
 import { executableSource, PROGRAM_MODULE, VERSION_CHECK_FILE, versionCheckSource } from './entry-points.ts';
 import { inlineWasm } from './inline-wasm.ts';
 import { keepZod } from './keep-zod.ts';
 import { lazyModules } from './lazy-modules.ts';
+import { lazyRunbooks } from './lazy-runbooks.ts';
 import { LIBRARY_ENTRIES, libraryFiles } from './library-files.ts';
 import { lightValidator } from './light-validator.ts';
-import { precomputedSchemas } from './precomputed-schemas.ts';
+import { precomputedCommands } from './precomputed-commands.ts';
+import { precomputedSchemas, schemaFiles } from './precomputed-schemas.ts';
 import { precomputedTools } from './precomputed-tools.ts';
 import { NOTICES_FILE, thirdPartyNotices } from './third-party-notices.ts';
 
@@ -56,10 +59,13 @@ export async function bundleProgram(root: string, registry: ToolRegistry, folder
     // The CommonJS builds use dynamic `require` calls, or lose their named exports in a chunk.
     alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js', 'libpg-query': 'libpg-query/wasm/index.js' },
     plugins: [
+      commonChunk(root),
       inlineWasm,
       keepZod,
       lazyModules,
+      lazyRunbooks,
       lightValidator,
+      await precomputedCommands(registry),
       precomputedSchemas(registry),
       precomputedTools(registry),
     ],
@@ -77,7 +83,7 @@ export async function bundleProgram(root: string, registry: ToolRegistry, folder
       libraryEntries.has(file.path) ? `import"./${VERSION_CHECK_FILE}";${file.text}` : file.contents,
     );
   writeFileSync(join(folder, 'lib', VERSION_CHECK_FILE), versionCheckSource(root));
-  for (const [name, text] of Object.entries(libraryFiles(root, registry)))
+  for (const [name, text] of Object.entries({ ...libraryFiles(root, registry), ...schemaFiles(registry) }))
     writeFileSync(join(folder, 'lib', name), text);
   // Write the entry point last and atomically: the plugin launcher runs it as soon as it exists.
   const program = join(folder, 'quorate.mjs');

@@ -7,16 +7,16 @@
  */
 import type { Plugin } from 'esbuild';
 
-const NAMESPACE = 'lazy';
+export const LAZY_NAMESPACE = 'lazy';
 const STRING_WIDTH = 'string-width';
 
 export const lazyModules: Plugin = {
   name: 'lazy-modules',
   setup: (build) => {
     build.onResolve({ filter: new RegExp(`^(?:node:.*|${STRING_WIDTH})$`) }, ({ path, kind }) =>
-      kind === 'import-statement' ? { path, namespace: NAMESPACE } : undefined,
+      kind === 'import-statement' ? { path, namespace: LAZY_NAMESPACE } : undefined,
     );
-    build.onLoad({ filter: /.*/, namespace: NAMESPACE }, ({ path }) => ({
+    build.onLoad({ filter: /.*/, namespace: LAZY_NAMESPACE }, ({ path }) => ({
       contents:
         path === STRING_WIDTH
           ? `export default (text) => require('${STRING_WIDTH}').default(text);`

@@ -4,7 +4,7 @@ import { createBudget, stepBudget } from '../../src/kernel/budget.ts';
 import type { Failure } from '../../src/kernel/failure.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
 import { createTextFiles } from '../../src/runtime/files/text-files.ts';
-import { NO_PROGRAMS } from '../../src/runtime/programs/programs.ts';
+import { NO_PROGRAMS } from '../../src/runtime/programs/no-programs.ts';
 import { callTool } from '../../src/runtime/registry/call-tool.ts';
 import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
 import { createMemoryCheckpointStore } from '../../src/runtime/store/checkpoint-store.ts';

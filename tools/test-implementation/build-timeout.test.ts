@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { BuildTimeout, NotSimulatable } from '../../src/kernel/sandbox.ts';
-import { NO_PROGRAMS } from '../../src/runtime/programs/programs.ts';
+import { NO_PROGRAMS } from '../../src/runtime/programs/no-programs.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 
 test.each([

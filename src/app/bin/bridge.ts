@@ -58,7 +58,7 @@ async function runCommand(
     import('../cli/command-line.ts'),
     import('./process-context.ts'),
   ]);
-  const cli = createProcessContext(program, args[0]);
+  const cli = createProcessContext(program, args);
   const host = new Host(channel);
   const outputTo = (type: 'out' | 'err'): Output => ({
     isTerminal: screens[type].isTerminal,

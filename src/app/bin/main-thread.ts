@@ -1,5 +1,4 @@
 /** Runs the command given in the process arguments. */
-import { quickServeOptions } from '../cli/commands/serve-options.ts';
 import { EXIT, type ExitCode } from '../cli/exit-code.ts';
 import { listedTools } from './listed-tools.ts';
 
@@ -25,7 +24,10 @@ export async function runInMainThread(program: string): Promise<void> {
  * the tools.
  */
 async function run(args: readonly string[], program: string): Promise<ExitCode> {
-  const serveOptions = quickServeOptions(args, listedTools);
+  const serveOptions =
+    args[0] === 'serve'
+      ? (await import('../cli/commands/serve-options.ts')).quickServeOptions(args, listedTools)
+      : undefined;
   if (serveOptions !== undefined) {
     const { serveInProcess } = await import('./serve.ts');
     await serveInProcess(serveOptions, program);
@@ -39,7 +41,7 @@ async function run(args: readonly string[], program: string): Promise<ExitCode> 
     import('../cli/command-line.ts'),
     import('./process-context.ts'),
   ]);
-  return runCommandLine(args, createProcessContext(program));
+  return runCommandLine(args, createProcessContext(program, args));
 }
 
 /** Grace period for a command that has printed its result to clean up and set the exit code. */

@@ -4,20 +4,16 @@ import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import packageJson from '../../../package.json' with { type: 'json' };
-import { createTextFiles, rootsOfDirectory } from '../../runtime/files/text-files.ts';
+import { rootsOfDirectory } from '../../runtime/files/text-files.ts';
 import { homeDirectory } from '../../runtime/files/user-account.ts';
-import { createPrograms } from '../../runtime/programs/programs.ts';
-import { createWarmStore, type OwnedWarmStore } from '../../runtime/programs/warm-store.ts';
-import { createFileCheckpointStore } from '../../runtime/store/checkpoint-store.ts';
+import type { OwnedWarmStore } from '../../runtime/programs/warm-store.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/store/state-directory.ts';
-import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
-import { createInterruptibleExecutor } from '../../runtime/threads/interruptible-executor.ts';
-import { createThreadedParts } from '../../runtime/threads/parts.ts';
 import type { CliContext } from '../cli/context.ts';
 import type { Output, Terminal } from '../cli/terminal.ts';
-import { ForwardingExecutor } from '../linux/forwarding-executor.ts';
+import { commandOutlines } from './command-outlines.ts';
 import { findTool } from './find-tool.ts';
+import { lazyExecutor } from './lazy-executor.ts';
 import { listedTools } from './listed-tools.ts';
 
 /**
@@ -29,14 +25,12 @@ const LONG_COMMANDS = ['test', 'scan'];
 /** Each thread of a simulation optimizes the same code. Less inlining makes that cheaper. */
 const V8_LONG_COMMAND_FLAGS = '--interrupt-budget=200000 --max-inlined-bytecode-size-cumulative=150';
 
-export function createProcessContext(program: string, command = process.argv[2] ?? ''): CliContext {
-  tuneV8(command);
+export function createProcessContext(program: string, args: readonly string[]): CliContext {
+  tuneV8(args);
   const state = stateDirectory(process.env);
-  const nowMs = (): number => performance.now();
-  const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
-  const checkpoints = createFileCheckpointStore({ directory: runDirectory(state), nowMs: Date.now });
+  const start = { script: program, runDirectory: runDirectory(state) };
+  const runs = createFileRunStore({ directory: start.runDirectory, nowMs: Date.now });
   const workingRoots = rootsOfDirectory(process.cwd());
-  const runParts = createThreadedParts({ script: program, runDirectory: runDirectory(state), fileRoots: workingRoots });
   // A user with shell access can start any program anyway, so programs are not confined.
   const scope = {
     directory: process.cwd(),
@@ -55,55 +49,32 @@ export function createProcessContext(program: string, command = process.argv[2] 
       home: homeDirectory(),
     },
     registry: listedTools,
+    commandOutlines,
     findTool,
-    terminal: createTerminal(nowMs),
+    terminal: createTerminal(),
     stateDirectory: state,
     runs,
     interruption: createInterruptSignal,
-    createExecutor: (namedRoots = [], timeLimitMs, form) => {
-      const fileRoots = [...workingRoots, ...namedRoots];
-      const files = createTextFiles(fileRoots, process.cwd());
-      // The command started with the process, at time 0.
-      const programs = { ...createPrograms(scope, 0), warm };
-      const threads = { script: program, fileRoots, workingDirectory: process.cwd() };
-      return createInterruptibleExecutor(
-        {
-          script: program,
-          runDirectory: runDirectory(state),
-          fileRoots,
-          workingDirectory: process.cwd(),
-          timeLimitMs,
-          form,
-        },
-        createInProcessExecutor({
-          registry: { find: findTool },
-          runs,
-          checkpoints,
-          files,
-          programs,
-          nowMs,
-          runParts,
-          threads,
-          timeLimitMs,
-          form,
-        }),
-      );
-    },
-    keepWarm: () => (warm = createWarmStore(scope)),
+    createExecutor: (namedRoots = [], timeLimitMs, form) =>
+      lazyExecutor(async () => {
+        const { createCommandExecutor } = await import('./command-executor.ts');
+        return createCommandExecutor({ ...start, runs, scope, workingRoots, namedRoots, warm, timeLimitMs, form });
+      }),
+    keepWarm: async () => (warm = (await import('../../runtime/programs/warm-store.ts')).createWarmStore(scope)),
     createPooledExecutor: (fileRoots = [], programsFolder) =>
-      new ForwardingExecutor(listedTools, process.env, {
-        workerScript: program,
-        stateDirectory: state,
-        programsFolder,
-        warmTools: ['test_service'],
-        fileRoots: [...workingRoots, ...fileRoots],
+      lazyExecutor(async () => {
+        const { ForwardingExecutor } = await import('../linux/forwarding-executor.ts');
+        return new ForwardingExecutor(listedTools, process.env, {
+          workerScript: program,
+          stateDirectory: state,
+          programsFolder,
+          warmTools: ['test_service'],
+          fileRoots: [...workingRoots, ...fileRoots],
+        });
       }),
     createJobRunner: async (threads, access) => {
       const { createJobRunner } = await import('../../runtime/sweeps/job-runner.ts');
-      return createJobRunner(
-        { script: program, runDirectory: runDirectory(state), fileRoots: workingRoots, ...access },
-        threads,
-      );
+      return createJobRunner({ ...start, fileRoots: workingRoots, ...access }, threads);
     },
     serve: async (options) => {
       const { serveInProcess } = await import('./serve.ts');
@@ -112,12 +83,14 @@ export function createProcessContext(program: string, command = process.argv[2] 
   };
 }
 
-function tuneV8(command: string): void {
+function tuneV8([command = '', ...words]: readonly string[]): void {
   // V8 prints an error for unknown flags, and the interrupt budget was removed after Node 20.
-  if (process.versions.node.startsWith('20.'))
-    setFlagsFromString(
-      LONG_COMMANDS.includes(command) ? V8_LONG_COMMAND_FLAGS : `--interrupt-budget=${V8_INTERRUPT_BUDGET}`,
-    );
+  if (!process.versions.node.startsWith('20.')) return;
+  if (LONG_COMMANDS.includes(command)) return setFlagsFromString(V8_LONG_COMMAND_FLAGS);
+  setFlagsFromString(`--interrupt-budget=${V8_INTERRUPT_BUDGET}`);
+  // Incremental marking shortens pauses, which matter only beside real programs. It costs a tenth of a short call.
+  if (command === 'call' && !listedTools.tools.some((tool) => tool.startsPrograms && words.includes(tool.name)))
+    setFlagsFromString('--no-incremental-marking');
 }
 
 /** Ctrl-C, a request from `kill`, a CI runner or a container runtime, and the end of the terminal session. */
@@ -135,14 +108,14 @@ function createInterruptSignal(): AbortSignal {
   return controller.signal;
 }
 
-function createTerminal(nowMs: () => number): Terminal {
+function createTerminal(): Terminal {
   return {
     out: outputOf(process.stdout),
     err: outputOf(process.stderr),
     // Opens the stream only when it is read.
     stdin: { chunks: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() }, isTerminal: isatty(0) },
     environment: process.env,
-    nowMs,
+    nowMs: () => performance.now(),
   };
 }
 

@@ -216,7 +216,7 @@ async function quorate(args: readonly string[], options: RunOptions = {}): Promi
       nowMs,
     },
     createExecutor,
-    keepWarm: () => ({ clear: async () => {} }),
+    keepWarm: async () => ({ clear: async () => {} }),
     createPooledExecutor: () => createExecutor(),
     createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: createMemoryRunStore(),

@@ -8,35 +8,9 @@
 import { Command, CommanderError, type Option } from 'commander';
 import { FailureError } from '../../kernel/failure.ts';
 import { maskAddresses } from '../../runtime/sweeps/queue-address.ts';
-import { findTarget } from '../linux/target.ts';
-import { renderShellFailure } from './advice/shell-failure.ts';
 import { describeUsageError } from './advice/usage-error.ts';
-import { addAskCommand } from './commands/ask.ts';
-import { addAuditCommand } from './commands/audit.ts';
-import { addCallCommand } from './commands/call.ts';
-import { addCheckCommand } from './commands/check.ts';
-import { addCheckModelCommand } from './commands/check-model.ts';
-import { addCompletionCommand } from './commands/completion.ts';
-import { addContainerCommand } from './commands/container.ts';
-import { addDoctorCommand } from './commands/doctor.ts';
-import { addEvalCommand } from './commands/eval.ts';
-import { addExampleCommand } from './commands/example.ts';
-import { addInitCommand } from './commands/init.ts';
-import { addLogsCommand } from './commands/logs.ts';
-import { addMaelstromCommand } from './commands/maelstrom.ts';
-import { addQueueCommand } from './commands/queue.ts';
-import { addRecordCommand } from './commands/record.ts';
-import { addScanCommand } from './commands/scan.ts';
-import { addServeCommand } from './commands/serve.ts';
-import { addSetupCommand } from './commands/setup.ts';
-import { addSimulateCommand } from './commands/simulate.ts';
-import { addSolveCommand } from './commands/solve.ts';
-import { addSpecCommand } from './commands/spec.ts';
-import { addSweepCommand } from './commands/sweep.ts';
-import { addTestCommand } from './commands/test.ts';
-import { addTlcCommand } from './commands/tlc.ts';
-import { addToolsCommand } from './commands/tools.ts';
-import { addWorkerCommand } from './commands/worker.ts';
+import { COMMAND_GROUPS } from './command-catalog.ts';
+import { addOutline } from './command-outline.ts';
 import type { CliContext } from './context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from './exit-code.ts';
 import { type Examples, examples } from './help.ts';
@@ -68,11 +42,14 @@ export async function runCommandLine(args: readonly string[], cli: CliContext): 
   const { err } = cli.terminal;
   const terminal = { ...cli.terminal, err: { ...err, write: (text: string) => err.write(maskAddresses(text, args)) } };
   let exitCode: ExitCode = EXIT.done;
-  const program = createProgram({ ...cli, terminal }, (code) => {
+  const setExitCode = (code: ExitCode): void => {
     exitCode = code;
-  });
+  };
+  const program = await createProgram({ ...cli, terminal }, setExitCode, args);
   try {
-    const target = startsPrograms(args, cli) && findTarget(process.cwd(), terminal.environment, cli.stateDirectory);
+    const target =
+      startsPrograms(args, cli) &&
+      (await import('../linux/target.ts')).findTarget(process.cwd(), terminal.environment, cli.stateDirectory);
     if (target) {
       const { forwardCommand } = await import('./forward-command.ts');
       return await forwardCommand(target, args, terminal, cli.interruption());
@@ -82,6 +59,7 @@ export async function runCommandLine(args: readonly string[], cli: CliContext): 
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.badInput;
     if (!(error instanceof FailureError)) throw error;
+    const { renderShellFailure } = await import('./advice/shell-failure.ts');
     terminal.err.write(`${renderShellFailure(error.failure, runningCommandOf(program))}\n`);
     return exitCodeOfFailure(error.failure);
   }
@@ -96,7 +74,12 @@ function startsPrograms([command = '', ...rest]: readonly string[], { registry }
   return ['test', 'scan', 'record', 'maelstrom'].includes(command);
 }
 
-export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => void): Command {
+/** Loads the commands that `args` name. The others are only outlined, if `cli` has their outlines. */
+export async function createProgram(
+  cli: CliContext,
+  setExitCode: (code: ExitCode) => void,
+  args: readonly string[] = [],
+): Promise<Command> {
   const { terminal, version } = cli;
   const program: Command = new Command('quorate')
     .description(
@@ -115,36 +98,15 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
       outputError: (text, write) => write(describeUsageError(text, program, cli.registry)),
     });
   const session = { ...cli, setExitCode, runningCommand: () => runningCommandOf(program) };
-  program.commandsGroup('Design and diagnose:');
-  addCallCommand(program, session);
-  addToolsCommand(program, cli);
-  addSimulateCommand(program, session);
-  addLogsCommand(program, session);
-  addSolveCommand(program, session);
-  addAuditCommand(program, session);
-  addSpecCommand(program, session);
-  addCheckModelCommand(program, session);
-  addAskCommand(program, session);
-  program.commandsGroup('Set up:');
-  addExampleCommand(program, cli);
-  addSetupCommand(program, cli);
-  addDoctorCommand(program, session);
-  addContainerCommand(program, cli);
-  program.commandsGroup('Test your code:');
-  addInitCommand(program, session);
-  addRecordCommand(program, session);
-  addScanCommand(program, session);
-  addTestCommand(program, session);
-  addCheckCommand(program, session);
-  program.commandsGroup('Advanced:');
-  addServeCommand(program, cli);
-  addMaelstromCommand(program, session);
-  addTlcCommand(program, session);
-  addSweepCommand(program, session);
-  addWorkerCommand(program, cli);
-  addQueueCommand(program, cli);
-  addEvalCommand(program, session);
-  addCompletionCommand(program, cli);
+  const isNeeded = (name: string): boolean => args.includes(name) || args.includes('__complete');
+  for (const [heading, commands] of Object.entries(COMMAND_GROUPS)) {
+    program.commandsGroup(heading);
+    for (const [name, load] of Object.entries(commands)) {
+      const outline = isNeeded(name) ? undefined : cli.commandOutlines?.[name];
+      if (outline === undefined) (await load())(program, session);
+      else addOutline(program, name, outline);
+    }
+  }
   program.helpCommand('help [command]', 'print the help for a command');
   addSynonymFlags(program);
   // With their arguments, the commands would not fit 80 columns. The subcommands have already copied their settings.

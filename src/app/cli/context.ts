@@ -7,6 +7,7 @@ import type { JobRunner } from '../../runtime/sweeps/job-runner.ts';
 import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import type { WorkerStart } from '../../runtime/threads/worker-data.ts';
 import type { Installation } from '../setup/start-command.ts';
+import type { CommandOutlines } from './command-outline.ts';
 import type { ServeOptions } from './commands/serve-options.ts';
 import type { ExitCode } from './exit-code.ts';
 import type { Terminal } from './terminal.ts';
@@ -14,6 +15,8 @@ import type { Terminal } from './terminal.ts';
 export interface CliContext {
   readonly version: string;
   readonly registry: ToolListing;
+  /** Replaces the commands that do not run. If absent, all commands are loaded. */
+  readonly commandOutlines?: CommandOutlines | undefined;
   readonly findTool: FindTool;
   readonly terminal: Terminal;
   /**
@@ -23,7 +26,7 @@ export interface CliContext {
    */
   readonly createExecutor: (fileRoots?: readonly string[], timeLimitMs?: number, form?: ResultForm) => ToolExecutor;
   /** Lets the calls of later executors leave processes running for each other, until `clear`. */
-  readonly keepWarm: () => { clear(): Promise<void> };
+  readonly keepWarm: () => Promise<{ clear(): Promise<void> }>;
   /** Creates an executor that runs tools in a worker pool, as the server does. */
   readonly createPooledExecutor: (fileRoots?: readonly string[], programsFolder?: string) => ToolExecutor;
   /**

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { NO_PROGRAMS } from '../programs/programs.ts';
+import { NO_PROGRAMS } from '../programs/no-programs.ts';
 import { createProject, writeFiles } from '../sweeps/testdata/project.ts';
 import { currentDigest, InputRecorder, type InputSources } from './input-files.ts';
 import { createTextFiles } from './text-files.ts';

@@ -10,13 +10,12 @@ import { accessSync, constants, mkdtempSync, rm, rmSync, statfsSync } from 'node
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { attempt, fail } from '../../kernel/failure.ts';
+import { attempt } from '../../kernel/failure.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../kernel/programs.ts';
 import type { Relay } from '../../kernel/relay.ts';
 import type { ServerServices } from '../../kernel/server-services.ts';
 import type { TestbedServices } from '../../kernel/services/testbed.ts';
 import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
-import { command, text } from '../../kernel/text.ts';
 import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
 import { saveInFolder } from '../files/save-file.ts';
 import { resolveUserPath } from '../files/user-path.ts';
@@ -33,9 +32,9 @@ import { type ProcessSpec, startProcess } from '../processes/start-process.ts';
 import { isStoreClient, startStoreClient } from '../processes/store-clients.ts';
 import type { BuiltinGuard } from '../sandboxes/javascript/user-module.ts';
 import { listFindings } from '../services/findings-folder.ts';
-import { guardCheckBuiltin } from '../services/host/isolation/module-guard.ts';
 import type { Host } from '../services/host/launcher.ts';
 import { openDebugLog } from './debug-log.ts';
+import { NO_PROGRAMS } from './no-programs.ts';
 import { projectState } from './project-state.ts';
 
 /**
@@ -65,29 +64,6 @@ rm -rf "$folder"`;
 
 const MEMORY_FOLDER = '/dev/shm';
 const MEMORY_FREE_BYTES_MIN = 2 * 1024 ** 3;
-
-/** Used when the operator has not allowed starting programs. */
-export const NO_PROGRAMS: Programs = {
-  nowMs: () => performance.now(),
-  calledMs: 0,
-  clockSpeed: 1,
-  after: () => () => {},
-  start: failNotAllowed,
-  openSimulator: async ({ command }) => failNotAllowed(command),
-  loadWorkload: async (path) => failNotAllowed([path]),
-  freePort,
-  folder: () => '',
-  relay: (port) => openRelay(port, () => false),
-};
-
-function failNotAllowed([name = '']: readonly string[]): never {
-  return fail('program/not_allowed', {
-    message: 'starting programs is not allowed on this server',
-    path: 'program',
-    received: JSON.stringify(name),
-    nextStep: text`The operator can allow it with ${command('quorate serve --run FOLDER')}, or you can run ${command('quorate test PROGRAM')} yourself.`,
-  });
-}
 
 export interface StartedPrograms extends Programs {
   /** Kills all running programs and simulators. */
@@ -281,7 +257,10 @@ function createTestbedServices(host: Host): TestbedServices {
     findText: async (...input) => (await import('../files/find-text.ts')).findText(...input),
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
     projectState: (testFile, outputs, old) => projectState(resolve(host.scope.directory, testFile), outputs, old?.root),
-    loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),
+    loadCheck: async (path) => {
+      const { guardCheckBuiltin } = await import('../services/host/isolation/module-guard.ts');
+      return loadModule(findModule('check', path, host.scope), guardCheckBuiltin);
+    },
   };
 }
 

@@ -7,7 +7,6 @@ import type { Budget } from '../../kernel/budget.ts';
 import type { TimeSharing } from '../../kernel/call-services.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
-import { startThreads, stopThreads } from './threads.ts';
 import type { WorkerPart, WorkerStart } from './worker-data.ts';
 
 export interface PartsRequest {
@@ -55,6 +54,7 @@ export function createThreadedParts(
   return async (request) => {
     const { tool, parts, onDone, sharing, remainingMs, signal } = request;
     if (parts.length < PARTS_MIN || threads < 2) return runPartsInline(request);
+    const { startThreads, stopThreads } = await import('./threads.ts');
     const pool = startThreads({
       ...start,
       threads: Math.min(threads, parts.length),
@@ -64,6 +64,7 @@ export function createThreadedParts(
     const cancelled = callFlag ?? new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
     const cancel = (): void => void Atomics.store(cancelled, 0, 1);
     signal.addEventListener('abort', cancel, { once: true });
+    if (signal.aborted) cancel();
     const results = new Array<unknown>(parts.length);
     let nextIndex = 0;
     let done = 0;

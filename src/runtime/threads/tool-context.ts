@@ -6,7 +6,7 @@ import { type Budget, createBudget } from '../../kernel/budget.ts';
 import type { CallCache, CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
 import { TIME_LIMIT_MS_DEFAULT, TIMER_MS_MAX } from '../../kernel/limits.ts';
 import type { Programs } from '../../kernel/programs.ts';
-import { NO_PROGRAMS } from '../programs/programs.ts';
+import { NO_PROGRAMS } from '../programs/no-programs.ts';
 import type { RunReader, RunWriter, ToolContext } from '../registry/define-tool.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
 import { type PartRunner, runPartsInline } from './parts.ts';

@@ -33,7 +33,7 @@ async function quorate(args: readonly string[], stepMs: number, isTerminal = fal
       nowMs,
     },
     createExecutor,
-    keepWarm: () => ({ clear: async () => {} }),
+    keepWarm: async () => ({ clear: async () => {} }),
     createPooledExecutor: () => createExecutor(),
     createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs: createMemoryRunStore(),

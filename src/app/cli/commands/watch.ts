@@ -22,7 +22,7 @@ export async function repeatOnChange(
   // A repository with too many files may still have a small project.
   const scope = projectState(testFile, outputPaths).code('repository') === undefined ? 'project' : 'repository';
   const fingerprint = (): string | undefined => projectState(testFile, outputPaths).code(scope);
-  const warm = cli.keepWarm();
+  const warm = await cli.keepWarm();
   try {
     while (!signal.aborted) {
       const before = fingerprint();

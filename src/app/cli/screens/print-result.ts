@@ -16,7 +16,6 @@ import { renderResult, resultSections } from '../render/result.ts';
 import { fitScreen } from '../render/screen.ts';
 import { hasOption } from '../tool-binding.ts';
 import { detailsOf, overviewOf, pinnedFields } from './overview.ts';
-import { renderScan } from './scan.ts';
 import { isServiceViolation, renderServiceViolation } from './service-violation.ts';
 import { migrationOverview, withoutReplay } from './test-run.ts';
 
@@ -32,7 +31,7 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
   const report = withoutDrawingAdvice(isFull ? given : await withReplayStep(given, cli), running);
   const result = withoutAnswer(spellForShell(report, running));
   if (tool.name === 'test_service' && result.scan !== undefined)
-    return out.write(isFull ? renderResult(result, page) : renderScan(result, page));
+    return out.write(isFull ? renderResult(result, page) : (await import('./scan.ts')).renderScan(result, page));
   if (result.verified !== undefined) return out.write(renderServiceViolation(result, isFull ? ['steps'] : [], page));
   const selected = isFull
     ? detailsOf(tool, result)

@@ -7,7 +7,7 @@ import { SIMULATED_TMPDIR } from '../../../kernel/simulated-disk.ts';
 import type { SimulatorPool, SimulatorRequest } from '../../../kernel/simulator-pool.ts';
 import { createInProcessExecutor } from '../../../runtime/threads/in-process-executor.ts';
 import { createMemoryRunStore } from '../../../runtime/store/memory-run-store.ts';
-import { NO_PROGRAMS } from '../../../runtime/programs/programs.ts';
+import { NO_PROGRAMS } from '../../../runtime/programs/no-programs.ts';
 import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { createDisk } from '../../../runtime/sandboxes/disk.ts';
 import { loadLanguage, prepareProgram } from '../../../runtime/sandboxes/languages.ts';

@@ -6,7 +6,7 @@ import type { CliContext } from '../../context.ts';
 
 const output = { write: () => {}, isTerminal: false, columns: 100 };
 
-export const program = createProgram(
+export const program = await createProgram(
   { version: '1.2.3', registry, terminal: { out: output, err: output, environment: {} } } as unknown as CliContext,
   () => {},
 );

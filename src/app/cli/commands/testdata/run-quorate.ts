@@ -45,7 +45,7 @@ export async function runQuorate(args: readonly string[], input = '', columns = 
       nowMs: () => 0,
     },
     createExecutor,
-    keepWarm: () => ({ clear: async () => {} }),
+    keepWarm: async () => ({ clear: async () => {} }),
     createPooledExecutor: (roots) => createExecutor(roots),
     createJobRunner: async () => inProcessJobRunner(createExecutor()),
     runs,
