@@ -9,3 +9,6 @@ export const TERSE = 'terse';
 
 /** The schema `$comment` that marks an object that the tool list shows without its fields. */
 export const COPIED = 'copied';
+
+/** The schema `$comment` that marks an optional nested field that the tool list declares as a property. */
+export const DECLARED = 'declared';

@@ -9,7 +9,7 @@ import {
   summaryField,
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
-import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
+import { declared, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { normalizeTopology } from './normalize-topology.ts';
 
 const NAME_LENGTH_MAX = 255;
@@ -32,8 +32,8 @@ const topologySchema = z.strictObject({
     .min(1)
     .max(NODES_MAX)
     .describe('All members, including lost ones: names, or objects with host, port, data_dir, etc.'),
-  affected: z.array(name).max(NODES_MAX).default([]).describe('Names of the failed nodes, e.g. ["etcd-3"].'),
-  leader: name.optional().describe('The leader or most up-to-date survivor, e.g. "etcd-1".'),
+  affected: declared(z.array(name).max(NODES_MAX).default([])).describe('Names of the failed nodes, e.g. ["etcd-3"].'),
+  leader: declared(name.optional()).describe('The leader or most up-to-date survivor, e.g. "etcd-1".'),
   replacement: nodeSchema
     .optional()
     .describe('New node for the first affected one; default: the same name and address.'),
@@ -41,14 +41,11 @@ const topologySchema = z.strictObject({
 });
 
 export const recoveryRequestSchema = z.strictObject({
-  system: name.describe('E.g. "etcd".'),
-  version: name.optional().describe('E.g. "3.5".'),
+  system: name.describe('E.g. etcd.'),
+  version: name.optional().describe('E.g. 3.5.'),
   scenario: name.describe('E.g. quorum-lost, all-down, member-lost, split-brain, disk-full.'),
-  deployment: name.optional().describe('E.g. "kubeadm".'),
-  topology: z
-    .preprocess(normalizeTopology, topologySchema)
-    .optional()
-    .describe('E.g. {"nodes":["a","b","c"],"affected":["c"]}; nodes may be {name, host}.'),
+  deployment: name.optional().describe('E.g. kubeadm.'),
+  topology: z.preprocess(normalizeTopology, topologySchema).optional().describe('Nodes may be {name, host}.'),
   response_format: responseFormatField,
 });
 

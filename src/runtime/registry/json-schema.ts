@@ -2,13 +2,13 @@
  * Converts tool schemas to JSON Schema 2020-12.
  *
  * The tool list costs tokens, so it contains only outlines. The input outline omits limits, long
- * enums and unlisted properties; for nested objects it shows the required fields and names the optional fields in the
+ * enums and unlisted properties; for nested objects it shows the required and `declared` fields, and names the others in the
  * description. A call that violates an omitted constraint is rejected with a
  * message that states it. Calls and results are validated against the full schemas, which are published as the resource
  * `quorate://schemas/{tool}` and in the reference.
  */
 import * as z from 'zod';
-import { COPIED, TERSE, UNLISTED } from '../../kernel/unlisted.ts';
+import { COPIED, DECLARED, TERSE, UNLISTED } from '../../kernel/unlisted.ts';
 import { briefOutputOf } from './brief-schema.ts';
 import type { AnyTool, ListedTool } from './tool-registry.ts';
 
@@ -88,26 +88,30 @@ function innerOutline(schema: JsonSchema): JsonSchema {
       keyword === 'additionalProperties' && typeof value === 'object' ? innerOutline(value as JsonSchema) : {};
     return Object.keys(values).length === 0 ? [] : [[keyword, values]];
   });
-  return { ...Object.fromEntries(kept), ...requiredFields(schema) };
+  return { ...Object.fromEntries(kept), ...declaredFields(schema) };
 }
 
-function requiredFields({ properties = {}, required = [] }: JsonSchema): JsonSchema {
-  const fields = listedFields(properties as Record<string, JsonSchema>).filter(([name]) =>
-    (required as readonly string[]).includes(name),
-  );
+function declaredFields(schema: JsonSchema): JsonSchema {
+  const listed = listedFields((schema.properties ?? {}) as Record<string, JsonSchema>);
+  const fields = listed.filter(([name, field]) => isDeclared(schema, name, field));
   if (fields.length === 0) return {};
+  const required = (schema.required ?? []) as readonly string[];
   return {
     properties: Object.fromEntries(fields.map(([name, field]) => [name, innerOutline(field)])),
-    required: fields.map(([name]) => name),
+    required: fields.map(([name]) => name).filter((name) => required.includes(name)),
+    ...(fields.some(([, field]) => field.$comment === DECLARED) && { additionalProperties: true }),
   };
+}
+
+function isDeclared({ required = [] }: JsonSchema, name: string, field: JsonSchema): boolean {
+  return (required as readonly string[]).includes(name) || field.$comment === DECLARED;
 }
 
 /** The fields at any depth that `innerOutline` omits and that `description` does not name, with their shapes. */
 function omittedFields(schema: JsonSchema, description: string, isShown = true): string[] {
-  const required = (schema.required ?? []) as readonly string[];
   const words = new Set(description.match(/[\w-]+/g));
   const own = listedFields((schema.properties ?? {}) as Record<string, JsonSchema>).flatMap(([name, field]) => {
-    if (isShown && required.includes(name)) return omittedFields(field, description);
+    if (isShown && isDeclared(schema, name, field)) return omittedFields(field, description);
     const inner = omittedFields(field, description, false);
     if (inner.length > 0) return [`${name}${field.type === 'array' ? '[]' : ''} {${inner.join(', ')}}`];
     return [name, ...enumValues(field)].every((word) => words.has(word)) ? [] : [name + shapeSuffix(field)];

@@ -3,7 +3,7 @@
  * is rejected with the valid alternatives.
  */
 import * as z from 'zod';
-import { COPIED, TERSE, UNLISTED } from '../../kernel/unlisted.ts';
+import { COPIED, DECLARED, TERSE, UNLISTED } from '../../kernel/unlisted.ts';
 
 /** Omits an alias, an alternative form or an argument that cannot change the answer. The contract test checks this. */
 export const unlisted = <Schema extends z.ZodType>(schema: Schema): Schema => schema.meta({ $comment: UNLISTED });
@@ -13,6 +13,12 @@ export const terse = <Schema extends z.ZodType>(schema: Schema): Schema => schem
 
 /** Lists an object without its fields, because the caller copies it from a result or from another tool's arguments. */
 export const copied = <Schema extends z.ZodType>(schema: Schema): Schema => schema.meta({ $comment: COPIED });
+
+/**
+ * Lists an optional nested field as a property, and marks its object as open. OpenAI's strict conversion would
+ * otherwise close the object with only its required fields.
+ */
+export const declared = <Schema extends z.ZodType>(schema: Schema): Schema => schema.meta({ $comment: DECLARED });
 
 /** Lists an object as its JSON type and the names of its fields, which takes fewer tokens than `properties`. */
 export const listedAs = <Forms extends readonly z.ZodType[]>(type: 'object', ...forms: Forms) =>
