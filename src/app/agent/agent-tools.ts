@@ -6,7 +6,7 @@ import { fail, type Result } from '../../kernel/failure.ts';
 import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
-import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
+import { rejectUnservedTool, type ToolListing } from '../../runtime/registry/tool-registry.ts';
 import type { CallOptions, ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import type { ToolSpecification } from './backend.ts';
 
@@ -25,7 +25,8 @@ export function registryTools({ tools }: ToolListing, executor: ToolExecutor): A
   }));
 }
 
-export function findTool(tools: readonly AgentTool[], name: string): AgentTool {
+export function findTool(tools: readonly AgentTool[], name: string, unserved?: ToolListing['unserved']): AgentTool {
+  rejectUnservedTool(name, unserved);
   return (
     tools.find((tool) => tool.name === name) ??
     fail('input/unknown_tool', {

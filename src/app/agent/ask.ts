@@ -55,6 +55,8 @@ export interface AskOptions {
   readonly backend: ModelBackend;
   readonly system: string;
   readonly tools: readonly AgentTool[];
+  /** The advice for a call of each tool that the user has not enabled. */
+  readonly unserved?: ReadonlyMap<string, string> | undefined;
   /** Stores results that do not fit in the context, and resolves the runs that an answer cites. */
   readonly runs: RunWriter & RunReader;
   /** The answer schema; defaults to the user-facing schema. */
@@ -146,6 +148,7 @@ export async function ask(question: string | undefined, options: AskOptions): Pr
 
 function createState({ history = [], limits, ...options }: AskOptions): AgentState {
   return {
+    unserved: undefined,
     form: defaultAnswerSchema,
     signal: new AbortController().signal,
     record: () => {},
@@ -255,7 +258,7 @@ async function outcomeOf(state: AgentState, { name, input }: ToolUse): Promise<R
   const syntax = attempt(() => rejectUnparsedInput(input));
   if (!syntax.ok) return syntax;
   if (name === FINAL_ANSWER) return validateAnswer(input, callsOf(entries), state);
-  const tool = attempt(() => findTool(tools, name));
+  const tool = attempt(() => findTool(tools, name, state.unserved));
   if (!tool.ok) return tool;
   const progress = (done: number, total: number, message: string): void =>
     watch({ kind: 'progress', done, total, message });

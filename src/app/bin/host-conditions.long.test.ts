@@ -80,7 +80,7 @@ test('roots do not override --files', async () => {
 test.each([
   [['--run', join(EXAMPLES, 'register')], '"verdict":"holds"'],
   [['--run', LOGS], 'program/not_allowed'],
-  [[], 'input/unknown_tool'],
+  [[], 'is not enabled'],
 ])('ask runs a test tool only in the folder of --run, case %#', (flags, expected) => {
   const cwd = mkdtempSync(join(folder, 'ask-'));
   const input = { program: [join(EXAMPLES, 'register/register.mjs')], mode: 'simulated', nodes: 3, schedules: 10 };

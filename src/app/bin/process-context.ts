@@ -86,8 +86,9 @@ export function createProcessContext(program: string, args: readonly string[]): 
 function tuneV8([command = '', ...words]: readonly string[]): void {
   // V8 prints an error for unknown flags, and the interrupt budget was removed after Node 20.
   if (!process.versions.node.startsWith('20.')) return;
-  if (LONG_COMMANDS.includes(command)) return setFlagsFromString(V8_LONG_COMMAND_FLAGS);
-  setFlagsFromString(`--interrupt-budget=${V8_INTERRUPT_BUDGET}`);
+  setFlagsFromString(
+    LONG_COMMANDS.includes(command) ? V8_LONG_COMMAND_FLAGS : `--interrupt-budget=${V8_INTERRUPT_BUDGET}`,
+  );
   // Incremental marking shortens pauses, which matter only beside real programs. It costs a tenth of a short call.
   if (command === 'call' && !listedTools.tools.some((tool) => tool.startsPrograms && words.includes(tool.name)))
     setFlagsFromString('--no-incremental-marking');

@@ -67,7 +67,7 @@ export async function serveInProcess(
   const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
   const listsTests = programsFolder !== undefined || settings?.alwaysListsTests === true;
   const base: BaseDependencies = {
-    registry: listsTests ? listedTools : withoutPrograms(listedTools),
+    registry: listsTests ? listedTools : withoutPrograms(listedTools, settings?.advice['program/not_allowed']),
     executor: withDefaultFormat(answers ?? 'concise', withSettingsAdvice(settings, executor)),
     runs: { ...runs, describe: (id) => runs.describe(id).catch((error) => executor.describeRemoteRun(id, error)) },
     version: packageJson.version,

@@ -8,16 +8,19 @@ import { registry } from '../../../tools/index.ts';
 import { bibliography } from '../../catalog/knowledge/bibliography.ts';
 import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
 import { bundle } from '../../runtime/threads/testdata/bundle.ts';
+import { servedPrompts } from './prompt-requests.ts';
 import { PROMPTS } from './prompts.generated.ts';
+import { restrictToTools } from './served-content.ts';
 import { type ChildServer, connectToChild, startChild } from './testdata/child-server.ts';
 import { type ContractServer, describeContract, describeLongCalls } from './testdata/contract-suite.ts';
 
 const state = mkdtempSync(join(tmpdir(), 'quorate-contract-'));
 afterAll(() => rmSync(state, { recursive: true }));
 
+const served = restrictToTools({ registry: withoutPrograms(registry), prompts: PROMPTS, agentCard: '' }, undefined);
 const subject = {
-  registry: withoutPrograms(registry),
-  prompts: PROMPTS,
+  registry: served.registry,
+  prompts: servedPrompts(served.prompts),
   referenceIds: bibliography().map((entry) => entry.id),
 };
 describeContract(

@@ -8,7 +8,7 @@ const ARGUMENT_LENGTH_MAX = 100_000;
 
 export function servePrompts(server: Server, prompts: readonly PromptDefinition[]): void {
   server.setRequestHandler('prompts/list', () => ({
-    prompts: prompts.map(({ name, title, description, arguments: list }) => ({
+    prompts: servedPrompts(prompts).map(({ name, title, description, arguments: list }) => ({
       name,
       title,
       description,
@@ -28,9 +28,15 @@ export function servePrompts(server: Server, prompts: readonly PromptDefinition[
 
 export function findPrompt(prompts: readonly PromptDefinition[], name: string): PromptDefinition {
   const prompt = prompts.find((candidate) => candidate.name === name);
-  if (prompt !== undefined) return prompt;
-  const available = prompts.map((candidate) => candidate.name).join(', ');
+  if (prompt !== undefined) return prompt.refusal === undefined ? prompt : failInvalidParams(prompt.refusal);
+  const available = servedPrompts(prompts)
+    .map((candidate) => candidate.name)
+    .join(', ');
   return failInvalidParams(`there is no prompt ${JSON.stringify(name.slice(0, 80))}; available prompts: ${available}`);
+}
+
+export function servedPrompts(prompts: readonly PromptDefinition[]): readonly PromptDefinition[] {
+  return prompts.filter(({ refusal }) => refusal === undefined);
 }
 
 function describeArgument(description: string, values: readonly string[] | undefined): string {

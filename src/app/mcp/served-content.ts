@@ -1,28 +1,33 @@
-/**
- * Restricts the served content to the tools that the operator selected, so that no text for the model mentions a
- * missing tool.
- */
+/** Restricts the served content to the served tools, so that no text for the model mentions a missing tool. */
 import { selectTools } from '../../runtime/registry/tool-groups.ts';
+import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
 import type { ServerDependencies } from './server-dependencies.ts';
 
 type ServedContent = Pick<ServerDependencies, 'registry' | 'prompts' | 'agentCard'>;
 
-/** `selection` contains tool and group names; if it is absent, all tools are served. */
+/** `selection` contains tool and group names; if it is absent, all tools of the registry are served. */
 export function restrictToTools(full: ServedContent, selection: readonly string[] | undefined): ServedContent {
-  if (selection === undefined) return full;
-  const registry = selectTools(full.registry, selection);
-  const served = new Set(registry.tools.map(({ name }) => name));
-  const absent = full.registry.tools.map(({ name }) => name).filter((name) => !served.has(name));
-  const mentionsOnlyServed = (text: string): boolean => absent.every((name) => !text.includes(name));
+  const registry = selection === undefined ? full.registry : selectTools(full.registry, selection);
   return {
     registry,
     // A prompt describes a procedure, which is useless if any of its tools is missing.
-    prompts: full.prompts.filter(({ template }) => mentionsOnlyServed(template)),
-    agentCard: blocksOf(full.agentCard).filter(mentionsOnlyServed).join('\n'),
+    prompts: full.prompts.map((prompt) => {
+      const [tool, advice] = firstUnserved(prompt.template, registry) ?? [];
+      return tool === undefined
+        ? prompt
+        : { ...prompt, refusal: `prompt ${prompt.name} needs the tool ${tool}. ${advice}` };
+    }),
+    agentCard: restrictPersona(full.agentCard, registry),
   };
 }
 
-/** Splits Markdown into table rows, list items and paragraphs, each with its preceding line breaks. */
-function blocksOf(markdown: string): string[] {
-  return markdown.split(/\n(?=\n|\||- |\d+\. )/);
+/** Removes the table rows, list items and paragraphs that name an unserved tool. */
+export function restrictPersona(markdown: string, registry: ToolListing): string {
+  // Each block keeps its preceding line breaks.
+  const blocks = markdown.split(/\n(?=\n|\||- |\d+\. )/);
+  return blocks.filter((block) => firstUnserved(block, registry) === undefined).join('\n');
+}
+
+function firstUnserved(text: string, { unserved }: ToolListing): [tool: string, advice: string] | undefined {
+  return [...(unserved ?? [])].find(([name]) => text.includes(name));
 }

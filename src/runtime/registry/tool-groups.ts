@@ -43,18 +43,43 @@ export const TOOL_GROUPS: Readonly<Record<string, readonly string[]>> = {
 
 const ALWAYS_SERVED = 'read_run';
 
-/** `registry` without the tools that start programs. */
-export function withoutPrograms<Tool extends ListedTool>(registry: ToolRegistry<Tool>): ToolRegistry<Tool> {
-  return createRegistry(registry.tools.filter(({ startsPrograms }) => startsPrograms !== true));
+const ENABLE_PROGRAMS =
+  'The operator can enable it with quorate serve --run FOLDER, or you can run quorate test in a shell.';
+
+/** `registry` without the tools that start programs. `advice` says how to enable them. */
+export function withoutPrograms<Tool extends ListedTool>(
+  registry: ToolRegistry<Tool>,
+  advice = ENABLE_PROGRAMS,
+): ToolRegistry<Tool> {
+  return withoutTools(
+    registry,
+    registry.tools.flatMap(({ name, startsPrograms }) => (startsPrograms === true ? [[name, advice]] : [])),
+  );
 }
 
 /** `registry` restricted to the selected tools, in registry order. Fails if a name is neither a tool nor a group. */
 export function selectTools(registry: ToolListing, selection: readonly string[]): ToolListing {
-  const all = registry.tools.map(({ name }) => name);
+  const all = [...registry.tools.map(({ name }) => name), ...(registry.unserved?.keys() ?? [])];
   const chosen = new Set([ALWAYS_SERVED, ...selection.flatMap((name) => expandName(name, all))]);
-  const absent = new Set(all.filter((name) => !chosen.has(name)));
+  return withoutTools(
+    registry,
+    all.flatMap((name) =>
+      chosen.has(name) ? [] : [[name, `The operator must add ${name} to --tools of quorate serve.`]],
+    ),
+  );
+}
+
+/** A tool that is left out for two reasons gets the advice for both. */
+function withoutTools<Tool extends ListedTool>(
+  registry: ToolRegistry<Tool>,
+  removed: readonly (readonly [name: string, advice: string])[],
+): ToolRegistry<Tool> {
+  const unserved = new Map(registry.unserved);
+  for (const [name, advice] of removed) unserved.set(name, `${advice} ${unserved.get(name) ?? ''}`.trimEnd());
+  const tools = registry.tools.filter(({ name }) => !unserved.has(name));
   return createRegistry(
-    registry.tools.filter(({ name }) => chosen.has(name)).map((tool) => withoutMentions(tool, absent)),
+    tools.map((tool) => withoutMentions(tool, unserved)),
+    unserved,
   );
 }
 
@@ -74,7 +99,7 @@ function expandName(name: string, tools: readonly string[]): readonly string[] {
 /**
  * Removes references to tools that are not served, such as "(check_history)" in "recorded histories (check_history)".
  */
-function withoutMentions(tool: ListedTool, absent: ReadonlySet<string>): ListedTool {
+function withoutMentions<Tool extends ListedTool>(tool: Tool, absent: ReadonlyMap<string, string>): Tool {
   const notFor = tool.notFor.replaceAll(
     / \((\w+(?:, \w+)*)\)|; see (\w+)/g,
     (mention, list?: string, single?: string) => {

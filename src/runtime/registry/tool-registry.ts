@@ -25,6 +25,8 @@ export type ListedTool = Pick<AnyTool, (typeof LISTED_FIELDS)[number]>;
 
 export interface ToolRegistry<Tool extends ListedTool = AnyTool> {
   readonly tools: readonly Tool[];
+  /** The tools that the operator has left out, each with the advice on how to enable it. */
+  readonly unserved?: ReadonlyMap<string, string>;
   /** Fails with `input/unknown_tool`, listing the available tools. */
   readonly find: (name: string) => Tool;
 }
@@ -43,13 +45,25 @@ export async function tryFindTool(findTool: FindTool, name: string): Promise<Res
   }
 }
 
-export function createRegistry<Tool extends ListedTool = AnyTool>(tools: readonly Tool[]): ToolRegistry<Tool> {
+export function createRegistry<Tool extends ListedTool = AnyTool>(
+  tools: readonly Tool[],
+  unserved: ReadonlyMap<string, string> = new Map(),
+): ToolRegistry<Tool> {
   const byName = new Map(tools.map((tool) => [tool.name, tool]));
   invariant(byName.size === tools.length, 'tool names are unique');
   return {
     tools,
-    find: (name) => byName.get(name) ?? failOnUnknownTool(name, [...byName.keys()]),
+    unserved,
+    find: (name) => {
+      rejectUnservedTool(name, unserved);
+      return byName.get(name) ?? failOnUnknownTool(name, [...byName.keys()]);
+    },
   };
+}
+
+export function rejectUnservedTool(name: string, unserved: ToolListing['unserved']): void {
+  const nextStep = unserved?.get(name);
+  if (nextStep !== undefined) fail('input/unknown_tool', { message: `the tool ${name} is not enabled`, nextStep });
 }
 
 function failOnUnknownTool(name: string, names: readonly string[]): never {

@@ -17,6 +17,7 @@ import type { ModelBackend } from '../../agent/backend.ts';
 import type { Entry } from '../../agent/conversation.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import { reopenTranscript, writeEntry } from '../../agent/transcript.ts';
+import { restrictPersona } from '../../mcp/served-content.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
 import { withSettingsAdvice } from '../../setup/extension-settings.ts';
 import type { CliContext, CommandContext } from '../context.ts';
@@ -43,7 +44,7 @@ interface AskFlags extends ModelFlags {
 
 const SCRIPTED = 'scripted:';
 const TIME_LIMIT_MS_DEFAULT = 30 * 60 * 1000;
-const WITHOUT_RUN = 'The test tools are unavailable. The user can enable them with quorate ask --run FOLDER.';
+const ENABLE_TESTS = 'The user can enable the test tools with quorate ask --run FOLDER.';
 const ADVICE = { 'file/not_allowed': 'Ask the user to allow the directory: quorate ask --files FOLDER' };
 
 export function addAskCommand(program: Command, cli: CommandContext): void {
@@ -116,10 +117,12 @@ async function runAsk(cli: CliContext, argument: string | undefined, flags: AskF
   const pool = createPooledExecutor(fileRoots, runFolder);
   const executor = withDefaultFormat(answers, withSettingsAdvice({ advice: ADVICE }, pool));
   const view = createAskView(terminal);
+  const served = runFolder === undefined ? withoutPrograms(registry, ENABLE_TESTS) : registry;
   const outcome = await ask(question, {
     backend,
-    system: runFolder === undefined ? `${AGENT_TEXT}\n\n${WITHOUT_RUN}` : AGENT_TEXT,
-    tools: registryTools(runFolder === undefined ? withoutPrograms(registry) : registry, executor),
+    system: runFolder === undefined ? `${restrictPersona(AGENT_TEXT, served)}\n\n${ENABLE_TESTS}` : AGENT_TEXT,
+    tools: registryTools(served, executor),
+    unserved: served.unserved,
     runs,
     limits,
     history,
