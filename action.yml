@@ -42,7 +42,7 @@ runs:
   using: composite
   steps:
     - if: inputs.node-version != ''
-      uses: actions/setup-node@v6
+      uses: actions/setup-node@v7
       with:
         node-version: ${{ inputs.node-version }}
         package-manager-cache: false
@@ -68,7 +68,7 @@ runs:
     - name: Restore the cache
       id: cache
       if: inputs.cache == 'true' && (inputs.since != '' || startsWith(inputs.args, 'scan'))
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v6
       with:
         path: |
           ~/.cache/quorate/*
@@ -115,7 +115,7 @@ runs:
     # A scan with a finding fails its step, after which actions/cache would save nothing.
     - name: Save the cache
       if: ${{ !cancelled() && steps.cache.outputs.cache-primary-key != '' }}
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v6
       continue-on-error: true
       with:
         path: |
