@@ -10,6 +10,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { agentExampleChecks } from './agent-example.ts';
 import { auditChecks } from './audit.ts';
 import { type Check, type CheckContext, runChecks } from './check.ts';
 import { claudeCodeChecks } from './claude-code.ts';
@@ -97,6 +98,7 @@ async function main(scratch: string): Promise<number> {
     ...inspectorChecks(context),
     ...claudeCodeChecks(context),
     ...hostChecks(context),
+    ...agentExampleChecks(context),
     ...packageChecks(context),
     ...windowsChecks(context),
     ...historyPageChecks(context),

@@ -26,6 +26,7 @@ const NOT_RUN = {
   'needs another server or program':
     /quorate container |--queue|--store|example stores |doctor --server|kubectl|completion (?:zsh|fish)|redis-cli|setup .*--write/,
   'needs packages, and runs in the docs test': /example (?:hashicorp-raft|payments|checkout|saga) /,
+  'needs packages, and runs in npm run e2e': /example agents /,
   'needs the files that the transcript of its page writes': /--scenario stale-read\.yaml/,
   "needs the user's service and recording": /^quorate (?:scan |sweep test_service scan=|test quorate-findings )/,
   "needs the user's repository": /--upgrade-from origin/,

@@ -111,4 +111,9 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
     description: 'tool input as files, and a scripted model',
     command: 'quorate call solve_problem --input problem.json',
   },
+  {
+    name: 'agents',
+    description: 'quorate in a team of agents with handoffs, on the OpenAI Agents SDK',
+    command: 'npm install && node team.mjs',
+  },
 ];
