@@ -57,7 +57,7 @@ export function mcpbManifest(metadata: PackageMetadata, registry: ToolRegistry):
         type: 'string',
         title: 'Linux command (QUORATE_LINUX)',
         description:
-          'Service tests need Linux. Enter the command that reaches one with quorate installed, such as wsl or ssh HOST. Or leave it empty, install the quorate command, and run quorate container up in the project.',
+          'Service tests need Linux. Enter the command that reaches one with quorate installed, such as ssh HOST (tested) or wsl. Leave it empty for the experimental quorate container up.',
         required: false,
         default: '',
       },

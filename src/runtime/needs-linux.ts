@@ -11,9 +11,9 @@ export function failWithoutLinux(subject: string, platform: NodeJS.Platform = pr
 }
 
 export function howToReachLinux(platform: NodeJS.Platform = process.platform): string {
-  const [system, prefix] = platform === 'win32' ? ['WSL', 'wsl'] : ['Lima', '"limactl shell default"'];
+  const prefix = platform === 'win32' ? 'wsl' : '"limactl shell default"';
   return (
-    'Run quorate container up in the project. ' +
-    `Without Docker, install quorate in ${system}, and set QUORATE_LINUX=${prefix}.`
+    `Install quorate on a Linux system that mounts the project, and set QUORATE_LINUX="ssh HOST" (tested) or ${prefix}. ` +
+    'With Docker, quorate container up is an experimental alternative.'
   );
 }

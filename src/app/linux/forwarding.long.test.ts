@@ -163,7 +163,7 @@ test.each(['darwin', 'win32'])('each refusal on %s names the next command', (pla
   delete env.QUORATE_LINUX;
   for (const args of [['test'], ['scan', 'requests.yaml'], ['init', '--try'], ['record'], ['doctor']]) {
     const { stdout, stderr } = quorate(args, { platform });
-    expect(stdout + stderr, args[0]).toContain('Run quorate container up');
+    expect(stdout + stderr, args[0]).toContain('QUORATE_LINUX="ssh HOST"');
   }
 });
 
