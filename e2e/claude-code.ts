@@ -4,6 +4,7 @@
  */
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { type Check, type CheckContext, expectThat } from './check.ts';
 import { SUBAGENT_PROMPT, startModelStub, type ToolCall } from './model-stub.ts';
 import { type ProgramResult, runToSuccess } from './run-program.ts';
@@ -23,6 +24,10 @@ const SCENARIO = {
   ],
 };
 const TEST_CALL: ToolCall = [`${PREFIX}test_implementation`, { program: ['./register.mjs'], scenario: SCENARIO }];
+const AGENT_CALL: ToolCall = [
+  'Agent',
+  { subagent_type: 'quorate:distributed-systems-engineer', description: 'Test', prompt: SUBAGENT_PROMPT },
+];
 const VIOLATION = /not linearizable/i;
 /** The first session waits for the plugin to install its dependencies and build. */
 const TIMEOUT_MS = 600_000;
@@ -44,6 +49,13 @@ faults: []
 depth: quick
 `;
 
+const validatedFile = z.object({ notes: z.array(z.unknown()) });
+const validationReport = z.object({
+  manifest: validatedFile,
+  contents: z.array(validatedFile),
+  advice: z.array(z.unknown()),
+});
+
 export function claudeCodeChecks(context: CheckContext): readonly Check[] {
   const claude = claudeIn(context);
   const logs = join(context.scratch, 'logs');
@@ -52,8 +64,9 @@ export function claudeCodeChecks(context: CheckContext): readonly Check[] {
     {
       name: 'claude code: the plugin and the marketplace are valid',
       run: async () => {
-        await claude(['plugin', 'validate', '--strict', context.root]);
-        return 'no error, no warning';
+        for (const manifest of ['marketplace', 'plugin'])
+          await expectNoRemark(claude, join(context.root, `.claude-plugin/${manifest}.json`));
+        return 'no error, no warning, no note';
       },
     },
     {
@@ -77,6 +90,14 @@ export function claudeCodeChecks(context: CheckContext): readonly Check[] {
       },
     },
     {
+      name: "claude code: the plugin's agent has the quorate command, and the skills name a command that needs no hook",
+      run: async () => {
+        await addMarketplace(claude, context);
+        await claude(['plugin', 'install', 'quorate@quorate']);
+        return useShell(claude);
+      },
+    },
+    {
       name: "claude code: the plugin's agent writes a service test, and gets the verdict of a three-minute search",
       isOptIn: true,
       run: async () => {
@@ -86,6 +107,14 @@ export function claudeCodeChecks(context: CheckContext): readonly Check[] {
       },
     },
   ];
+}
+
+/** `--strict` accepts notes, although one of them says that claude.ai refuses the plugin. */
+async function expectNoRemark(claude: Claude, manifest: string): Promise<void> {
+  const { stdout } = await claude(['plugin', 'validate', '--strict', '--profile', 'directory', '--json', manifest]);
+  const report = validationReport.parse(JSON.parse(stdout));
+  const remarks = [...[report.manifest, ...report.contents].flatMap(({ notes }) => notes), ...report.advice];
+  expectThat(remarks.length === 0, `the validator reports: ${JSON.stringify(remarks)}`);
 }
 
 async function addMarketplace(claude: Claude, context: CheckContext): Promise<void> {
@@ -127,6 +156,22 @@ async function useWithoutSettings(claude: Claude, logsCall: ToolCall): Promise<s
   return 'a tool answers, quorate test finds the bug in the example node, and refusals name their setting';
 }
 
+async function useShell(claude: Claude): Promise<string> {
+  const call = 'call analyze_quorum node_count=5';
+  const { results, subagentRequest } = await converse(claude, [AGENT_CALL], {}, [
+    ['Bash', { command: `quorate ${call}` }],
+  ]);
+  expectResult(results.at(-1), /quorums of 3/);
+  // The request is JSON, and contains the preloaded skill with the plugin's real path.
+  const launcher = /node \\"(\/[^"]*launch\.mjs)\\"/.exec(subagentRequest)?.[1];
+  expectThat(launcher !== undefined, 'the testing skill does not give the path of the launcher');
+  const commands = ['quorate', `node "${launcher}"`].map((name): ToolCall => ['Bash', { command: `${name} ${call}` }]);
+  const withoutHooks = await converse(claude, commands, {}, [], ['--settings', '{"disableAllHooks":true}']);
+  expectResult(withoutHooks.results[0], /command not found/);
+  expectResult(withoutHooks.results[1], /quorums of 3/);
+  return 'quorate answers in a subagent; with hooks disabled, the launcher does';
+}
+
 interface Query {
   readonly words: string;
   /** The search must find one of these tools. */
@@ -152,8 +197,7 @@ async function testServiceInSubagent(claude: Claude, project: string): Promise<s
   const files = { 'app.cjs': SERVICE, 'check.mjs': CHECK, 'package.json': '{"scripts":{"start":"node app.cjs"}}' };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
   const path = join(project, 'quorate.yaml');
-  const agent = { subagent_type: 'quorate:distributed-systems-engineer', description: 'Test', prompt: SUBAGENT_PROMPT };
-  const { results, subagentRequest } = await converse(claude, [['Agent', agent]], {}, [
+  const { results, subagentRequest } = await converse(claude, [AGENT_CALL], {}, [
     ['Write', { file_path: path, content: TEST_FILE }],
     ['Edit', { file_path: path, old_string: 'quick', new_string: 'full' }],
     [`${PREFIX}test_service`, { seconds: SEARCH_SECONDS, threads: 1 }],
@@ -184,13 +228,14 @@ async function converse(
   calls: readonly ToolCall[],
   env: Readonly<Record<string, string>> = {},
   subagentCalls: readonly ToolCall[] = [],
+  flags: readonly string[] = [],
 ): Promise<{ readonly stdout: string; readonly results: readonly string[]; readonly subagentRequest: string }> {
   const stub = await startModelStub(calls, subagentCalls);
   const all = [...calls, ...subagentCalls];
   try {
-    const allowed = new Set(all.map(([tool]) => (tool === 'Bash' ? 'Bash(quorate test:*)' : tool)));
+    const allowed = new Set(all.map(([tool]) => (tool === 'Bash' ? 'Bash(quorate:*),Bash(node:*)' : tool)));
     const output = ['--output-format', 'stream-json', '--verbose', '--no-session-persistence'];
-    const { stdout } = await claude(['-p', 'go', '--allowedTools', ...allowed, ...output], {
+    const { stdout } = await claude(['-p', 'go', '--allowedTools', ...allowed, ...output, ...flags], {
       ANTHROPIC_BASE_URL: stub.url,
       ANTHROPIC_API_KEY: 'no-key-the-model-is-a-stub',
       ...env,

@@ -32,7 +32,11 @@ export function packageChecks({ root, scratch, env }: CheckContext): readonly Ch
     {
       name: 'npm: the program installs from the tarball',
       run: async () => {
-        await runToSuccess('npm', ['pack', '--ignore-scripts', '--pack-destination', scratch], { cwd: root, env });
+        await runToSuccess('npm', ['pack', '--pack-destination', scratch], {
+          cwd: root,
+          env,
+          timeoutMs: INSTALL_TIMEOUT_MS,
+        });
         const { version } = npmPackage.parse(readJson('package.json'));
         return installAndRun(join(scratch, `quorate-${version}.tgz`), { cwd: join(scratch, 'from-tarball'), env });
       },
@@ -69,6 +73,7 @@ async function installAndRun(source: string, options: ProgramOptions): Promise<s
   await runToSuccess('npm', ['install', source], { ...options, timeoutMs: INSTALL_TIMEOUT_MS });
   const installed = join(options.cwd, 'node_modules/quorate');
   expectNotices(join(installed, 'dist'));
+  await runToSuccess(join(installed, 'bin/quorate'), ['--version'], options);
   const PATH = [join(options.cwd, 'node_modules/.bin'), options.env.PATH].join(delimiter);
   return followReadme(join(installed, 'README.md'), { ...options, env: { ...options.env, PATH } });
 }

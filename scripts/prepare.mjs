@@ -16,6 +16,9 @@ const { env } = process;
 const isGlobal = env.npm_config_global === 'true' || env.npm_config_location === 'global';
 const isTemporaryClone = /[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(process.cwd());
 
+// npm runs no `prepack` script in such a clone.
+if (isTemporaryClone) run('npm run prepack');
+
 if (!isGlobal || !isTemporaryClone) run('npm run build');
 // The inner install needs its link until it ends. npm runs this script again before it packs the clone.
 else if (env._PACOTE_NO_PREPARE_ === undefined) {

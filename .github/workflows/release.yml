@@ -35,8 +35,8 @@ jobs:
       - name: Pack the tarball and the Claude Desktop bundle
         run: |
           mkdir "$RUNNER_TEMP/assets"
-          npm pack --ignore-scripts --pack-destination "$RUNNER_TEMP/assets"
-          mcpb=$(node -p "require('./e2e/clients/package.json').devDependencies['@anthropic-ai/mcpb']")
+          npm pack --pack-destination "$RUNNER_TEMP/assets"
+          mcpb=$(node -p "require('./e2e/clients/package.json').dependencies['@anthropic-ai/mcpb']")
           npx --yes "@anthropic-ai/mcpb@$mcpb" pack dist/mcpb "$RUNNER_TEMP/assets/quorate-${GITHUB_REF_NAME#v}.mcpb"
           cd "$RUNNER_TEMP/assets"
           sha256sum quorate-* >SHA256SUMS

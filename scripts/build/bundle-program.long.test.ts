@@ -105,7 +105,7 @@ describe('the plugin in a clone that was never built', () => {
   /** Creates a clone whose `npm run build` sleeps briefly and then runs `buildCommand`. */
   function createClone(buildCommand: string): string {
     const clone = mkdtempSync(join(folder, 'clone-'));
-    for (const path of ['.claude-plugin', 'bin']) cpSync(join(ROOT, path), join(clone, path), { recursive: true });
+    for (const path of ['.claude-plugin', 'shell']) cpSync(join(ROOT, path), join(clone, path), { recursive: true });
     mkdirSync(join(clone, 'node_modules/esbuild'), { recursive: true });
     writeFileSync(
       join(clone, 'package.json'),
@@ -134,7 +134,10 @@ describe('the plugin in a clone that was never built', () => {
 
   test('has a quorate command that waits for the build, and exits with 70 if the build fails', () => {
     const run = (buildCommand: string) =>
-      spawnSync(join(createClone(buildCommand), 'bin/quorate'), ['--version'], { env: environment, encoding: 'utf8' });
+      spawnSync(join(createClone(buildCommand), 'shell/quorate'), ['--version'], {
+        env: environment,
+        encoding: 'utf8',
+      });
     expect(run(`cp -r ${built} dist`)).toMatchObject({ status: 0, stdout: quorate(['--version']) });
     expect(run('exit 1')).toMatchObject({ status: 70, stderr: expect.stringContaining('could not be built') });
   });
@@ -142,7 +145,7 @@ describe('the plugin in a clone that was never built', () => {
   test.each(['2024-11-05', '2099-01-01'])('negotiates the protocol %s as the built server does', (protocolVersion) => {
     const params = { protocolVersion, capabilities: {}, clientInfo: { name: 'test', version: '1' } };
     const input = `${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'initialize', params })}\n`;
-    const { stdout } = spawnSync(join(createClone('true'), 'bin/quorate'), ['serve'], { input, encoding: 'utf8' });
+    const { stdout } = spawnSync(join(createClone('true'), 'shell/quorate'), ['serve'], { input, encoding: 'utf8' });
     expect(JSON.parse(stdout).result.protocolVersion).toBe(
       JSON.parse(quorate(['serve'], input)).result.protocolVersion,
     );
@@ -158,7 +161,7 @@ describe('the plugin in a clone that was never built', () => {
     writeFileSync(join(root, 'package-lock.json'), JSON.stringify({ lockfileVersion: 3, packages: { '': {} } }));
     mkdirSync(join(builds, '0.9.0@1'), { recursive: true });
     const before = readdirSync(root);
-    const run = () => spawnSync(join(root, 'bin/quorate'), ['--version'], { env: environment, encoding: 'utf8' });
+    const run = () => spawnSync(join(root, 'shell/quorate'), ['--version'], { env: environment, encoding: 'utf8' });
     expect(run()).toMatchObject({ status: 0, stderr: expect.stringContaining(builds) });
     expect(run()).toMatchObject({ status: 0, stderr: '' });
     expect(readdirSync(root)).toEqual(before);
@@ -176,16 +179,22 @@ test('the packed package installs offline and provides the quorate command', () 
   const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { files: string[] };
   const source = join(folder, 'source');
   const target = join(folder, 'target');
-  for (const path of ['package.json', ...files.filter((each) => !each.startsWith('dist/'))]) {
+  for (const path of ['scripts/package-bin.mjs', ...files.filter((each) => !/^(?:dist\/|bin$)/.test(each))]) {
     cpSync(join(ROOT, path), join(source, path), { recursive: true });
   }
+  // The build is copied, so `prepare` must not run.
+  const scripts = { ...packageJson.scripts, prepare: undefined };
+  writeFileSync(join(source, 'package.json'), JSON.stringify({ ...packageJson, scripts }));
   cpSync(built, join(source, 'dist'), { recursive: true });
   mkdirSync(target);
   const npm = (cwd: string, args: string[]): string =>
     execFileSync('npm', [...args, '--silent', '--no-audit', '--no-fund'], { cwd, env: environment, encoding: 'utf8' });
 
-  const tarball = npm(source, ['pack', '--ignore-scripts', '--pack-destination', folder]).trim();
+  const tarball = npm(source, ['pack', '--pack-destination', folder]).trim();
   npm(target, ['install', '--offline', join(folder, tarball)]);
+  expect(readdirSync(source)).not.toContain('bin');
+  const released = join(target, 'node_modules/quorate/bin/quorate');
+  expect(execFileSync(released, ['--version'], { env: environment, encoding: 'utf8' })).toBe(quorate(['--version']));
   const listed = execFileSync(join(target, 'node_modules/.bin/quorate'), ['tools'], {
     env: environment,
     encoding: 'utf8',

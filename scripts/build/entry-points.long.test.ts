@@ -19,7 +19,7 @@ const built = await builtProgram();
 const program = join(built, 'quorate.mjs');
 /** A clone that was never built. */
 const clone = mkdtempSync(join(tmpdir(), 'quorate-old-node-'));
-for (const path of ['.claude-plugin', 'bin', 'package.json', 'scripts/prepare.mjs'])
+for (const path of ['.claude-plugin', 'shell', 'package.json', 'scripts/prepare.mjs'])
   cpSync(join(ROOT, path), join(clone, path), { recursive: true });
 const launcher = join(clone, '.claude-plugin/launch.mjs');
 afterAll(() => rmSync(clone, { recursive: true }));
@@ -43,7 +43,7 @@ test.each([
   ['a tool call', node, program, 'call', 'analyze_quorum', 'node_count=3'],
   ['setup', node, program, 'setup', 'cursor'],
   ['the HTTP server', node, program, 'serve', '--http'],
-  ["the plugin's command", join(clone, 'bin/quorate'), 'doctor'],
+  ["the plugin's command", join(clone, 'shell/quorate'), 'doctor'],
   ["npm's prepare script", node, 'scripts/prepare.mjs'],
 ])('%s exits with the version error', (_, command, ...args) => {
   expect(run(command, ...args)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringMatching(ERROR) });
@@ -69,12 +69,14 @@ test.each([
   expect(spawnSync(process.execPath, [program, '--version'], { env: fakeVersion(version) }).status).toBe(status);
 });
 
-test.each(['.claude-plugin/launch.mjs', '.claude-plugin/node-version.cjs', 'scripts/prepare.mjs'])(
-  '%s has only syntax that Node 12 can parse',
-  (path) => {
-    const source = readFileSync(join(ROOT, path), 'utf8');
-    const compile = (target: string): string =>
-      transformSync(source, { target, supported: { 'dynamic-import': true, 'node-colon-prefix-import': true } }).code;
-    expect(compile('node12.22')).toBe(compile('esnext'));
-  },
-);
+test.each([
+  '.claude-plugin/add-to-path.mjs',
+  '.claude-plugin/launch.mjs',
+  '.claude-plugin/node-version.cjs',
+  'scripts/prepare.mjs',
+])('%s has only syntax that Node 12 can parse', (path) => {
+  const source = readFileSync(join(ROOT, path), 'utf8');
+  const compile = (target: string): string =>
+    transformSync(source, { target, supported: { 'dynamic-import': true, 'node-colon-prefix-import': true } }).code;
+  expect(compile('node12.22')).toBe(compile('esnext'));
+});

@@ -1,6 +1,9 @@
 /** Checks that the package, plugin and registry manifests agree. The hosts' own validators run in `npm run e2e`. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { execSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { registry } from '../../tools/index.ts';
@@ -43,7 +46,7 @@ test('the registry entry satisfies the limits of its schema', () => {
 });
 
 test('every file that a manifest references exists or is a build output', () => {
-  const buildOutputs = ['dist/quorate.mjs', 'dist/lib', `dist/${NOTICES_FILE}`];
+  const buildOutputs = ['bin', 'dist/quorate.mjs', 'dist/lib', `dist/${NOTICES_FILE}`];
   const referenced = [
     ...packageJson.files,
     ...Object.values<string>(packageJson.bin),
@@ -57,6 +60,20 @@ test('every file that a manifest references exists or is a build output', () => 
 });
 
 describe('the Claude Code plugin', () => {
+  test('has no top-level bin folder, which claude.ai refuses', () => {
+    expect(existsSync(`${ROOT}bin`)).toBe(false);
+  });
+
+  test('adds its command to the PATH once, from a folder with spaces and quotes', ({ onTestFinished }) => {
+    const root = mkdtempSync(join(realpathSync(tmpdir()), "ada's $plugin "));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    for (const path of ['.claude-plugin', 'shell']) cpSync(ROOT + path, join(root, path), { recursive: true });
+    const env = { PATH: dirname(process.execPath), CLAUDE_PLUGIN_ROOT: root, CLAUDE_ENV_FILE: join(root, 'env.sh') };
+    const { command } = plugin.hooks.SessionStart[0].hooks[0];
+    const script = `${command} && ${command} && . "$CLAUDE_ENV_FILE" && echo "$PATH"`;
+    expect(execSync(script, { env, encoding: 'utf8' })).toBe(`${env.PATH}:${root}/shell\n`);
+  });
+
   test('declares the name and description of the agent and the skills', () => {
     for (const [path, name] of [
       ['agent.md', 'distributed-systems-engineer'],
