@@ -1,8 +1,8 @@
 /**
- * Claude Code installs the plugin from an unbuilt clone and uses it, with a stub in place of the model. It needs no
+ * Claude Code installs the plugin from unbuilt sources and uses it, with a stub in place of the model. It needs no
  * account, and contacts only the stub and the npm registry.
  */
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { type Check, type CheckContext, expectThat } from './check.ts';
@@ -31,6 +31,8 @@ const AGENT_CALL: ToolCall = [
 const VIOLATION = /not linearizable/i;
 /** The first session waits for the plugin to install its dependencies and build. */
 const TIMEOUT_MS = 600_000;
+
+const FILES_MAX = 5_000;
 
 const SEARCH_SECONDS = 180;
 /** The schedules with two preemptions of these 30 calls outlast the budget. */
@@ -64,13 +66,25 @@ export function claudeCodeChecks(context: CheckContext): readonly Check[] {
     {
       name: 'claude code: the plugin and the marketplace are valid',
       run: async () => {
-        for (const manifest of ['marketplace', 'plugin'])
-          await expectNoRemark(claude, join(context.root, `.claude-plugin/${manifest}.json`));
+        // The folder selects the marketplace manifest.
+        for (const target of [context.root, join(context.root, '.claude-plugin/plugin.json')])
+          await expectNoRemark(claude, target);
         return 'no error, no warning, no note';
       },
     },
     {
-      name: 'claude code: the plugin installs from a fresh clone, and works without settings',
+      name: 'claude code: an archive of the repository is within the limits of claude.ai',
+      run: async () => {
+        // The limit is for files. Folders count here too, because a zip file has entries for them.
+        const paths = await extractArchive(context, join(context.scratch, 'archive'));
+        expectThat(paths.length <= FILES_MAX, `${paths.length} entries; mark more as export-ignore in .gitattributes`);
+        const unusual = paths.filter((path) => /[^\w./-]/.test(path));
+        expectThat(unusual.length === 0, `an upload may reject these paths: ${unusual.join(', ')}`);
+        return `${paths.length} of ${FILES_MAX} entries`;
+      },
+    },
+    {
+      name: 'claude code: the plugin installs from unbuilt sources, and works without settings',
       run: async () => {
         await addMarketplace(claude, context);
         await claude(['plugin', 'install', 'quorate@quorate']);
@@ -110,18 +124,27 @@ export function claudeCodeChecks(context: CheckContext): readonly Check[] {
 }
 
 /** `--strict` accepts notes, although one of them says that claude.ai refuses the plugin. */
-async function expectNoRemark(claude: Claude, manifest: string): Promise<void> {
-  const { stdout } = await claude(['plugin', 'validate', '--strict', '--profile', 'directory', '--json', manifest]);
+async function expectNoRemark(claude: Claude, target: string): Promise<void> {
+  const { stdout } = await claude(['plugin', 'validate', '--strict', '--profile', 'directory', '--json', target]);
   const report = validationReport.parse(JSON.parse(stdout));
   const remarks = [...[report.manifest, ...report.contents].flatMap(({ notes }) => notes), ...report.advice];
   expectThat(remarks.length === 0, `the validator reports: ${JSON.stringify(remarks)}`);
 }
 
 async function addMarketplace(claude: Claude, context: CheckContext): Promise<void> {
-  const clone = join(context.scratch, 'clone');
-  if (existsSync(clone)) return;
-  await runToSuccess('git', ['clone', '--quiet', context.root, clone], runOptions(context));
-  await claude(['plugin', 'marketplace', 'add', clone]);
+  const folder = join(context.scratch, 'marketplace');
+  if (existsSync(folder)) return;
+  await extractArchive(context, folder);
+  await claude(['plugin', 'marketplace', 'add', folder]);
+}
+
+/** claude.ai gets such an archive. It omits most tests, so a plugin that works from it also works from a clone. */
+async function extractArchive(context: CheckContext, folder: string): Promise<string[]> {
+  mkdirSync(folder);
+  const archive = `${folder}.tar`;
+  await runToSuccess('git', ['-C', context.root, 'archive', '--output', archive, 'HEAD'], runOptions(context));
+  await runToSuccess('tar', ['-xf', archive, '-C', folder], runOptions(context));
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' });
 }
 
 type Claude = (args: readonly string[], env?: Readonly<Record<string, string>>) => Promise<ProgramResult>;

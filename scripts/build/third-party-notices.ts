@@ -90,10 +90,12 @@ function embeddedNames(file: string): string[] {
 }
 
 function embeddedPackage(root: string, name: string): Component {
-  const path = join(root, EMBEDDED_LICENSES, `${name}.txt`);
+  // Uploads to claude.ai reportedly fail for a path with `@`.
+  const file = `${name.replace('@', '')}.txt`;
+  const path = join(root, EMBEDDED_LICENSES, file);
   if (!existsSync(path)) {
     throw new Error(
-      `${name} is embedded in a bundled package, but has no license file. Add its license as ${EMBEDDED_LICENSES}/${name}.txt.`,
+      `${name} is embedded in a bundled package, but has no license file. Add its license as ${EMBEDDED_LICENSES}/${file}.`,
     );
   }
   return {
