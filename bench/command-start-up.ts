@@ -35,7 +35,7 @@ export const commandStartUp: Topic = {
         return { ...command, oursMs, peerMs, ratio: oursMs / peerMs };
       });
       return {
-        rows: results.map(({ ratioMax: _, ...row }) => row),
+        rows: results.map(({ name, oursMs, peerMs, ratio }) => ({ name, oursMs, peerMs, ratio })),
         hasNoMedian: true,
         context: {
           starts: `${ROUNDS} of each, alternating; medians`,

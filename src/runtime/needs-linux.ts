@@ -13,7 +13,7 @@ export function failWithoutLinux(subject: string, platform: NodeJS.Platform = pr
 export function howToReachLinux(platform: NodeJS.Platform = process.platform): string {
   const prefix = platform === 'win32' ? 'wsl' : '"limactl shell default"';
   return (
-    `Install quorate on a Linux system that mounts the project, and set QUORATE_LINUX="ssh HOST" (tested) or ${prefix}. ` +
+    `Set QUORATE_LINUX="ssh HOST" (tested) or ${prefix}, for a Linux system that has quorate and mounts the project. ` +
     'With Docker, quorate container up is an experimental alternative.'
   );
 }

@@ -17,10 +17,11 @@ import { type ContractServer, describeContract, describeLongCalls } from './test
 const state = mkdtempSync(join(tmpdir(), 'quorate-contract-'));
 afterAll(() => rmSync(state, { recursive: true }));
 
-const served = restrictToTools({ registry: withoutPrograms(registry), prompts: PROMPTS, agentCard: '' }, undefined);
+const served = withoutPrograms(registry);
+const { prompts } = restrictToTools({ registry: served, prompts: PROMPTS, agentCard: '' }, undefined);
 const subject = {
-  registry: served.registry,
-  prompts: servedPrompts(served.prompts),
+  registry: served,
+  prompts: servedPrompts(prompts),
   referenceIds: bibliography().map((entry) => entry.id),
 };
 describeContract(
