@@ -144,7 +144,7 @@ test.for(sources)('$name', { timeout: TIMEOUT_MS }, async ({ name, commands, fil
       !IS_FULL_SIZE &&
       (FULL_SIZE_SOURCES.test(name) || Object.values(FULL_SIZE_ONLY).some((pattern) => pattern.test(command)));
     if (isSkipped || hasRun.has(command) || Object.values(NOT_RUN).some((pattern) => pattern.test(command))) {
-      const words = splitShellWords(command.replace(/^(?:.*&& |.*?\b)quorate | [|>] .*|\)$/g, ''));
+      const words = splitShellWords(command.replace(/^(?:.*&& |.*?\b)quorate | (?:[|>]|&&) .*|\)$/g, ''));
       await (await inertProgram()).program.parseAsync(words, { from: 'user' });
       continue;
     }

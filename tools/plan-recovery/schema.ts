@@ -9,7 +9,7 @@ import {
   summaryField,
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
-import { declared, unlisted } from '../../src/runtime/schemas/unlisted.ts';
+import { declared, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { normalizeTopology } from './normalize-topology.ts';
 
 const NAME_LENGTH_MAX = 255;
@@ -41,7 +41,7 @@ const topologySchema = z.strictObject({
 });
 
 export const recoveryRequestSchema = z.strictObject({
-  system: name.describe('E.g. etcd.'),
+  system: terse(name.describe('E.g. "etcd".')),
   version: name.optional().describe('E.g. 3.5.'),
   scenario: name.describe('E.g. quorum-lost, all-down, member-lost, split-brain, disk-full.'),
   deployment: name.optional().describe('E.g. kubeadm.'),
