@@ -2,7 +2,17 @@
  * Checks that the bundle behaves like the source, despite the esbuild plugins that optimize its size and startup time.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -70,6 +80,23 @@ test('returns the same bytes as the source', async () => {
   expect(quorate(['call', 'solve_problem', '--input', '-', '--json'], JSON.stringify(problem))).toBe(`${expected}\n`);
 });
 
+/** A static import of a heavy module would undo the lazy loading, and no result would show it. */
+test.each([
+  ['--help', 40, 250_000],
+  ['call analyze_quorum node_count=5', 120, 2_200_000],
+])('%s loads at most %i files with %i bytes', (command, filesMax, bytesMax) => {
+  const coverage = mkdtempSync(join(folder, 'coverage-'));
+  execFileSync(process.execPath, [program, ...command.split(' ')], {
+    env: { ...environment, NODE_V8_COVERAGE: coverage },
+  });
+  const files = readdirSync(coverage)
+    .flatMap((name): { url: string }[] => JSON.parse(readFileSync(join(coverage, name), 'utf8')).result)
+    .flatMap(({ url }) => (url.endsWith('.mjs') ? [new URL(url)] : []));
+  expect(files.length).toBeGreaterThan(1);
+  expect(files.length).toBeLessThanOrEqual(filesMax);
+  expect(files.reduce((bytes, file) => bytes + statSync(file).size, 0)).toBeLessThanOrEqual(bytesMax);
+});
+
 test('reads YAML input', () => {
   expect(quorate(['call', 'analyze_quorum', '--input', '-'], 'node_count: 5\n')).toContain('quorums of 3');
 });
@@ -78,7 +105,7 @@ describe('the plugin in a clone that was never built', () => {
   /** Creates a clone whose `npm run build` sleeps briefly and then runs `buildCommand`. */
   function createClone(buildCommand: string): string {
     const clone = mkdtempSync(join(folder, 'clone-'));
-    for (const path of ['.claude-plugin', 'bin']) cpSync(join(ROOT, path), join(clone, path), { recursive: true });
+    for (const path of ['.claude-plugin', 'shell']) cpSync(join(ROOT, path), join(clone, path), { recursive: true });
     mkdirSync(join(clone, 'node_modules/esbuild'), { recursive: true });
     writeFileSync(
       join(clone, 'package.json'),
@@ -107,7 +134,10 @@ describe('the plugin in a clone that was never built', () => {
 
   test('has a quorate command that waits for the build, and exits with 70 if the build fails', () => {
     const run = (buildCommand: string) =>
-      spawnSync(join(createClone(buildCommand), 'bin/quorate'), ['--version'], { env: environment, encoding: 'utf8' });
+      spawnSync(join(createClone(buildCommand), 'shell/quorate'), ['--version'], {
+        env: environment,
+        encoding: 'utf8',
+      });
     expect(run(`cp -r ${built} dist`)).toMatchObject({ status: 0, stdout: quorate(['--version']) });
     expect(run('exit 1')).toMatchObject({ status: 70, stderr: expect.stringContaining('could not be built') });
   });
@@ -115,7 +145,7 @@ describe('the plugin in a clone that was never built', () => {
   test.each(['2024-11-05', '2099-01-01'])('negotiates the protocol %s as the built server does', (protocolVersion) => {
     const params = { protocolVersion, capabilities: {}, clientInfo: { name: 'test', version: '1' } };
     const input = `${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'initialize', params })}\n`;
-    const { stdout } = spawnSync(join(createClone('true'), 'bin/quorate'), ['serve'], { input, encoding: 'utf8' });
+    const { stdout } = spawnSync(join(createClone('true'), 'shell/quorate'), ['serve'], { input, encoding: 'utf8' });
     expect(JSON.parse(stdout).result.protocolVersion).toBe(
       JSON.parse(quorate(['serve'], input)).result.protocolVersion,
     );
@@ -131,7 +161,7 @@ describe('the plugin in a clone that was never built', () => {
     writeFileSync(join(root, 'package-lock.json'), JSON.stringify({ lockfileVersion: 3, packages: { '': {} } }));
     mkdirSync(join(builds, '0.9.0@1'), { recursive: true });
     const before = readdirSync(root);
-    const run = () => spawnSync(join(root, 'bin/quorate'), ['--version'], { env: environment, encoding: 'utf8' });
+    const run = () => spawnSync(join(root, 'shell/quorate'), ['--version'], { env: environment, encoding: 'utf8' });
     expect(run()).toMatchObject({ status: 0, stderr: expect.stringContaining(builds) });
     expect(run()).toMatchObject({ status: 0, stderr: '' });
     expect(readdirSync(root)).toEqual(before);
@@ -149,16 +179,22 @@ test('the packed package installs offline and provides the quorate command', () 
   const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { files: string[] };
   const source = join(folder, 'source');
   const target = join(folder, 'target');
-  for (const path of ['package.json', ...files.filter((each) => !each.startsWith('dist/'))]) {
+  for (const path of ['scripts/package-bin.mjs', ...files.filter((each) => !/^(?:dist\/|bin$)/.test(each))]) {
     cpSync(join(ROOT, path), join(source, path), { recursive: true });
   }
+  // The build is copied, so `prepare` must not run.
+  const scripts = { ...packageJson.scripts, prepare: undefined };
+  writeFileSync(join(source, 'package.json'), JSON.stringify({ ...packageJson, scripts }));
   cpSync(built, join(source, 'dist'), { recursive: true });
   mkdirSync(target);
   const npm = (cwd: string, args: string[]): string =>
     execFileSync('npm', [...args, '--silent', '--no-audit', '--no-fund'], { cwd, env: environment, encoding: 'utf8' });
 
-  const tarball = npm(source, ['pack', '--ignore-scripts', '--pack-destination', folder]).trim();
+  const tarball = npm(source, ['pack', '--pack-destination', folder]).trim();
   npm(target, ['install', '--offline', join(folder, tarball)]);
+  expect(readdirSync(source)).not.toContain('bin');
+  const released = join(target, 'node_modules/quorate/bin/quorate');
+  expect(execFileSync(released, ['--version'], { env: environment, encoding: 'utf8' })).toBe(quorate(['--version']));
   const listed = execFileSync(join(target, 'node_modules/.bin/quorate'), ['tools'], {
     env: environment,
     encoding: 'utf8',

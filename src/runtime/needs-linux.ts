@@ -11,9 +11,9 @@ export function failWithoutLinux(subject: string, platform: NodeJS.Platform = pr
 }
 
 export function howToReachLinux(platform: NodeJS.Platform = process.platform): string {
-  const [system, prefix] = platform === 'win32' ? ['WSL', 'wsl'] : ['Lima', '"limactl shell default"'];
+  const prefix = platform === 'win32' ? 'wsl' : '"limactl shell default"';
   return (
-    'Run quorate container up in the project. ' +
-    `Without Docker, install quorate in ${system}, and set QUORATE_LINUX=${prefix}.`
+    `Set QUORATE_LINUX="ssh HOST" (tested) or ${prefix}, for a Linux system that has quorate and mounts the project. ` +
+    'With Docker, quorate container up is an experimental alternative.'
   );
 }
