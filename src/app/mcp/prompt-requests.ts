@@ -28,7 +28,7 @@ export function servePrompts(server: Server, prompts: readonly PromptDefinition[
 
 export function findPrompt(prompts: readonly PromptDefinition[], name: string): PromptDefinition {
   const prompt = prompts.find((candidate) => candidate.name === name);
-  if (prompt !== undefined) return prompt.refusal === undefined ? prompt : failInvalidParams(prompt.refusal);
+  if (prompt !== undefined) return prompt;
   const available = servedPrompts(prompts)
     .map((candidate) => candidate.name)
     .join(', ');
@@ -36,7 +36,7 @@ export function findPrompt(prompts: readonly PromptDefinition[], name: string): 
 }
 
 export function servedPrompts(prompts: readonly PromptDefinition[]): readonly PromptDefinition[] {
-  return prompts.filter(({ refusal }) => refusal === undefined);
+  return prompts.filter(({ isUnlisted }) => isUnlisted !== true);
 }
 
 function describeArgument(description: string, values: readonly string[] | undefined): string {

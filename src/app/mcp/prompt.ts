@@ -15,8 +15,8 @@ export interface PromptDefinition {
   readonly arguments: readonly PromptArgument[];
   /** The text, with `{{argument}}` where an argument goes. */
   readonly template: string;
-  /** Present if the prompt needs a tool that is not served. The prompt is then not listed, and a request gets this error. */
-  readonly refusal?: string;
+  /** Set if the prompt needs a tool that is not served. Its template then names the setting that enables the tool. */
+  readonly isUnlisted?: true;
 }
 
 /** Replaces an optional argument that was not given. */

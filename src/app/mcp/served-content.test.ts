@@ -48,7 +48,7 @@ test.each([
 
 test('a request for a prompt that needs an unserved tool names the setting', () => {
   const { prompts } = restrictToTools(WITHOUT_RUN, undefined);
-  expect(() => findPrompt(prompts, 'test_a_service')).toThrow(/needs the tool test_service.*--run/);
+  expect(findPrompt(prompts, 'test_a_service').template).toMatch(/needs the tool test_service.*--run/);
 });
 
 test('only whole rows, items and paragraphs are removed', () => {

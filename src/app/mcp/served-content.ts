@@ -13,9 +13,8 @@ export function restrictToTools(full: ServedContent, selection: readonly string[
     // A prompt describes a procedure, which is useless if any of its tools is missing.
     prompts: full.prompts.map((prompt) => {
       const [tool, advice] = firstUnserved(prompt.template, registry) ?? [];
-      return tool === undefined
-        ? prompt
-        : { ...prompt, refusal: `prompt ${prompt.name} needs the tool ${tool}. ${advice}` };
+      const template = `Tell the user that the prompt ${prompt.name} needs the tool ${tool}. ${advice}`;
+      return tool === undefined ? prompt : { ...prompt, template, isUnlisted: true };
     }),
     agentCard: restrictPersona(full.agentCard, registry),
   };
