@@ -11,6 +11,13 @@ export interface CheckpointStore {
   slot(key: string): CheckpointSlot;
 }
 
+/** Remembers the checkpoint of a call, so that the same call resumes without naming it. */
+export interface CheckpointKeeper {
+  /** The id that the same call kept last. Its checkpoint may have expired. */
+  readonly earlier: string | undefined;
+  keep(id: string): void;
+}
+
 /** Holds the latest checkpoint of one search, as JSON. */
 export interface CheckpointSlot {
   /** Undefined if the checkpoint is missing, expired, unreadable or damaged. */

@@ -11,7 +11,7 @@ export const SPECIFICATION_STATES_MAX = 1_400_000_000;
 /** 16 TB, only because every integer argument has an upper bound. */
 export const SPECIFICATION_MEMORY_MB_MAX = 16_777_216;
 
-/** The longest time limit that a server grants by default, and the limit of one call on the command line. */
+/** A time limit that fits into one call to a server, and the limit of one call on the command line. */
 export const TIME_LIMIT_MS_LONG = 45_000;
 
 /** About 25 days. A timer with a longer delay fires at once. */

@@ -12,8 +12,6 @@ export interface Programs {
   readonly debug?: ((fields: object, message: string) => void) | undefined;
   /** Start time of the command or call. */
   readonly calledMs: number;
-  /** The caller's deadline; absent if the caller waits indefinitely. */
-  readonly deadlineMs?: number | undefined;
   /** Speed of this clock relative to real time. */
   readonly clockSpeed: number;
   /** Schedules `callback` once and returns a function that cancels it. */
@@ -85,13 +83,15 @@ export const STOP_SIGNALS = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1'
 export type StopSignal = (typeof STOP_SIGNALS)[number];
 
 export interface WarmEntry {
+  /** See `IsolatedTestbeds.usedFiles`. */
+  usedFiles(): readonly string[] | undefined;
   /** Stops its processes, and never rejects. */
   close(): Promise<void>;
 }
 
 /** Keeps the running processes of one entry from one call to the next. Its owner serves one call at a time. */
 export interface WarmStore {
-  /** Creates programs that outlive the call, and that have no deadline. */
+  /** Creates programs that outlive the call. */
   createPrograms(): Programs & { close(): void };
   /** Removes the entry, and returns it if it has this key. Any other entry is closed. */
   take<Entry extends WarmEntry>(key: string): Promise<Entry | undefined>;

@@ -73,9 +73,6 @@ export class NotSimulatable extends Error {
   override readonly name = 'NotSimulatable';
 }
 
-/** The program's build was stopped at its time limit. The build cache keeps its progress, so a retry may succeed. */
-export class BuildTimeout extends NotSimulatable {}
-
 /** The exports of a user's invariant file. A hook reports a violation by throwing, or by returning a string or an error. */
 export interface InvariantHooks {
   readonly onMessage?: (message: unknown, cluster: unknown) => unknown;

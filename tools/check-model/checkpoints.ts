@@ -4,7 +4,8 @@
  */
 
 import { ByteReader, ByteWriter } from '../../src/engines/model-checker/explore/checkpoint-codec.ts';
-import type { CheckpointStore } from '../../src/kernel/call-services.ts';
+import type { Additions } from '../../src/kernel/answer.ts';
+import type { CheckpointKeeper, CheckpointStore } from '../../src/kernel/call-services.ts';
 import { attempt, FailureError, fail, renderReceived } from '../../src/kernel/failure.ts';
 import { isNewer, newerFormatFailure } from '../../src/kernel/newer-format.ts';
 
@@ -65,6 +66,27 @@ export async function loadCheckpoint(
     expected: `the checkpoint from a recent ${tool} result`,
     nextStep: 'Continue with the tool that created the checkpoint, or start over.',
   });
+}
+
+export interface CheckpointContext {
+  readonly checkpoints: CheckpointStore;
+  readonly checkpointKeeper?: CheckpointKeeper | undefined;
+}
+
+/** Lets the same call resume a search that has run out of time, or was canceled. */
+export function keepForSameCall({ checkpointKeeper }: CheckpointContext, checkpoint: string | undefined): Additions {
+  if (checkpointKeeper === undefined || checkpoint === undefined) return {};
+  checkpointKeeper.keep(checkpoint);
+  return { conditions: ['The same call continues this search.'] };
+}
+
+/** The checkpoint that the same call has kept, unless it has expired. */
+export async function keptCheckpoint({
+  checkpoints,
+  checkpointKeeper,
+}: CheckpointContext): Promise<string | undefined> {
+  const id = checkpointKeeper?.earlier;
+  return id !== undefined && (await checkpoints.load(id)) !== undefined ? id : undefined;
 }
 
 /** Resumes a check from a checkpoint, or restarts it if the checkpoint uses an incompatible state encoding. */

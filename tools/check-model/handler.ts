@@ -12,7 +12,15 @@ import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { renderStepLanes } from '../../src/render/diagrams/step-lanes.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
-import { type CheckpointKind, loadCheckpoint, resumeOrRestart, storeCheckpoint } from './checkpoints.ts';
+import {
+  type CheckpointContext,
+  type CheckpointKind,
+  keepForSameCall,
+  keptCheckpoint,
+  loadCheckpoint,
+  resumeOrRestart,
+  storeCheckpoint,
+} from './checkpoints.ts';
 import { counterexampleLanes } from './counterexample-lanes.ts';
 import { type Resumption, reportOf } from './report.ts';
 import { checkRequestFrom, withQuickBounds } from './request.ts';
@@ -23,11 +31,10 @@ import { withVariantDefaults } from './variant-defaults.ts';
 /** The share of the time limit spent exploring. Saving a checkpoint takes about a seventh of the exploration time. */
 const EXPLORING_SHARE = 0.9;
 
-export interface CheckContext {
+export interface CheckContext extends CheckpointContext {
   readonly budget: Budget;
   readonly progress: Progress;
   readonly elapsedMs: () => number;
-  readonly checkpoints: CheckpointStore;
   readonly inParts: PartsRunner;
   readonly showPage?: ((html: string) => void) | undefined;
 }
@@ -37,13 +44,19 @@ export async function handleCheckModel(
   context: CheckContext,
   readRequest: ReadRequest,
 ): Promise<ModelCheckReport> {
-  if (input.continue !== undefined)
-    return runCheck(await continueCheck(input, context.checkpoints, readRequest), context);
+  const kept = await keptCheckpoint(context);
+  if (input.continue !== undefined) {
+    rejectOtherArguments(input, readRequest);
+    return runCheck(await continueCheck(kept ?? input.continue, input, context.checkpoints, readRequest), context);
+  }
   if (input.sweep !== undefined && input.sweep.length > 0) return reportOnSweep(input, context);
   // The checkpoint stores the completed input, so that it resumes within the same bounds if the defaults change.
   const completed = withVariantDefaults(withQuickBounds(input));
-  const check = new Check(checkRequestFrom(completed.input));
-  return addToAnswer(await runCheck({ check, input: completed.input }, context), { conditions: [completed.note] });
+  const prepared =
+    kept === undefined
+      ? { check: new Check(checkRequestFrom(completed.input)), input: completed.input }
+      : await continueCheck(kept, completed.input, context.checkpoints, readRequest);
+  return addToAnswer(await runCheck(prepared, context), { conditions: [completed.note] });
 }
 
 async function runCheck({ check, input, note }: PreparedCheck, context: CheckContext): Promise<ModelCheckReport> {
@@ -51,7 +64,8 @@ async function runCheck({ check, input, note }: PreparedCheck, context: CheckCon
   check.run(budget, progressOf(check, context));
   const saved = await saveCheck(check, input, context.checkpoints);
   const report = { ...reportOf(check, budget, saved), ...renderDiagrams(check, input, context) };
-  return addToAnswer(report, { nextSteps: [note] });
+  const isOutOfTime = check.termination === undefined && check.finding === undefined;
+  return addToAnswer(report, { nextSteps: [note] }, isOutOfTime ? keepForSameCall(context, saved.checkpoint) : {});
 }
 
 function renderDiagrams(
@@ -105,12 +119,12 @@ type ReadRequest = (value: unknown) => ModelCheckToolRequest | undefined;
 
 /** The checkpoint holds the whole request, so the resuming call may change only the limits. */
 async function continueCheck(
+  checkpoint: string,
   resumeInput: ModelCheckToolRequest,
   store: CheckpointStore,
   readRequest: ReadRequest,
 ): Promise<PreparedCheck> {
-  rejectOtherArguments(resumeInput, readRequest);
-  const { header, from } = await loadCheckpoint(store, KIND, resumeInput.continue ?? '');
+  const { header, from } = await loadCheckpoint(store, KIND, checkpoint);
   const { time_limit_ms, response_format, max_states, include } = resumeInput;
   const limits = defined({ time_limit_ms, response_format, max_states, include });
   const input = { ...(readRequest(header) ?? failIncompatibleCheckpoint()), ...limits };

@@ -28,6 +28,7 @@ export const checkModel = defineTool({
     'checkpoint',
   ],
   isLongRunning: true,
+  savesCheckpoints: true,
   showsPage: true,
   examples: [
     {

@@ -3,17 +3,17 @@ import type { Finding } from '../../src/engines/tla/check/finding.ts';
 import type { Model } from '../../src/engines/tla/check/model.ts';
 import type { ExportedBehavior } from '../../src/engines/tla/export/export-behavior.ts';
 import type { Budget, Progress } from '../../src/kernel/budget.ts';
-import type { CheckpointStore, TextFiles, Threads } from '../../src/kernel/call-services.ts';
+import type { TextFiles, Threads } from '../../src/kernel/call-services.ts';
+import type { CheckpointContext } from '../check-model/checkpoints.ts';
 import type { SpecificationReport } from './schema.ts';
 
 export const BYTES_PER_MB = 1024 ** 2;
 
-export interface SpecificationContext {
+export interface SpecificationContext extends CheckpointContext {
   readonly budget: Budget;
   readonly progress: Progress;
   readonly elapsedMs: () => number;
   readonly files: TextFiles;
-  readonly checkpoints: CheckpointStore;
   /** Absent where the check may only use the calling thread. */
   readonly threads?: Threads | undefined;
   readonly showPage?: ((html: string) => void) | undefined;

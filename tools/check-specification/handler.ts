@@ -19,7 +19,7 @@ import { summaryOf } from '../../src/kernel/render-answer.ts';
 import { renderSequenceDiagram, type SequenceStep } from '../../src/render/diagrams/sequence-diagram.ts';
 import { renderStepLanes } from '../../src/render/diagrams/step-lanes.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
-import { resumeOrRestart } from '../check-model/checkpoints.ts';
+import { keepForSameCall, keptCheckpoint, resumeOrRestart } from '../check-model/checkpoints.ts';
 import { type CheckInput, prepareCheck, saveCheck } from './checkpoint.ts';
 import { BYTES_PER_MB, type CheckResult, type SpecificationContext } from './context.ts';
 import { reportValues } from './evaluation.ts';
@@ -48,7 +48,12 @@ export async function handleCheckSpecification(
   context: SpecificationContext,
 ): Promise<SpecificationReport> {
   requireOneMode(request);
-  const checkInput = await prepareCheck(request, context.files, context.checkpoints);
+  const kept = await keptCheckpoint(context);
+  const checkInput = await prepareCheck(
+    kept === undefined ? request : { ...request, continue: kept },
+    context.files,
+    context.checkpoints,
+  );
   const { input, specification, problems } = checkInput;
   if (specification === undefined) return reportProblems(problems);
   if (input.parse_only === true) return reportParseOnly(specification);
@@ -120,7 +125,9 @@ async function searchExhaustively(
     samples: witnesses.map(({ name, trace }) => ({ model, trace, description: `A witness of ${name}` })),
   };
   const simulation = await simulateAfterLimit(check, outcome, checkInput, context);
-  return simulation === undefined ? result : withSimulation(result, simulation);
+  const { report, ...others } = simulation === undefined ? result : withSimulation(result, simulation);
+  const isOutOfTime = outcome.stop?.limit.kind === 'budget' && report.verdict === 'unknown';
+  return { ...others, report: addToAnswer(report, isOutOfTime ? keepForSameCall(context, checkpoint) : {}) };
 }
 
 /** Reports a limit or an evaluation error before the first state. Any other error is rethrown. */

@@ -49,6 +49,7 @@ export const checkSpecification = defineTool({
     { title: 'No specification', input: { invariants: ['TypeOK'] }, fails: 'input/missing' },
   ],
   run: (request, context) => handleCheckSpecification(request, context),
+  savesCheckpoints: true,
   thread: serveWorker,
   ignored: ignoredInMode,
   brief: ({

@@ -9,7 +9,7 @@ import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { addToAnswer } from '../../src/kernel/answer.ts';
 import { FailureError, fail } from '../../src/kernel/failure.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
-import { BuildTimeout, NotSimulatable } from '../../src/kernel/sandbox.ts';
+import { NotSimulatable } from '../../src/kernel/sandbox.ts';
 import { arg, joinText, listText, spellText, type Text, text } from '../../src/kernel/text.ts';
 import { SERVICE_MODE } from '../test-service/mode.ts';
 import { runServiceTest } from '../test-service/service-test.ts';
@@ -41,7 +41,6 @@ const SMOKE_TEST_MS = 700;
 /** A program that needs longer than this for its first simulated runs is better tested in real time. */
 const PROBE_MS = 15_000;
 const SCHEDULES_SUFFICIENT = 30;
-const REAL_RUN_MS = 15_000;
 
 export async function handleTestImplementation(input: TestRequest, context: TestContext): Promise<TestReport> {
   const { file, program, server, client, store } = input;
@@ -104,10 +103,7 @@ async function runInBestMode(request: NodeRequest, context: TestContext): Promis
       path: request.nodeFile === undefined ? 'program' : 'file',
       received: JSON.stringify(request.nodeFile?.cluster.deployment.commands ?? request.program),
       expected: 'a deterministic JavaScript, TypeScript, Go or Python node',
-      nextStep:
-        error instanceof BuildTimeout
-          ? 'Repeat the call: the build continues from its cache.'
-          : text`To test it with real processes, remove ${joinText(obstacles, '; and ')}.`,
+      nextStep: text`To test it with real processes, remove ${joinText(obstacles, '; and ')}.`,
     });
   }
 }
@@ -168,7 +164,7 @@ async function simulate(input: NodeRequest, context: TestContext, isAutomatic: b
   try {
     const simulator = new Simulator(pool, plan, request, specification);
     const [probing, smoking] = await Promise.allSettled([
-      simulator.probe(Math.min(programs.deadlineMs ?? Infinity, isAutomatic ? programs.nowMs() + PROBE_MS : Infinity)),
+      simulator.probe(isAutomatic ? programs.nowMs() + PROBE_MS : Infinity),
       isAutomatic && !pool.isSourceOnly ? runSmokeTest(realPlan, request, context) : undefined,
     ]);
     if (smoking.status === 'rejected') throw smoking.reason;
@@ -200,8 +196,7 @@ async function supplementShortSearch(
 ): Promise<TestReport> {
   const { programs, signal } = context;
   const { schedules = 0 } = report.exercised;
-  const hasTime = (programs.deadlineMs ?? Infinity) - programs.nowMs() > REAL_RUN_MS;
-  if (schedules >= SCHEDULES_SUFFICIENT || request.faults?.length === 0 || !hasTime || signal.aborted) return report;
+  if (schedules >= SCHEDULES_SUFFICIENT || request.faults?.length === 0 || signal.aborted) return report;
   // The run's default duration counts from the start of the call.
   const restarted = { ...programs, calledMs: programs.nowMs() };
   const real = await runRealTest(
@@ -222,7 +217,13 @@ async function supplementShortSearch(
 }
 
 async function runSmokeTest(plan: TestPlan, request: TestRequest, context: TestContext): Promise<CheckedRun> {
-  const short: TestPlan = { ...plan, faults: [], durationMs: SMOKE_TEST_MS, deadlineMs: 0, skipsFinalReads: true };
+  const short: TestPlan = {
+    ...plan,
+    faults: [],
+    durationMs: SMOKE_TEST_MS,
+    isNeverExtended: true,
+    skipsFinalReads: true,
+  };
   const record = await runTest(NODES, short, { ...context, progress: () => {} });
   return checkRealRun({ plan: short, record }, request, context);
 }

@@ -51,6 +51,7 @@ async function runPlan(
   context: TestContext,
   programs: Programs,
 ): Promise<TestReport> {
+  const verdicts: Verdict[] = [];
   const runOnce = async (each: TestPlan, done: number, total: number): Promise<CheckedRun> => {
     const record = await runTest(realTimeDriverOf(each), each, {
       ...context,
@@ -59,7 +60,8 @@ async function runPlan(
       isViolated: input.seconds === undefined ? violationDetector(each, request.consistency, context) : undefined,
       progress: (doneMs, totalMs, message) => {
         const run = total === 1 ? '' : `run ${done + 1} of ${total}, `;
-        context.progress(Math.round(done * totalMs + doneMs), total * totalMs, `${run}${message}`);
+        const found = verdicts.some(({ verdict }) => verdict === 'violated') ? '; an earlier run has failed' : '';
+        context.progress(Math.round(done * totalMs + doneMs), total * totalMs, `${run}${message}${found}`);
       },
     });
     return checkRealRun({ plan: each, record }, request, context);
@@ -75,12 +77,8 @@ async function runPlan(
   const crashed = violatingRecord(crashes);
   // A failed crash state is already confirmed and minimal.
   const runs = crashed === undefined ? request.runs : 1;
-  const verdicts: Verdict[] = [];
   const run = async (index: number): Promise<{ checkedRun: CheckedRun; verdict: Verdict }> => {
-    const deadlineMs = deadlineOfRun(programs, runs - index);
-    const checkedRun = crashed
-      ? checkCrash(crashed)
-      : await runOnce({ ...plan, seed: plan.seed + index, deadlineMs }, index, runs);
+    const checkedRun = crashed ? checkCrash(crashed) : await runOnce({ ...plan, seed: plan.seed + index }, index, runs);
     const verdict = verdictOfRun(checkedRun);
     verdicts.push(verdict);
     return { checkedRun, verdict };
@@ -124,12 +122,6 @@ export function reportRealRun(checkedRun: CheckedRun, request: TestRequest): Tes
   const verdict = verdictOfRun(checkedRun);
   const report = reportRuns(verdict, checkedRun, { failed: verdict.verdict === 'violated' ? 1 : 0, runs: 1 }, request);
   return { ...report, ...renderRun(report, checkedRun, request.include) };
-}
-
-/** Divides the time until the caller's deadline evenly among the remaining runs. */
-function deadlineOfRun(programs: Programs, runsLeft: number): number | undefined {
-  const nowMs = programs.nowMs();
-  return programs.deadlineMs && nowMs + (programs.deadlineMs - nowMs) / runsLeft;
 }
 
 const CHECK_TIMEOUT_MS = 20_000;

@@ -34,8 +34,8 @@ const REQUESTS = 200;
 async function runStore(
   name: keyof typeof WORKLOADS,
   finalView: FinalView,
-  timeLeftMs = Infinity,
   keys?: number,
+  signal = new AbortController().signal,
 ): Promise<CheckedRun> {
   const workload = WORKLOADS[name];
   const source = workload.create({
@@ -79,8 +79,7 @@ async function runStore(
     sleep: async (forMs) => {
       nowMs += forMs;
     },
-    signal: new AbortController().signal,
-    timeLeftMs,
+    signal,
   });
   const record = {
     operations: log.operations,
@@ -130,10 +129,9 @@ test.each<[string, FinalView]>([
   expect([(await runStore('log', view)).verdict, (await runStore('set', view)).verdict]).toEqual(['violated', 'holds']);
 });
 
-test('a deadline leaves a slow replica unjudged, but not a write that every server lacks', async () => {
-  const slow = await runStore('set', (list, node) => (node === 0 ? [] : list), 0);
+test('an interrupt leaves a slow replica unjudged', async () => {
+  const slow = await runStore('set', (list, node) => (node === 0 ? [] : list), undefined, AbortSignal.abort());
   expect(slow).toMatchObject({ findings: [], record: { hasUnfinishedReads: true } });
-  expect((await runStore('set', () => [], 0)).findings[0]?.kind).toBe('lost');
 });
 
 describe('a violation of lin-kv', () => {
@@ -196,7 +194,7 @@ describe('a violation of lin-kv', () => {
 });
 
 test('a set with keys is read on every shard', async () => {
-  expect((await runStore('set', (list) => list, Infinity, 4)).verdict).toBe('holds');
-  const { findings } = await runStore('set', (list) => list.slice(1), Infinity, 4);
+  expect((await runStore('set', (list) => list, 4)).verdict).toBe('holds');
+  const { findings } = await runStore('set', (list) => list.slice(1), 4);
   expect(findings[0]?.text).toMatch(/write of \d+ to key \d was lost \(and 3 more\)/);
 });

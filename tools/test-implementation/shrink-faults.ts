@@ -29,7 +29,7 @@ export async function shrinkFaults(failing: CheckedRun, runOnce: RunOnce, signal
     const attempts = laterFailures === 0 && firstAttemptFailures >= DETERMINISTIC_AFTER ? 1 : ATTEMPTS_PER_SCHEDULE;
     for (let attempt = 0; attempt < attempts && runs < RUNS_MAX && !signal.aborted; attempt++) {
       // Only a violation matters here, so no time is allowed for extending faults.
-      const checkedRun = await runOnce({ ...failing.plan, faults, deadlineMs: 0 }, runs, RUNS_MAX);
+      const checkedRun = await runOnce({ ...failing.plan, faults, isNeverExtended: true }, runs, RUNS_MAX);
       runs += 1;
       if (checkedRun.verdict !== 'violated' || !checkedRun.findings.some(({ kind }) => violatedKinds.has(kind)))
         continue;

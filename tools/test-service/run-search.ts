@@ -1,4 +1,4 @@
-/** Runs a search or scenario until it ends, or until its budget, an interrupt or the deadline of the call stops it. */
+/** Runs a search or scenario until it ends, or until its budget or an interrupt stops it. */
 
 import type { ExecutorOptions } from '../../src/engines/services/execution/deployment/deployment.ts';
 import { Ledger } from '../../src/engines/services/execution/ledger.ts';
@@ -18,7 +18,6 @@ import { SearchProgress } from './search-progress.ts';
 const SECONDS_DEFAULT = 15;
 /** One thread drives all testbeds, and cannot keep more of them busy. */
 export const TESTBEDS_DEFAULT_MAX = 8;
-const REPORT_RESERVE_MS = 1_500;
 const SAVE_INTERVAL_MS = 5_000;
 
 export type Warmth = Required<Pick<TestOptions, 'sleep' | 'prepared' | 'prestarted' | 'onBackground'>>;
@@ -31,7 +30,7 @@ export type SearchSettings = Pick<
     readonly warmth?: Warmth | undefined;
   };
 
-interface SearchOutcome extends Pick<ServiceResult, 'record' | 'stoppedBy'> {
+interface SearchOutcome extends Pick<ServiceResult, 'record' | 'isInterrupted'> {
   readonly notes: readonly string[];
   readonly ledger: Ledger;
 }
@@ -49,19 +48,19 @@ export async function runSearch(
   const execution = executorOptions(programs, options.reference);
   let savedMs = startMs;
   let latest: SearchRecord | undefined;
-  let stoppedBy: ServiceResult['stoppedBy'];
+  let isInterrupted = false;
   // A schedule must run again if it escaped the test, or if the testbeds closed during it.
   const save = async (): Promise<string> => {
     savedMs = programs.nowMs();
-    const isReliable = stoppedBy === undefined && testbeds.escapes().length === 0;
+    const isReliable = !isInterrupted && testbeds.escapes().length === 0;
     return (
       (await saved?.save(isReliable ? maskSecrets(latest?.checkpoint(), testbeds) : undefined, testbeds.usedFiles())) ??
       ''
     );
   };
-  const stopListening = onStop(context, (reason) => {
+  const stopListening = onInterrupt(context, () => {
     void save();
-    stoppedBy ??= reason;
+    isInterrupted = true;
     testbeds.close();
   });
   try {
@@ -87,13 +86,9 @@ export async function runSearch(
     if (isFinished) await saved?.discard();
     return {
       record,
-      stoppedBy,
+      isInterrupted,
       ledger: execution.ledger,
-      notes: [
-        saved?.describeStart(record.planDigest) ?? '',
-        isFinished ? '' : await save(),
-        stoppedBy === 'deadline' ? deadlineNote(context) : '',
-      ],
+      notes: [saved?.describeStart(record.planDigest) ?? '', isFinished ? '' : await save()],
     };
   } finally {
     progress.close();
@@ -116,27 +111,10 @@ export function sleeperOf(programs: Pick<Programs, 'after'>): ExecutorOptions['s
   return (ms) => new Promise((resolve) => programs.after(ms, resolve));
 }
 
-function deadlineNote({ programs }: TestContext): string {
-  const seconds = Math.round((programs.nowMs() - programs.calledMs) / 1_000);
-  return `The operator's limit call_seconds ended the test after ${seconds} s.`;
-}
-
-/** Returns a function that removes the listeners. */
-export function onStop(
-  { programs, signal, abortOnInterrupt }: TestContext,
-  stop: (reason: ServiceResult['stoppedBy']) => void,
-): () => void {
-  const { deadlineMs } = programs;
-  const cancelTimeout =
-    deadlineMs === undefined
-      ? undefined
-      : programs.after(deadlineMs - REPORT_RESERVE_MS - programs.nowMs(), () => stop('deadline'));
-  const interrupt = (): void => stop('interrupt');
+/** Returns a function that removes the listener. */
+export function onInterrupt({ signal, abortOnInterrupt }: TestContext, stop: () => void): () => void {
   abortOnInterrupt?.();
-  signal.addEventListener('abort', interrupt);
-  if (signal.aborted) interrupt();
-  return () => {
-    cancelTimeout?.();
-    signal.removeEventListener('abort', interrupt);
-  };
+  signal.addEventListener('abort', stop);
+  if (signal.aborted) stop();
+  return () => signal.removeEventListener('abort', stop);
 }

@@ -53,7 +53,8 @@ export class SearchProgress {
       if (!this.hasEstimate) this.notify();
       this.hasEstimate = true;
     }
-    progress(Math.min(999, Math.round((900 * schedules) / planned)), 1_000, this.status);
+    const failure = unconfirmed.size > 0 ? '; a check has failed, and is not confirmed yet' : '';
+    progress(Math.min(999, Math.round((900 * schedules) / planned)), 1_000, `${this.status}${failure}`);
   }
 
   close(): void {

@@ -119,7 +119,7 @@ async function runTestFile(
   try {
     const {
       record,
-      stoppedBy,
+      isInterrupted,
       ledger,
       notes: searchNotes,
     } = await runSearch(plan, testbeds, { ...settings, warmth: lease.warmth }, saved, context);
@@ -127,7 +127,7 @@ async function runTestFile(
     if (
       !isSearch &&
       file.finding &&
-      !stoppedBy &&
+      !isInterrupted &&
       record.failure === undefined &&
       record.shown &&
       hasDiverged(record.shown)
@@ -139,7 +139,7 @@ async function runTestFile(
       plan,
       ...maskSecrets({ record, escapes: testbeds.escapes() }, testbeds),
       isSearch,
-      stoppedBy,
+      isInterrupted,
       shard: shard?.count === 1 ? undefined : request.shard,
       required: isSearch ? named.map((kind) => deviationsOf([kind])) : [],
     };

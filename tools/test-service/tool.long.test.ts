@@ -5,11 +5,11 @@ import { type ToolCaller, toolCaller } from '../testdata/tool-caller.ts';
 import type { TestReport } from '../testing/schema.ts';
 import { CHARGE, projectWith } from './testdata/project.ts';
 
-function confinedCaller(document: object, deadlineMs?: number): ToolCaller<Rendered<TestReport>> {
+function confinedCaller(document: object): ToolCaller<Rendered<TestReport>> {
   const directory = projectWith({ ...CHARGE, ...document });
   const programs = createPrograms({ directory, isConfined: true, path: '', simulator: { threadsMax: 1 } });
   onTestFinished(() => programs.close());
-  return toolCaller('test_service', { programs: { ...programs, nowMs: () => 0, calledMs: 0, deadlineMs } });
+  return toolCaller('test_service', { programs: { ...programs, nowMs: () => 0, calledMs: 0 } });
 }
 
 test('a call without arguments searches quorate.yaml at quick depth, and its scenario replays', async () => {
@@ -23,12 +23,6 @@ test('a call without arguments searches quorate.yaml at quick depth, and its sce
 
 test('the depth of the test file overrides the default', async () => {
   expect((await confinedCaller({ depth: 'full' }).resultOf({ faults: [] })).search?.depth).toBe('full');
-});
-
-test('a call that reaches its time limit names the setting', async () => {
-  const { verdict, summary } = await confinedCaller({}, 1).resultOf({ seconds: 180 });
-  expect(verdict).toBe('unknown');
-  expect(summary).toContain('call_seconds');
 });
 
 test('the refusal of a command names its field and suggests a wrapper script', async () => {

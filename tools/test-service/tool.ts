@@ -10,7 +10,7 @@ export const testService = defineTool({
   title: 'Test a service for races and faults',
   description:
     'Runs an unchanged web service or worker on private databases and API stubs, and searches race conditions, lost responses, crashes and rolling upgrades. ' +
-    'Start with try; repeat a stopped call to resume.',
+    'Start with try; repeat an unfinished call.',
   useWhen: 'a payment or webhook handler, idempotency key, outbox, job queue, cache, lock or migration changed',
   notFor: 'cluster nodes (test_implementation)',
   input: serviceRequestSchema,

@@ -3,10 +3,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Rendered } from '../../src/kernel/render-answer.ts';
 import { createPrograms } from '../../src/runtime/programs/programs.ts';
 import { createWarmStore } from '../../src/runtime/programs/warm-store.ts';
-import { createProject, writeFiles } from '../../src/runtime/sweeps/testdata/project.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { TestReport } from '../testing/schema.ts';
-import type { ScanReport } from './scan/report.ts';
 import { createShop, LOCK, TOKEN } from './testdata/shop.ts';
 
 const QUESTION = { actions: [{ post: '/sell', headers: { Authorization: `Bearer ${TOKEN}` }, times: 2 }] };
@@ -19,18 +17,17 @@ function open<Report extends object>(files = {}, environment = {}) {
     await warm.clear();
     programs.close();
   });
-  const callerWith = (deadlineMs?: number) =>
-    toolCaller<Report>('test_service', { programs: { ...programs, warm, deadlineMs } });
+  const caller = () => toolCaller<Report>('test_service', { programs: { ...programs, warm } });
   const keep = vi.spyOn(warm, 'keep');
   /** Waits until the deployments of the next call have loaded the old code. */
   const prestarted = () => Promise.all(Object(keep.mock.lastCall![1]).background);
-  return { ...shop, keep, callerWith, prestarted };
+  return { ...shop, caller, prestarted };
 }
 
 test('a warm call starts no process, and sees each edit of the code or the schema', async () => {
-  const { callerWith, edit, write, prestarted } = open<Rendered<TestReport>>();
+  const { caller, edit, write, prestarted } = open<Rendered<TestReport>>();
   const ask = async () => {
-    const report = await callerWith().resultOf(QUESTION);
+    const report = await caller().resultOf(QUESTION);
     return `${report.verdict}, ${startupOf(report).starts === 0 ? 'warm' : 'cold'}`;
   };
   expect([await ask(), await ask()]).toEqual(['holds, cold', 'holds, warm']);
@@ -51,7 +48,7 @@ test('a warm call starts no process, and sees each edit of the code or the schem
 const startupOf = ({ cost }: Rendered<TestReport>) => cost!.purposes.find(({ purpose }) => purpose === 'startup')!;
 
 test('a warm call keeps an equal setup, and runs another one on fresh processes', async () => {
-  const { resultOf } = open<Rendered<TestReport>>().callerWith();
+  const { resultOf } = open<Rendered<TestReport>>().caller();
   const sales = (count: number) => Array(count).fill({ post: '/sell', headers: QUESTION.actions[0]!.headers });
   const ask = (count: number, total: number) =>
     resultOf({
@@ -80,10 +77,10 @@ test.each([
   ],
 ])('an edit restarts %s', async (_, startup, starts) => {
   const files = { 'worker.cjs': `${startup} setInterval(() => {}, 1e9);` };
-  const { callerWith, write, prestarted } = open<Rendered<TestReport>>(files, {
+  const { caller, write, prestarted } = open<Rendered<TestReport>>(files, {
     workers: { mailer: 'node worker.cjs' },
   });
-  const ask = (keys = {}) => callerWith().resultOf({ ...QUESTION, threads: 1, faults: [], ...keys });
+  const ask = (keys = {}) => caller().resultOf({ ...QUESTION, threads: 1, faults: [], ...keys });
   await ask();
   await prestarted();
   write('worker.cjs', 'setInterval(() => {}, 2e9);');
@@ -100,13 +97,13 @@ test.each([[undefined], [[{ post: '/charge' }]]])(
       'charge.cjs': `require('node:http').createServer(async (_, response) =>
       response.writeHead((await fetch(process.env.BANK_URL, { method: 'POST' })).status).end()).listen(process.env.PORT);`,
     };
-    const { callerWith, write, prestarted } = open<Rendered<TestReport>>(files, {
+    const { caller, write, prestarted } = open<Rendered<TestReport>>(files, {
       service: 'node charge.cjs',
       stubs: { bank: { module: 'bank.mjs' } },
     });
     const never = { accepted: 'select from quorate.calls where status = 202' };
     const ask = (keys = {}) =>
-      callerWith().resultOf({ actions: [{ post: '/charge' }], setup, never, faults: [], threads: 1, ...keys });
+      caller().resultOf({ actions: [{ post: '/charge' }], setup, never, faults: [], threads: 1, ...keys });
     expect((await ask()).findings).toEqual([]);
     const warm = await ask();
     expect([warm.findings, startupOf(warm).starts]).toEqual([[], 0]);
@@ -119,7 +116,7 @@ test.each([[undefined], [[{ post: '/charge' }]]])(
 );
 
 test('a warm scenario runs on the spare processes', async () => {
-  const { resultOf } = open<Rendered<TestReport>>().callerWith();
+  const { resultOf } = open<Rendered<TestReport>>().caller();
   const scenario = { steps: [{ do: 'hold', node: 'A', at: 'stock.cjs:2', nodes: ['B'] }] };
   await resultOf({ ...QUESTION, scenario });
   const { verdict, cost } = await resultOf({ ...QUESTION, scenario });
@@ -127,8 +124,8 @@ test('a warm scenario runs on the spare processes', async () => {
 });
 
 test('a call recovers from a store that died, and from an edit that does not compile', async () => {
-  const { callerWith, edit, reset, root } = open<Rendered<TestReport>>();
-  const { resultOf, failureOf } = callerWith();
+  const { caller, edit, reset, root } = open<Rendered<TestReport>>();
+  const { resultOf, failureOf } = caller();
   await resultOf(QUESTION);
   await resultOf(QUESTION);
   const stores = execFileSync('pgrep', [
@@ -144,31 +141,4 @@ test('a call recovers from a store that died, and from an edit that does not com
   expect((await failureOf(QUESTION)).received).toContain('SyntaxError');
   reset();
   expect((await resultOf(QUESTION)).verdict).toBe('holds');
-});
-
-test('a scan continues after the deadline of its call, unless the project changes', async () => {
-  const { callerWith, edit } = open<Rendered<ScanReport>>();
-  const scan = (deadlineMs: number) =>
-    callerWith(performance.now() + deadlineMs).resultOf({ scan: 'requests.yaml', threads: 1 });
-  const stopped = await scan(2_500);
-  expect(stopped.summary).toContain('the scan continues');
-  const finished = await scan(600_000);
-  expect(finished.scan.findings).toHaveLength(1);
-  expect(finished.cost!.purposes.find(({ purpose }) => purpose === 'replay')!.runs).toBe(1);
-  await scan(2_500);
-  edit('likes.cjs', 'from likes', `from likes${LOCK}`);
-  expect((await scan(600_000)).verdict).toBe('holds');
-});
-
-test('a scan in the background is not joined after an edit outside the project', async () => {
-  const { callerWith, read, write, keep } = open<Rendered<ScanReport>>();
-  const racy = read('likes.cjs');
-  const library = createProject({ 'likes.cjs': racy.replace('from likes', `from likes${LOCK}`) });
-  write('likes.cjs', `module.exports = require('${library}/likes.cjs');`);
-  const scan = (deadlineMs: number) =>
-    callerWith(performance.now() + deadlineMs).resultOf({ scan: 'requests.yaml', threads: 1 });
-  await scan(2_500);
-  expect((await Object(keep.mock.lastCall![1]).result).verdict).toBe('holds');
-  writeFiles(library, { 'likes.cjs': racy });
-  expect((await scan(600_000)).verdict).toBe('violated');
 });

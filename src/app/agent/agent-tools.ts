@@ -7,6 +7,7 @@ import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
+import { runningOf } from '../../runtime/threads/running-result.ts';
 import type { CallOptions, ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import type { ToolSpecification } from './backend.ts';
 
@@ -21,8 +22,17 @@ export function registryTools({ tools }: ToolListing, executor: ToolExecutor): A
     name: tool.name,
     description: describeTool(tool),
     inputSchema: inputOutlineOf(tool),
-    call: (input, options) => executor.call(tool.name, input, options),
+    call: (input, options) => callUntilFinished(() => executor.call(tool.name, input, options)),
   }));
+}
+
+/** Joins a background job until it ends, without a model turn. The model must learn that a changed input restarted it. */
+async function callUntilFinished(call: () => Promise<Result<ToolResult>>): Promise<Result<ToolResult>> {
+  for (;;) {
+    const outcome = await call();
+    const running = outcome.ok ? runningOf(outcome.value) : undefined;
+    if (running === undefined || running.changed_input !== undefined) return outcome;
+  }
 }
 
 export function findTool(tools: readonly AgentTool[], name: string): AgentTool {

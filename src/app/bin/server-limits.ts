@@ -4,8 +4,8 @@
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail } from '../../kernel/failure.ts';
 import { declaredName } from '../../kernel/synonyms.ts';
+import { JOB_LIMITS, type JobLimits } from '../../runtime/threads/jobs.ts';
 import {
-  CALL_TIME_MAX_MS,
   defaultThreads,
   type PooledExecutorOptions,
   THREAD_HEAP_MAX_MB,
@@ -14,7 +14,7 @@ import {
 } from '../../runtime/threads/worker-pool.ts';
 import { HTTP_LIMITS, type HttpLimits } from '../mcp/http/http-limits.ts';
 
-type PoolLimit = 'workersMax' | 'waitingMax' | 'waitingPerClientMax' | 'threadHeapMaxMb' | 'callTimeMaxMs';
+type PoolLimit = 'workersMax' | 'waitingMax' | 'waitingPerClientMax' | 'threadHeapMaxMb' | keyof JobLimits;
 
 interface ServerLimit {
   readonly description: string;
@@ -40,11 +40,28 @@ export const SERVER_LIMITS: Readonly<Record<string, ServerLimit>> = {
     target: { pool: 'threadHeapMaxMb' },
   },
   call_seconds: {
-    description:
-      'Timeout of a call, including its time in the queue; raise it for long tests if the host waits that long',
+    description: "Time within which a call answers, including its time in the queue; keep it below the host's timeout",
     range: [20, 86_400],
-    defaultValue: CALL_TIME_MAX_MS / 1000,
+    defaultValue: JOB_LIMITS.callTimeMaxMs / 1000,
     target: { pool: 'callTimeMaxMs', unit: 1000 },
+  },
+  jobs: {
+    description: 'Jobs that run in the background, each on a further thread',
+    range: [0, 256],
+    defaultValue: JOB_LIMITS.jobsMax,
+    target: { pool: 'jobsMax' },
+  },
+  jobs_per_client: {
+    description: 'Background jobs per client',
+    range: [1, 256],
+    defaultValue: JOB_LIMITS.jobsPerClientMax,
+    target: { pool: 'jobsPerClientMax' },
+  },
+  job_idle_seconds: {
+    description: 'Time without a call after which a job stops, or its result is dropped',
+    range: [1, 86_400],
+    defaultValue: JOB_LIMITS.jobIdleMs / 1000,
+    target: { pool: 'jobIdleMs', unit: 1000 },
   },
   waiting_calls: {
     description: 'Calls queued for a thread',

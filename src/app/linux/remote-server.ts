@@ -34,11 +34,19 @@ export class RemoteServer {
     return this.client.transport !== undefined;
   }
 
-  async call(name: string, args: object, { signal, progress, showPage }: CallOptions): Promise<Result<ToolResult>> {
+  async call(
+    name: string,
+    args: object,
+    { client, signal, progress, showPage }: CallOptions,
+  ): Promise<Result<ToolResult>> {
     const heartbeat = setInterval(() => {
       this.client.ping({ timeout: REPLY_TIMEOUT_MS }).catch(() => this.isConnected && this.session.timeOut());
     }, HEARTBEAT_MS);
-    const params = { name, arguments: { ...args }, _meta: { [FORWARDED_KEY]: { showsPages: showPage !== undefined } } };
+    const params = {
+      name,
+      arguments: { ...args },
+      _meta: { [FORWARDED_KEY]: { client, showsPages: showPage !== undefined } },
+    };
     try {
       const { structuredContent, _meta: meta = {} } = await this.client.request(
         { method: 'tools/call', params },

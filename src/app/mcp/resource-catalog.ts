@@ -4,6 +4,7 @@ import type { BibliographyEntry, GlossaryEntry } from '../../catalog/knowledge/e
 import type { RunDescription } from '../../runtime/registry/define-tool.ts';
 import { inputSchemaOf, resultSchemasOf } from '../../runtime/registry/json-schema.ts';
 import type { ListedTool } from '../../runtime/registry/tool-registry.ts';
+import { RUNNING_RESULT_SCHEMA } from '../../runtime/threads/running-result.ts';
 import type { ServerDependencies } from './server-dependencies.ts';
 
 const MARKDOWN = 'text/markdown';
@@ -60,7 +61,8 @@ export function createResourceCatalog(dependencies: ServerDependencies): Resourc
         title: `Schemas of ${tool.name}`,
         description: `The input, output and brief output schemas of ${tool.name}, as JSON Schema 2020-12.`,
         mimeType: SCHEMA_TYPE,
-        render: () => renderJson({ input: inputSchemaOf(tool), ...resultSchemasOf(tool) }),
+        render: () =>
+          renderJson({ input: inputSchemaOf(tool), ...resultSchemasOf(tool), running: RUNNING_RESULT_SCHEMA }),
       })),
     ].map((resource) => [resource.uri, resource]),
   );

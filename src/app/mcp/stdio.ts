@@ -7,7 +7,7 @@
  * lines are dropped.
  */
 import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio';
-import { CALL_TIME_MAX_MS } from '../../runtime/threads/worker-pool.ts';
+import { JOB_LIMITS } from '../../runtime/threads/jobs.ts';
 import { createLineGuard, type DroppedLine, LINE_BYTES_MAX, NEWLINE } from './line-guard.ts';
 import { trackPendingRequests } from './pending-requests.ts';
 import { createServerFactory } from './server.ts';
@@ -70,7 +70,7 @@ export async function serveOverStdio(dependencies: ServerDependencies, host: Std
   });
   const onEnd = (): void => {
     if (isLineOpen) guard.write('\n');
-    void finish(CALL_TIME_MAX_MS);
+    void finish(JOB_LIMITS.callTimeMaxMs);
   };
   let stopping = false;
   const stop = (signal: keyof typeof SIGNALS): void => {

@@ -4,9 +4,11 @@
  * A result is returned as structured content, and repeated as text for hosts that ignore structured content. A failure
  * is returned as text with `isError`, which hosts display. Only an unknown tool is a protocol error.
  */
+import { createHash } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import {
   type CallToolResult,
+  CLIENT_INFO_META_KEY,
   ProtocolError,
   ProtocolErrorCode,
   type Server,
@@ -20,6 +22,7 @@ import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import type { ListedTool, ToolListing } from '../../runtime/registry/tool-registry.ts';
 import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
 import { requestClientRoots } from './client-roots.ts';
+import { SESSION_HEADER } from './http/cancellations.ts';
 import { pageReceiver, showsPages, withViews } from './mcp-apps.ts';
 import type { ServerDependencies, ServerLogger } from './server-dependencies.ts';
 
@@ -29,9 +32,14 @@ import type { ServerDependencies, ServerLogger } from './server-dependencies.ts'
  */
 export const CLIENT_HEADER = 'x-quorate-client';
 
-/** Keys of `_meta`. A quorate that forwards a call says whether its host shows pages, and receives a failure as data. */
+/** Keys of `_meta`. A quorate that forwards a call describes its own client, and receives a failure as data. */
 export const FORWARDED_KEY = 'quorate/forwarded';
 export const FAILURE_KEY = 'quorate/failure';
+
+interface Forwarded {
+  readonly showsPages?: boolean;
+  readonly client?: string;
+}
 
 /** The `tools/list` entries, in registry order. */
 export function describeTools(registry: ToolListing): Tool[] {
@@ -58,8 +66,8 @@ export function serveTools(
     const tool = attempt(() => registry.find(params.name));
     if (!tool.ok) throw new ProtocolError(ProtocolErrorCode.InvalidParams, renderFailure(tool.failure));
     const startMs = performance.now();
-    const client = context.http?.req?.headers.get(CLIENT_HEADER) ?? '';
-    const forwarded = context.mcpReq._meta?.[FORWARDED_KEY] as { readonly showsPages?: boolean } | undefined;
+    const forwarded = context.mcpReq._meta?.[FORWARDED_KEY] as Forwarded | undefined;
+    const client = httpClientOf(context) ?? forwarded?.client ?? '';
     const wantsPage = forwarded?.showsPages ?? showsPages(server, context);
     const view = tool.value.showsPage === true && wantsPage ? pageReceiver() : undefined;
     const options = { client, signal: context.mcpReq.signal, ...progressOf(context, logger), showPage: view?.showPage };
@@ -77,6 +85,20 @@ export function serveTools(
     if (!outcome.ok) return { content, isError: true, ...(forwarded && { _meta: { [FAILURE_KEY]: outcome.failure } }) };
     return { content, structuredContent: { ...outcome.value }, ...view?.meta() };
   });
+}
+
+/**
+ * Identifies the owner of a job. Protocol 2026-07-28 has no sessions, so the credentials and the name of the client
+ * tell apart the clients at one address.
+ */
+function httpClientOf({ http, mcpReq }: ServerContext): string | undefined {
+  const headers = http?.req?.headers;
+  if (headers === undefined) return undefined;
+  const envelope: Readonly<Record<string, unknown>> = mcpReq.envelope ?? {};
+  const details = headers.has(SESSION_HEADER) ? [] : [headers.get('authorization'), envelope[CLIENT_INFO_META_KEY]];
+  return createHash('sha256')
+    .update(JSON.stringify([headers.get(CLIENT_HEADER), ...details]))
+    .digest('base64');
 }
 
 /**

@@ -29,8 +29,8 @@ export interface TestPlan extends Pick<WorkloadOptions, WorkloadOption> {
   readonly endsWithinMs?: number | undefined;
   /** `endsWithinMs` does not shorten the run below this. */
   readonly durationMinMs?: number;
-  /** The run is not extended beyond this time. */
-  readonly deadlineMs?: number | undefined;
+  /** Neither the faults nor the run are extended to exercise the program. */
+  readonly isNeverExtended?: boolean;
   /** A smoke test does not wait for the nodes to converge. */
   readonly skipsFinalReads?: boolean;
   /** Whether a scenario runs with the write probe. */

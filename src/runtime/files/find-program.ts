@@ -16,8 +16,6 @@ export interface ProgramScope {
   readonly path: string;
   /** The recipes that a confined call may run. */
   readonly stores?: readonly string[] | undefined;
-  /** The caller's timeout; absent on the command line. */
-  readonly timeLimitMs?: number | undefined;
   readonly simulator?: SimulatorSettings;
 }
 
@@ -31,8 +29,8 @@ export interface SimulatorSettings {
 }
 
 /** A scope that allows only programs inside `directory`, and the recipes in `stores`. */
-export function confinedTo(directory: string, stores?: readonly string[], timeLimitMs?: number): ProgramScope {
-  return { directory, stores, isConfined: true, path: '', timeLimitMs };
+export function confinedTo(directory: string, stores?: readonly string[]): ProgramScope {
+  return { directory, stores, isConfined: true, path: '' };
 }
 
 /** Returns the command with its executable resolved to a full path. */

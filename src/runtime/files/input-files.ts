@@ -54,19 +54,18 @@ export interface UsedFiles {
   readonly outputs: SavedFiles | undefined;
 }
 
-export class InputRecorder {
-  readonly files: TextFiles;
-  private readonly sources: InputSources;
-  private readonly directory: string;
-  private readonly recorded = new Map<string, InputFile>();
-  private readonly commands = new Set<string>();
-  /** The findings that the call has saved. One that it has removed has no content. */
-  private readonly saved = new Map<string, string | undefined>();
+export type NamedInput = Pick<InputFile, 'kind' | 'path'>;
 
-  constructor(sources: InputSources) {
-    const { files, programsDirectory = '.' } = sources;
-    this.sources = sources;
-    this.directory = programsDirectory;
+/** Wraps the services through which a tool reaches the file system, and reports each use before it happens. */
+export abstract class InputObserver {
+  readonly files: TextFiles;
+  protected readonly directory: string;
+  private readonly programsDirectory: string | undefined;
+  private readonly commands = new Set<string>();
+
+  constructor(files: TextFiles, programsDirectory: string | undefined) {
+    this.programsDirectory = programsDirectory;
+    this.directory = programsDirectory ?? '.';
     this.files = {
       list: (path) => {
         this.record('folder', path);
@@ -106,18 +105,9 @@ export class InputRecorder {
     };
   }
 
-  /** Call this when the tool has finished. A file that the call has saved and read back is no input. */
-  inputs(): readonly InputFile[] {
-    return [...this.recorded.values()]
-      .filter(({ kind, digest }) => (kind !== 'argument' && kind !== 'sources') || digest !== NO_FILE)
-      .filter(({ path }) => !this.saved.has(findingPath(this.directory, path) ?? ''))
-      .map((input) => (currentDigest(input, this.sources) === input.digest ? input : { ...input, digest: CHANGED }));
-  }
-
-  outputs(): SavedFiles | undefined {
-    const files = [...this.saved].flatMap(([path, content]) => (content === undefined ? [] : [[path, content]]));
-    return files.length === 0 ? undefined : Object.fromEntries(files);
-  }
+  protected abstract onInput(input: NamedInput): void;
+  /** Called after the write. A removed file has no content. */
+  protected abstract onOutput(file: string, content?: string | Uint8Array): void;
 
   private watchTestFiles<Reader extends Pick<ServerServices, 'readTestFile'>>(reader: Reader): Reader {
     return {
@@ -146,19 +136,15 @@ export class InputRecorder {
   }
 
   private watchOutputs(servers: ServerServices): ServerServices {
-    const record = (file: string, content?: string | Uint8Array): void => {
-      const path = findingPath(this.directory, file);
-      if (path !== undefined) this.saved.set(path, content && Buffer.from(content).toString('base64'));
-    };
     return {
       ...servers,
       writeFile: (folder, name, content) => {
         servers.writeFile(folder, name, content);
-        record(join(folder, name), content);
+        this.onOutput(join(folder, name), content);
       },
       removeFile: (folder, name) => {
         servers.removeFile(folder, name);
-        record(join(folder, name));
+        this.onOutput(join(folder, name));
       },
     };
   }
@@ -169,9 +155,7 @@ export class InputRecorder {
   }
 
   private record(kind: InputFile['kind'], path: string): void {
-    const key = `${kind} ${path}`;
-    if (!this.recorded.has(key))
-      this.recorded.set(key, { kind, path, digest: currentDigest({ kind, path }, this.sources) });
+    this.onInput({ kind, path });
   }
 
   private recordCommand(command: readonly string[]): void {
@@ -180,9 +164,44 @@ export class InputRecorder {
     this.commands.add(key);
     for (const [index, word] of command.entries()) {
       this.record(index === 0 ? 'program' : 'argument', word);
-      const root = projectOf(word, index === 0, this.sources.programsDirectory);
+      const root = projectOf(word, index === 0, this.programsDirectory);
       if (root !== undefined) this.record('sources', root);
     }
+  }
+}
+
+export class InputRecorder extends InputObserver {
+  private readonly sources: InputSources;
+  private readonly recorded = new Map<string, InputFile>();
+  /** The findings that the call has saved. One that it has removed has no content. */
+  private readonly saved = new Map<string, string | undefined>();
+
+  constructor(sources: InputSources) {
+    super(sources.files, sources.programsDirectory);
+    this.sources = sources;
+  }
+
+  /** Call this when the tool has finished. A file that the call has saved and read back is no input. */
+  inputs(): readonly InputFile[] {
+    return [...this.recorded.values()]
+      .filter(({ kind, digest }) => (kind !== 'argument' && kind !== 'sources') || digest !== NO_FILE)
+      .filter(({ path }) => !this.saved.has(findingPath(this.directory, path) ?? ''))
+      .map((input) => (currentDigest(input, this.sources) === input.digest ? input : { ...input, digest: CHANGED }));
+  }
+
+  outputs(): SavedFiles | undefined {
+    const files = [...this.saved].flatMap(([path, content]) => (content === undefined ? [] : [[path, content]]));
+    return files.length === 0 ? undefined : Object.fromEntries(files);
+  }
+
+  protected onInput(input: NamedInput): void {
+    const key = `${input.kind} ${input.path}`;
+    if (!this.recorded.has(key)) this.recorded.set(key, { ...input, digest: currentDigest(input, this.sources) });
+  }
+
+  protected onOutput(file: string, content?: string | Uint8Array): void {
+    const path = findingPath(this.directory, file);
+    if (path !== undefined) this.saved.set(path, content && Buffer.from(content).toString('base64'));
   }
 }
 
@@ -195,7 +214,7 @@ function projectOf(word: string, isProgram: boolean, base: string | undefined): 
 }
 
 export function currentDigest(
-  { kind, path }: Pick<InputFile, 'kind' | 'path'>,
+  { kind, path }: NamedInput,
   { files, programsDirectory: directory, isConfined = false }: InputSources,
 ): string {
   if (kind !== 'file' && kind !== 'folder') {

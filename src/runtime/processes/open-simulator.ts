@@ -15,8 +15,6 @@ import { programEnvironment } from './program-environment.ts';
 
 /** Valid only when running from source; a bundle passes its own entry file in the scope. */
 const SOURCE_SCRIPT = '../../app/bin/quorate.ts';
-/** Applies only to a caller with a timeout. A first Go build can take minutes on a busy machine. */
-const BUILD_TIMEOUT_MS = 120_000;
 
 export async function openSimulator(
   request: SimulatorRequest,
@@ -29,8 +27,7 @@ export async function openSimulator(
   const invariants = request.invariants === undefined ? undefined : findModule('invariants', request.invariants, scope);
   const workload = request.workload === undefined ? undefined : findModule('workload', request.workload, scope);
   const environment = programEnvironment(process.env, { temporaryFolder: SIMULATED_TMPDIR }) as Launch['environment'];
-  const buildTimeoutMs = scope.timeLimitMs === undefined ? undefined : BUILD_TIMEOUT_MS;
-  const launch = { directory, environment, isConfined, allowedDirectory: scope.directory, buildTimeoutMs };
+  const launch = { directory, environment, isConfined, allowedDirectory: scope.directory, signal: request.signal };
   const programs: PreparedProgram[] = [];
   for (const command of commands) {
     let scratch: string | undefined;

@@ -102,7 +102,6 @@ function createWindowsPrograms(scope: ProgramScope, calledMs: number): StartedPr
   return {
     ...NO_PROGRAMS,
     calledMs,
-    deadlineMs: scope.timeLimitMs && calledMs + scope.timeLimitMs,
     after: timers.after,
     start: failOnWindows,
     failOnPlatform: failOnWindows,
@@ -153,7 +152,6 @@ export function createPrograms(
     nowMs: () => performance.now(),
     debug: openDebugLog(),
     calledMs,
-    deadlineMs: scope.timeLimitMs && calledMs + scope.timeLimitMs,
     clockSpeed: 1,
     after: timers.after,
     freePort: async () => {

@@ -20,7 +20,7 @@ export function createWarmStore(scope: ProgramScope): OwnedWarmStore {
     return undefined;
   };
   return {
-    createPrograms: () => createPrograms({ ...scope, timeLimitMs: undefined }),
+    createPrograms: () => createPrograms(scope),
     take,
     keep: (key, entry) => {
       void kept?.entry.close();

@@ -4,7 +4,7 @@
  * only here, and reported as `internal/invariant` with the input fingerprint and the seed.
  */
 
-import { addToAnswer } from '../../kernel/answer.ts';
+import { type Additions, addToAnswer } from '../../kernel/answer.ts';
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
 import { type Failure, FailureError, type Result, renderFailure, spellFailure } from '../../kernel/failure.ts';
@@ -12,7 +12,6 @@ import { unusedArguments } from '../../kernel/ignored-arguments.ts';
 import { adjustedAnswer } from '../../kernel/input-rules.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { renderAnswer } from '../../kernel/render-answer.ts';
-import { arg, text } from '../../kernel/text.ts';
 import { type Exercised, isAnythingExercised } from '../../kernel/verdict.ts';
 import { isBrief, toBriefResult } from './brief-result.ts';
 import { reproduceCommand } from './call-command.ts';
@@ -36,21 +35,27 @@ export type ResultForm = 'limited' | 'whole' | 'report';
 /** `storeFailure` is for the operator: it says why details of a successful call could not be stored. */
 export type CallOutcome = Result<ToolResult> & { readonly storeFailure?: Failure };
 
-const REDUCED_LIMIT = text`${arg('time_limit_ms')} was reduced to the server's limit for a call (call_seconds).`;
+/** Returns the result so far of a running tool, with `notes` in its answer. Never rejects. */
+export type PartialResult = (notes: Additions) => Promise<CallOutcome>;
 
 /**
  * Calls a tool with the unvalidated arguments `given`. `makeContext` receives the validated input, for its `seed` and
- * `time_limit_ms`.
+ * `time_limit_ms`. `onPartialResult` is called if the tool offers a result before it ends.
  */
 export async function callTool(
   definition: AnyTool,
   given: unknown,
   makeContext: (input: { readonly seed?: number; readonly time_limit_ms?: number }) => ToolContext,
   form: ResultForm = 'limited',
+  onPartialResult?: (partialResult: PartialResult) => void,
 ): Promise<CallOutcome> {
   const tool = toolForArguments(definition, given);
   let seed: number | undefined;
   let storeFailure: Failure | undefined;
+  const failed = (error: unknown): CallOutcome => {
+    const failure = error instanceof FailureError ? error.failure : internalFailure(tool, given, seed, error);
+    return { ok: false, failure: form === 'report' ? failure : spellFailure(failure) };
+  };
   try {
     const read = readArguments(tool, given);
     const { args, input } = read;
@@ -63,35 +68,35 @@ export async function callTool(
     seed = context.seed;
     // Use the raw arguments: without defaults, the command is shorter and equivalent.
     const reproduce = reproduceCommand(tool.name, args);
-    const full = await runForReport(tool, read, context, reproduce);
-    const isShortened = isBrief(args, context.showPage !== undefined) || tool.isAlwaysBrief?.(input) === true;
-    const report = isShortened ? toBriefResult(tool, input, full) : full;
-    const result = withoutAnswer(report);
-    const value = form === 'limited' ? await limitResultSize({ tool, input, reproduce }, result, context.runs) : result;
-    assertValidResult(tool, value, isShortened);
-    return { ok: true, value: form === 'report' ? report : value, ...defined({ storeFailure }) };
+    const finish = async (run: () => ToolReport | Promise<ToolReport>): Promise<CallOutcome> => {
+      const full = completeReport(tool, read, await run(), context, reproduce);
+      const isShortened = isBrief(args, context.showPage !== undefined) || tool.isAlwaysBrief?.(input) === true;
+      const report = isShortened ? toBriefResult(tool, input, full) : full;
+      const result = withoutAnswer(report);
+      const value = form === 'limited' ? await limitResultSize({ tool, input, reproduce }, result, runs) : result;
+      assertValidResult(tool, value, isShortened);
+      return { ok: true, value: form === 'report' ? report : value, ...defined({ storeFailure }) };
+    };
+    const offerPartialResult: ToolContext['offerPartialResult'] =
+      onPartialResult &&
+      ((report) => onPartialResult((notes) => finish(() => addToAnswer(report(), notes)).catch(failed)));
+    return await finish(() => runWithPage(tool, input, { ...context, offerPartialResult }));
   } catch (error) {
-    const failure = error instanceof FailureError ? error.failure : internalFailure(tool, given, seed, error);
-    return { ok: false, failure: form === 'report' ? failure : spellFailure(failure) };
+    return failed(error);
   }
 }
 
-/** Runs the tool, and completes its answer with what the input rules and the ignored arguments have to add. */
-async function runForReport(
+/** Completes the tool's answer with what the input rules and the ignored arguments have to add. */
+function completeReport(
   tool: AnyTool,
   read: ReadArguments,
+  body: ToolReport,
   context: ToolContext,
   reproduce: string,
-): Promise<ToolReport> {
-  const body = await runWithPage(tool, read.input, context);
-  const isReduced = context.isTimeLimitReduced === true && context.providedArguments?.includes('time_limit_ms');
+): ToolReport {
   const { answer, ...fields } = addToAnswer(
     { ...body, answer: adjustedAnswer(body.answer, read) },
-    {
-      facts: [isReduced === true ? REDUCED_LIMIT : undefined],
-      conditions: [context.interruptionNote?.()],
-      ignored: unusedArguments(read.args, (isProvided) => tool.ignored?.(read.input, isProvided) ?? []),
-    },
+    { ignored: unusedArguments(read.args, (isProvided) => tool.ignored?.(read.input, isProvided) ?? []) },
   );
   const verdict = context.isUndecided === true && body.verdict !== undefined && { verdict: 'unknown' };
   // A schema with `evidence` has all the common fields. Other tools return a list only if it has items.

@@ -4,10 +4,12 @@
  */
 
 import type * as z from 'zod';
+import type { Answer } from '../../kernel/answer.ts';
 import type { BriefResult } from '../../kernel/brief-result.ts';
 import type { Budget } from '../../kernel/budget.ts';
 import type {
   CallCache,
+  CheckpointKeeper,
   CheckpointStore,
   PartsRunner,
   TextFiles,
@@ -20,7 +22,6 @@ import type { IgnoredArgument, IsProvided } from '../../kernel/ignored-arguments
 import type { InputRule } from '../../kernel/input-rules.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { SimulatorContext } from '../../kernel/simulator-pool.ts';
-import type { Text } from '../../kernel/text.ts';
 import type { Seed } from '../../kernel/units.ts';
 import type { Answered, WithOptionalVerdict } from '../../kernel/verdict.ts';
 
@@ -76,10 +77,6 @@ export interface ToolContext {
   /** Seed for all randomness: the input's `seed`, or 0. */
   readonly seed: Seed;
   readonly budget: Budget;
-  /** True if the operator's limit ends the budget before `time_limit_ms` does. */
-  readonly isTimeLimitReduced?: boolean;
-  /** Returns a sentence for the summary if the server has interrupted the call at its deadline. */
-  readonly interruptionNote?: (() => Text | undefined) | undefined;
   /** True if an input rule makes the verdict `unknown`, so that the summary must not claim one. */
   readonly isUndecided?: boolean;
   /** Reports that `done` of `total` units of work are finished. Cheap enough to call often. */
@@ -101,6 +98,13 @@ export interface ToolContext {
   readonly showPage?: ((html: string) => void) | undefined;
   readonly runs: RunWriter & RunReader;
   readonly checkpoints: CheckpointStore;
+  /** Present on a server. */
+  readonly checkpointKeeper?: CheckpointKeeper | undefined;
+  /**
+   * Registers a function that returns the result so far, for a call that has to answer while the tool continues. Absent
+   * if the caller waits for the end.
+   */
+  readonly offerPartialResult?: ((report: () => { readonly answer: Answer }) => void) | undefined;
   /** File access for path arguments. */
   readonly files: TextFiles;
   /** Absent if the process serves only one call. */
@@ -166,6 +170,8 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
   readonly annotations?: ToolAnnotations;
   /** The tool is served only if the operator allows starting programs. */
   readonly startsPrograms?: true;
+  /** An exhausted budget makes the tool save a checkpoint, so the server gives a canceled call time for that. */
+  readonly savesCheckpoints?: true;
   /** A typical call takes seconds, so the server schedules it in the long lane. */
   readonly isLongRunning?: true;
   /** The tool can display an HTML page: either its diagram field or a page that `run` passes to `showPage`. */

@@ -14,8 +14,8 @@ export interface Launch {
   readonly isConfined: boolean;
   /** Defaults to `directory`. */
   readonly allowedDirectory?: string;
-  /** The time limit of each build command; absent if the caller waits indefinitely. */
-  readonly buildTimeoutMs?: number | undefined;
+  /** Stops a build. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface Build {

@@ -10,7 +10,7 @@ export const seedField = terse(
   z.int().min(0).max(Number.MAX_SAFE_INTEGER).default(0).describe('Random seed, e.g. 42.'),
 );
 
-/** A result that hit the time limit suggests raising this argument. A server reduces it to the operator's limit. */
+/** A result that hit the time limit suggests raising this argument. */
 export const timeLimitField = terse(
   z
     .int()
@@ -18,7 +18,7 @@ export const timeLimitField = terse(
     .overwrite((limitMs) => Math.min(limitMs, TIMER_MS_MAX))
     .max(TIMER_MS_MAX)
     .default(TIME_LIMIT_MS_DEFAULT)
-    .describe("Time limit for the search, e.g. 10000. A server's own limit applies if it is lower."),
+    .describe('Time limit for the search, e.g. 10000.'),
 );
 
 /** Engines support only `concise` and `detailed`. The registry derives `brief` from the concise result. */

@@ -39,7 +39,7 @@ export function createJobRunner(start: WorkerStart, threads: number): JobRunner 
   return {
     threads,
     run: async (toolName, input, progress, signal) => {
-      const call = { toolName, argsText: JSON.stringify(input), timeLeftMs: TIME_LIMIT_MS, progress };
+      const call = { toolName, argsText: JSON.stringify(input), progress };
       let used: UsedFiles | undefined;
       const onInputs = (recorded: UsedFiles): void => {
         used = recorded;

@@ -15,8 +15,8 @@ export function timedOutCall(toolName: string, limitMs: number): FailedCall {
   return failed({
     code: 'call/overdue',
     message: `${toolName} timed out after ${limitMs} ms`,
-    expected: `a result within ${limitMs} ms, including time in the queue`,
-    nextStep: 'Reduce the input, set a smaller time_limit_ms, or send fewer concurrent calls.',
+    expected: 'a result soon after time_limit_ms',
+    nextStep: 'Reduce the input, or send fewer concurrent calls.',
   });
 }
 
@@ -35,16 +35,29 @@ export function longWaitCall(toolName: string, waitMs: number, callTimeMaxMs: nu
   return failed({
     code: 'call/queue_full',
     message: `${toolName} was not started: the calls ahead may occupy all threads for another ${seconds} s`,
-    expected: `a wait plus time_limit_ms of at most ${callTimeMaxMs} ms`,
+    expected: `a free thread well within the ${callTimeMaxMs} ms of a call`,
     nextStep: `Retry in ${seconds} s, or now with a smaller time_limit_ms.`,
   });
 }
 
-export function lateStartCall(toolName: string, queuedMs: number): FailedCall {
+export function notStartedCall(toolName: string, queuedMs: number): FailedCall {
   return failed({
     code: 'call/queue_full',
-    message: `${toolName} was not started: too little time is left after ${Math.round(queuedMs / 1000)} s in the queue`,
+    message: `${toolName} was not started: no thread became free within ${Math.round(queuedMs / 1000)} s`,
     nextStep: 'Retry the call, and send fewer concurrent calls.',
+  });
+}
+
+/** `limit` is the operator's setting, and `ownJobs` has the tools of the client's running jobs. */
+export function jobLimitCall(toolName: string, limit: string, ownJobs: readonly string[]): FailedCall {
+  const wait =
+    ownJobs.length === 0
+      ? 'Retry later'
+      : `Repeat your unfinished calls (${ownJobs.join(', ')}) until one ends, then retry`;
+  return failed({
+    code: 'call/job_limit',
+    message: `${toolName} did not finish within the call, and was stopped: the server is at its limit of background jobs (${limit})`,
+    nextStep: `${wait}. The operator can raise the limit with --limit.`,
   });
 }
 
@@ -54,6 +67,11 @@ export function crashedCall(toolName: string, reason: string): FailedCall {
     message: `the worker that ran ${toolName} crashed: ${reason.slice(0, 300)}`,
     nextStep: 'This is a bug in quorate, not in your input. Please report it with the input; other calls still work.',
   });
+}
+
+export function reasonOf(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  return message.trim().replaceAll(/\s+/g, ' ');
 }
 
 function failed(failure: Failure): FailedCall {

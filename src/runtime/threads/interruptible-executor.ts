@@ -27,7 +27,6 @@ export function createInterruptibleExecutor(start: WorkerStart, inProcess: ToolE
         toolName,
         argsText,
         sinceEpochMs,
-        timeLeftMs: Number.POSITIVE_INFINITY,
         progress,
         showPage,
         interruption,

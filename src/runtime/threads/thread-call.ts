@@ -4,6 +4,7 @@ import type { Result } from '../../kernel/failure.ts';
 import type { UsedFiles } from '../files/input-files.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import type { CacheStore } from '../store/call-cache.ts';
+import type { JobEvent } from './job-worker.ts';
 import type { CallOptions } from './tool-executor.ts';
 import type { WorkerCall, WorkerEvent } from './tool-worker.ts';
 
@@ -15,6 +16,7 @@ export interface ThreadCall
   /** Receives the files that the call read and saved. */
   readonly onInputs?: (used: UsedFiles) => void;
   readonly interruption?: CallOptions['interruption'];
+  readonly onJobEvent?: (event: JobEvent) => void;
 }
 
 /**
@@ -28,7 +30,7 @@ const WORKER_TERMINATED_MESSAGE = 'Worker is terminated';
 /** Returns undefined if `stopSignal` aborts first. Rejects if the thread crashes. */
 export async function runOnThread(
   pool: Pool,
-  { progress, showPage, onInputs, interruption, cache, ...call }: ThreadCall,
+  { progress, showPage, onInputs, interruption, cache, onJobEvent, ...call }: ThreadCall,
   onStart: (thread: string | undefined) => void,
   stopSignal: AbortSignal,
 ): Promise<Result<ToolResult> | undefined> {
@@ -41,6 +43,7 @@ export async function runOnThread(
         hasStarted = true;
         onStart(event.thread);
       } else if ('page' in event) showPage?.(event.page);
+      else if ('job' in event) onJobEvent?.(event.job);
       else if ('inputs' in event) onInputs?.(event);
       else if ('cacheUse' in event) cache?.record(call.toolName, event.cacheUse);
       else progress?.(event.done, event.total, event.message);

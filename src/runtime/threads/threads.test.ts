@@ -14,7 +14,7 @@ test('a per-call time limit overrides the pool default', async () => {
   const pool = startThreads({ script, runDirectory, fileRoots: [], ...limits });
   const summaryOf = (args: Record<string, number>) => {
     const argsText = JSON.stringify({ million_steps: 1_000_000, ...args });
-    const call = { toolName: 'compute_slowly', argsText, timeLeftMs: 60_000, progress: undefined };
+    const call = { toolName: 'compute_slowly', argsText, progress: undefined };
     return runOnThread(pool, call, () => {}, new AbortController().signal);
   };
   expect(JSON.stringify(await summaryOf({}))).toContain('time limit of 40 ms reached');

@@ -1,18 +1,12 @@
 import { expect, test } from 'vitest';
-import { TIME_LIMIT_MS_DEFAULT, TIME_LIMIT_MS_LONG } from '../../kernel/limits.ts';
+import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
 import { createTextFiles } from '../files/text-files.ts';
 import { createMemoryCheckpointStore } from '../store/checkpoint-store.ts';
 import { createMemoryRunStore } from '../store/memory-run-store.ts';
 import { poolTools } from './testdata/pool-tools.ts';
 import { createToolContext } from './tool-context.ts';
-import { CALL_TIME_MAX_MS } from './worker-pool.ts';
 
-function budgetAt(
-  nowMs: () => number,
-  input: { readonly time_limit_ms?: number },
-  timeLeftMs?: number,
-  startUpMs?: number,
-) {
+function budgetAt(nowMs: () => number, input: { readonly time_limit_ms?: number }, startUpMs?: number) {
   const environment = {
     runs: createMemoryRunStore(),
     checkpoints: createMemoryCheckpointStore(),
@@ -21,19 +15,17 @@ function budgetAt(
     progress: undefined,
     signal: new AbortController().signal,
     isCancelled: () => false,
-    timeLeftMs,
     startUpMs,
   };
   return createToolContext(poolTools.find('wait_for_abort'), input, environment).budget;
 }
 
 test.each([
-  ['a call without a time limit gets the documented default', {}, undefined, TIME_LIMIT_MS_DEFAULT],
-  ['a queued call gets only its remaining time', { time_limit_ms: 5_000 }, 3_000, 3_000],
-  ['a call keeps a limit that is shorter than its remaining time', { time_limit_ms: 2_000 }, 3_000, 2_000],
-])('%s', (_, input, timeLeftMs, limitMs) => {
+  ['a call without a time limit gets the documented default', {}, TIME_LIMIT_MS_DEFAULT],
+  ['a call keeps a limit that is longer than a call to a server', { time_limit_ms: 300_000 }, 300_000],
+])('%s', (_, input, limitMs) => {
   let now = 0;
-  const budget = budgetAt(() => now, input, timeLeftMs);
+  const budget = budgetAt(() => now, input);
   now = limitMs - 1;
   expect(budget.spend(1_000_000)).toBe(true);
   now += 1;
@@ -46,14 +38,10 @@ test.each([
   [5_000, 1_000],
 ])('a startup time of %i ms leaves %i ms of a 2000 ms limit', (startUpMs, leftMs) => {
   let now = 0;
-  const budget = budgetAt(() => now, { time_limit_ms: 2_000 }, undefined, startUpMs);
+  const budget = budgetAt(() => now, { time_limit_ms: 2_000 }, startUpMs);
   now = leftMs - 1;
   expect(budget.spend(1_000_000)).toBe(true);
   now += 1;
   expect(budget.spend(1_000_000)).toBe(false);
   expect(budget.exhausted).toBe('time limit of 2000 ms reached');
-});
-
-test('the long time limit is shorter than the pool timeout', () => {
-  expect(TIME_LIMIT_MS_LONG).toBeLessThan(CALL_TIME_MAX_MS);
 });

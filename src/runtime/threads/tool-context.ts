@@ -18,7 +18,7 @@ import { createToolThreads, NO_THREADS, type ToolThreadOptions } from './tool-th
 const STEPS_MAX = 1_000_000_000_000;
 const PROGRESS_INTERVAL_MS = 100;
 
-export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPaths' | 'interruptionNote'> {
+export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPaths' | 'checkpointKeeper'> {
   readonly runs: RunWriter & RunReader;
   readonly checkpoints: CheckpointStore;
   readonly files: TextFiles;
@@ -41,8 +41,6 @@ export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPat
   readonly timeLimitMs?: number | undefined;
   /** Time elapsed before the call started. It is deducted from the time limit, up to half of the limit. */
   readonly startUpMs?: number | undefined;
-  /** Time remaining after queueing; caps the call's time limit. */
-  readonly timeLeftMs?: number | undefined;
 }
 
 export function createToolContext(
@@ -51,9 +49,9 @@ export function createToolContext(
   environment: CallEnvironment,
 ): ToolContext {
   const { runs, checkpoints, files, showPage, signal, programs = NO_PROGRAMS, runParts = runPartsInline } = environment;
-  const { nowMs, progress, isCancelled, timeLimitMs, timeLeftMs = Number.POSITIVE_INFINITY } = environment;
+  const { nowMs, progress, isCancelled, timeLimitMs } = environment;
   const requestedMs = timeLimitMs ?? input.time_limit_ms ?? TIME_LIMIT_MS_DEFAULT;
-  const limitMs = Math.min(requestedMs, timeLeftMs, TIMER_MS_MAX);
+  const limitMs = Math.min(requestedMs, TIMER_MS_MAX);
   const startMs = nowMs();
   const availableMs = limitMs - Math.min(environment.startUpMs ?? 0, limitMs / 2);
   const budgetOf = (durationMs: number): Budget =>
@@ -67,15 +65,14 @@ export function createToolContext(
   return {
     seed: input.seed ?? 0,
     budget,
-    isTimeLimitReduced: timeLeftMs < requestedMs,
     progress: progress === undefined ? () => {} : throttleProgress(progress, nowMs, PROGRESS_INTERVAL_MS),
     notice: environment.notice,
     outputPaths: environment.outputPaths,
-    interruptionNote: environment.interruptionNote,
     showPage,
     ...interruptible(environment),
     runs,
     checkpoints,
+    checkpointKeeper: environment.checkpointKeeper,
     files,
     cache: environment.cache,
     runWithTimeout,

@@ -2,7 +2,7 @@
 import type { CallOutcome } from '../registry/call-tool.ts';
 
 export interface CallOptions {
-  /** Client identity, for fair scheduling. Calls without it count as a single client. */
+  /** Client identity, for fair scheduling and the ownership of jobs. Calls without it count as a single client. */
   readonly client?: string;
   /** Replaces the folders that a call in the server's pool may read. */
   readonly fileRoots?: readonly string[];

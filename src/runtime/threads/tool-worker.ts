@@ -10,6 +10,7 @@ import { performance } from 'node:perf_hooks';
 import { workerData } from 'node:worker_threads';
 import { worker, workerEmit } from 'workerpool';
 import { createBudget } from '../../kernel/budget.ts';
+import type { CallCache } from '../../kernel/call-services.ts';
 import type { Result } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { confinedTo, type ProgramScope } from '../files/find-program.ts';
@@ -18,14 +19,15 @@ import { createTextFiles } from '../files/text-files.ts';
 import { createPrograms } from '../programs/programs.ts';
 import { createWarmStore, type OwnedWarmStore } from '../programs/warm-store.ts';
 import { callTool } from '../registry/call-tool.ts';
-import type { ToolContext, ToolResult } from '../registry/define-tool.ts';
+import type { ToolResult } from '../registry/define-tool.ts';
 import { type FindTool, tryFindTool } from '../registry/tool-registry.ts';
 import { type CacheUse, collectGarbage, createCallCache, type SharedEntries } from '../store/call-cache.ts';
 import { createFileCheckpointStore } from '../store/checkpoint-store.ts';
 import { createFileRunStore } from '../store/run-store.ts';
 import { currentThreadPath } from '../thread-time.ts';
+import { cancelledCall } from './call-failures.ts';
+import { type JobEvent, type JobStart, JobWorker } from './job-worker.ts';
 import { createThreadedParts } from './parts.ts';
-import { runUntilDeadline } from './program-deadline.ts';
 import { createToolContext, requestedTimeLimitMs } from './tool-context.ts';
 import type { WorkerPart, WorkerStart } from './worker-data.ts';
 
@@ -36,12 +38,8 @@ export interface WorkerCall {
   readonly argsText: string | undefined;
   /** See `CallOptions.fileRoots`. */
   readonly fileRoots?: readonly string[] | undefined;
-  /** Upper bound on the call's time limit. */
-  readonly timeLeftMs: number;
-  /** Time that the call spent in the queue. */
-  readonly queuedMs?: number;
-  /** Time until the deadline of the call's programs. */
-  readonly programsLeftMs?: number;
+  /** Replaces the default time limit. */
+  readonly timeLimitMs?: number | undefined;
   /** Wall-clock time from which the time limit counts; defaults to when the tool starts. */
   readonly sinceEpochMs?: number | undefined;
   /** The thread gets the later calls of this tool too, so the call may leave processes running. */
@@ -55,10 +53,12 @@ export interface WorkerCall {
   readonly cached?: SharedEntries | undefined;
   /** One shared 32-bit integer; nonzero once the call is canceled or interrupted. */
   readonly cancelled: Int32Array;
+  /** Present if the call may continue in the background. */
+  readonly job?: JobStart | undefined;
 }
 
-/** Events that a worker emits during a call: start, progress, the HTML page, the recorded inputs and cache use. */
-export type WorkerEvent = StartEvent | ProgressEvent | PageEvent | UsedFiles | CacheEvent;
+/** Events that a worker emits during a call: start, progress, the HTML page, the recorded inputs, cache use and job events. */
+export type WorkerEvent = StartEvent | ProgressEvent | PageEvent | UsedFiles | CacheEvent | { readonly job: JobEvent };
 
 interface CacheEvent {
   readonly cacheUse: CacheUse;
@@ -101,6 +101,7 @@ export function startToolWorker(findTool: FindTool): void {
 
   let abort = new AbortController();
   let listening = false;
+  let isTesting = false;
   let idleTimer: NodeJS.Timeout | undefined;
   let warm: OwnedWarmStore | undefined;
 
@@ -111,77 +112,107 @@ export function startToolWorker(findTool: FindTool): void {
     this.worker.addAbortListener(async () => {
       listening = false;
       abort.abort();
+      // A rejection ends the thread, and the watchdogs then kill the programs of the test.
+      if (isTesting) throw new Error('the test did not stop');
     });
   }
 
   async function call(this: PooledMethod, request: WorkerCall): Promise<Result<ToolResult>> {
     clearTimeout(idleTimer);
-    const { toolName, argsText, timeLeftMs, queuedMs = 0, fileRoots = start.fileRoots, wantsPage, cancelled } = request;
+    const { toolName, argsText, fileRoots = start.fileRoots, wantsPage, cancelled } = request;
     const args: unknown = argsText === undefined ? undefined : JSON.parse(argsText);
-    abort = new AbortController();
+    const controller = new AbortController();
+    const { signal } = controller;
+    abort = controller;
     listenForAbort.call(this);
     const tool = await tryFindTool(findTool, toolName);
     if (!tool.ok) return tool;
+    if (signal.aborted) return cancelledCall(toolName);
     workerEmit({ thread } satisfies WorkerEvent);
-    const report = (done: number, total: number, message: string): void => workerEmit({ done, total, message });
     const showPage = wantsPage ? (page: string): void => workerEmit({ page } satisfies WorkerEvent) : undefined;
-    const scope = programScopeOf(start, request.programsLeftMs);
+    const scope = programScopeOf(start);
     const simulator = { script, threadsMax: threadsPerCall };
     if (request.isWarm && scope) warm ??= createWarmStore({ ...scope, simulator });
     const programs = scope && { ...createPrograms({ ...scope, simulator }), warm };
     const files = createTextFiles(fileRoots, workingDirectory);
     const sources = { files, programsDirectory: scope?.directory, isConfined: scope?.isConfined };
     const recorder = request.wantsInputs ? new InputRecorder(sources) : undefined;
-    // Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it.
-    let mayShareMemory = false;
-    const onStart = (): void => {
-      mayShareMemory = true;
-    };
-    let usesCache = (request.cached?.size ?? 0) > 0;
-    const onCacheUse = (cacheUse: CacheUse): void => {
-      usesCache = true;
-      workerEmit({ cacheUse } satisfies WorkerEvent);
-    };
+    const places = { fileRoots, programsDirectory: scope?.directory };
+    const job = request.job && new JobWorker(tool.value, request.job, places, emitJobEvent, () => controller.abort());
+    const observer = recorder ?? job?.watcher;
+    const memory = trackMemory(request);
     const environment = {
-      cache: request.cached && createCallCache(request.cached, onCacheUse),
-      programs: programs && (recorder?.watch(programs) ?? programs),
+      cache: memory.cache,
+      programs: programs && (observer?.watch(programs) ?? programs),
       runs,
       checkpoints,
-      files: recorder?.files ?? files,
+      files: observer?.files ?? files,
+      checkpointKeeper: job?.keeper,
       nowMs: () => performance.now(),
-      progress: request.wantsProgress ? report : undefined,
+      progress: request.wantsProgress ? emitProgress : undefined,
       showPage,
-      signal: abort.signal,
+      signal,
       isCancelled: () => Atomics.load(cancelled, 0) !== 0,
       runParts: createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall, cancelled),
-      threads: { ...threadOptions, fileRoots, cancelled, onStart },
-      timeLeftMs,
+      threads: { ...threadOptions, fileRoots, cancelled, onStart: memory.onThreadStart },
       startUpMs: request.sinceEpochMs && Date.now() - request.sinceEpochMs,
-      timeLimitMs: requestedTimeLimitMs(args) === undefined ? timeLimitMs : undefined,
+      timeLimitMs: requestedTimeLimitMs(args) === undefined ? (request.timeLimitMs ?? timeLimitMs) : undefined,
     };
-    const contextOf = (interruptionNote: ToolContext['interruptionNote']) => (input: object) =>
-      createToolContext(tool.value, input, { ...environment, interruptionNote });
-    const deadline = { tool: tool.value, queuedMs, leftMs: scope?.timeLimitMs, interrupt: () => abort.abort() };
+    const contextOf = (input: object) => createToolContext(tool.value, input, environment);
+    isTesting = job !== undefined && tool.value.startsPrograms === true;
     try {
-      return await runUntilDeadline(deadline, (note) => callTool(tool.value, args, contextOf(note), start.form));
+      return await callTool(tool.value, args, contextOf, start.form, job?.onPartialResult);
     } finally {
+      await job?.finish(signal.aborted);
       programs?.close();
+      if (signal.aborted) await warm?.clear();
+      isTesting = false;
       if (recorder) workerEmit({ inputs: recorder.inputs(), outputs: recorder.outputs() } satisfies WorkerEvent);
-      if (warm?.isEmpty() === false) idleTimer = setTimeout(() => void warm?.clear(), WARM_IDLE_MS);
-      else if (mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX)
-        idleTimer = setTimeout(() => process.exit(), IDLE_MS);
-      else if (usesCache) idleTimer = setTimeout(collectGarbage, IDLE_MS);
+      idleTimer =
+        warm?.isEmpty() === false ? setTimeout(() => void warm?.clear(), WARM_IDLE_MS) : memory.releaseWhenIdle();
     }
   }
 
   worker({ call, part: (part: WorkerPart) => runPart(findTool, part) });
 }
 
-function programScopeOf(
-  { programScope, programsFolder, stores }: WorkerStart,
-  leftMs: number | undefined,
-): ProgramScope | undefined {
-  return programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder, stores, leftMs));
+function emitProgress(done: number, total: number, message: string): void {
+  workerEmit({ done, total, message } satisfies WorkerEvent);
+}
+
+function emitJobEvent(job: JobEvent): void {
+  workerEmit({ job } satisfies WorkerEvent);
+}
+
+interface CallMemory {
+  readonly cache: CallCache | undefined;
+  readonly onThreadStart: () => void;
+  /** Schedules what frees the call's memory, if anything has to. */
+  readonly releaseWhenIdle: () => NodeJS.Timeout | undefined;
+}
+
+function trackMemory({ cached }: WorkerCall): CallMemory {
+  // Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it.
+  let mayShareMemory = false;
+  let usesCache = (cached?.size ?? 0) > 0;
+  const onCacheUse = (cacheUse: CacheUse): void => {
+    usesCache = true;
+    workerEmit({ cacheUse } satisfies WorkerEvent);
+  };
+  return {
+    cache: cached && createCallCache(cached, onCacheUse),
+    onThreadStart: () => {
+      mayShareMemory = true;
+    },
+    releaseWhenIdle: () => {
+      if (mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX) return setTimeout(() => process.exit(), IDLE_MS);
+      return usesCache ? setTimeout(collectGarbage, IDLE_MS) : undefined;
+    },
+  };
+}
+
+function programScopeOf({ programScope, programsFolder, stores }: WorkerStart): ProgramScope | undefined {
+  return programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder, stores));
 }
 
 async function runPart(findTool: FindTool, part: WorkerPart): Promise<unknown> {

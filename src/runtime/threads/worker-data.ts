@@ -16,7 +16,7 @@ export interface WorkerStart {
   readonly programsFolder?: string | undefined;
   /** The recipes that calls may run. */
   readonly stores?: readonly string[] | undefined;
-  /** Overrides `programsFolder` for a sweep, whose jobs have no deadline and, if local, are not confined. */
+  /** Overrides `programsFolder` for a sweep, whose local jobs are not confined. */
   readonly programScope?: ProgramScope | undefined;
   /** Extra threads that a call may start for its parts; defaults to one per core. */
   readonly threadsPerCall?: number | undefined;

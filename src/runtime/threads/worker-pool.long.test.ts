@@ -6,6 +6,7 @@ import { performance } from 'node:perf_hooks';
 import { BroadcastChannel, type Worker } from 'node:worker_threads';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Result } from '../../kernel/failure.ts';
+import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import { createFileRunStore } from '../store/run-store.ts';
 import { createInProcessExecutor } from './in-process-executor.ts';
@@ -157,7 +158,8 @@ describe('a canceled call fails immediately', () => {
     ['a waiting tool stops through its signal, and its thread survives', 'wait_for_abort', {}, true],
     ['an unresponsive tool has its thread terminated', 'ignore_everything', { duration_ms: 60_000 }, false],
   ])('%s', async (_, name, args, survives) => {
-    const pool = startPool();
+    // Without threads for jobs, the queued call has to wait for the canceled one.
+    const pool = startPool({ jobsMax: 0 });
     const thread = await threadOf(pool);
     for (let round = 0; round < (survives ? 3 : 1); round++) {
       const controller = new AbortController();
@@ -187,12 +189,24 @@ describe('a canceled call fails immediately', () => {
   });
 });
 
-test('times out a call that takes too long, including queue time', async () => {
-  const pool = startPool({ callTimeMaxMs: 300 });
-  const { outcome } = await startCall(pool, 'ignore_everything', { duration_ms: 60_000 });
-  const calls = [outcome, pool.call('wait_for_abort', {})];
-  vi.advanceTimersByTime(300);
-  expect((await Promise.all(calls)).map(codeOf)).toEqual(['call/overdue', 'call/overdue']);
+test('times out a tool that runs far beyond its time limit', async () => {
+  const pool = startPool({ callTimeMaxMs: 1_000 });
+  const call = (): Promise<Result<ToolResult>> => pool.call('wait_for_abort', {});
+  const { outcome } = await startCall(pool, 'wait_for_abort', {});
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(await outcome).toMatchObject({ value: { running: {} } });
+  await vi.advanceTimersByTimeAsync(TIME_LIMIT_MS_DEFAULT * 1.1);
+  expect(codeOf(await call())).toBe('call/overdue');
+});
+
+test('a call that gets no thread before its deadline is rejected, and does not start later', async () => {
+  const pool = startPool({ callTimeMaxMs: 1_000, stallTimeoutMs: 60_000 });
+  await startCall(pool, 'wait_for_abort', {});
+  const queued = [1, 2].map((seed) => pool.call('compute_slowly', { million_steps: 1_000_000, seed }));
+  vi.advanceTimersByTime(1_000);
+  expect(await queued[1]).toMatchObject({
+    failure: { code: 'call/queue_full', message: expect.stringContaining('no thread became free') },
+  });
 });
 
 describe('a crash', () => {
@@ -285,25 +299,6 @@ test('rejects calls that would miss their deadline, immediately once the lane ha
   await search('fourth', 550);
   await Promise.all([...admitted, search('short', 100)]);
   expect(settled).toEqual(['third: call/queue_full', 'fourth: call/queue_full', 'runs: ok', 'second: ok', 'short: ok']);
-});
-
-test("a higher call limit moves the deadline of a call's programs", async () => {
-  const pool = startPool({ programsFolder: directory, callTimeMaxMs: 900_000 });
-  expect(await pool.call('report_deadline', {})).toMatchObject({ value: { summary: '895000 ms' } });
-});
-
-test.each([
-  [0, { value: { summary: '45000 ms' } }],
-  [25_000, { value: { summary: '20000 ms' } }],
-  [40_000, { failure: { code: 'call/queue_full', message: expect.stringContaining('40 s in the queue') } }],
-])("%i ms in the queue count against the deadline of a call's programs", async (queuedMs, expected) => {
-  const pool = startPool({ programsFolder: directory, stallTimeoutMs: 60_000 });
-  const controller = new AbortController();
-  await startCall(pool, 'wait_for_abort', {}, { signal: controller.signal });
-  const queued = pool.call('report_deadline', {});
-  vi.advanceTimersByTime(queuedMs);
-  controller.abort();
-  expect(await queued).toMatchObject(expected);
 });
 
 test('a moving queue rejects no call, regardless of time limits', async () => {

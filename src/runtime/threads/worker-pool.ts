@@ -1,38 +1,34 @@
 /**
  * Runs tools in worker threads, so that the main thread can report progress, respond to pings and cancel calls.
  *
- * Threads start on demand and are reused unless their memory has grown (`tool-worker.ts`). A canceled or timed-out call
- * returns immediately; its thread gets a grace period and is then terminated. A crashing thread fails only its own
- * call. `lanes.ts` decides the scheduling order.
+ * Threads start on demand and are reused unless their memory has grown (`tool-worker.ts`). An aborted job gets a grace
+ * period, and its thread is then terminated. A crashing thread fails only its own job. `lanes.ts` decides the
+ * scheduling order, and `jobs.ts` how long a call waits. A job in the background has a thread outside the lanes.
  *
  * Queueing is bounded. When too many calls are queued, new calls are rejected. Once a lane has stalled for two seconds,
- * calls that are predicted to miss their deadline are rejected too. A queued call gets only its remaining time, so that
- * its result still arrives before the deadline.
+ * calls that are predicted to spend most of their time in the queue are rejected too.
  */
 
-import { setMaxListeners } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { pathToFileURL } from 'node:url';
 import type { Pool } from 'workerpool';
-import { attempt, fail, type Result } from '../../kernel/failure.ts';
-import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
-import { INPUT_DEPTH_MAX } from '../registry/check-input.ts';
-import type { ToolResult } from '../registry/define-tool.ts';
+import { defined } from '../../kernel/defined.ts';
+import { TIME_LIMIT_MS_DEFAULT, TIMER_MS_MAX } from '../../kernel/limits.ts';
+import type { CallOutcome } from '../registry/call-tool.ts';
 import { CacheStore } from '../store/call-cache.ts';
 import { runDirectory } from '../store/state-directory.ts';
 import { threadCpuMs } from '../thread-time.ts';
-import { cancelledCall, crashedCall, longWaitCall, queueFullCall, timedOutCall } from './call-failures.ts';
+import { longWaitCall, queueFullCall, timedOutCall } from './call-failures.ts';
+import type { Job, JobRunner } from './job.ts';
+import { JOB_LIMITS, type JobLimits, Jobs } from './jobs.ts';
 import { createLanes, type Lanes, type Ticket } from './lanes.ts';
 import { runOnThread, type ThreadCall } from './thread-call.ts';
 import { startThreads, stopThreads } from './threads.ts';
-import { requestedTimeLimitMs } from './tool-context.ts';
-import type { CallOptions, ToolExecutor } from './tool-executor.ts';
+import type { ToolExecutor } from './tool-executor.ts';
 
-/** Below the 60 s timeout of many clients. */
-export const CALL_TIME_MAX_MS = 50_000;
-/** Time for a test to stop its programs and report, before the call times out. */
-const PROGRAMS_RESERVE_MS = 5_000;
+/** The time limit of a resumed call that sets none. Its limits on states and memory usually end the search first. */
+const RESUMED_TIME_LIMIT_MS = 3_600_000;
 /** Factor by which a call may overrun its time limit, to serialize the result and store checkpoints. */
 const OVERRUN = 1.1;
 export const WAITING_CALLS_MAX = 256;
@@ -55,7 +51,7 @@ const STALL_TIMEOUT_MS = 2_000;
 /** A thread that exceeds this limit is terminated with its call, to protect the other threads. */
 export const THREAD_HEAP_MAX_MB = 2_048;
 
-export interface PooledExecutorOptions {
+export interface PooledExecutorOptions extends Partial<JobLimits> {
   /** The module a thread runs; it calls `startToolWorker`. A `.ts` file is run through tsx. */
   readonly workerScript: URL | string;
   /** Directory for stored runs; see `stateDirectory`. */
@@ -74,7 +70,6 @@ export interface PooledExecutorOptions {
   readonly workersMax?: number | undefined;
   readonly waitingMax?: number | undefined;
   readonly waitingPerClientMax?: number | undefined;
-  readonly callTimeMaxMs?: number;
   readonly quickCallMs?: number;
   /** Time for which a lane may stall before calls are rejected based on their estimated wait. */
   readonly stallTimeoutMs?: number;
@@ -86,56 +81,41 @@ export function defaultThreads(): number {
 }
 
 export function createPooledExecutor(options: PooledExecutorOptions): ToolExecutor {
-  const {
-    callTimeMaxMs = CALL_TIME_MAX_MS,
-    stallTimeoutMs = STALL_TIMEOUT_MS,
-    workersMax = defaultThreads(),
-  } = options;
+  const { stallTimeoutMs = STALL_TIMEOUT_MS, workersMax = defaultThreads() } = options;
   const { waitingMax = WAITING_CALLS_MAX, waitingPerClientMax = WAITING_CALLS_PER_CLIENT_MAX } = options;
   const quickMs = options.quickCallMs ?? QUICK_CALL_MS;
+  const limits: JobLimits = { ...JOB_LIMITS, ...defined(options) };
   const nowMs = (): number => performance.now();
   const lanes = createLanes({ threads: workersMax, waitingMax, waitingPerClientMax, quickMs, nowMs });
   const longTools = new Set(options.longTools);
-  const closing = new AbortController();
-  // Every call adds a listener.
-  setMaxListeners(0, closing.signal);
   const cache = new CacheStore();
   /** By whether the pool is the warm one. */
   const pools = new Map<boolean, Pool>();
   let isWarmBusy = false;
 
-  const call: ToolExecutor['call'] = async (toolName, args, callOptions = {}) => {
-    if (closing.signal.aborted) return cancelledCall(toolName);
-    const isWarm = !isWarmBusy && options.warmTools?.includes(toolName) === true;
+  const run: JobRunner = async (job, checkpoint) => {
+    if (job.aborted.aborted) return job.aborted.reason;
+    const isWarm = !isWarmBusy && options.warmTools?.includes(job.request.toolName) === true;
     isWarmBusy ||= isWarm;
-    const pool = pools.get(isWarm) ?? startPool(options, isWarm ? 1 : workersMax);
+    const pool = pools.get(isWarm) ?? startPool(options, isWarm ? 1 : workersMax + limits.jobsMax);
     pools.set(isWarm, pool);
-    const queue = {
-      pool,
-      isWarm,
-      cache,
-      lanes,
-      longTools,
-      waitingMax,
-      callTimeMaxMs,
-      stallTimeoutMs,
-      quickMs,
-      closing: closing.signal,
-    };
+    const { callTimeMaxMs } = limits;
+    const queue = { pool, isWarm, cache, lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, quickMs };
     try {
-      return await runInLane(queue, toolName, args, callOptions);
-    } catch (error) {
-      return closing.signal.aborted ? cancelledCall(toolName) : crashedCall(toolName, reasonOf(error));
+      return await runInLane(queue, job, checkpoint);
     } finally {
       if (isWarm) isWarmBusy = false;
     }
   };
-  const close = async (): Promise<void> => {
-    closing.abort();
-    cache.clear();
-    await Promise.all([...pools.values()].map(stopThreads));
+  const jobs = new Jobs(limits, run);
+  return {
+    call: (toolName, args, callOptions) => jobs.call(toolName, args, callOptions),
+    close: async () => {
+      jobs.close();
+      cache.clear();
+      await Promise.all([...pools.values()].map(stopThreads));
+    },
   };
-  return { call, close };
 }
 
 function startPool(options: PooledExecutorOptions, threads: number): Pool {
@@ -171,90 +151,79 @@ interface Queue {
   readonly callTimeMaxMs: number;
   readonly stallTimeoutMs: number;
   readonly quickMs: number;
-  readonly closing: AbortSignal;
 }
 
-async function runInLane(
-  queue: Queue,
-  toolName: string,
-  args: unknown,
-  { client = '', signal, progress, showPage, fileRoots }: CallOptions,
-): Promise<Result<ToolResult>> {
-  const { pool, lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, quickMs, closing } = queue;
-  if (signal?.aborted === true) return cancelledCall(toolName);
-  const argsText = attempt(() => serializeArgs(args));
-  if (!argsText.ok) return argsText;
-  const limitMs = timeLimitOf(args, callTimeMaxMs);
-  const ticket = lanes.enter({ client, toolName, limitMs, isLongByDefault: longTools.has(toolName) });
+async function runInLane(queue: Queue, job: Job, checkpoint: string | undefined): Promise<CallOutcome> {
+  const { lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, cache, isWarm } = queue;
+  const { client, toolName, argsText, fileRoots, wantsPage, timeLimitMs: requestedMs } = job.request;
+  const timeLimitMs = checkpoint === undefined ? undefined : RESUMED_TIME_LIMIT_MS;
+  const limitMs = requestedMs ?? timeLimitMs ?? TIME_LIMIT_MS_DEFAULT;
+  const isLongByDefault = longTools.has(toolName);
+  const ticket = lanes.enter({ client, toolName, limitMs: Math.min(limitMs, callTimeMaxMs), isLongByDefault });
   if (ticket === undefined) return queueFullCall(toolName, waitingMax);
+  job.backgrounded.addEventListener('abort', ticket.leave, { once: true });
 
-  const endMs = performance.now() + callTimeMaxMs;
-  const remainingMs = (): number => endMs - performance.now();
-  const earlyExit = createEarlyExit();
-  const cancel = (): void => earlyExit.end(cancelledCall(toolName));
   const rejectIfLate = (): void => {
     const waitMs = ticket.expectedWaitMs();
-    const isLate = waitMs > 0 && waitMs + ticket.expectedRunMs() > remainingMs();
-    if (isLate) earlyExit.end(longWaitCall(toolName, waitMs, callTimeMaxMs));
+    const neededMs = waitMs + Math.min(ticket.expectedRunMs(), callTimeMaxMs / 2);
+    if (waitMs > 0 && neededMs > callTimeMaxMs - job.elapsedMs)
+      job.abort(longWaitCall(toolName, waitMs, callTimeMaxMs));
   };
   const untilStallTimeoutMs = Math.max(0, stallTimeoutMs - ticket.stalledMs());
   if (untilStallTimeoutMs === 0) rejectIfLate();
-  const timers = [
-    setTimeout(() => earlyExit.end(timedOutCall(toolName, callTimeMaxMs)), callTimeMaxMs),
-    setTimeout(rejectIfLate, untilStallTimeoutMs),
-  ];
-  for (const each of [signal, closing]) each?.addEventListener('abort', cancel, { once: true });
+  const timer = setTimeout(rejectIfLate, untilStallTimeoutMs);
+  const showPage = (page: string): void => {
+    job.page = page;
+  };
+  const call: ThreadCall = {
+    toolName,
+    argsText,
+    fileRoots,
+    timeLimitMs,
+    cache,
+    isWarm,
+    progress: job.onProgress,
+    showPage: wantsPage ? showPage : undefined,
+    interruption: job.interrupted,
+    job: { checkpoint },
+    onJobEvent: (event) => job.receive(event),
+  };
   try {
-    const request = {
-      toolName,
-      argsText: argsText.value,
-      progress,
-      showPage,
-      fileRoots,
-      cache: queue.cache,
-      isWarm: queue.isWarm,
-    };
-    return await runWhenScheduled(
-      ticket,
-      earlyExit,
-      quickMs,
-      () => ({
-        ...request,
-        timeLeftMs: Math.floor(remainingMs() / OVERRUN),
-        queuedMs: callTimeMaxMs - remainingMs(),
-        programsLeftMs: remainingMs() - PROGRAMS_RESERVE_MS,
-      }),
-      pool,
-    );
+    const overdueMs = Math.min(Math.round(OVERRUN * limitMs + callTimeMaxMs), TIMER_MS_MAX);
+    return await runWhenScheduled(queue, ticket, job, call, overdueMs);
   } finally {
     ticket.leave();
-    for (const timer of timers) clearTimeout(timer);
-    for (const each of [signal, closing]) each?.removeEventListener('abort', cancel);
+    clearTimeout(timer);
   }
 }
 
-/** Runs the call when it is scheduled, and reruns it if it is preempted by quick calls. */
+/** Runs the job when it is scheduled, and reruns it if it is preempted by quick calls. */
 async function runWhenScheduled(
+  { pool, quickMs }: Queue,
   ticket: Ticket,
-  earlyExit: EarlyExit,
-  quickMs: number,
-  createCall: () => ThreadCall,
-  pool: Pool,
-): Promise<Result<ToolResult>> {
-  for (;;) {
-    await Promise.race([ticket.turn(), earlyExit.ended]);
-    if (earlyExit.outcome() !== undefined) return earlyExit.ended;
+  job: Job,
+  call: ThreadCall,
+  overdueMs: number,
+): Promise<CallOutcome> {
+  const aborted = new Promise((resolve) => job.aborted.addEventListener('abort', resolve, { once: true }));
+  while (!job.aborted.aborted) {
+    await Promise.race([ticket.turn(), aborted]);
     const preemption = new AbortController();
-    const monitor = monitorCall(quickMs, () => ticket.markLong() || preemption.abort());
-    const stopSignal = AbortSignal.any([earlyExit.signal, preemption.signal]);
+    const mayContinue = (): boolean => job.isInBackground || job.isStopped || ticket.markLong();
+    const monitor = monitorCall(quickMs, () => mayContinue() || preemption.abort());
+    // A test has its own budgets, and `time_limit_ms` is not among them.
+    const timer = setTimeout(() => job.startsPrograms || job.abort(timedOutCall(call.toolName, overdueMs)), overdueMs);
+    job.hasThread = true;
     try {
-      const outcome = await runOnThread(pool, createCall(), monitor.start, stopSignal);
-      if (earlyExit.outcome() !== undefined) return await earlyExit.ended;
+      const outcome = await runOnThread(pool, call, monitor.start, AbortSignal.any([job.aborted, preemption.signal]));
       if (outcome !== undefined) return outcome;
     } finally {
+      job.hasThread = false;
       monitor.end();
+      clearTimeout(timer);
     }
   }
+  return job.aborted.reason;
 }
 
 interface CallMonitor {
@@ -277,53 +246,4 @@ function monitorCall(quickMs: number, onLong: () => void): CallMonitor {
     }, quickMs);
   };
   return { start, end: () => clearInterval(timer) };
-}
-
-/** Ends a call early, before the tool returns: on cancellation, timeout or rejection. */
-interface EarlyExit {
-  readonly end: (outcome: Result<ToolResult>) => void;
-  readonly outcome: () => Result<ToolResult> | undefined;
-  readonly ended: Promise<Result<ToolResult>>;
-  readonly signal: AbortSignal;
-}
-
-function createEarlyExit(): EarlyExit {
-  const controller = new AbortController();
-  let outcome: Result<ToolResult> | undefined;
-  let resolveEnded: (first: Result<ToolResult>) => void = () => {};
-  const ended = new Promise<Result<ToolResult>>((resolve) => {
-    resolveEnded = resolve;
-  });
-  const end = (first: Result<ToolResult>): void => {
-    outcome ??= first;
-    resolveEnded(outcome);
-    controller.abort();
-  };
-  return { end, outcome: () => outcome, ended, signal: controller.signal };
-}
-
-/** The call's time limit once it starts. */
-function timeLimitOf(args: unknown, callTimeMaxMs: number): number {
-  return Math.min(requestedTimeLimitMs(args) ?? TIME_LIMIT_MS_DEFAULT, callTimeMaxMs / OVERRUN);
-}
-
-/**
- * Arguments are sent as JSON, because a message that cannot be cloned (e.g. deeply nested) would block its thread
- * forever.
- */
-function serializeArgs(args: unknown): string | undefined {
-  try {
-    return JSON.stringify(args);
-  } catch (error) {
-    return fail('input/too_large', {
-      message: `the arguments cannot be serialized as JSON: ${reasonOf(error)}`,
-      expected: `at most ${INPUT_DEPTH_MAX} levels of nesting`,
-      nextStep: 'Follow the input schema; no argument needs nesting this deep.',
-    });
-  }
-}
-
-function reasonOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
-  return message.trim().replaceAll(/\s+/g, ' ');
 }

@@ -159,7 +159,7 @@ describe('no verdict', () => {
   });
 
   /** Runs a Raft whose nodes hang after a restart. Every timer fires `lateMs` late from the first crash on. */
-  function runHanging(lateMs: number, deadlineMs?: number): Promise<Rendered<TestReport>> {
+  function runHanging(lateMs: number): Promise<Rendered<TestReport>> {
     let starts = 0;
     const environment = new SimulatedPrograms(1, { raft: (node) => (++starts > 3 ? () => {} : createRaft(node)) });
     const after: typeof environment.after = (ms, callback) =>
@@ -167,7 +167,7 @@ describe('no verdict', () => {
     const steps = [WRITE, { do: 'crash', ms: 0 }, { do: 'expect_progress' }];
     const request = testRequestSchema.parse({ mode: 'real', program: ['raft'], nodes: 3, scenario: { steps } });
     const context = {
-      programs: Object.assign(Object.create(environment), { after, deadlineMs }),
+      programs: Object.assign(Object.create(environment), { after }),
       signal: new AbortController().signal,
       progress: () => {},
       files: { list: () => [], read: () => expect.unreachable() },
@@ -176,13 +176,9 @@ describe('no verdict', () => {
     return environment.run(handleTestImplementation(request, context)).then(rendered);
   }
 
-  test("a stall is a violation, unless the machine is busy or the caller's time limit cuts the wait short", async () => {
+  test('a stall is a violation, unless the machine is busy', async () => {
     expect(await runHanging(0)).toMatchObject({ verdict: 'violated', findings: [{ kind: 'no-progress' }, {}] });
     expect(await runHanging(400)).toMatchObject({ verdict: 'unknown', summary: expect.stringContaining('too busy') });
-    expect(await runHanging(0, 15_000)).toMatchObject({
-      verdict: 'unknown',
-      summary: expect.stringContaining('time limit'),
-    });
   });
 });
 

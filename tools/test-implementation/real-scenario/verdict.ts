@@ -6,7 +6,6 @@ import { errorCounts, successes } from '../../../src/engines/harness/operation-l
 import type { TestRun } from '../../../src/engines/harness/test-plan.ts';
 import type { ScenarioRecord } from '../../../src/engines/harness/test-record.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
-import { command, text } from '../../../src/kernel/text.ts';
 import type { Requirement, UnusedInput } from '../../../src/kernel/verdict.ts';
 import { describeStep } from '../modes/simulated/describe-step.ts';
 import { mismatchOf } from '../modes/simulated/unused-steps.ts';
@@ -17,9 +16,7 @@ export function scenarioRequirements(testRun: TestRun, scenario: ScenarioRecord)
   if (haltedBecause !== undefined) {
     const isServing = successes(record.operations).length > 0;
     const missing = `The scenario ended after ${steps.length} of ${plural(plan.steps?.length ?? 0, 'step')}, because ${haltedBecause}`;
-    const remedy = isServing
-      ? text`run it with ${command('quorate test')}, which has no time limit`
-      : 'look for the cause in the node logs';
+    const remedy = 'look for the cause in the node logs';
     return [{ isMet: false, missing: `${missing}${isServing ? '' : errorCounts(record.operations)}`, remedy }];
   }
   const { isWrite } = plan.workload;

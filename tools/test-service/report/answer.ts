@@ -40,7 +40,7 @@ export interface ServiceResult {
   readonly required: readonly (readonly DeviationKind[])[];
   /** Present if other shards run the rest of the plan, e.g. `2/8`. */
   readonly shard?: string | undefined;
-  readonly stoppedBy: 'interrupt' | 'deadline' | undefined;
+  readonly isInterrupted: boolean;
 }
 
 const NOUNS: Readonly<Record<DeviationKind, string>> = {
@@ -72,7 +72,6 @@ const PLAN_LENGTH = 8;
 const STOP_REMEDIES = {
   budget: text`raise or remove ${arg('seconds')} and ${arg('schedules')}`,
   interrupt: 'it was interrupted',
-  deadline: 'the call reached its time limit, so repeat it, or use the command line',
 };
 
 const TOPOLOGY_ASSUMPTIONS = {
@@ -86,7 +85,7 @@ export function serviceAnswer(result: ServiceResult, request: TestRequest): Code
 }
 
 function serviceVerdict(result: ServiceResult): CodedVerdict {
-  const { plan, record, isSearch, required, stoppedBy } = result;
+  const { plan, record, isSearch, required, isInterrupted } = result;
   const { failure, obstacle, schedules, planned, levels } = record;
   const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replaceAll(/[ -]/g, '_')}s`, count]);
   const exercised = { schedules, round_trips: record.coverage.roundTrips, ...Object.fromEntries(counts) };
@@ -100,7 +99,7 @@ function serviceVerdict(result: ServiceResult): CodedVerdict {
       exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
     });
   const evidence = { basis: isSearch ? (result.shard ? 'sampled' : 'exhaustive') : 'observed', exercised } as const;
-  if (obstacle !== undefined && stoppedBy === undefined) return unknownBecause(obstacle, evidence);
+  if (obstacle !== undefined && !isInterrupted) return unknownBecause(obstacle, evidence);
   const [suspect] = record.unconfirmed;
   if (suspect !== undefined) {
     const message = 'A check failed once, but no second run confirmed it.';
@@ -112,7 +111,7 @@ function serviceVerdict(result: ServiceResult): CodedVerdict {
     const undecided = levels.find((level) => level?.firstIncomplete)?.firstIncomplete;
     const conditions = [undecided && `One schedule gave no result: ${describeIncomplete(undecided)}.`];
     const share = `${schedules}${planned === undefined ? '' : ` of ${planned}`}`;
-    const message = text`The test stopped after ${share} schedules, without a ${undecided ? 'confirmed ' : ''}violation: ${STOP_REMEDIES[stoppedBy ?? 'budget']}.`;
+    const message = text`The test stopped after ${share} schedules, without a ${undecided ? 'confirmed ' : ''}violation: ${STOP_REMEDIES[isInterrupted ? 'interrupt' : 'budget']}.`;
     return unknownBecause(
       { code: 'search/stopped', message },
       { ...evidence, conditions },
@@ -286,7 +285,7 @@ function assumptionsOf({ plan, record }: ServiceResult): string[] {
   ];
 }
 
-function nextSteps({ record, isSearch, stoppedBy }: ServiceResult, { seconds = 0 }: TestRequest): Text[] {
+function nextSteps({ record, isSearch }: ServiceResult, { seconds = 0 }: TestRequest): Text[] {
   const violation = record.failure?.run.violation;
   const when = violation?.when;
   const errors = violation?.kind === 'error' && [...new Set(violation.errors.map(({ code }) => code))];
@@ -294,7 +293,6 @@ function nextSteps({ record, isSearch, stoppedBy }: ServiceResult, { seconds = 0
     return [text`If this change is intended, run the test once with ${arg('update_serial', true)}.`];
   if (when === undefined)
     return isSearch &&
-      stoppedBy !== 'deadline' &&
       seconds < SECONDS_MAX &&
       record.lastStage !== STAGE.likely &&
       record.levels[2]?.isExhausted === false

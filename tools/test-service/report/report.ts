@@ -34,7 +34,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
   const run = problem ?? record.shown;
   const isTraced = request.trace !== undefined;
   const isOutOfBudget =
-    record.levels[1]?.isExhausted !== true && (record.obstacle === undefined || result.stoppedBy !== undefined);
+    record.levels[1]?.isExhausted !== true && (record.obstacle === undefined || result.isInterrupted);
   const isExplained = verdict.verdict !== 'holds' && (problem !== undefined || !isOutOfBudget);
   const scenario = run && (problem !== undefined || !isSearch) ? toScenario(run.schedule) : undefined;
   const explanation = run === undefined ? NO_EXPLANATION : explainRun(run, plan.checks);

@@ -16,7 +16,7 @@ import type { ResolvedFile } from '../file/load-environment.ts';
 import { EXAMPLE } from '../file/reject-field.ts';
 import { type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
 import { explainError } from '../isolation.ts';
-import { executorOptions, onStop } from '../run-search.ts';
+import { executorOptions, onInterrupt } from '../run-search.ts';
 import { loadRecording } from '../scan/load-recording.ts';
 import { openForReplay, replayRecording } from '../scan/replay-recording.ts';
 import { loadEnvironment } from '../scan/run-scan.ts';
@@ -122,7 +122,7 @@ async function recordedRequests(
       return { number, request: { ...request, waitMs: request.waitMs ?? (mayEnqueue ? WAIT_MS : undefined) } };
     });
   const testbeds = await services.openTestbeds(plan.testbed);
-  const stopListening = onStop(context, () => testbeds.close());
+  const stopListening = onInterrupt(context, () => testbeds.close());
   try {
     const executor = await openForReplay(plan, testbeds, executorOptions(context.programs));
     const input = { recording, uploads: plan.uploads, operations: undefined };

@@ -10,7 +10,6 @@ import type { ScanProgress } from '../../../src/engines/services/scan/scan-recor
 import { addToAnswer } from '../../../src/kernel/answer.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import type { Dependencies, ProjectState } from '../../../src/kernel/services/project-state.ts';
 import type { IsolatedTestbeds, TestbedServices } from '../../../src/kernel/services/testbed.ts';
 import type { Text } from '../../../src/kernel/text.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
@@ -28,7 +27,6 @@ import { SavedSearch, type SearchInputs } from '../saved-search.ts';
 import type { ServiceRequest } from '../schema.ts';
 import { faultDeviations, parseShard } from '../service-test.ts';
 import { findBase, revisionOf } from '../since/load-revision.ts';
-import { runInBackground, type ScanTask } from './background-scan.ts';
 import { loadOpenApi } from './coverage.ts';
 import { FILE_NAME, loadRecording, USAGE } from './load-recording.ts';
 import { valuesByPlace } from './recorded-secrets.ts';
@@ -75,7 +73,7 @@ export async function runScan(
   const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
   const requested = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
   const faults = requested.filter((kind) => !isTopologyFault(kind));
-  const { only, verify, since, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
+  const { only, since, strict = file.strict, threads = TESTBEDS_DEFAULT_MAX } = request;
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
   const plan = await loadEnvironment(
     { ...file, strict, finding: undefined },
@@ -112,49 +110,26 @@ export async function runScan(
     relativePath: services.relativePath.bind(services),
     origin: originOf(recording, argument, { file, source, services }),
   };
-  const initial = inputsWithout([]);
-  const task: ScanTask = async (own, onOpen) => {
-    const { testbeds: lasting = services } = own.programs;
-    const slot = verification ? undefined : own.checkpoints?.slot(key);
-    const saved =
-      slot && (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, inputsWithout));
-    const execution = { ...executorOptions(own.programs, request.reference), idleDays: { ...saved?.resume?.idleDays } };
-    const revision = base && revisionOf(base, { ...settings, request, file }, lasting, initial.outputs);
-    const testbeds = await lasting.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
-    try {
-      const session = new ScanSession({ ...settings, saved, execution, since: revision }, testbeds, own);
-      onOpen({
-        report: () => session.reportProgress(),
-        watchFiles: () => watchFiles(testbeds, initial, () => inputsWithout([]), saved?.dependencies),
-      });
-      return withIsolation(await session.run({ recording, operations, uploads: plan.uploads }), testbeds);
-    } catch (error) {
-      throw explainError(error, testbeds);
-    } finally {
-      testbeds.close();
-    }
-  };
-  const fingerprint = JSON.stringify([initial.file, faults, seconds, settings.isBrief, schedules, threads, verify]);
-  const report = await runInBackground({ key, fingerprint, task, mayJoin: request.restart !== true }, context);
+  const slot = verification ? undefined : context.checkpoints?.slot(key);
+  const saved =
+    slot && (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, inputsWithout));
+  const execution = { ...executorOptions(programs, request.reference), idleDays: { ...saved?.resume?.idleDays } };
+  const revision = base && revisionOf(base, { ...settings, request, file }, services, inputsWithout([]).outputs);
   const ignoredFaults = [...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)];
-  const shown = withRemarks(request.include.includes('history') ? report : withoutSteps(report), notes);
-  return addToAnswer(shown, {
-    conditions: [describeUnusedInput(source, providedArguments, ignoredFaults, request.include)],
-  });
-}
-
-/** A scan in the background keeps loading files, so the test covers those too. */
-function watchFiles(
-  testbeds: IsolatedTestbeds,
-  initial: ProjectState,
-  current: () => ProjectState,
-  earlier?: Dependencies,
-): () => boolean {
-  const known = initial.dependencies(testbeds.usedFiles(), earlier);
-  return () => {
-    const all = known && initial.dependencies(testbeds.usedFiles(), known);
-    return all !== undefined && current().findChanged(all) === undefined;
-  };
+  const complete = (report: ScanReport): ScanReport =>
+    addToAnswer(withRemarks(request.include.includes('history') ? report : withoutSteps(report), notes), {
+      conditions: [describeUnusedInput(source, providedArguments, ignoredFaults, request.include)],
+    });
+  const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
+  try {
+    const session = new ScanSession({ ...settings, saved, execution, since: revision }, testbeds, context);
+    if (verification === undefined) context.offerPartialResult?.(() => complete(session.reportProgress()));
+    return complete(withIsolation(await session.run({ recording, operations, uploads: plan.uploads }), testbeds));
+  } catch (error) {
+    throw explainError(error, testbeds);
+  } finally {
+    testbeds.close();
+  }
 }
 
 function withIsolation(report: ScanReport, testbeds: IsolatedTestbeds): ScanReport {

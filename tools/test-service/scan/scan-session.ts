@@ -1,4 +1,4 @@
-/** Replays a recording, scans it and reduces its findings, until the budget, an interrupt or the call's deadline stops it. */
+/** Replays a recording, scans it and reduces its findings, until the budget or an interrupt stops it. */
 
 import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
 import { type Executor, openAdditional } from '../../../src/engines/services/execution/executor.ts';
@@ -21,7 +21,7 @@ import { Inconclusive, type IsolatedTestbeds, type Testbed } from '../../../src/
 import { spellText, text } from '../../../src/kernel/text.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
 import { describeTime, withCost } from '../report/cost.ts';
-import { onStop } from '../run-search.ts';
+import { onInterrupt } from '../run-search.ts';
 import type { SavedSearch } from '../saved-search.ts';
 import { ChangeReview } from '../since/change-review.ts';
 import type { Revision } from '../since/load-revision.ts';
@@ -138,8 +138,7 @@ export class ScanSession {
 
   /** The result so far of a scan that continues. */
   reportProgress(): ScanReport {
-    const message = 'The call reached its time limit, and the scan continues: repeat the call for the rest.';
-    return this.report(stopped(message));
+    return this.report(stopped('The scan has not finished.'));
   }
 
   private async completeTests(): Promise<void> {
@@ -178,13 +177,7 @@ export class ScanSession {
   /** Reports and saves the progress at intervals, and stops the scan at its limits. Returns a function that ends both. */
   private watch(): () => void {
     const { context, settings } = this;
-    const stopListening = onStop(context, (reason) =>
-      this.stop(
-        stopped(
-          reason === 'deadline' ? 'The scan stopped at the time limit of the call.' : 'The scan was interrupted.',
-        ),
-      ),
-    );
+    const stopListening = onInterrupt(context, () => this.stop(stopped('The scan was interrupted.')));
     const cancelLimit = context.programs.after(1_000 * settings.seconds + GRACE_MS, () => {
       if (!this.hasTime()) this.stop(OUT_OF_BUDGET);
     });

@@ -19,7 +19,7 @@ import { rethrowWithField } from '../file/refused-command.ts';
 import { EXAMPLE } from '../file/reject-field.ts';
 import { type ServiceFile, serviceFileSchema } from '../file/service-file-schema.ts';
 import { maskSecrets } from '../isolation.ts';
-import { onStop } from '../run-search.ts';
+import { onInterrupt } from '../run-search.ts';
 import { applyCorrection, describeCorrection } from './edit-file.ts';
 import type { TrialDetails } from './schema.ts';
 
@@ -51,7 +51,7 @@ export async function runTrials(path: string, context: TestContext): Promise<Tri
   // A scan would report the placeholder as a setting without effect, and the trial itself reports a missing store.
   const text = source.text.replace(PLACEHOLDER_ACTIONS, '').replace(`${MISSING_STORE}\n`, '');
   const trials = new Trials(source, project, services, context);
-  const stopListening = onStop(context, () => trials.stop());
+  const stopListening = onInterrupt(context, () => trials.stop());
   try {
     const state = await trials.improve({ text, trial: await trials.run(text), corrections: [] });
     if (state.text !== source.text) save(state.text);

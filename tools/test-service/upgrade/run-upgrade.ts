@@ -34,7 +34,7 @@ import { EXAMPLE } from '../file/reject-field.ts';
 import { serviceFileSchema } from '../file/service-file-schema.ts';
 import { isolationNotes } from '../isolation.ts';
 import { withCost } from '../report/cost.ts';
-import { executorOptions, onStop, TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
+import { executorOptions, onInterrupt, TESTBEDS_DEFAULT_MAX } from '../run-search.ts';
 import { SavedSearch } from '../saved-search.ts';
 import { openForReplay, type RecordingInput, replayRecording } from '../scan/replay-recording.ts';
 import { type Destination, opaqueValuesOf } from '../scan/save-finding.ts';
@@ -65,10 +65,6 @@ const ARGUMENTS = [
   'response_format',
 ];
 const ROLLOUTS_PER_NOTICE = 5;
-const STOPS = {
-  deadline: 'The call reached its time limit before the last rollout: repeat it, or use the command line.',
-  interrupt: 'The test was interrupted.',
-};
 
 export async function runUpgrade(
   from: string,
@@ -101,7 +97,7 @@ class UpgradeSession {
   private readonly execution: ExecutorOptions;
   /** It has the recorded requests once they have been replayed. */
   private plan: ServicePlan;
-  /** The call has reached its time limit, or was interrupted. */
+  /** The test was interrupted. */
   private isStopped = false;
   private saved: SavedSearch<UpgradeCheckpoint> | undefined;
 
@@ -148,8 +144,8 @@ class UpgradeSession {
   private async explore(seconds: number): Promise<void> {
     const { input, context, result, testbeds } = this;
     this.saved = await this.openSaved();
-    const stopListening = onStop(context, (reason = 'interrupt') => {
-      result.obstacle = { code: 'search/stopped', message: STOPS[reason] };
+    const stopListening = onInterrupt(context, () => {
+      result.obstacle = { code: 'search/stopped', message: 'The test was interrupted.' };
       this.isStopped = true;
       testbeds.close();
     });
@@ -363,10 +359,12 @@ class UpgradeSession {
     };
   }
 
-  private onProgress({ planDigest, covered, resumed, runs }: UpgradeRecord, direction: Direction): void {
+  private onProgress({ planDigest, covered, resumed, runs, deployment }: UpgradeRecord, direction: Direction): void {
     const { context, result, testbeds } = this;
     const status = `rollout ${resumed + runs.length}, ${direction}`;
-    context.progress(Math.min(1 + resumed + runs.length, 999), 1_000, status);
+    const failed = deployment.results.flatMap((each) => (each.problem?.status === 'violated' ? each.direction : []));
+    const findings = failed.length > 0 ? `; failed so far: ${failed.join(', ')}` : '';
+    context.progress(Math.min(1 + resumed + runs.length, 999), 1_000, `${status}${findings}`);
     if (runs.length % ROLLOUTS_PER_NOTICE === 1) context.notice?.(`Progress: ${status}.`);
     // A rollout must run again if it escaped the test, or if the testbeds closed during it.
     if (result.obstacle === undefined && testbeds.opened.every((each) => each.escapes().length === 0))

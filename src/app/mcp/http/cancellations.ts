@@ -3,8 +3,8 @@
  *
  * They send `notifications/cancelled` as a separate request, which a stateless server could not match to its call,
  * because ids are unique only within one client. So `initialize` returns a random session id, which such clients repeat
- * on every request. It has no other use: requests without one, or with one from another process, work as well, and
- * nothing is kept between calls. Clients of 2026-07-28 cancel by closing the request.
+ * on every request. It also identifies the owner of a background job. Requests without one, or with one from another
+ * process, work as well. Clients of 2026-07-28 cancel by closing the request.
  */
 import { randomUUID } from 'node:crypto';
 

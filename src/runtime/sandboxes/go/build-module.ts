@@ -2,7 +2,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
-import { BuildTimeout, NotSimulatable } from '../../../kernel/sandbox.ts';
+import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import type { Launch } from '../language.ts';
 import { type CoveredFile, type InstrumentedFile, instrumentPackage } from './coverage.ts';
 import { patchModule, SUPPORT_SOURCE, UNINLINED_PACKAGES } from './patch-module.ts';
@@ -146,8 +146,7 @@ async function compileWithCoverage(
     .map(({ path, sites, marker, offset }) => ({ path, sites, marker, offset }));
   try {
     return { modulePath: await compile(target, launch, mainDirectory, files), covered };
-  } catch (error) {
-    if (error instanceof BuildTimeout) throw error;
+  } catch {
     // The compiler's errors must describe the user's own source.
     return { modulePath: await compile(target, launch, mainDirectory, []), covered: undefined };
   }

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, realpathSync, renameSync, rmSync, utimesSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { BuildTimeout, NotSimulatable } from '../../../kernel/sandbox.ts';
+import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import { createDisk } from '../disk.ts';
 import type { Launch } from '../language.ts';
 import { type GoBuild, go } from './go.ts';
@@ -59,11 +59,13 @@ describe('without a Go toolchain', () => {
     expect(await refusal(prepare(directory, [directory], WITHOUT_GO))).toContain('install Go 1.21 or later');
   });
 
-  it('stops a go command that never ends at the time limit of the caller', async () => {
+  it('stops a go command that never ends when the call is canceled', async () => {
     const directory = writeModule(root, {});
     const command = join(directory, 'go');
     writeFileSync(command, '#!/bin/sh\nexec tail -f /dev/null\n', { mode: 0o755 });
-    await expect(prepare(directory, [command, 'run', '.'], { buildTimeoutMs: 10 })).rejects.toThrow(BuildTimeout);
+    await expect(prepare(directory, [command, 'run', '.'], { signal: AbortSignal.timeout(10) })).rejects.toThrow(
+      'interrupted',
+    );
   });
 });
 

@@ -1,6 +1,6 @@
 /** Runs the user's `go` command. */
 import { execFile } from 'node:child_process';
-import { BuildTimeout, NotSimulatable } from '../../../kernel/sandbox.ts';
+import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import type { Launch } from '../language.ts';
 
 const QUOTED_ERROR_LINES = 3;
@@ -25,7 +25,6 @@ export function runGo(
   args: readonly string[],
   failure: string,
 ): Promise<string> {
-  const { buildTimeoutMs: timeout = 0 } = launch;
   const options = {
     cwd: invocation.directory,
     env: {
@@ -34,17 +33,13 @@ export function runGo(
       PWD: invocation.directory,
       TMPDIR: launch.scratchDirectory,
     },
-    timeout,
+    signal: launch.signal,
     maxBuffer: 64 * 2 ** 20,
   };
   return new Promise((resolve, reject) => {
     execFile(invocation.go, args, options, (error, stdout, stderr) => {
       if (error === null) return resolve(stdout);
-      if (error.killed) {
-        return reject(
-          new BuildTimeout(`go ${args[0]} took more than ${timeout / 1_000} s; a second attempt reuses its progress`),
-        );
-      }
+      if (launch.signal?.aborted === true) return reject(new NotSimulatable('its build was interrupted'));
       let clause = `${failure} (${firstErrors(stderr) || error.message.trim()})`;
       if (error.code === 'ENOENT') clause = 'the go command is not in PATH; install Go 1.21 or later';
       reject(new NotSimulatable(clause));

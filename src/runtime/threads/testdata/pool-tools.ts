@@ -1,4 +1,5 @@
 /** Deliberately misbehaving tools, used only by the pool and server tests. */
+import { randomUUID } from 'node:crypto';
 import { BroadcastChannel, threadId } from 'node:worker_threads';
 import * as z from 'zod';
 import { defineTool, READ_ONLY } from '../../registry/define-tool.ts';
@@ -184,16 +185,50 @@ export const keepText = defineTool({
   },
 });
 
-const reportDeadline = defineTool({
+/** Reads a file, and waits for a message on `FINISH_CHANNEL`. Its first progress report tells its runs apart. */
+const readAndWait = defineTool({
   ...common,
-  name: 'report_deadline',
-  title: 'Report the deadline',
-  description: 'Returns the milliseconds that its programs may take.',
-  startsPrograms: true,
-  input: z.strictObject({}),
-  output: z.object({ summary: z.string().describe('Summary.') }),
+  name: 'read_and_wait',
+  title: 'Read and wait',
+  description: 'Returns the text of its files once it is told to finish.',
+  input: z.strictObject({ path: z.string().describe('A file or folder.') }),
+  output: z.object({ summary: z.string().describe('The text.') }),
   examples: [],
-  run: (_input, { programs }) => ({ answer: { outcome: `${Math.round((programs.deadlineMs ?? 0) - programs.calledMs)} ms` } }),
+  run: async ({ path }, { files, progress, signal, showPage }) => {
+    const texts = files.list(path).map((file) => files.read(file, ({ chunks }) => [...chunks].join('')));
+    await untilFinish(signal, () => progress(0, 1, `run ${randomUUID()}`));
+    showPage?.('<p>page</p>');
+    return { answer: { outcome: texts.join() } };
+  },
 });
 
-export const poolTools = createRegistry([computeSlowly, ignoreEverything, waitForAbort, misbehave, sumInParts, keepText, countCalls, reportDeadline]);
+/** Starts a program that never ends, and reports its process id as progress. */
+const runProgram = defineTool({
+  ...common,
+  name: 'run_program',
+  title: 'Run a program',
+  description: 'Runs a program until it is told to finish.',
+  startsPrograms: true,
+  input: z.strictObject({ ignores_signal: z.boolean().default(false).describe('Whether it ignores a cancellation.') }),
+  output: z.object({ summary: z.string().describe('Summary.') }),
+  examples: [],
+  run: async ({ ignores_signal }, { programs, progress, signal, offerPartialResult }) => {
+    const { pid } = programs.start(['./wait.sh'], { line: () => {}, log: () => {}, ended: () => {} });
+    offerPartialResult?.(() => ({ answer: { outcome: 'One finding so far.' } }));
+    await untilFinish(ignores_signal ? undefined : signal, () => progress(0, 1, `${pid}`));
+    return { answer: { outcome: 'finished' } };
+  },
+});
+
+export const FINISH_CHANNEL = 'finish';
+
+function untilFinish(signal: AbortSignal | undefined, onListening: () => void): Promise<unknown> {
+  const channel = new BroadcastChannel(FINISH_CHANNEL);
+  return new Promise((resolve) => {
+    channel.onmessage = resolve;
+    signal?.addEventListener('abort', resolve, { once: true });
+    onListening();
+  }).finally(() => channel.close());
+}
+
+export const poolTools = createRegistry([computeSlowly, ignoreEverything, waitForAbort, misbehave, sumInParts, keepText, countCalls, readAndWait, runProgram]);

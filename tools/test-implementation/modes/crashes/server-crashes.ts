@@ -22,9 +22,6 @@ interface Skipped {
 /** Undefined if the search does not apply. */
 type CrashSearch = CrashPointResult | Skipped | undefined;
 
-/** The rest of a call's time is for the run with live faults. */
-const DEADLINE_SHARE = 0.5;
-
 export async function searchServerCrashes(
   plan: TestPlan,
   request: TestRequest,
@@ -36,9 +33,7 @@ export async function searchServerCrashes(
   if (plan.nodes.length > 1 || plan.steps !== undefined || !hasFault(plan, 'power-loss') || statesMax === 0)
     return undefined;
   if (programs.clockSpeed !== 1) return { skippedBecause: text`${arg('clock_speed')} is set` };
-  const deadlineMs =
-    programs.deadlineMs && programs.nowMs() + DEADLINE_SHARE * (programs.deadlineMs - programs.nowMs());
-  const result = await testCrashPoints({ ...plan, deadlineMs }, services, { isViolated, statesMax, threads });
+  const result = await testCrashPoints(plan, services, { isViolated, statesMax, threads });
   return typeof result === 'string' ? { skippedBecause: result } : result;
 }
 

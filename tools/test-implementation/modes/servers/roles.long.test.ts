@@ -90,14 +90,6 @@ describe('targets', () => {
     const { faults } = await runModel({ faults: [{ kind: 'stop', target: 'n2' }], seconds: 1 });
     expect(faults).toMatchObject([{ what: 'n2 stopped and restarted' }]);
   });
-
-  test('a named target that never ran gives no verdict', async () => {
-    const { verdict, summary } = await run(
-      { faults: ['pause', { kind: 'pause', target: 'db2', seconds: 60 }] },
-      { deadlineMs: 40_000 },
-    );
-    expect([verdict, summary]).toEqual(['unknown', expect.stringContaining('without pause on db2')]);
-  });
 });
 
 describe('start, stop and upgrade', () => {

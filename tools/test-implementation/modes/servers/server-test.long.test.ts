@@ -50,16 +50,6 @@ describe('waiting for events', () => {
       verdict: 'violated',
       findings: expect.arrayContaining([expect.objectContaining({ kind: 'no-progress' })]),
     });
-    expect(await runModel(file, { startMs: 55_000, deadlineMs: 80_000 })).toMatchObject({
-      verdict: 'unknown',
-      findings: [],
-    });
-  });
-
-  test("the run ends before the caller's deadline", async () => {
-    const result = await runModel({ timeouts: { failover: 100 } }, { electionMs: 200_000, deadlineMs: 20_000 });
-    expect(result.verdict).toBe('unknown');
-    expect(result.elapsedMs).toBeLessThan(20_000);
   });
 });
 

@@ -2,11 +2,10 @@
 import { expect, test } from 'vitest';
 import { runModel } from './testdata/model-cluster.ts';
 
-test('without a known leader, each server is isolated, or there is no verdict', async () => {
+test('without a known leader, each server is isolated', async () => {
   const file = { faults: ['partition'], seconds: 1 };
   const { verdict, replay } = await runModel(file, { forwards: true });
   expect([verdict, new Set(replay.faults.map((fault) => fault.aimed_at))]).toEqual(['holds', new Set([0, 1, 2])]);
-  expect((await runModel(file, { forwards: true, deadlineMs: 14_000 })).summary).toContain('The leader is unknown');
 });
 
 test.each([

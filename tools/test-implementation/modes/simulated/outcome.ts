@@ -14,6 +14,4 @@ export interface SimulationOutcome {
   readonly shrinking?: { readonly stepsBefore: number; readonly isComplete: boolean } | undefined;
   readonly repeats: { readonly failed: number; readonly runs: number };
   readonly isInterrupted: boolean;
-  /** The caller's time limit ended the search before its own budget did. */
-  readonly isCutShort: boolean;
 }

@@ -25,16 +25,12 @@ const SCENARIO_SEEDS_DEFAULT = 100;
 const INCOMPLETE_SEEDS_MAX = 25;
 const DETERMINISM_CHECK_MS = 4_000;
 const SHRINK_MIN_MS = 20_000;
-/** Before the caller's deadline: the time that the search leaves for shrinking, and that both leave for the report. */
-const SHRINK_RESERVE_MS = 8_000;
-const REPORT_RESERVE_MS = 3_000;
 
 export async function runSimulatedTest(
   simulator: Simulator,
   request: TestRequest,
   context: TestContext,
 ): Promise<TestReport> {
-  const { deadlineMs = Infinity } = context.programs;
   const firstSpace = spaceOf(simulator, request, 0);
   // A program that fails without any fault needs no search, and each run of an endless loop costs seconds.
   if (simulator.isHealthy)
@@ -58,13 +54,12 @@ export async function runSimulatedTest(
     faults: 'faults' in firstSpace ? firstSpace.faults : undefined,
     repeats: { failed: failures.length, runs: searches.length },
     isInterrupted: context.signal.aborted,
-    isCutShort: context.programs.nowMs() >= deadlineMs - SHRINK_RESERVE_MS,
   };
   const [failure] = failures;
   if (failure !== undefined)
     return reportSimulation({ ...common, ...(await reproduce(simulator, failure, request, context)) }, request);
   const index = request.scenario === undefined ? BASELINE_INDEX : (searches[0]?.furthest?.index ?? 0);
-  const run = await simulator.trace({ space: firstSpace, index }, deadlineMs);
+  const run = await simulator.trace({ space: firstSpace, index });
   return reportSimulation({ ...common, run: checkSimulatedRun(run, request.consistency) }, request);
 }
 
@@ -98,8 +93,7 @@ function searchOnce(
   const { programs, signal, progress } = context;
   const { seconds, schedules, scenario, runs } = request;
   const startMs = programs.nowMs();
-  const availableMs = ((programs.deadlineMs ?? Infinity) - SHRINK_RESERVE_MS - startMs) / (runs - run);
-  const budgetMs = Math.min(availableMs, 1_000 * (seconds ?? (schedules === undefined ? SECONDS_DEFAULT : Infinity)));
+  const budgetMs = 1_000 * (seconds ?? (schedules === undefined ? SECONDS_DEFAULT : Infinity));
   const count = scheduleCount(simulator, request);
   const isDefaultScenario = scenario !== undefined && seconds === undefined && schedules === undefined;
   return searchSchedules(simulator, space, {
@@ -131,14 +125,13 @@ async function reproduce(
   request: TestRequest,
   { programs, progress, signal }: TestContext,
 ): Promise<Pick<SimulationOutcome, 'run' | 'shrinking'>> {
-  const { deadlineMs = Infinity } = programs;
   const { scenario, shrink, seconds = 0, schedules, consistency } = request;
   // Every run of an endless loop costs seconds.
   const isShrunk = (scenario === undefined || shrink) && !failure.kinds.includes('node-hung') && !signal.aborted;
   const budgetMs = schedules === undefined ? Math.max(SHRINK_MIN_MS, 1_000 * seconds) : Infinity;
   if (isShrunk)
     progress(1_000 * request.runs, 1_000 * request.runs, `shrinking ${plural(failure.schedule.steps.length, 'step')}`);
-  const shrinkDeadlineMs = Math.min(deadlineMs - REPORT_RESERVE_MS, programs.nowMs() + budgetMs);
+  const shrinkDeadlineMs = programs.nowMs() + budgetMs;
   const shrunk = isShrunk
     ? await Promise.race([
         simulator.run('shrink', { ...failure, sizes: simulator.sizes }, shrinkDeadlineMs),

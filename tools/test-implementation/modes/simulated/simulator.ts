@@ -62,7 +62,7 @@ export class Simulator {
   }
 
   /** Runs one schedule with tracing. */
-  async trace(input: JobInput<'trace'>, deadlineMs: number): Promise<SimulatedRun> {
+  async trace(input: JobInput<'trace'>, deadlineMs = Infinity): Promise<SimulatedRun> {
     const run = await this.run('trace', input, deadlineMs);
     return { ...run, plan: { ...run.plan, workload: this.plan.workload } };
   }

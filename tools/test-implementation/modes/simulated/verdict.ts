@@ -23,7 +23,7 @@ import { type Additions, type Answer, addToAnswer, mergeAdditions } from '../../
 import { formatList, plural } from '../../../../src/kernel/format.ts';
 import { formatThousands } from '../../../../src/kernel/format-time.ts';
 import { HOOK_NAMES } from '../../../../src/kernel/sandbox.ts';
-import { arg, command, text } from '../../../../src/kernel/text.ts';
+import { arg, text } from '../../../../src/kernel/text.ts';
 import {
   type Exercised,
   holdsIfExercised,
@@ -244,9 +244,6 @@ function coverageNotes(outcome: SimulationOutcome): Additions {
     ...(faults === undefined ? [] : casNotes(tally.casAttempts ?? 0, tally.casSuccesses ?? 0)),
     ...(unused.length > 0 ? [`The ${faultNames(unused)} never took effect${causeOfUnused(outcome, unused)}.`] : []),
     ...(faults === undefined && exercisedBy(outcome).faults === 0 ? ['No fault took effect in the scenario.'] : []),
-    ...(outcome.isCutShort
-      ? [text`The time limit of the call ended the search; ${command('quorate test')} has no such limit.`]
-      : []),
     ...((tally.undecided ?? 0) > 0 ? [`${count(tally.undecided, 'schedule')} had no verdict.`] : []),
   ];
   return mergeAdditions(

@@ -55,7 +55,6 @@ export interface CommandResult {
   readonly log: readonly string[];
 }
 
-const REPORT_RESERVE_MS = 1_500;
 const LOG_LINES_MAX = 2_000;
 const NEWLINE = 10;
 
@@ -145,7 +144,7 @@ class CommandTest {
       acknowledgedAt: (point) => history.calls[point]?.outputBytes ?? output.length,
       rng: createPrng(plan.seed),
       workers: [main, ...Array.from({ length: copies }, () => this.recoveryIn(programs.folder('data'), recording))],
-      hasBudget: (states) => states < plan.statesMax && programs.nowMs() < untilMs && !this.isCancelled(),
+      hasBudget: (states) => states < plan.statesMax && programs.nowMs() < untilMs && !this.services.signal.aborted,
       onProgress: (states) =>
         progress(states, Math.max(states + 1, history.changes.length), plural(states, 'crash state')),
     });
@@ -161,7 +160,7 @@ class CommandTest {
       const hideFolder = (text: string): string => text.replaceAll(folder, '{folder}');
       const evidence = { text: hideFolder(failure), output: output.map(hideFolder) };
       if (!failure.startsWith(DID_NOT_EXIT)) return { outcome: 'failed', evidence };
-      return this.isCancelled() ? { outcome: 'cancelled' } : { outcome: 'hung', evidence };
+      return this.services.signal.aborted ? { outcome: 'cancelled' } : { outcome: 'hung', evidence };
     };
   }
 
@@ -191,18 +190,13 @@ class CommandTest {
       services,
       {
         untilMs: programs.nowMs() + (step === 'recover' ? plan.recoveryTimeoutMs : plan.commandTimeoutMs),
-        isHopeless: () => this.isCancelled(),
+        isHopeless: () => this.services.signal.aborted,
         onLine: (text) => {
           if (log.push(`${step}: ${text}`) > LOG_LINES_MAX) log.shift();
           if (output.push(text) > LOG_LINES_MAX) output.shift();
         },
       },
     );
-  }
-
-  private isCancelled(): boolean {
-    const { programs, signal } = this.services;
-    return signal.aborted || programs.nowMs() > (programs.deadlineMs ?? Infinity) - REPORT_RESERVE_MS;
   }
 }
 

@@ -215,13 +215,11 @@ export class NodeNemesis implements Nemesis {
   /** Keeps a fault active until it has exercised the program, up to the extension limit, and updates its record. */
   private async extend(fault: InjectedFault, active: ActiveFault): Promise<void> {
     const { programs, signal } = this.run.services;
-    const { durationMs, deadlineMs = Infinity } = this.run.plan;
-    // The rest of the run is postponed too, and must end before the deadline.
-    const restMs = Math.max(0, durationMs + this.extensionMs - fault.afterMs - fault.forMs);
+    const { durationMs, isNeverExtended = false } = this.run.plan;
     for (;;) {
       fault.toMs = programs.nowMs();
       fault.messagesAffected = active.affected?.() ?? 0;
-      const hasTime = this.extensionMs < Math.max(EXTENSION_MAX_MS, durationMs) && fault.toMs + restMs < deadlineMs;
+      const hasTime = this.extensionMs < Math.max(EXTENSION_MAX_MS, durationMs) && !isNeverExtended;
       if (!hasTime || this.run.isViolated || signal.aborted || !needsMoreTime(fault, this.run.snapshot())) return;
       await this.run.sleep(STEP_MS);
       const addedMs = Math.round(programs.nowMs() - fault.toMs);

@@ -10,7 +10,6 @@ export function withFasterClock(programs: Programs, clockSpeed: number): Program
   return {
     clockSpeed,
     calledMs: programs.calledMs * clockSpeed,
-    deadlineMs: programs.deadlineMs && programs.deadlineMs * clockSpeed,
     nowMs: () => programs.nowMs() * clockSpeed,
     after: (delayMs, callback) => programs.after(delayMs / clockSpeed, callback),
     start: (command, listener, folder, _, options) => programs.start(command, listener, folder, clockSpeed, options),

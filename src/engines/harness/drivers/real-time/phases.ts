@@ -16,7 +16,7 @@ const PHASE_MS_MAX = 120_000;
 
 export async function performPhase(phase: Phase, run: LiveRun): Promise<PhaseResult> {
   const { plan, source, services } = run;
-  const untilMs = Math.min(run.nowMs() + PHASE_MS_MAX, services.programs.deadlineMs ?? Infinity);
+  const untilMs = run.nowMs() + PHASE_MS_MAX;
   const effects = runPhase(phase, source, {
     nodes: clientNodes(plan).filter((node) => run.cluster.isRunning(node)),
     names: plan.nodes,

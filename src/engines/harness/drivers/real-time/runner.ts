@@ -90,7 +90,7 @@ async function awaitRecovery(run: LiveRun, { limitMs, hasFailed, isFutile }: Rec
     run.lastSuccessMs > Math.max(healedMs, Math.min(endMs, operations.at(-1)?.startMs ?? 0));
   await run.until(isResponding, hasFailed ? TIMEOUT_MIN_MS : limitMs);
   const hasRecovered = isResponding();
-  const untilMs = Math.min(endMs + limitMs, run.plan.deadlineMs ?? Infinity);
+  const untilMs = run.plan.isNeverExtended === true ? 0 : endMs + limitMs;
   await run.until(() => hasEnoughOperations(run.snapshot()) || isFutile(), untilMs - run.nowMs());
   return hasRecovered;
 }

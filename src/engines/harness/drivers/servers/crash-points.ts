@@ -85,7 +85,7 @@ async function recordServer(server: ServerNemesis): Promise<(RecordedServer & Re
   clients.start();
   await server.awaitService();
   if (!hasAcknowledgedWrite(run.snapshot())) return 'no write was acknowledged';
-  const durationMs = Math.min(plan.durationMs, RECORDING_MAX_MS, ((plan.deadlineMs ?? Infinity) - run.nowMs()) / 3);
+  const durationMs = Math.min(plan.durationMs, RECORDING_MAX_MS);
   // Slow syncs expose early acknowledgments.
   group.tellSupervisors([0], SUPERVISOR_COMMANDS.slowSyncs);
   await run.until(() => group.hasExited(), durationMs, 'recording file operations');
@@ -102,7 +102,7 @@ async function recordServer(server: ServerNemesis): Promise<(RecordedServer & Re
   // The recording continues through a restart, so that it also has the crash points of the recovery.
   const restartMs = run.nowMs();
   await group.startNode(0, recorder);
-  const untilMs = Math.min(run.nowMs() + server.recoveryTimeoutMs(), plan.deadlineMs ?? Infinity);
+  const untilMs = run.nowMs() + server.recoveryTimeoutMs();
   const reads = await readBack(run, () => group.hasExited() || run.services.signal.aborted || run.nowMs() > untilMs);
   if (reads === undefined) return 'the server did not return its data in time after a restart';
   await powerOff(0, group, run.services.programs);
@@ -133,7 +133,7 @@ async function search(
   const { run, group } = main;
   const { plan, services } = run;
   const { history, record, restartReads } = recorded;
-  const isCancelled = (): boolean => services.signal.aborted || run.nowMs() > (plan.deadlineMs ?? Infinity);
+  const isCancelled = (): boolean => services.signal.aborted;
   const rules = { isViolated, isCancelled, timeoutMs: main.recoveryTimeoutMs(), patienceMs: CONTROL_PATIENCE_MS };
   const intact = completeState(history);
   const failedWith = (evidence: TestRecord): SearchResult<TestRecord> => ({

@@ -44,7 +44,7 @@ export function serverRecovery(
   const { journal } = group;
   return async (state, image) => {
     const crashed = recordUntilCrash(recorded, visibleLoss(state, image));
-    const options = { ...readOptions(run, 0), requests: run.source.readAll?.(crashed.operations) ?? [] };
+    const options = { ...readOptions(run), requests: run.source.readAll?.(crashed.operations) ?? [] };
     group.disks.restore(group.folderOf(0), image);
     for (const list of [journal.nodeErrors, journal.log, run.clients.log.operations]) list.length = 0;
     const startMs = run.nowMs();

@@ -1,7 +1,6 @@
 /** The requirements for `holds` that concern the data of servers, and notes on gaps: disk faults and final reads. */
 
 import { groupBy } from '../../../../kernel/group-by.ts';
-import { command, text } from '../../../../kernel/text.ts';
 import type { Requirement } from '../../../../kernel/verdict.ts';
 import { namesOf } from '../../checks/finding.ts';
 import type { TestRun } from '../../test-plan.ts';
@@ -27,7 +26,7 @@ export function dataRequirements(testRun: TestRun): Requirement[] {
     {
       isMet: !hasUnfinishedReads,
       missing: 'The run ended before the servers had returned all data',
-      remedy: text`run ${command('quorate test')}, which has no time limit`,
+      remedy: 'let the test run to its end',
     },
     {
       isMet: finalReads.length === 0 || finalReads.some(({ node }) => !unreadServers(testRun).includes(node)),

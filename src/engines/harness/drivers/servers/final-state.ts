@@ -23,8 +23,6 @@ export interface FinalStateOptions {
   readonly nowMs: () => number;
   readonly sleep: (forMs: number) => Promise<void>;
   readonly signal: AbortSignal;
-  /** The time until the caller's deadline. */
-  readonly timeLeftMs: number;
 }
 
 /** An acknowledged write that a final read did not return. */
@@ -46,15 +44,12 @@ const REFUSAL_MAX_MS = 1_000;
 const RECOVERY_MAX_MS = 15_000;
 /** Time for the other replicas to catch up with that server. */
 const CATCH_UP_MAX_MS = 30_000;
-/** The caller's deadline does not shorten the wait below this. */
-const WAIT_MIN_MS = 3_000;
 
-/** Returns the last attempt of each server; undefined if the wait was cut short, so that the result proves nothing. */
+/** Returns the last attempt of each server; undefined if the wait was interrupted, so that the result proves nothing. */
 export async function readFinalState(options: FinalStateOptions): Promise<ClientOperation[] | undefined> {
-  const { workload, operations, requests, nowMs, signal, timeLeftMs } = options;
+  const { workload, operations, requests, nowMs, signal } = options;
   if (requests.length === 0) return [];
   const startMs = nowMs();
-  const allowedMs = Math.max(WAIT_MIN_MS, timeLeftMs);
   const attempts = new Map<number, ClientOperation[]>();
   let pending = options.nodes;
   for (;;) {
@@ -65,8 +60,6 @@ export async function readFinalState(options: FinalStateOptions): Promise<Client
     pending = states.filter((state) => !isComplete(state)).map(({ node }) => node);
     if (pending.length === 0 || nowMs() - startMs >= waitLimitMs(states)) return reads;
     if (signal.aborted) return undefined;
-    // No server can catch up with a write that all of them lack.
-    if (nowMs() - startMs >= allowedMs) return missingEverywhere(states).length > 0 ? reads : undefined;
   }
 }
 

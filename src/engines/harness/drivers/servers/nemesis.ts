@@ -44,11 +44,6 @@ const TRAFFIC_MAX_MS = 10_000;
 const VIOLATION_CHECK_INTERVAL_MS = 2_000;
 const POLL_INTERVAL_MS = 250;
 const LEADER_WAIT_MAX_MS = 5_000;
-/** The time before the caller's deadline that is reserved for the final reads and the checks. */
-const RESERVED_MS = 4_000;
-/** A fault ends this much earlier still, so that the servers can recover. */
-const RECOVERY_RESERVED_MS = 4_000;
-const RECOVERY_MIN_MS = 1_000;
 /** A restart may take this many times as long as the first start. */
 const RESTART_SLOWDOWN = 2;
 
@@ -87,7 +82,7 @@ export class ServerNemesis implements Nemesis {
     const isHopeless = (): boolean =>
       run.isViolated || group.hasExited() || (group.clients.areBroken && this.nowMs() - startMs > FIRST_WRITE_MAX_MS);
     // `setup` and `ready` may have used up the time.
-    const limitMs = Math.max(group.readyByMs - startMs, Math.min(FIRST_WRITE_MAX_MS, this.timeLeftMs()));
+    const limitMs = Math.max(group.readyByMs - startMs, FIRST_WRITE_MAX_MS);
     await run.until(() => hasSuccess() || isHopeless(), limitMs, 'waiting for the first response');
     if (!hasSuccess() && group.hasExited()) group.failStartup(0, 'no request succeeded');
     if (!hasSuccess()) return;
@@ -101,12 +96,12 @@ export class ServerNemesis implements Nemesis {
     await this.injectFaults();
     // The probe runs in the quiet period after the last fault.
     if (!run.services.signal.aborted && run.plan.workload.isRegister) this.clientBug = this.group.detectClientBug();
-    await run.until(() => run.isViolated, Math.min(endMs - run.nowMs(), this.timeLeftMs()));
+    await run.until(() => run.isViolated, endMs - run.nowMs());
   }
 
   recovery(): RecoveryLimits {
     return {
-      limitMs: this.recoveryLimitMs(),
+      limitMs: this.recoveryTimeoutMs(),
       hasFailed: this.failure !== undefined || this.run.runningNodes().length === 0,
       isFutile: () => this.isOver() || !hasAcknowledgedWrite(this.run.snapshot()),
     };
@@ -114,7 +109,7 @@ export class ServerNemesis implements Nemesis {
 
   async readFinalState(): Promise<readonly ClientOperation[] | undefined> {
     const { run } = this;
-    return run.isViolated ? (this.lossReads ?? []) : readFinalState(readOptions(run, this.timeLeftMs()));
+    return run.isViolated ? (this.lossReads ?? []) : readFinalState(readOptions(run));
   }
 
   async finish(): ReturnType<Nemesis['finish']> {
@@ -155,7 +150,6 @@ export class ServerNemesis implements Nemesis {
       const neededMs = steps.reduce((sum, step) => sum + durationMinMs(step), 0);
       isTimeUp ||= index >= groups.length && this.nowMs() + neededMs > this.startMs + plan.durationMs;
       if (!steps.some(isTimeUp ? isDue : canRun)) continue;
-      if (index > 0 && neededMs + RECOVERY_RESERVED_MS > this.timeLeftMs()) break;
       await this.runGroup(steps);
       run.clients.isPaused = false;
     }
@@ -191,9 +185,8 @@ export class ServerNemesis implements Nemesis {
     const isReadBack = powerLoss && (await this.checkRecoveredData());
     // A replay has its own step for the second power loss.
     const mayRepeat = isReadBack && steps.length === 1 && steps[0]?.replayed === undefined;
-    const hasTime = this.timeLeftMs() > RECOVERY_RESERVED_MS + this.nowMs() - first.fault.fromMs;
     if (this.isOver()) return;
-    if (mayRepeat && hasTime && nextAim(run.faults).moment === 'restart') return this.runGroup(steps);
+    if (mayRepeat && nextAim(run.faults).moment === 'restart') return this.runGroup(steps);
     run.clients.isPaused = false;
     await this.awaitRecovery(first.fault, isReadBack ? this.nowMs() : healedMs);
     await run.until(() => false, QUIET_AFTER_MS, 'no fault');
@@ -203,10 +196,10 @@ export class ServerNemesis implements Nemesis {
   /** Returns whether a server returned its data. Half of the recovery timeout remains for stores that need a write first. */
   private async checkRecoveredData(): Promise<boolean> {
     const { run } = this;
-    const untilMs = this.nowMs() + this.recoveryLimitMs() / 2;
+    const untilMs = this.nowMs() + this.recoveryTimeoutMs() / 2;
     const reads = await readBack(run, () => this.isOver() || this.nowMs() >= untilMs);
     if (reads === undefined) return false;
-    this.lossReads = await confirmLoss(run, reads, this.timeLeftMs());
+    this.lossReads = await confirmLoss(run, reads);
     run.isViolated = this.lossReads !== undefined || run.checkForViolation();
     return true;
   }
@@ -236,7 +229,7 @@ export class ServerNemesis implements Nemesis {
       aim,
       rng,
       churn: { ...churn, currentLeader: () => this.lastWriter(group.roleOf(target.targetNode)) ?? target.targetNode },
-      stepDeadlineMs: () => this.nowMs() + this.recoveryLimitMs(),
+      stepDeadlineMs: () => this.nowMs() + this.recoveryTimeoutMs(),
       onFailure: (text) => {
         this.failure ??= text;
       },
@@ -309,7 +302,7 @@ export class ServerNemesis implements Nemesis {
       fault.toMs = this.nowMs();
       fault.messagesAffected = action.affected?.() ?? 0;
       const isWaiting = needsMoreTime(fault, run.snapshot()) || (await this.lacksNewLeader(fault, healthy));
-      if (!isWaiting || this.nowMs() + RESERVED_MS + RECOVERY_RESERVED_MS > (plan.deadlineMs ?? Infinity)) return;
+      if (!isWaiting || plan.isNeverExtended === true) return;
       const failoverMs = this.rolesWithoutFailover.has(role) ? 0 : group.plan.timeouts.failoverMs;
       if (this.nowMs() - fault.fromMs >= (tookEffect(fault) ? failoverMs : TRAFFIC_MAX_MS)) {
         const own = faults.filter(({ target }) => members.includes(target.targetNode));
@@ -338,7 +331,7 @@ export class ServerNemesis implements Nemesis {
     const { run, group } = this;
     const { plan } = run;
     const { signal } = run.services;
-    const limitMs = this.recoveryLimitMs();
+    const limitMs = this.recoveryTimeoutMs();
     const wait = (isReached: () => boolean, maxMs = Infinity): Promise<void> =>
       run.until(
         () => isReached() || group.hasExited(),
@@ -405,18 +398,6 @@ export class ServerNemesis implements Nemesis {
   recoveryTimeoutMs(): number {
     const { firstSuccessMs = 0, createdMs } = this.run;
     return Math.max(this.group.plan.timeouts.recoveryMs, RESTART_SLOWDOWN * (firstSuccessMs - createdMs));
-  }
-
-  private recoveryLimitMs(): number {
-    return Math.min(this.recoveryTimeoutMs(), Math.max(RECOVERY_MIN_MS, this.timeLeftMs()));
-  }
-
-  /** A plan whose deadline is 0 only forbids extending faults. */
-  private timeLeftMs(): number {
-    const { run } = this;
-    const { plan } = run;
-    const { programs } = run.services;
-    return (plan.deadlineMs || programs.deadlineMs || Infinity) - RESERVED_MS - this.nowMs();
   }
 
   private nowMs(): number {

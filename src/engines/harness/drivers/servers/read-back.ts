@@ -8,7 +8,7 @@ import { type FinalStateOptions, missingEverywhere, readFinalState, readServer, 
 
 const POLL_MS = 200;
 
-export function readOptions(run: LiveRun, timeLeftMs: number): FinalStateOptions {
+export function readOptions(run: LiveRun): FinalStateOptions {
   const { operations } = run.clients.log;
   return {
     workload: run.plan.workload,
@@ -19,13 +19,12 @@ export function readOptions(run: LiveRun, timeLeftMs: number): FinalStateOptions
     nowMs: () => run.nowMs(),
     sleep: (forMs) => run.until(() => false, forMs, 'reading all data'),
     signal: run.services.signal,
-    timeLeftMs,
   };
 }
 
 /** Repeats the reads until some server has returned its data. Undefined if none has when `isOver`. */
 export async function readBack(run: LiveRun, isOver: () => boolean): Promise<ClientOperation[] | undefined> {
-  const options = readOptions(run, 0);
+  const options = readOptions(run);
   while (options.requests.length > 0 && !isOver()) {
     const attempts = await Promise.all(options.nodes.map((node) => readServer(node, options)));
     if (attempts.some((reads) => successes(reads).length === reads.length)) return attempts.flat();
@@ -38,7 +37,6 @@ export async function readBack(run: LiveRun, isOver: () => boolean): Promise<Cli
 export async function confirmLoss(
   run: LiveRun,
   reads: readonly ClientOperation[],
-  timeLeftMs: number,
 ): Promise<ClientOperation[] | undefined> {
   const showsLoss = (each: readonly ClientOperation[]): boolean => {
     const states = serverStates(run.plan.workload, run.clients.log.operations, each);
@@ -47,6 +45,6 @@ export async function confirmLoss(
   if (!showsLoss(reads)) return undefined;
   // A new leader may apply its predecessor's entries only with the next write.
   run.clients.isPaused = false;
-  const final = await readFinalState(readOptions(run, timeLeftMs));
+  const final = await readFinalState(readOptions(run));
   return final !== undefined && showsLoss(final) ? final : undefined;
 }

@@ -1,6 +1,6 @@
 /** The requirements for `holds` on real servers. A fault is extended until it has met its share of them. */
 
-import { arg, command, type Text, text } from '../../../../kernel/text.ts';
+import { arg, type Text, text } from '../../../../kernel/text.ts';
 import type { Requirement } from '../../../../kernel/verdict.ts';
 import type { RunSnapshot } from '../../checks/coverage.ts';
 import {
@@ -37,7 +37,7 @@ import { untestedLeaders } from './unknown-leader.ts';
 /** A fault continues this long after a failover, so that both sides of the partition can diverge. */
 const AFTER_TAKEOVER_MS = 500;
 
-const moreTime: MoreTime = () => text`run ${command('quorate test')}, which has no time limit`;
+const moreTime: MoreTime = () => 'let the test run to its end';
 
 export function serverRequirements(testRun: TestRun): [Requirement, ...Requirement[]] {
   const anySuccess = anySuccessRequirement(
@@ -131,7 +131,7 @@ function isolationRequirement(testRun: TestRun): Requirement {
   return {
     isMet: untested.length === 0,
     missing: `The leader is unknown, and no partition isolated ${namesOf(testRun, untested)}`,
-    remedy: text`add a leader command, or run ${command('quorate test')}, which has no time limit`,
+    remedy: 'add a leader command',
   };
 }
 

@@ -1,7 +1,6 @@
 /** The roles and named fault targets that a test of servers did not exercise, and the leaders of each role. */
 
 import { formatList } from '../../../../kernel/format.ts';
-import { command, text } from '../../../../kernel/text.ts';
 import type { UnusedInput } from '../../../../kernel/verdict.ts';
 import { unusedRolesInRun } from '../../checks/unused-roles.ts';
 import { successes } from '../../operation-log.ts';
@@ -34,7 +33,7 @@ export function unusedServerInput(testRun: TestRun): UnusedInput[] {
   const unused = unusedRolesInRun(testRun, (name) => describeIdleRole(name, rolesOfRun(testRun)));
   if (omittedFaults.length === 0) return unused;
   const what = `The run ended without ${formatList([...new Set(omittedFaults)])}`;
-  const remedy = text`run ${command('quorate test')}, which has no time limit, and include start if the target is spare`;
+  const remedy = 'let the test run to its end, and include start if the target is spare';
   return [
     ...unused,
     plan.expects.everyFault ? { what, remedy } : { what, harmlessBecause: 'the faults were defaults' },

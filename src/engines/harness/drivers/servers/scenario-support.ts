@@ -61,7 +61,7 @@ function openStage(run: LiveRun): Stage {
   const { timeouts } = group.plan;
   const withLeader = roles.filter(({ leader }) => leader !== undefined);
   const mainRole = withLeader.find(({ servesClients }) => servesClients) ?? withLeader[0] ?? firstClientRole(roles);
-  const afterMs = (limitMs: number): number => Math.min(run.nowMs() + limitMs, run.plan.deadlineMs ?? Infinity);
+  const afterMs = (limitMs: number): number => run.nowMs() + limitMs;
   return {
     timeouts,
     mayBeStarting: roles.some(({ ready }) => ready === undefined),

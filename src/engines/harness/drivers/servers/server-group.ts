@@ -43,8 +43,6 @@ interface ServerProcess {
 const PROBE_TIMEOUT_MS = 1_500;
 const READY_ATTEMPT_MS = 10_000;
 const LEADER_TIMEOUT_MS = 5_000;
-/** The startup ends this long before the caller's deadline, so that its failure can be reported. */
-const REPORT_MS = 2_000;
 const EXIT_POLL_MS = 50;
 const OUTPUT_LINES_MAX = 10;
 
@@ -117,8 +115,7 @@ export class ServerGroup implements Cluster {
     this.started = { network, commands: new ServerCommands(this.environment, network, names) };
     if (plan.keepsLogs === true) this.logFolder = programs.servers?.openLogFolder();
     if (this.options.hasClockSkew === true) await this.commands.openClocks();
-    const deadlineMs = (programs.deadlineMs ?? Infinity) - REPORT_MS;
-    this.readyByMs = Math.min(programs.nowMs() + plan.timeouts.readyMs, deadlineMs);
+    this.readyByMs = programs.nowMs() + plan.timeouts.readyMs;
     this.commands.requireUpgradePrograms();
     const firstNode = itemAt(firstClientRole(this.roles).nodes, 0);
     const lastOrder = Math.max(...this.roles.map(({ startOrder }) => startOrder));

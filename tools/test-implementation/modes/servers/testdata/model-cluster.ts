@@ -18,7 +18,6 @@ export interface Model {
   readonly hasSplitBrain?: boolean;
   /** The reason why namespaces are unavailable. */
   readonly forbidden?: string;
-  readonly deadlineMs?: number;
   /** The servers whose role has traffic with another role; by default, all. */
   readonly talkers?: readonly number[];
   readonly ignoresSigterm?: boolean;
@@ -50,7 +49,6 @@ class ModelCluster extends SimulatedPrograms {
   /** The commands other than servers and clients, and the starts of servers, in order. */
   readonly events: { readonly text: string; readonly atMs: number }[] = [];
   readonly logs: string[] = [];
-  readonly deadlineMs: number | undefined;
   readonly servers: ServerServices;
   private readonly model: Model;
   private readonly servesFromMs = NODES.map(() => Infinity);
@@ -69,7 +67,6 @@ class ModelCluster extends SimulatedPrograms {
   constructor(document: unknown, model: Model) {
     super(1, {});
     this.model = model;
-    this.deadlineMs = model.deadlineMs;
     this.servers = {
       disks: {
         cores: 1,

@@ -3,19 +3,13 @@
 import { ImpossibleStep } from '../../simulated/node-names.ts';
 import type { LiveRun } from '../live-run.ts';
 
-/** The time before the caller's deadline that the steps leave for the recovery, the final reads and the checks. */
-const RESERVED_MS = 8_000;
-const RESERVED_SHARE_MAX = 0.25;
-
 export class ScenarioClock {
   /** Reported as progress. */
   activity = 'waiting for the first response';
   private readonly run: LiveRun;
-  private reservedMs: number;
 
   constructor(run: LiveRun) {
     this.run = run;
-    this.reservedMs = Math.min(RESERVED_MS, RESERVED_SHARE_MAX * (this.deadlineMs() - run.nowMs()));
   }
 
   /** A clause that says why the run cannot continue; undefined if it can. */
@@ -23,15 +17,7 @@ export class ScenarioClock {
     const { services, cluster, plan } = this.run;
     if (services.signal.aborted) return 'the test was interrupted';
     const error = cluster.journal.nodeErrors.find(({ kind }) => kind === 'node-ended' || kind === 'not-ready');
-    if (error !== undefined)
-      return `${plan.nodes[error.node]} ${error.kind === 'node-ended' ? 'exited' : 'did not start'}`;
-    return this.run.nowMs() >= this.deadlineMs() - this.reservedMs ? 'the call reached its time limit' : undefined;
-  }
-
-  /** Gives the recovery its share of the reserved time. */
-  beginRecovery(): void {
-    this.activity = 'waiting for recovery';
-    this.reservedMs /= 2;
+    return error && `${plan.nodes[error.node]} ${error.kind === 'node-ended' ? 'exited' : 'did not start'}`;
   }
 
   /**
@@ -49,9 +35,5 @@ export class ScenarioClock {
 
   async sleep(forMs: number): Promise<void> {
     await this.until(() => false, forMs);
-  }
-
-  private deadlineMs(): number {
-    return this.run.plan.deadlineMs ?? Infinity;
   }
 }

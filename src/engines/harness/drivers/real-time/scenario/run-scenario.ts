@@ -171,7 +171,7 @@ function isUnmatched({ step, effect }: StepOutcome): boolean {
 async function recover(scenario: LiveScenario, probe: WriteProbe | undefined): Promise<Stall | undefined> {
   const { run, stage, clock, faults, requests } = scenario;
   const { recoveryMs: limitMs } = stage.timeouts;
-  clock.beginRecovery();
+  clock.activity = 'waiting for recovery';
   cancelPending(scenario);
   stage.messages?.rules.heal();
   await faults.endAll();

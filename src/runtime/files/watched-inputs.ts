@@ -1,0 +1,173 @@
+/**
+ * Tells whether a job's inputs have changed, so that a call never joins work on outdated files. The worker thread
+ * reports each input as plain data, and the main thread compares them, also after the worker has exited.
+ *
+ * Every call pays for the recording, so a file costs one `stat`, and the files of programs are listed only by `flush`.
+ */
+import { join, resolve } from 'node:path';
+import type { TextFiles } from '../../kernel/call-services.ts';
+import type { Programs } from '../../kernel/programs.ts';
+import type { Inputs } from '../../kernel/services/project-state.ts';
+import type { IsolatedTestbeds, TestbedServices } from '../../kernel/services/testbed.ts';
+import { projectState } from '../programs/project-state.ts';
+import { findChanged, signaturesOf } from '../services/inputs/traced-files.ts';
+import { currentDigest, InputObserver, type NamedInput } from './input-files.ts';
+import { isInside } from './is-inside.ts';
+import { listSources } from './source-tree.ts';
+import { createTextFiles } from './text-files.ts';
+import { writableCache } from './user-cache.ts';
+import { resolveUserPath } from './user-path.ts';
+
+export type WatchedInput = { readonly path: string } & (
+  | { readonly kind: 'file'; readonly signature: Inputs[number] }
+  | { readonly kind: 'folder'; readonly fileRoots: readonly string[]; readonly digest: string }
+  /** A file that the job has written, which changes the list of no folder. */
+  | { readonly kind: 'output' }
+  /** The whole project at `path`, if the files of its processes cannot be traced. */
+  | { readonly kind: 'project'; readonly fingerprint: string | undefined; readonly outputs: readonly string[] }
+  | { readonly kind: 'revision'; readonly directory: string; readonly commits: string }
+);
+
+export interface WatchedPlaces {
+  readonly fileRoots: readonly string[];
+  readonly programsDirectory: string | undefined;
+}
+
+export class InputWatcher extends InputObserver {
+  private readonly fileRoots: readonly string[];
+  private readonly report: (inputs: readonly WatchedInput[]) => void;
+  private readonly project: ReturnType<typeof projectState> | undefined;
+  private readonly known = new Set<string>();
+  private readonly outputs: string[] = [];
+  private readonly sourceRoots: string[] = [];
+  private readonly testbeds = new Set<Pick<IsolatedTestbeds, 'usedFiles'>>();
+  private readonly pending: Promise<void>[] = [];
+
+  constructor({ fileRoots, programsDirectory }: WatchedPlaces, report: InputWatcher['report']) {
+    super(createTextFiles(fileRoots), programsDirectory);
+    this.fileRoots = fileRoots;
+    this.report = report;
+    this.project = programsDirectory === undefined ? undefined : projectState(programsDirectory, []);
+  }
+
+  override watch(programs: Programs): Programs {
+    const { testbeds, warm, ...others } = super.watch(programs);
+    return {
+      ...others,
+      testbeds: testbeds && this.watchServices(testbeds),
+      warm: warm && {
+        ...warm,
+        createPrograms: () => {
+          const lasting = warm.createPrograms();
+          return { ...lasting, testbeds: lasting.testbeds && this.watchServices(lasting.testbeds) };
+        },
+        take: async (key) => {
+          const entry = await warm.take(key);
+          if (entry !== undefined) this.testbeds.add(entry);
+          return entry as never;
+        },
+      },
+    };
+  }
+
+  /** Reports the files that the job's programs have used so far. */
+  async flush(): Promise<void> {
+    await Promise.all(this.pending);
+    const traces = [...this.testbeds].map((each) => each.usedFiles());
+    const sources = this.sourceRoots.splice(0).flatMap((root) => listSources(root).map((name) => join(root, name)));
+    // The old version of an upgrade is exported into the cache while the job runs.
+    const cache = writableCache(process.env);
+    const added = [...sources, ...traces.flatMap((paths) => paths ?? [])].filter(
+      (path) => this.isNew(path) && !(cache !== undefined && isInside(cache, path)),
+    );
+    const dependencies = this.project?.dependencies(added);
+    if (dependencies !== undefined && 'inputs' in dependencies) this.reportFiles(dependencies.inputs);
+    if (traces.includes(undefined) && this.isNew('project')) {
+      const { directory: path, outputs } = this;
+      this.report([{ kind: 'project', path, outputs, fingerprint: projectState(path, outputs).code('repository') }]);
+    }
+  }
+
+  protected onInput({ kind, path }: NamedInput): void {
+    const { fileRoots } = this;
+    const base = kind === 'file' || kind === 'folder' ? (fileRoots[0] ?? '.') : this.directory;
+    const absolute = resolveUserPath(base, path);
+    if (kind === 'sources') {
+      if (this.isNew(`sources ${absolute}`)) this.sourceRoots.push(absolute);
+    } else if (kind === 'folder') {
+      if (this.isNew(`folder ${absolute}`)) this.report([{ kind, path, fileRoots, digest: listing(path, fileRoots) }]);
+    } else if (this.isNew(absolute)) this.reportFiles(signaturesOf([absolute]));
+  }
+
+  /** A trial corrects its own test file, and only a later edit is a change. */
+  protected onOutput(file: string): void {
+    const path = resolve(this.directory, file);
+    this.outputs.push(path);
+    this.report([{ kind: 'output', path }]);
+    if (!this.isNew(path)) this.reportFiles(signaturesOf([path]));
+  }
+
+  private watchServices(services: TestbedServices): TestbedServices {
+    return {
+      ...services,
+      openTestbeds: async (spec) => {
+        const testbeds = await services.openTestbeds(spec);
+        this.testbeds.add(testbeds);
+        return testbeds;
+      },
+      findBase: (spec, revision) => {
+        this.watchRevision(spec.directory, revision);
+        return services.findBase(spec, revision);
+      },
+      prepareOldVersion: (request) => {
+        this.watchRevision(request.directory, request.from);
+        return services.prepareOldVersion(request);
+      },
+    };
+  }
+
+  private watchRevision(directory: string, path: string): void {
+    const report = (commits: string): void => this.report([{ kind: 'revision', path, directory, commits }]);
+    if (this.isNew(`revision ${path}`)) this.pending.push(commitsOf(directory, path).then(report));
+  }
+
+  private reportFiles(signatures: Inputs): void {
+    this.report(signatures.map((signature) => ({ kind: 'file', path: signature[0], signature })));
+  }
+
+  private isNew(key: string): boolean {
+    return this.known.size < this.known.add(key).size;
+  }
+}
+
+/** Names the first input that has changed. */
+export async function findChangedInput(inputs: readonly WatchedInput[]): Promise<string | undefined> {
+  const outputs = inputs.flatMap(({ kind, path }) => (kind === 'output' ? path : []));
+  for (const input of inputs) {
+    const { kind, path } = input;
+    if (kind === 'folder' && input.digest !== listing(path, input.fileRoots)) return `the folder ${path}`;
+    if (kind === 'revision' && input.commits !== (await commitsOf(input.directory, path)))
+      return `the revision ${path}`;
+    if (kind === 'project' && input.fingerprint !== projectState(path, input.outputs).code('repository'))
+      return 'a file of the project';
+  }
+  const files = inputs.flatMap((input) => (input.kind === 'file' ? [input.signature] : []));
+  return findChanged(files, projectState('.', outputs).outputs);
+}
+
+function listing(path: string, fileRoots: readonly string[]): string {
+  const files: TextFiles = createTextFiles(fileRoots);
+  return currentDigest({ kind: 'folder', path }, { files });
+}
+
+/** A test uses the commit of a revision, or its merge base. Empty for a name that is no revision, such as a folder. */
+async function commitsOf(directory: string, revision: string): Promise<string> {
+  const { Repository } = await import('../services/upgrade/repository.ts');
+  try {
+    const repository = await Repository.containing(directory, revision);
+    const commit = await repository.commitOf(revision);
+    return `${commit} ${await repository.mergeBaseOf(commit).catch(() => '')}`;
+  } catch {
+    return '';
+  }
+}

@@ -1,0 +1,224 @@
+/**
+ * Lets work outlive its call. Every call starts a job or joins one, and waits for it until the call's deadline. An
+ * unfinished job then continues in the background, and the same call of the same client joins it.
+ *
+ * A job stops when its last caller cancels, when nobody has asked for it for `jobIdleMs`, or when one of its inputs has
+ * changed. The same call then starts a new job, which resumes from the checkpoint of the old one.
+ */
+import { createHash } from 'node:crypto';
+import { canonicalJson } from '../../kernel/canonical-json.ts';
+import { attempt, fail } from '../../kernel/failure.ts';
+import type { CallOutcome } from '../registry/call-tool.ts';
+import { INPUT_DEPTH_MAX } from '../registry/check-input.ts';
+import { cancelledCall, jobLimitCall, notStartedCall, reasonOf } from './call-failures.ts';
+import { Job, type JobRequest, type JobRunner } from './job.ts';
+import { runningNotes, runningResult } from './running-result.ts';
+import { requestedTimeLimitMs } from './tool-context.ts';
+import type { CallOptions } from './tool-executor.ts';
+
+export interface JobLimits {
+  /** Time after which a call answers, including its time in the queue. */
+  readonly callTimeMaxMs: number;
+  /** Maximum number of jobs that run in the background, in total and per client. */
+  readonly jobsMax: number;
+  readonly jobsPerClientMax: number;
+  /** Time without a call after which a job stops, or its result is dropped. */
+  readonly jobIdleMs: number;
+}
+
+export const JOB_LIMITS: JobLimits = {
+  // Below the 60 s timeout of many clients.
+  callTimeMaxMs: 50_000,
+  jobsMax: 8,
+  jobsPerClientMax: 4,
+  jobIdleMs: 600_000,
+};
+
+/** The share of a call's time that a busy job gets to report its status. */
+const STATUS_SHARE = 0.05;
+const STATUS_WAIT_MAX_MS = 5_000;
+/** Maximum number of results that wait for their call. */
+const RESULTS_MAX = 32;
+const CHECKPOINTS_MAX = 1_000;
+
+interface Caller {
+  readonly options: CallOptions;
+  /** Resolves when the call has to answer. */
+  readonly deadline: Promise<void>;
+  readonly cancelled: Promise<void>;
+}
+
+export class Jobs {
+  private readonly limits: JobLimits;
+  private readonly run: JobRunner;
+  private readonly statusWaitMs: number;
+  /** The jobs that have outlived a call, by key. A finished one stays until a call collects its result. */
+  private readonly joinable = new Map<string, Job>();
+  private readonly unfinished = new Set<Job>();
+  private readonly expiries = new Map<Job, NodeJS.Timeout>();
+  /** The latest checkpoint of each unfinished search, by key. */
+  private readonly checkpoints = new Map<string, string>();
+  private isClosed = false;
+
+  constructor(limits: JobLimits, run: JobRunner) {
+    this.limits = limits;
+    this.run = run;
+    this.statusWaitMs = Math.min(STATUS_WAIT_MAX_MS, STATUS_SHARE * limits.callTimeMaxMs);
+  }
+
+  async call(toolName: string, args: unknown, options: CallOptions = {}): Promise<CallOutcome> {
+    if (this.isClosed || options.signal?.aborted === true) return cancelledCall(toolName);
+    const request = attempt(() => requestOf(toolName, args, options));
+    if (!request.ok) return request;
+    const cleanups: (() => void)[] = [];
+    const deadline = new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, this.limits.callTimeMaxMs - this.statusWaitMs);
+      cleanups.push(() => clearTimeout(timer));
+    });
+    const cancelled = new Promise<void>((resolve) => {
+      const cancel = (): void => resolve();
+      options.signal?.addEventListener('abort', cancel, { once: true });
+      cleanups.push(() => options.signal?.removeEventListener('abort', cancel));
+    });
+    try {
+      return await this.joinOrStart(request.value, { options, deadline, cancelled });
+    } finally {
+      for (const cleanup of cleanups) cleanup();
+    }
+  }
+
+  /** Ends all jobs at once. */
+  close(): void {
+    this.isClosed = true;
+    for (const job of this.joinable.values()) this.forget(job);
+    for (const job of this.unfinished) job.abort(cancelledCall(job.request.toolName));
+  }
+
+  private async joinOrStart(request: JobRequest, caller: Caller): Promise<CallOutcome> {
+    this.stopOutdatedJobs(request);
+    const known = this.joinable.get(request.key);
+    if (known === undefined) return this.wait(this.start(request), caller);
+    const changedInput = await known.findChangedInput(this.statusWaitMs);
+    if (this.isClosed) return cancelledCall(request.toolName);
+    if (changedInput !== undefined) this.stop(known);
+    return this.wait(known.isStopped ? this.start(request) : known, caller, changedInput);
+  }
+
+  /** An agent that has edited the code usually makes another call, and never repeats the earlier one. */
+  private stopOutdatedJobs({ key, client, toolName }: JobRequest): void {
+    for (const job of this.joinable.values()) {
+      const other = job.request;
+      if (other.key === key || other.client !== client || other.toolName !== toolName || job.outcome) continue;
+      void job.findChangedInput(this.statusWaitMs).then((changed) => {
+        if (changed !== undefined && job.callers.size === 0) this.stop(job);
+      });
+    }
+  }
+
+  private start(request: JobRequest): Job {
+    const { key } = request;
+    const stopping = [...this.unfinished].filter((each) => each.isStopped && each.request.key === key);
+    const job = new Job(request, async (started) => {
+      // A stopped job is still saving its checkpoint.
+      if (stopping.length > 0) await Promise.all(stopping.map(({ ended }) => ended));
+      const outcome = await this.run(started, this.checkpoints.get(key));
+      this.recordCheckpoint(started, outcome);
+      return outcome;
+    });
+    this.unfinished.add(job);
+    void job.ended.then(() => {
+      this.unfinished.delete(job);
+      const results = [...this.joinable.values()].filter(({ outcome }) => outcome !== undefined);
+      for (const oldest of results.slice(0, -RESULTS_MAX)) this.forget(oldest);
+    });
+    return job;
+  }
+
+  private recordCheckpoint({ request: { key }, checkpoint, isStopped }: Job, outcome: CallOutcome): void {
+    if (checkpoint !== undefined || (outcome.ok && !isStopped)) this.checkpoints.delete(key);
+    if (checkpoint !== undefined) this.checkpoints.set(key, checkpoint);
+    const [oldest = ''] = this.checkpoints.keys();
+    if (this.checkpoints.size > CHECKPOINTS_MAX) this.checkpoints.delete(oldest);
+  }
+
+  private async wait(job: Job, { options, deadline, cancelled }: Caller, changedInput?: string): Promise<CallOutcome> {
+    const { toolName } = job.request;
+    const leave = job.addCaller(options.progress);
+    this.cancelExpiry(job);
+    await Promise.race([job.ended, cancelled, deadline]);
+    const status = (): Promise<unknown> => job.requestStatus(this.statusWaitMs, runningNotes(changedInput));
+    if (options.signal?.aborted !== true && job.outcome === undefined) await Promise.race([status(), cancelled]);
+    leave();
+    if (options.signal?.aborted === true) {
+      if (job.callers.size === 0) this.stop(job);
+      return cancelledCall(toolName);
+    }
+    if (job.outcome !== undefined) {
+      this.forget(job);
+      if (job.page !== undefined) options.showPage?.(job.page);
+      return job.outcome;
+    }
+    const refusal = this.keep(job);
+    if (refusal !== undefined) this.stop(job);
+    return refusal ?? { ok: true, value: runningResult(job, changedInput) };
+  }
+
+  /** Lets the job continue without its call, or returns the reason why it cannot. */
+  private keep(job: Job): CallOutcome | undefined {
+    const { key, client, toolName } = job.request;
+    const { callTimeMaxMs, jobsMax, jobsPerClientMax, jobIdleMs } = this.limits;
+    // Another call has found a changed input, and has replaced the job.
+    if (job.isStopped) return undefined;
+    if (!job.hasThread) return notStartedCall(toolName, callTimeMaxMs);
+    const kept = this.joinable.get(key) ?? job;
+    // Two concurrent calls were identical, and one job serves both from now on.
+    if (kept !== job) this.stop(job);
+    else if (!job.isInBackground) {
+      const running = [...this.unfinished].filter(({ isInBackground }) => isInBackground);
+      const own = running.filter(({ request }) => request.client === client).map(({ request }) => request.toolName);
+      if (own.length >= jobsPerClientMax) return jobLimitCall(toolName, `jobs_per_client=${jobsPerClientMax}`, own);
+      if (running.length >= jobsMax) return jobLimitCall(toolName, `jobs=${jobsMax}`, own);
+      job.moveToBackground();
+      this.joinable.set(key, job);
+    }
+    this.cancelExpiry(kept);
+    const expire = (): void => this.stop(kept);
+    if (kept.callers.size === 0) this.expiries.set(kept, setTimeout(expire, jobIdleMs));
+    return undefined;
+  }
+
+  private stop(job: Job): void {
+    this.forget(job);
+    job.stop();
+  }
+
+  private forget(job: Job): void {
+    this.cancelExpiry(job);
+    if (this.joinable.get(job.request.key) === job) this.joinable.delete(job.request.key);
+  }
+
+  private cancelExpiry(job: Job): void {
+    clearTimeout(this.expiries.get(job));
+    this.expiries.delete(job);
+  }
+}
+
+/**
+ * Arguments are sent as JSON, because a message that cannot be cloned (e.g. deeply nested) would block its thread
+ * forever.
+ */
+function requestOf(toolName: string, args: unknown, { client = '', fileRoots, showPage }: CallOptions): JobRequest {
+  const wantsPage = showPage !== undefined;
+  try {
+    const argsText: string | undefined = JSON.stringify(args);
+    const identity = canonicalJson({ client, toolName, fileRoots, wantsPage, args: argsText && JSON.parse(argsText) });
+    const key = createHash('sha256').update(identity).digest('base64');
+    return { key, client, toolName, argsText, fileRoots, wantsPage, timeLimitMs: requestedTimeLimitMs(args) };
+  } catch (error) {
+    return fail('input/too_large', {
+      message: `the arguments cannot be serialized as JSON: ${reasonOf(error)}`,
+      expected: `at most ${INPUT_DEPTH_MAX} levels of nesting`,
+      nextStep: 'Follow the input schema; no argument needs nesting this deep.',
+    });
+  }
+}
