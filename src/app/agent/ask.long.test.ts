@@ -192,6 +192,17 @@ describe('an interrupted conversation', () => {
     expect(second.requests).toHaveLength(1);
   });
 
+  test('keeps the thinking of its turn, unless a new question ends that turn', async () => {
+    const thinking = { type: 'thinking', thinking: 'Hm.', signature: 'signed' } as const;
+    const history = (await interrupted()).entries.map((entry) =>
+      entry.kind === 'turn' ? { ...entry, turn: { ...entry.turn, blocks: [thinking, ...entry.turn.blocks] } } : entry,
+    );
+    const resumed = await session([{}, {}, TRUE_DESIGN], { history });
+    expect(JSON.stringify(resumed.requests[0]?.messages).match(/signed/g)).toHaveLength(2);
+    const asked = await session([{}, {}, ANSWER], { history }, 'Just the quorum, please.');
+    expect(JSON.stringify(asked.requests[0]?.messages)).not.toContain('signed');
+  });
+
   test('continues with a new question and skips the interrupted call', async () => {
     const first = await interrupted();
     const second = await session([{}, {}, ANSWER], { history: first.entries }, 'Just the quorum, please.');

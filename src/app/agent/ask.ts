@@ -137,7 +137,7 @@ export async function ask(question: string | undefined, options: AskOptions): Pr
   const state = createState(options);
   if (question !== undefined) {
     abandonCalls(state);
-    add(state, { kind: 'question', text: question });
+    add(state, { kind: 'question', text: question, ...(state.resumedEntries > 0 && { isResumed: true }) });
   }
   let end: End | undefined;
   while (end === undefined) end = await step(state).catch((error: unknown) => endOf(state, error));
@@ -188,12 +188,12 @@ async function step(state: AgentState): Promise<End | undefined> {
 }
 
 async function requestTurn(state: AgentState): Promise<ModelTurn> {
-  const { backend, system, tools, form, entries, resumedEntries, limits, signal, watch } = state;
+  const { backend, system, tools, form, entries, limits, signal, watch } = state;
   checkQuestions(entries, limits.contextTokens);
   const request = {
     system,
     tools: [...tools, finalAnswerTool(form)],
-    messages: messagesWithin(entries, { tokensMax: limits.contextTokens, resumedEntries }),
+    messages: messagesWithin(entries, limits.contextTokens),
     turnsTaken: turnsOf(entries).length,
   };
   return backend.respond(request, {

@@ -32,8 +32,8 @@ function conversation(rounds: number, length: number): Entry[] {
   return [QUESTION, ...proposal, ...Array.from({ length: rounds }, (_, index) => round(index + 1, length)).flat()];
 }
 
-function send(entries: readonly Entry[], tokensMax = 2_000, resumedEntries = 0): Message[] {
-  return messagesWithin(entries, { tokensMax, resumedEntries });
+function send(entries: readonly Entry[], tokensMax = 2_000): Message[] {
+  return messagesWithin(entries, tokensMax);
 }
 
 describe('the context', () => {
@@ -94,10 +94,12 @@ describe('the context', () => {
     expect(JSON.stringify(send([...conversation(2, 160), FOLLOW_UP])).match(/signature/g)).toHaveLength(3);
   });
 
-  test('omits thinking from before a resume', () => {
-    const entries = conversation(1, 160);
-    expect(JSON.stringify(send(entries)).match(/signature/g)).toHaveLength(2);
-    expect(JSON.stringify(send(entries, 2_000, 3)).match(/signature/g)).toHaveLength(1);
+  test('omits the thinking before a resumed question, also when its turn is resumed again', () => {
+    const asked = [...conversation(1, 160), { ...FOLLOW_UP, isResumed: true } as const];
+    expect(JSON.stringify(send(asked))).not.toContain('signature');
+    const continued = send([...asked, ...round(2, 160)]);
+    expect(continued.slice(0, -2)).toEqual(send(asked));
+    expect(JSON.stringify(continued).match(/signature/g)).toHaveLength(1);
   });
 });
 

@@ -9,6 +9,9 @@
  * API rejects a thinking block if anything before it has changed. It also requires the thinking of the current turn,
  * which is every round since the last question. Compaction therefore waits for the next question while that turn has
  * thinking. It then drops all earlier thinking, and frees enough space to happen rarely.
+ *
+ * A question in a resumed conversation drops the earlier thinking too, because the prompt or the tools may have
+ * changed. A turn that is resumed without a question keeps its thinking.
  */
 import { renderFailure } from '../../kernel/failure.ts';
 import type { ToolResult } from '../../runtime/registry/define-tool.ts';
@@ -31,12 +34,6 @@ const ROUND_FRACTION = 0.4;
 /** Size limit for a tool result, or a call's arguments, in a shortened round. */
 const BRIEF_CHARACTERS = 600;
 
-export interface ContextLimits {
-  readonly tokensMax: number;
-  /** Number of entries restored from an earlier process; their thinking is not resent. */
-  readonly resumedEntries: number;
-}
-
 /** The level of detail for a round, which is a model turn and the replies to it. */
 type DetailLevel = 'full' | 'brief' | 'dropped';
 
@@ -47,10 +44,12 @@ interface Compaction {
   readonly thinkingFrom: number;
 }
 
-export function messagesWithin(entries: readonly Entry[], { tokensMax, resumedEntries }: ContextLimits): Message[] {
-  let compaction: Compaction = { levels: [], thinkingFrom: turnsOf(entries.slice(0, resumedEntries)).length };
+export function messagesWithin(entries: readonly Entry[], tokensMax: number): Message[] {
+  let compaction: Compaction = { levels: [], thinkingFrom: 0 };
   // Replay all earlier requests, so that content compacted by an earlier request stays compacted.
   for (const [index, entry] of [...entries, undefined].entries()) {
+    if (entry?.kind === 'question' && entry.isResumed === true)
+      compaction = { ...compaction, thinkingFrom: turnsOf(entries.slice(0, index)).length };
     if (entry !== undefined && entry.kind !== 'turn') continue;
     compaction = compactIfNeeded(entries.slice(0, index), compaction, tokensMax);
   }

@@ -69,7 +69,8 @@ export interface ToolCall {
 }
 
 export type Entry =
-  | { readonly kind: 'question'; readonly text: string }
+  /** `isResumed` marks the first question of a later process. */
+  | { readonly kind: 'question'; readonly text: string; readonly isResumed?: true }
   | { readonly kind: 'turn'; readonly turn: ModelTurn }
   | { readonly kind: 'results'; readonly calls: readonly ToolCall[] }
   /** A message to the model after a turn without a call. */
