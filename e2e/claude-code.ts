@@ -27,7 +27,7 @@ const VIOLATION = /not linearizable/i;
 /** The first session waits for the plugin to install its dependencies and build. */
 const TIMEOUT_MS = 600_000;
 
-const SEARCH_SECONDS = 180;
+const SEARCH_SECONDS = 165;
 /** The schedules with two preemptions of these 30 calls outlast the budget. */
 const SERVICE = `require('node:http').createServer(async (request, response) => {
   for (let item = 0; item < 10; item++)
@@ -156,7 +156,8 @@ async function testServiceInSubagent(claude: Claude, project: string): Promise<s
   const { results, subagentRequest } = await converse(claude, [['Agent', agent]], {}, [
     ['Write', { file_path: path, content: TEST_FILE }],
     ['Edit', { file_path: path, old_string: 'quick', new_string: 'full' }],
-    [`${PREFIX}test_service`, { seconds: SEARCH_SECONDS, threads: 1 }],
+    // The search outlasts three calls, which the agent repeats.
+    ...Array.from({ length: 4 }, (): ToolCall => [`${PREFIX}test_service`, { seconds: SEARCH_SECONDS, threads: 1 }]),
     ['Bash', { command: 'quorate test --help' }],
     ['Skill', { skill: 'quorate:review-change' }],
   ]);
@@ -164,9 +165,8 @@ async function testServiceInSubagent(claude: Claude, project: string): Promise<s
   expectThat(subagentRequest.includes('# Testing distributed code'), 'the testing skill was not preloaded');
   expectResult(skill, /Launching skill: quorate:review-change/);
   expectResult(help, /--quick/);
-  // Only the budget or the call limit ends a search within its second level.
+  // Only the budget ends a search within its second level.
   expectResult(search, /No check failed in all .* nor in \d+ of those/);
-  expectThat(!search.includes('call_seconds'), `the call was shortened: ${search}`);
   return /No check failed[^.]*/.exec(search)?.[0] ?? '';
 }
 

@@ -24,6 +24,7 @@ import { inspectorChecks } from './inspector.ts';
 import { installChecks } from './install.ts';
 import { installPackages } from './install-packages.ts';
 import { linuxChecks } from './linux.ts';
+import { longWorkChecks } from './long-work.ts';
 import { migrationToolChecks } from './migration-tools.ts';
 import { outboxChecks } from './outbox.ts';
 import { packageChecks } from './packages.ts';
@@ -94,6 +95,7 @@ async function main(scratch: string): Promise<number> {
   const checks = [
     ...conformanceChecks(context),
     ...shutdownChecks(context),
+    ...longWorkChecks(context),
     ...inspectorChecks(context),
     ...claudeCodeChecks(context),
     ...hostChecks(context),

@@ -13,6 +13,7 @@ import type { ScanReport } from '../../tools/test-service/scan/report.ts';
 import { ROOT } from '../run-test-command.ts';
 import type { Options } from '../topic.ts';
 
+/** Long enough for one call to measure a whole test. */
 const CALL_SECONDS_DEFAULT = 900;
 const IDLE = { intervalMs: 500, share: 0.85, polls: 240 };
 

@@ -39,7 +39,7 @@ export const measureShortCalls = forEachProject(async ({ name, shard }, folder, 
     applyOnly(folder, []);
     const answers: Answer[] = [];
     do answers.push(await call({ ...SCAN, shard, seconds: 900 }));
-    while (answers.at(-1)!.summary.includes('the scan continues'));
+    while ('running' in answers.at(-1)!);
     const seconds = answers.reduce((sum, each) => sum + each.seconds, 0);
     const { cases, findings } = answers.at(-1)!.scan;
     const ids = findings.map(({ id }) => id).sort();

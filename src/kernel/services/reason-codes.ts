@@ -4,8 +4,9 @@
  */
 export const REASON_CODES = {
   'search/stopped': {
-    cause: 'The budget, the time limit of the call or an interrupt stopped the test or scan.',
-    fix: 'Run it again to [resume](ci.md#resume-a-search), or raise `--seconds` and `--schedules`. Over MCP, the [limit of a call](ci.md#resume-a-search) also applies.',
+    cause:
+      'The budget or an interrupt stopped the test or scan, or it is [still running](../reference/serving.md#long-work).',
+    fix: 'Run it again to [resume](ci.md#resume-a-search), or raise `--seconds` and `--schedules`.',
   },
   'search/unconfirmed': {
     cause: 'A violation did not repeat on fresh processes.',

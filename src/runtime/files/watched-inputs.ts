@@ -13,6 +13,7 @@ import { projectState } from '../programs/project-state.ts';
 import { findChanged, signaturesOf } from '../services/inputs/traced-files.ts';
 import { currentDigest, InputObserver, type NamedInput } from './input-files.ts';
 import { isInside } from './is-inside.ts';
+import { isOutputName } from './output-names.ts';
 import { listSources } from './source-tree.ts';
 import { createTextFiles } from './text-files.ts';
 import { writableCache } from './user-cache.ts';
@@ -74,7 +75,9 @@ export class InputWatcher extends InputObserver {
   async flush(): Promise<void> {
     await Promise.all(this.pending);
     const traces = [...this.testbeds].map((each) => each.usedFiles());
-    const sources = this.sourceRoots.splice(0).flatMap((root) => listSources(root).map((name) => join(root, name)));
+    // A trace is exact, whereas the sources of a project may include many unrelated files.
+    const roots = traces.length > 0 ? [] : this.sourceRoots.splice(0);
+    const sources = roots.flatMap((root) => listSources(root).map((name) => join(root, name)));
     // The old version of an upgrade is exported into the cache while the job runs.
     const cache = writableCache(process.env);
     const added = [...sources, ...traces.flatMap((paths) => paths ?? [])].filter(
@@ -99,12 +102,12 @@ export class InputWatcher extends InputObserver {
     } else if (this.isNew(absolute)) this.reportFiles(signaturesOf([absolute]));
   }
 
-  /** A trial corrects its own test file, and only a later edit is a change. */
+  /** A trial corrects its own test file, and only a later edit is a change. A saved finding is no input. */
   protected onOutput(file: string): void {
     const path = resolve(this.directory, file);
     this.outputs.push(path);
     this.report([{ kind: 'output', path }]);
-    if (!this.isNew(path)) this.reportFiles(signaturesOf([path]));
+    if (!this.isNew(path) || !path.split('/').some(isOutputName)) this.reportFiles(signaturesOf([path]));
   }
 
   private watchServices(services: TestbedServices): TestbedServices {
