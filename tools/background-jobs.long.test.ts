@@ -104,6 +104,15 @@ describe('a service', () => {
     expect(await verdictOf(server, SCAN)).toBe('violated');
   });
 
+  test('that writes a file and reads it back does not restart its own job', async () => {
+    const { root, edit } = createShop({}, { writable_paths: ['started.txt'] });
+    const start = "fs.writeFileSync('started.txt', '' + Math.random()); fs.readFileSync('started.txt');";
+    edit('db.cjs', 'exports.transaction', `const fs = require('node:fs'); ${start}\nexports.transaction`);
+    const { outlive } = open(root);
+    await outlive('test_service', SCAN, AFTER_STARTUP);
+    expect((await outlive('test_service', SCAN)).result.running).not.toHaveProperty('changed_input');
+  });
+
   test('is compared with a revision across calls, until the revision moves', async () => {
     const { root, edit } = createShop();
     edit('stock.cjs', LOCK, '');

@@ -1,6 +1,6 @@
 import type { Relay } from './relay.ts';
 import type { LaunchOptions, ServerServices } from './server-services.ts';
-import type { TestbedServices } from './services/testbed.ts';
+import type { IsolatedTestbeds, TestbedServices } from './services/testbed.ts';
 import type { SimulatorPool, SimulatorRequest } from './simulator-pool.ts';
 import type { UserModule } from './user-module.ts';
 
@@ -83,8 +83,7 @@ export const STOP_SIGNALS = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1'
 export type StopSignal = (typeof STOP_SIGNALS)[number];
 
 export interface WarmEntry {
-  /** See `IsolatedTestbeds.usedFiles`. */
-  usedFiles(): readonly string[] | undefined;
+  readonly testbeds: IsolatedTestbeds;
   /** Stops its processes, and never rejects. */
   close(): Promise<void>;
 }

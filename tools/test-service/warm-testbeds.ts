@@ -135,10 +135,6 @@ class WarmTestbeds implements Lease, WarmEntry {
     return true;
   }
 
-  usedFiles(): readonly string[] | undefined {
-    return this.testbeds.usedFiles();
-  }
-
   async close(): Promise<void> {
     this.testbeds.close();
     this.programs.close();

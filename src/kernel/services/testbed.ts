@@ -495,6 +495,8 @@ export interface IsolatedTestbeds extends Testbeds {
   areCurrent(): boolean;
   /** The paths that the processes and the migration have read or looked for. Undefined without isolation. */
   usedFiles(): readonly string[] | undefined;
+  /** The real files that the processes have changed, as `writable_paths` allows. */
+  writtenFiles(): readonly string[];
   /** Whether the migration of a revision with the same packages would give the same data. */
   sharesMigrationWith(old: OldVersion): boolean;
   /** In an upgrade, the files of the processes and of the migration, even if that came from the cache. */

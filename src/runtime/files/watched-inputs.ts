@@ -10,7 +10,7 @@ import type { Programs } from '../../kernel/programs.ts';
 import type { Inputs } from '../../kernel/services/project-state.ts';
 import type { IsolatedTestbeds, TestbedServices } from '../../kernel/services/testbed.ts';
 import { projectState } from '../programs/project-state.ts';
-import { findChanged, signaturesOf } from '../services/inputs/traced-files.ts';
+import { findChanged, LOG, signaturesOf } from '../services/inputs/traced-files.ts';
 import { currentDigest, InputObserver, type NamedInput } from './input-files.ts';
 import { isInside } from './is-inside.ts';
 import { isOutputName } from './output-names.ts';
@@ -22,8 +22,10 @@ import { resolveUserPath } from './user-path.ts';
 export type WatchedInput = { readonly path: string } & (
   | { readonly kind: 'file'; readonly signature: Inputs[number] }
   | { readonly kind: 'folder'; readonly fileRoots: readonly string[]; readonly digest: string }
-  /** A file that the job has written, which changes the list of no folder. */
+  /** A file that the tool has written, which changes the list of no folder. */
   | { readonly kind: 'output' }
+  /** A file that a program writes, and that is therefore no input at all. */
+  | { readonly kind: 'written' }
   /** The whole project at `path`, if the files of its processes cannot be traced. */
   | { readonly kind: 'project'; readonly fingerprint: string | undefined; readonly outputs: readonly string[] }
   | { readonly kind: 'revision'; readonly directory: string; readonly commits: string }
@@ -41,7 +43,7 @@ export class InputWatcher extends InputObserver {
   private readonly known = new Set<string>();
   private readonly outputs: string[] = [];
   private readonly sourceRoots: string[] = [];
-  private readonly testbeds = new Set<Pick<IsolatedTestbeds, 'usedFiles'>>();
+  private readonly testbeds = new Set<IsolatedTestbeds>();
   private readonly pending: Promise<void>[] = [];
 
   constructor({ fileRoots, programsDirectory }: WatchedPlaces, report: InputWatcher['report']) {
@@ -64,7 +66,7 @@ export class InputWatcher extends InputObserver {
         },
         take: async (key) => {
           const entry = await warm.take(key);
-          if (entry !== undefined) this.testbeds.add(entry);
+          if (entry !== undefined) this.testbeds.add(entry.testbeds);
           return entry as never;
         },
       },
@@ -74,6 +76,8 @@ export class InputWatcher extends InputObserver {
   /** Reports the files that the job's programs have used so far. */
   async flush(): Promise<void> {
     await Promise.all(this.pending);
+    const written = [...this.testbeds].flatMap((each) => each.writtenFiles());
+    this.report(written.filter((path) => this.isNew(`written ${path}`)).map((path) => ({ kind: 'written', path })));
     const traces = [...this.testbeds].map((each) => each.usedFiles());
     // A trace is exact, whereas the sources of a project may include many unrelated files.
     const roots = traces.length > 0 ? [] : this.sourceRoots.splice(0);
@@ -92,6 +96,7 @@ export class InputWatcher extends InputObserver {
   }
 
   protected onInput({ kind, path }: NamedInput): void {
+    if (kind === 'argument' && LOG.test(path)) return;
     const { fileRoots } = this;
     const base = kind === 'file' || kind === 'folder' ? (fileRoots[0] ?? '.') : this.directory;
     const absolute = resolveUserPath(base, path);
@@ -145,7 +150,8 @@ export class InputWatcher extends InputObserver {
 
 /** Names the first input that has changed. */
 export async function findChangedInput(inputs: readonly WatchedInput[]): Promise<string | undefined> {
-  const outputs = inputs.flatMap(({ kind, path }) => (kind === 'output' ? path : []));
+  const outputs = inputs.flatMap(({ kind, path }) => (kind === 'output' || kind === 'written' ? path : []));
+  const written = new Set(inputs.flatMap(({ kind, path }) => (kind === 'written' ? path : [])));
   for (const input of inputs) {
     const { kind, path } = input;
     if (kind === 'folder' && input.digest !== listing(path, input.fileRoots)) return `the folder ${path}`;
@@ -154,7 +160,7 @@ export async function findChangedInput(inputs: readonly WatchedInput[]): Promise
     if (kind === 'project' && input.fingerprint !== projectState(path, input.outputs).code('repository'))
       return 'a file of the project';
   }
-  const files = inputs.flatMap((input) => (input.kind === 'file' ? [input.signature] : []));
+  const files = inputs.flatMap((input) => (input.kind === 'file' && !written.has(input.path) ? [input.signature] : []));
   return findChanged(files, projectState('.', outputs).outputs);
 }
 

@@ -92,6 +92,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
     },
     usedFiles: () =>
       isolation.supervisor === undefined ? undefined : [...testbeds.flatMap(usedFilesOf), ...ownFiles, ...ownInputs],
+    writtenFiles: () => testbeds.flatMap((testbed) => [...testbed.isolation.files.written]),
     loadedFiles: () => [...(isolation.versions?.loaded ?? []), ...migrationFiles(spec, testbeds[0])],
     secrets: () => readSecrets(spec, isolation.envFiles),
     close: () => {

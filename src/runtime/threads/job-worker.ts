@@ -56,7 +56,7 @@ export class JobWorker {
     this.partialResult = partialResult;
   };
 
-  /** Call it when the tool has returned, and before its programs are closed. */
+  /** Call it when the tool has returned. */
   async finish(isStopped: boolean): Promise<void> {
     if (this.wasAsked && !isStopped) await this.watcher.flush();
     this.isClosed = true;

@@ -163,8 +163,8 @@ export function startToolWorker(findTool: FindTool): void {
     try {
       return await callTool(tool.value, args, contextOf, start.form, job?.onPartialResult);
     } finally {
-      await job?.finish(signal.aborted);
       programs?.close();
+      await job?.finish(signal.aborted);
       if (signal.aborted) await warm?.clear();
       isTesting = false;
       if (recorder) workerEmit({ inputs: recorder.inputs(), outputs: recorder.outputs() } satisfies WorkerEvent);

@@ -43,6 +43,8 @@ export class FilePolicy implements FileCaches {
 
   /** The existing files that the processes have overwritten, renamed or deleted in the view. */
   readonly preserved = new Set<string>();
+  /** The real files in `writable_paths` that the processes have changed. */
+  readonly written = new Set<string>();
   hasSharedSession = false;
   private readonly recorded = new Map<string, Escape>();
   /** The shared files that have had one content in all schedules. Each is an escape until it is in `caches`. */
@@ -264,6 +266,8 @@ export class FilePolicy implements FileCaches {
   private isInPlace({ path, location, stats }: Entry, launch: Launch): boolean {
     if (location !== path) return false;
     const { toolchain, hooks } = this.environmentOf(launch);
+    // A call asks this before each change.
+    if (this.isDeclared(path)) this.written.add(path);
     const isOurs = [this.view.folder, ...hooks, ...this.storeFolders].some((folder) => isWithin(folder, path));
     if (isOurs || PSEUDO_FILE.test(path) || this.isDeclared(path)) return true;
     if (this.isTemporary(path) && toolchain.has(path)) return true;
