@@ -79,7 +79,7 @@ const WORKLOADS: readonly Workload[] = [
     name: 'a scan',
     files: {
       ...service(0, 1_500_000),
-      'requests.yaml': JSON.stringify([...'abcdefgh'].map((code) => ({ post: `/redeem/${code}` }))),
+      'requests.yaml': JSON.stringify('abcdefgh'.split('').map((code) => ({ post: `/redeem/${code}` }))),
     },
     tool: 'test_service',
     input: { scan: 'requests.yaml', threads: 1, seconds: 900 },

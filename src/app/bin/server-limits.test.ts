@@ -6,8 +6,8 @@ test('every limit can be set, in its own unit', () => {
   const defaults = Object.entries(SERVER_LIMITS).map(([name, limit]) => `${name}=${limit.defaultValue}`);
   const { pool, http } = parseServerLimits(defaults, true);
   expect(HTTP_LIMITS).toMatchObject(http);
-  expect([Object.keys(pool).length, Object.keys(http).length]).toEqual([5, 7]);
-  expect(pool.callTimeMaxMs).toBe(50_000);
+  expect([Object.keys(pool).length, Object.keys(http).length]).toEqual([8, 7]);
+  expect(pool).toMatchObject({ callTimeMaxMs: 50_000, jobIdleMs: 600_000 });
   expect(parseServerLimits(['threads=8', 'threads=9'], false)).toEqual({ pool: { workersMax: 9 }, http: {} });
 });
 
