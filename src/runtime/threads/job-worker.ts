@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { BroadcastChannel } from 'node:worker_threads';
 import type { Additions } from '../../kernel/answer.ts';
 import type { CheckpointKeeper } from '../../kernel/call-services.ts';
-import { InputWatcher, type WatchedInput, type WatchedPlaces } from '../files/watched-inputs.ts';
 import type { PartialResult } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
+import { InputWatcher, type WatchedInput, type WatchedPlaces } from './watched-inputs.ts';
 
 export interface JobStart {
   /** The checkpoint that the same call saved earlier. */

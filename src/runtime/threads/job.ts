@@ -3,11 +3,11 @@ import { performance } from 'node:perf_hooks';
 import { BroadcastChannel } from 'node:worker_threads';
 import type { Additions } from '../../kernel/answer.ts';
 import type { Progress } from '../../kernel/budget.ts';
-import type { WatchedInput } from '../files/watched-inputs.ts';
 import type { CallOutcome } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import { cancelledCall, crashedCall, reasonOf } from './call-failures.ts';
 import type { JobCommand, JobEvent, JobTraits } from './job-worker.ts';
+import type { WatchedInput } from './watched-inputs.ts';
 
 export interface JobRequest {
   /** Equal for the same call of the same client. */
@@ -140,7 +140,7 @@ export class Job {
   /** Names an input that has changed since the job used it. Never rejects. */
   async findChangedInput(timeoutMs: number): Promise<string | undefined> {
     await this.requestStatus(timeoutMs);
-    return import('../files/watched-inputs.ts')
+    return import('./watched-inputs.ts')
       .then(({ findChangedInput }) => findChangedInput([...this.inputs.values()]))
       .catch(() => 'an input that cannot be read');
   }

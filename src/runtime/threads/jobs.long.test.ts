@@ -19,7 +19,9 @@ beforeAll(async () => {
   workerScript = await bundle(new URL('testdata/pool-worker.ts', import.meta.url));
 });
 
-function open(options: Partial<PooledExecutorOptions> = {}): FrozenPool & { write: (name: string, text: string) => void } {
+function open(
+  options: Partial<PooledExecutorOptions> = {},
+): FrozenPool & { write: (name: string, text: string) => void } {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-jobs-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const write = (name: string, text: string): void => writeFileSync(join(folder, name), text, { mode: 0o755 });

@@ -9,15 +9,15 @@ import type { TextFiles } from '../../kernel/call-services.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { Inputs } from '../../kernel/services/project-state.ts';
 import type { IsolatedTestbeds, TestbedServices } from '../../kernel/services/testbed.ts';
+import { currentDigest, InputObserver, type NamedInput } from '../files/input-files.ts';
+import { isInside } from '../files/is-inside.ts';
+import { isOutputName } from '../files/output-names.ts';
+import { listSources } from '../files/source-tree.ts';
+import { createTextFiles } from '../files/text-files.ts';
+import { writableCache } from '../files/user-cache.ts';
+import { resolveUserPath } from '../files/user-path.ts';
 import { projectState } from '../programs/project-state.ts';
 import { findChanged, LOG, signaturesOf } from '../services/inputs/traced-files.ts';
-import { currentDigest, InputObserver, type NamedInput } from './input-files.ts';
-import { isInside } from './is-inside.ts';
-import { isOutputName } from './output-names.ts';
-import { listSources } from './source-tree.ts';
-import { createTextFiles } from './text-files.ts';
-import { writableCache } from './user-cache.ts';
-import { resolveUserPath } from './user-path.ts';
 
 export type WatchedInput = { readonly path: string } & (
   | { readonly kind: 'file'; readonly signature: Inputs[number] }
