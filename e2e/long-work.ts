@@ -1,5 +1,5 @@
 /**
- * Runs work of about two minutes through the plugin's server, with a client that gives up after 60 s. The command line
+ * Runs work of several minutes through the plugin's server, with a client that gives up after 60 s. The command line
  * does the same work at the same time, so both see the same load. Needs Linux, `cc` and `python3`.
  */
 import { execFile } from 'node:child_process';
