@@ -25,6 +25,7 @@ import { inspectorChecks } from './inspector.ts';
 import { installChecks } from './install.ts';
 import { installPackages } from './install-packages.ts';
 import { linuxChecks } from './linux.ts';
+import { longWorkChecks } from './long-work.ts';
 import { migrationToolChecks } from './migration-tools.ts';
 import { outboxChecks } from './outbox.ts';
 import { packageChecks } from './packages.ts';
@@ -96,6 +97,7 @@ async function main(scratch: string): Promise<number> {
   const checks = [
     ...conformanceChecks(context),
     ...shutdownChecks(context),
+    ...longWorkChecks(context),
     ...inspectorChecks(context),
     ...claudeCodeChecks(context),
     ...pluginEvalChecks(context),
