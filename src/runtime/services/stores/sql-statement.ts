@@ -44,7 +44,7 @@ const NO_EFFECT: Analysis = { ...NO_ACCESS, effect: 'none', mayModifyRows: false
 export const SQL_LENGTH_MAX = 50_000;
 export const LITERAL_OR_COMMENT = /'[^']*'(?:'[^']*')*|--.*|\/\*[\s\S]*?\*\//g;
 const SESSION_COMMAND =
-  /^(?:begin|start transaction|set|reset|show|unlisten|savepoint|release|deallocate|use)\b|^select @@/i;
+  /^(?:begin|start transaction|set|reset|show|unlisten|savepoint|release|deallocate|close|use)\b|^discard (?!all)|^select @@/i;
 const PING =
   /^select (?:[\d?+ ]+|(?:pg_catalog\.)?(?:version|database|current_schema|current_database|current_setting|set_config)\([^()]*\))(?: as \S+)?$/i;
 const CATALOG_QUERY =
@@ -55,13 +55,15 @@ export const DML = /^[( ]*(?:select|insert|update|delete|merge|replace|with)\b/i
 /** The connections of one store share a classifier, which memoizes by SQL text and parses once per template. */
 export class SqlClassifier {
   private readonly analyze: (sql: string) => Analysis;
+  private readonly unheld: readonly RegExp[];
   private readonly byText = new TextCache<Classification>();
   private readonly byTemplate = new TextCache<Analysis>();
   private readonly byCommand = new TextCache<Meaning>();
 
-  /** `analyze` may throw on SQL that it cannot parse. */
-  constructor(analyze: (sql: string) => Analysis) {
+  /** `analyze` may throw on SQL that it cannot parse. `harmless` matches further commands that affect no other session. */
+  constructor(analyze: (sql: string) => Analysis, ...harmless: readonly RegExp[]) {
     this.analyze = analyze;
+    this.unheld = [SESSION_COMMAND, PING, CATALOG_QUERY, ...harmless];
   }
 
   /** SQL that only concerns its own session, such as what drivers send on a new connection, gets no statement. */
@@ -115,9 +117,7 @@ export class SqlClassifier {
   private classify(sql: string): Classification {
     const masked = sql.replace(LITERAL_OR_COMMENT, (match) => (match.startsWith("'") ? '?' : ' '));
     const commands = masked.split(';').map(collapse).filter(Boolean);
-    const held = commands.filter(
-      (each) => ![SESSION_COMMAND, PING, CATALOG_QUERY].some((pattern) => pattern.test(each)),
-    );
+    const held = commands.filter((each) => !this.unheld.some((pattern) => pattern.test(each)));
     // An escaped quote misleads the masking, so that different statements could share a template.
     const template = sql.includes("\\'") ? sql : masked.replaceAll(/\b\d+\b/g, '?');
     const meanings = held.map((each) => this.byCommand.get(each, () => meaningOf(each)));

@@ -27,6 +27,7 @@ import {
   startupLength,
   typeAt,
 } from './messages.ts';
+import { RELEASES_LOCKS, SessionClassifier } from './session-classifier.ts';
 import { OLD_PRIMARY, PostgresStandby } from './standby.ts';
 
 /** The server answers `Query`, `Sync` and `FunctionCall` with `ReadyForQuery`. */
@@ -78,9 +79,10 @@ export class ServerFacts {
 
 /** Returns a factory of codecs for one server. */
 export async function loadPostgresCodec(facts = new ServerFacts()): Promise<() => Protocol> {
-  const classifier = new SqlClassifier(await loadAnalyzer(facts.pureFunctions));
+  const analyze = await loadAnalyzer(facts.pureFunctions);
+  const [classifier, withoutLocks] = [new SqlClassifier(analyze), new SqlClassifier(analyze, RELEASES_LOCKS)];
   const splitter = new BatchSplitter(classifier, await loadCommandParser());
-  return () => new PostgresProtocol(classifier, splitter, facts);
+  return () => new PostgresProtocol(new SessionClassifier(classifier, withoutLocks), splitter, facts);
 }
 
 class PostgresProtocol implements Protocol<PostgresRequest> {
@@ -89,7 +91,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   backend: number | undefined;
   isInTransaction = false;
   wantsTls = false;
-  private readonly classifier: SqlClassifier;
+  private readonly classifier: SessionClassifier;
   private readonly splitter: BatchSplitter;
   private readonly facts: ServerFacts;
   private readonly isolation = new Isolation(POSTGRES_ISOLATION, () => this.initialLevel());
@@ -109,7 +111,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   /** The server ignores a `Sync` that precedes the data of a COPY, so the next `Sync` gets the only reply. */
   private lastSync: 'none' | 'sent' | 'ignored' = 'none';
 
-  constructor(classifier: SqlClassifier, splitter: BatchSplitter, facts: ServerFacts) {
+  constructor(classifier: SessionClassifier, splitter: BatchSplitter, facts: ServerFacts) {
     this.facts = facts;
     this.splitter = splitter;
     this.classifier = classifier;
@@ -180,7 +182,8 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     if (lastType === 'S') this.lastSync = expectsReply ? 'sent' : 'none';
     else if (executes.length > 0) this.lastSync = 'none';
     else if (COPYING.includes(lastType) && this.lastSync === 'sent') this.lastSync = 'ignored';
-    const request = this.classifier.request(bytes, executes, expectsReply, this.isolation.follow(executes));
+    const level = this.isolation.follow(executes);
+    const request = this.classifier.request(this.isInTransaction, bytes, executes, expectsReply, level);
     if (executes.length === 0) return { ...request, description: collapse(this.lastParsed) };
     const { statement, mayModifyRows = false } = request;
     const canFailCommit = this.hasWritten && statement?.isolation === 'serializable';
