@@ -76,6 +76,13 @@ test.each([
   expect(await review()).toMatchObject({ verdict: 'holds', scan: { since: { differences: [], existing: [] } } });
 });
 
+test('an edited statement that now equals a later one is one line', async () => {
+  const [all, some] = ['', ' where id > 0'].map((filter) => `db.execute("select id from notes${filter}").fetchall()`);
+  const { edit, review } = open(server('', [all, 'db.execute("update notes set text = 1")', some].join('; ')));
+  edit('server.py', all!, some!);
+  expect((await review()).scan.since.differences).toHaveLength(1);
+});
+
 test('a new column is one line', async () => {
   const { edit, review } = open(server());
   edit('notes.sql', 'text text', 'text text, color text');

@@ -1,5 +1,6 @@
 /** Lists the differences between the replays of two revisions. */
 
+import { alignSequences } from '../../../kernel/align-sequences.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { ANY_DATA } from '../model/conflicts.ts';
 import type { Access, Behavior, RequestBehavior } from './behavior.ts';
@@ -98,9 +99,12 @@ function compareAccesses(
 ): Omit<AccessDifference, 'number'>[] {
   const targetOf = (each: Access): string => `${each.job !== undefined} ${each.kind} ${dataOf(each).join()}`;
   const nameOf = (each: Access): string => `${targetOf(each)} ${each.name}`;
-  // Each statement gets the most similar one of the base that is still free.
-  const partners = new Map<Access, Access>();
+  const partners = alignSequences(before, after, (old, own) =>
+    old.name === own.name && targetOf(old) === targetOf(own) && matches(old.values, own.values) ? 'same' : 'different',
+  );
   const unmatched = new Set(before);
+  for (const partner of partners.values()) unmatched.delete(partner);
+  // Each other statement gets the most similar one of the base that is still free.
   for (const [keyOf, accepts] of [[nameOf, matches], [nameOf], [targetOf]] as const) {
     const free = groupBy(unmatched, keyOf);
     for (const each of after) {
