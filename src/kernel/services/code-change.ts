@@ -13,7 +13,7 @@ export interface ChangeRequest {
 /** The merge base of the work tree and a revision. */
 export interface BaseRevision {
   readonly commit: string;
-  /** The earlier and the current content of a YAML file, if it has changed. */
+  /** The earlier and the current content of a YAML file, if it has changed. A new file has not. */
   versionsOf(path: string): Promise<readonly [unknown, unknown] | undefined>;
   readChange(request: ChangeRequest): Promise<CodeChange>;
   /** `key` has all else on which the value depends, apart from files and variables. */

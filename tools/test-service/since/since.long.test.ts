@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
@@ -244,6 +245,14 @@ http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler)
       verdict: 'violated',
       scan: { remarks: expect.arrayContaining([expect.stringContaining('The test file has changed since HEAD')]) },
     });
+  });
+
+  test('keeps the base for an uncommitted test file and a changed lint script', async () => {
+    const { resultOf, edit, write, root } = open({ 'package.json': '{"scripts":{"lint":"eslint"}}' });
+    write('new.yaml', readFileSync(`${root}/quorate.yaml`, 'utf8'));
+    edit('package.json', 'eslint', 'eslint .');
+    const { verdict, scan } = await resultOf({ ...since, file: 'new.yaml' });
+    expect([verdict, scan.since.existing.length]).toEqual(['holds', 1]);
   });
 
   test('names an unknown revision', async () => {

@@ -44,7 +44,9 @@ export async function findBase(spec: TestbedSpec, revision: string): Promise<Bas
     versionsOf: async (path) => {
       const name = isFile(path) ? relative(repository.root, realpathSync(path)) : '';
       if (!changed.includes(name)) return undefined;
-      const earlier = parseDocument(await repository.textOf(commit, name));
+      const earlierText = await repository.textOf(commit, name);
+      if (earlierText === '') return undefined;
+      const earlier = parseDocument(earlierText);
       return [earlier.errors.length > 0 ? null : earlier.toJS(), parseDocument(readFileSync(path, 'utf8')).toJS()];
     },
     readChange: (request) => readChange({ ...request, repository, commit, directory, changed }),

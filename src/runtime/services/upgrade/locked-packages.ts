@@ -1,21 +1,54 @@
-/** Compares two versions of a lock file. A release or a further package changes it, but no package of the old version. */
+/**
+ * Compares two versions of a lock file or a manifest. A release, a further package or a change to the development
+ * packages changes the file, but no package of the old service.
+ */
 import { basename } from 'node:path';
 import { parse } from 'smol-toml';
 import * as z from 'zod';
 
-const NPM = z.object({
-  packages: z.record(z.string(), z.object({ version: z.string().optional(), resolved: z.string().optional() })),
+type Packages = Map<string, string>;
+
+const table = z.record(z.string(), z.unknown()).default({});
+const NPM_LOCK = z.object({
+  packages: z.record(
+    z.string(),
+    z.object({ version: z.string().optional(), resolved: z.string().optional(), dev: z.boolean().optional() }),
+  ),
 });
-/** uv and Poetry. */
-const PYTHON = z.object({
+const NPM_MANIFEST = z.object({
+  dependencies: table,
+  devDependencies: table,
+  optionalDependencies: table,
+  peerDependencies: table,
+  overrides: table,
+  resolutions: table,
+  pnpm: table,
+});
+const dependencies = z.array(z.object({ name: z.string() }));
+const groups = z.record(z.string(), dependencies).default({});
+/** uv lists the dependencies of each package, and Poetry 2 its `groups`. */
+const PYTHON_LOCK = z.object({
   package: z.array(
     z.object({
       name: z.string(),
       version: z.string().optional(),
-      source: z.record(z.string(), z.unknown()).default({}),
+      source: table,
+      dependencies: dependencies.catch([]),
+      'optional-dependencies': groups,
+      'dev-dependencies': groups,
+      groups: z.array(z.string()).optional(),
     }),
   ),
 });
+/** The group that both tools use for `add --dev`. Any other group may contain the server. */
+const DEVELOPMENT = 'dev';
+
+const READERS: Readonly<Record<string, (text: string) => Packages>> = {
+  'package-lock.json': readNpmLock,
+  'package.json': readNpmManifest,
+  'uv.lock': readPythonLock,
+  'poetry.lock': readPythonLock,
+};
 
 /** False for a format that is not known. */
 export function keepsPackages(name: string, before: string, after: string): boolean {
@@ -27,19 +60,43 @@ export function keepsPackages(name: string, before: string, after: string): bool
   return [...old].every(([key, value]) => current.get(key) === value) && ![...current.keys()].some(isInOldPackage);
 }
 
-/** The project's own entry is left out. */
-function packagesOf(name: string, text: string): Map<string, string> | undefined {
+function packagesOf(name: string, text: string): Packages | undefined {
   try {
-    if (basename(name) === 'package-lock.json') {
-      const entries = Object.entries(NPM.parse(JSON.parse(text)).packages).filter(([path]) => path !== '');
-      return new Map(entries.map(([path, each]) => [path, JSON.stringify(each)]));
-    }
-    if (!['uv.lock', 'poetry.lock'].includes(basename(name))) return undefined;
-    const entries = PYTHON.parse(parse(text)).package.filter(
-      ({ source }) => (source.editable ?? source.virtual) !== '.',
-    );
-    return new Map(entries.map((each) => [`${each.name} ${each.version}`, JSON.stringify(each.source)]));
+    return READERS[basename(name)]?.(text);
   } catch {
     return undefined;
   }
+}
+
+/** The project's own entry is left out. */
+function readNpmLock(text: string): Packages {
+  const all = Object.entries(NPM_LOCK.parse(JSON.parse(text)).packages).filter(([path]) => path !== '');
+  const needed = all.filter(([, { dev }]) => !dev);
+  return new Map(orAll(needed, all).map(([path, { version, resolved }]) => [path, `${version} ${resolved}`]));
+}
+
+function readNpmManifest(text: string): Packages {
+  const { dependencies: direct, devDependencies, ...others } = NPM_MANIFEST.parse(JSON.parse(text));
+  const ranges = orAll(Object.entries(direct), Object.entries(devDependencies));
+  return new Map([...ranges, ['', others] as const].map(([name, range]) => [name, JSON.stringify(range)]));
+}
+
+function readPythonLock(text: string): Packages {
+  const all = PYTHON_LOCK.parse(parse(text)).package;
+  const projects = all.filter(({ source }) => (source.editable ?? source.virtual) !== undefined);
+  const needed = new Set(projects.length > 0 ? projects : all.filter((each) => each.groups?.join() !== DEVELOPMENT));
+  // The loop also visits the packages that it adds.
+  for (const each of needed) {
+    const { [DEVELOPMENT]: _, ...otherGroups } = each['dev-dependencies'];
+    const lists = [each.dependencies, ...Object.values(each['optional-dependencies']), ...Object.values(otherGroups)];
+    const names = new Set(lists.flat().map(({ name }) => name));
+    for (const other of all) if (names.has(other.name)) needed.add(other);
+  }
+  const entries = [...needed].filter(({ source }) => (source.editable ?? source.virtual) !== '.');
+  return new Map(entries.map((each) => [`${each.name} ${each.version}`, JSON.stringify(each.source)]));
+}
+
+/** A project that bundles its code may list all of its packages for development. */
+function orAll<Item>(needed: readonly Item[], all: readonly Item[]): readonly Item[] {
+  return needed.length > 0 ? needed : all;
 }
