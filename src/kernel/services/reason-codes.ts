@@ -28,10 +28,6 @@ export const REASON_CODES = {
     cause: 'A requested fault applied to no round trip.',
     fix: 'Remove it from `faults`.',
   },
-  'search/no_overlap': {
-    cause: 'The one process handled the requests in turn.',
-    fix: 'Set `replicas: separate`, or `replicas: 1` if you deploy one process.',
-  },
   'search/indivisible': {
     cause: 'A statement committed before another actor could run.',
     fix: 'Send it inside a transaction.',

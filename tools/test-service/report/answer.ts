@@ -68,6 +68,7 @@ const NOUNS: Readonly<Record<DeviationKind, string>> = {
 };
 
 const PLAN_LENGTH = 8;
+export const ONE_PROCESS = 'The service ran as one process: if several share the database, set replicas: separate.';
 
 const STOP_REMEDIES = {
   budget: text`raise or remove ${arg('seconds')} and ${arg('schedules')}`,
@@ -226,9 +227,7 @@ function describeBound({ plan, record, shard }: ServiceResult): [string, ...stri
       : `${claim} in all ${count} schedules of ${actors} with at most one ${nouns}${beyond}.`,
     remaining > 0 ? `A full search adds at least ${remaining} at the other round trips.` : '',
     'The serial orders ran for a virtual day.',
-    plan.isReplicaCountAssumed
-      ? 'The service ran as one process: if several share the database, set replicas: separate.'
-      : '',
+    plan.isReplicaCountAssumed ? ONE_PROCESS : '',
     plan.checks.length > 0 || plan.isAtomic
       ? ''
       : `No ${kinds.some(isTopologyFault) ? 'other ' : ''}faults were injected: they need a check under never or finally.`,

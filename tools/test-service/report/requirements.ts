@@ -48,7 +48,7 @@ export function serviceRequirements(
       remedy: 'correct the request, or give it the status that you expect',
     })),
     ...vacuityRequirements(plan, coverage, isSearch),
-    ...(isSearch ? interleavingRequirements(plan, record) : []),
+    ...(isSearch ? interleavingRequirements(record) : []),
     {
       isMet: record.deviations.size + record.delegated.size > 0 || !isSearch || plan.usage !== undefined,
       code: 'search/no_deviation',

@@ -14,6 +14,7 @@ import {
 import type { Escape } from '../../../src/kernel/services/testbed.ts';
 import { arg, text } from '../../../src/kernel/text.ts';
 import { violated } from '../../../src/kernel/verdict.ts';
+import { ONE_PROCESS } from '../report/answer.ts';
 import { changeRequirements, describeBound, describeUntested } from '../since/describe-bound.ts';
 import { summarizeFindings } from './consequence.ts';
 import type { ScanResult } from './scan-result.ts';
@@ -137,9 +138,10 @@ export function verdictOf(
     ...escapeRequirements(escapes),
   ] as const;
   const verdict = holdsOrUnknown({ ...evidence, outcome, requires, unused }, related);
-  const bound = change && verdict.verdict === 'holds' && !isUninvolved ? describeBound(change) : '';
+  const bounds = [change && describeBound(change), plan.isReplicaCountAssumed ? ONE_PROCESS : ''];
+  const conditions = verdict.verdict === 'holds' && !isUninvolved ? bounds : [];
   return {
-    verdict: addToAnswer(verdict, { conditions: [bound, ...describeIdleTargets(idle)] }),
+    verdict: addToAnswer(verdict, { conditions: [...conditions, ...describeIdleTargets(idle)] }),
     remarks: [describeExtent(result)],
   };
 }

@@ -104,13 +104,11 @@ test('an accepted id hides no other route or column of its statement, and shards
   expect(shards.flatMap((each) => hashesOf(each.scan)).sort()).toEqual(hashesOf(scan));
 });
 
-test('requests that cannot overlap hold only with replicas: 1', async () => {
-  const env = { ONE_THREAD: 1 };
-  expect(await scanIn(office([{ post: '/view' }], { env }))).toMatchObject({
-    verdict: 'unknown',
-    scan: { undecided: [expect.stringContaining('never overlapped')] },
-  });
-  expect((await scanIn(office([{ post: '/view' }], { env, replicas: 1 }))).verdict).toBe('holds');
+test('requests that one process handles in turn hold, and the summary says if one process was assumed', async () => {
+  const scanWith = (file: object) => scanIn(office([{ post: '/view' }], { env: { ONE_THREAD: 1 }, ...file }));
+  const assumption = expect.stringContaining('The service ran as one process');
+  expect(await scanWith({})).toMatchObject({ verdict: 'holds', summary: assumption });
+  expect((await scanWith({ replicas: 1 })).summary).not.toEqual(assumption);
 });
 
 test('a write that changed nothing was not replayed, and an unused stub is named', async () => {

@@ -42,7 +42,6 @@ interface Facts {
   /** A routine or a batch whose statements ran without a preemption between them. */
   singleStep: [name: string];
   /** An action was held at a round trip, and another action did or did not reach a store or stub meanwhile. */
-  overlap: [result: 'ran' | 'waited'];
   replica: [state: 'read' | 'lagged' | 'read during lag'];
   unhandledStop: [actor: string, program: string];
   /** The old primary rejected a write, or the new one accepted a later write of that actor. */
@@ -85,7 +84,6 @@ export class Coverage {
       if (role === 'response' && isWebhook(actor) && text.startsWith('2'))
         this.note('webhook', target, actor.replace(/#.*/, ''));
     this.addAttempts(run);
-    this.addOverlap(run);
     this.addTopology(run);
     // A final state lacks intermediate values, but the statements have them.
     for (const literal of this.unseenLiterals())
@@ -178,18 +176,6 @@ export class Coverage {
       if (last?.ok && last.step === requests.length) this.note('success', actor, replica, last.status);
       if (last && deviations.length === 0) this.note('serialEnd', actor, replica, labelOf(last));
     }
-  }
-
-  private addOverlap({ events }: ServiceRun): void {
-    const index = events.findIndex(({ kind }) => kind === 'deviation');
-    const held = events[index];
-    if (held?.kind !== 'deviation' || held.deviation.kind !== 'switch' || held.message.role !== 'round-trip') return;
-    const { actor, first: [rival] = [] } = held.deviation;
-    if (![actor, rival].every((name) => this.plan.actions.some((each) => each.actor === name))) return;
-    const next = exchangesOf(events.slice(index)).find(
-      (each) => each.role !== 'request' && each.isSignificant && [actor, rival].includes(each.actor),
-    );
-    this.note('overlap', next?.actor === rival ? 'ran' : 'waited');
   }
 
   private addValues(rows: Json): void {

@@ -107,7 +107,7 @@ export class CaseSearch {
             },
           ],
     );
-    const unmet = plan.actions.length > 1 ? interleavingRequirements(plan, record).filter(({ isMet }) => !isMet) : [];
+    const unmet = plan.actions.length > 1 ? interleavingRequirements(record) : [];
     return [
       ...incomplete,
       ...(record.unconfirmed.size > 0

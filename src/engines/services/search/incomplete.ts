@@ -36,27 +36,16 @@ export function incompleteCode({ pending, pendingCode = 'search/unfinished' }: S
 }
 
 /** Detects races that the search could not schedule. */
-export function interleavingRequirements(
-  { isReplicaCountAssumed }: ServicePlan,
-  { coverage }: SearchRecord,
-): CodedRequirement[] {
-  return [
-    ...coverage
-      .find('indivisible')
-      .slice(0, 1)
-      .map(([name]) => ({
-        isMet: false,
-        code: 'search/indivisible' as const,
-        missing: `No other actor could run before "${name}" had committed, so its races were not tested`,
-        remedy: 'send it inside a transaction',
-      })),
-    {
-      isMet: !isReplicaCountAssumed || coverage.has('overlap', 'ran') || !coverage.has('overlap', 'waited'),
-      code: 'search/no_overlap',
-      missing: 'The requests never overlapped, because the one process handled them in turn',
-      remedy: 'set replicas: separate, or replicas: 1 if only one process is deployed',
-    },
-  ];
+export function interleavingRequirements({ coverage }: SearchRecord): CodedRequirement[] {
+  return coverage
+    .find('indivisible')
+    .slice(0, 1)
+    .map(([name]) => ({
+      isMet: false,
+      code: 'search/indivisible',
+      missing: `No other actor could run before "${name}" had committed, so its races were not tested`,
+      remedy: 'send it inside a transaction',
+    }));
 }
 
 export function lastResponse({ events }: ServiceRun, actor?: string): string {
