@@ -4,10 +4,12 @@ import { expect, test } from 'vitest';
 import { readCases } from '../../src/app/evals/cases/read-cases.ts';
 import { lengthOf } from '../../src/kernel/outage.ts';
 import { median } from '../topic.ts';
-import { loadLogs, loadRecordings } from './recordings.ts';
+import { loadIncidents, loadLogs, loadRecordings } from './recordings.ts';
 
 const recordings = loadRecordings('set1');
-const cases = readCases(fileURLToPath(new URL('../../evals/cases', import.meta.url)), { names: ['outages'] });
+const casesOf = (topic: string) =>
+  readCases(fileURLToPath(new URL('../../evals/cases', import.meta.url)), { names: [topic] });
+const cases = casesOf('outages');
 const predictions = cases.filter(({ id }) => id.startsWith('outage-predict-'));
 
 test.each(predictions)('$id', ({ source, question, answer }) => {
@@ -28,4 +30,9 @@ test.each(cases.filter((each) => !predictions.includes(each)))('$id', ({ source,
   expect(answer).toEqual({ trigger: kind, node, leader_after, outage_s: length_s });
   expect(question).toContain(`${started_at.slice(11, 18)}0`);
   expect(files).toEqual(loadLogs('set1', run));
+});
+
+test.each(casesOf('incidents'))('$id', ({ source, answer }) => {
+  const { length_s = 0 } = loadIncidents().find(({ id }) => id === source)!.outages[0] ?? {};
+  expect(answer).toMatchObject({ outage_s: length_s < 5 ? 0 : length_s });
 });

@@ -60,13 +60,14 @@ export interface RecordedFault {
 /** An incident with any cause, or a healthy run with maintenance. A probe wrote about ten times per second. */
 export interface RecordedIncident {
   readonly id: string;
+  readonly product?: string;
   readonly cause: string;
   /** The public report from which the cause was taken. */
   readonly source?: string;
   readonly actions: readonly string[];
   readonly acknowledged_writes: number;
   readonly failed_writes: number;
-  /** The gaps of at least 1 s between acknowledged writes. */
+  /** The gaps of at least 1 s between acknowledged writes, longest first. */
   readonly outages: readonly { readonly started_at: string; readonly length_s: number }[];
   /** Words of the lines that show the cause. */
   readonly decisive: readonly string[];

@@ -147,7 +147,8 @@ test.each([
   [{ retry_budget: 0.2 }, ['policy', 'throttles', 'overload']],
   [{ utilization: 0.8 }, ['policy', 'overload']],
 ])('the brief result for %j includes only %j of the large fields', (input, kept) => {
-  const brief = generateRetryConfigTool.brief?.({ ...generate(input), reproduce: '' }, retryRequestSchema.parse(input));
+  const result = { ...generate(input), reproduce: '' };
+  const brief = generateRetryConfigTool.brief?.(result, retryRequestSchema.parse(input), 0);
   const largeFields = ['policy', 'configs', 'schedule', 'throttles', 'overload', 'herd'] as const;
   expect(largeFields.filter((name) => brief?.[name] !== undefined)).toEqual(kept);
 });

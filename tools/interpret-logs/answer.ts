@@ -77,10 +77,9 @@ function problemAnswer({ analysis, findings: [first, second], quotes, unresolved
   const { outage, dataRisk, confirmWith } = first;
   const evidence = quoteDecisiveLine(first, quotes);
   const opening = analysis.outages[0]?.opening;
-  const isQuoted =
-    opening === undefined ||
-    opening.isAboutPeer ||
-    first.evidence.some(({ source, line }) => source === opening.source && line === opening.line);
+  const isQuoted = first.evidence.some(({ source, line }) => source === opening?.source && line === opening.line);
+  const onset =
+    opening?.isAboutPeer === false && !isQuoted ? text`As the outage began, ${quoteLine(opening, quotes)}.` : undefined;
   // A cause that rests on one line needs that line, which names the path, address or error.
   const isLineTheCause = outage?.trigger === undefined && first.basis !== 'logs';
   const clauses = [
@@ -101,7 +100,7 @@ function problemAnswer({ analysis, findings: [first, second], quotes, unresolved
   return {
     outcome: text`${joinText(clauses, '; ')}.`,
     facts: [
-      isQuoted ? undefined : text`As the outage began, ${quoteLine(opening, quotes)}.`,
+      first.mode === 'process_pause' ? undefined : onset,
       isMinor ? undefined : quotation,
       unresolved.length === 0 || (outage !== undefined && outage.end === undefined)
         ? undefined
@@ -110,6 +109,7 @@ function problemAnswer({ analysis, findings: [first, second], quotes, unresolved
     ],
     remedy: `${remedy.action}${setting === undefined ? '' : ` (related setting: ${setting})`}.`,
     conditions: [
+      first.mode === 'process_pause' ? onset : undefined,
       remedy.afterward && `${remedy.afterward}.`,
       isUnconfirmed ? describeDoubt(confirmation, !outage && isAlternative ? second : undefined) : undefined,
     ],

@@ -18,8 +18,8 @@ import {
   NODES_MIN,
   UNRECOGNIZED_WINDOW_MS,
 } from './thresholds.ts';
-
 import type { NodeLog } from './timeline/incident.ts';
+import { machineOf } from './timeline/names.ts';
 import { spansIn } from './timeline/node-clock.ts';
 
 export type Certainty = 'stated' | 'computed' | 'possible';
@@ -118,10 +118,9 @@ function checkMissingLog({ fromMs, untilMs }: Finding, situation: Situation): st
 /** Returns the nodes that logs mention and that are not aliases of a node with a log. */
 export function missingMembers({ writers, names }: Situation): ReadonlySet<number> {
   const ownHosts = new Set(writers.flatMap(({ writer }) => [...writer.ownNames].map(hostOf)));
-  const nodes = [...names.names.keys()].slice(writers.length);
-  return new Set(
-    nodes.filter((node) => !ownHosts.has(hostOf(names.names[node] ?? '')) && !isClientPort(names.names[node] ?? '')),
-  );
+  const mentioned = [...names.names.entries()].slice(writers.length);
+  const members = mentioned.filter(([, name]) => !ownHosts.has(hostOf(name)) && machineOf(name) === name);
+  return new Set(members.map(([node]) => node));
 }
 
 /** Two logs cannot distinguish a single failed link from a fully isolated node. */
@@ -150,11 +149,6 @@ const MEMBER_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
 
 function hostOf(name: string): string {
   return name.toLowerCase().replace(/:\d+$/, '');
-}
-
-/** Whether the address has an ephemeral port, as the client side of a connection does. */
-function isClientPort(name: string): boolean {
-  return Number(/:(\d+)$/.exec(name)?.[1] ?? 0) >= 32_768;
 }
 
 /** Log excerpts often begin after the failure has started. */

@@ -85,15 +85,12 @@ function activityOf(log: NodeLog, node: number, ownEvents: readonly IncidentEven
       ends.has('shutdown_requested', { fromMs: fromMs - START_MS, untilMs: fromMs }) &&
       !starts.has(ANY, { fromMs: fromMs - START_MS, untilMs: startMs }, ({ timeMs }) => timeMs < startMs);
     const silence = silenceWithin(DETECTION_MS, followsExit) ?? silenceWithin(START_MS, () => true);
-    const downMs = silence?.fromMs ?? startMs;
+    // A quick restart leaves no silence of its own.
+    const lateStop = silence && ends.findLast('shutdown_requested', { fromMs: silence.untilMs, untilMs: startMs });
+    const downMs = lateStop?.timeMs ?? silence?.fromMs ?? startMs;
     const endMs = downMs + SILENCE_OVERLAP_MS;
-    return {
-      downMs,
-      startMs,
-      start,
-      stop: endBefore('shutdown_requested', endMs),
-      crash: endBefore('process_crashed', endMs),
-    };
+    const [stop, crash] = [endBefore('shutdown_requested', endMs), endBefore('process_crashed', endMs)];
+    return { downMs, startMs, start, stop, crash };
   });
   const hasYielded = ({ startMs }: Restart): boolean =>
     yieldEvents.has(ANY, { fromMs: startMs - YIELD_RESTART_MS, untilMs: startMs }, ({ timeMs }) => timeMs < startMs);

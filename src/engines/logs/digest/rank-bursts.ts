@@ -23,6 +23,7 @@ import {
   isAboutClients,
   isAboutOutgoingConnections,
   isAboutPeers,
+  isMissingPage,
   saysRefused,
 } from './vocabulary.ts';
 
@@ -108,7 +109,8 @@ function reportsTrouble({ message, trend, count }: Burst, isPasted: boolean, wei
   const { level, text, types } = message;
   if (trend === 'paused') return level === 0 && weight >= PAUSE_WEIGHT_MIN;
   if (level >= 2 || trend === 'steady') return level >= 2;
-  if (hasEventIn(TROUBLE_EVENTS, message) || (isPasted && level > 0)) return true;
+  const isLifecycle = types.has('shutdown_requested') || types.has('process_started');
+  if (hasEventIn(TROUBLE_EVENTS, message) || (isPasted && level > 0 && !isLifecycle)) return true;
   const isRepeated = types.size === 0 && (isPasted || count >= RECURRENCES_MIN);
   // Two of three signs: the level, a word for trouble, and repetition.
   return Number(level > 0) + Number(countTroubleWords(text) > 0) + Number(isRepeated) >= 2;
@@ -138,9 +140,10 @@ function isRunOfRefusals(burst: Burst): boolean {
   const { trend, message, count, fromMs, untilMs } = burst;
   const { text, level } = message;
   if (trend === 'steady' || trend === 'paused' || count < REFUSALS_MIN || untilMs - fromMs < EDGE_MS) return false;
-  if (level < 2 && !saysRefused(text)) return false;
+  if ((level < 2 && !saysRefused(text)) || isMissingPage(text)) return false;
   if (!isAboutClients(text)) return level > 0 && rateOf(burst) >= REQUESTS_PER_SECOND;
-  return rateOf(burst) >= (level >= 2 ? ERRORS_PER_SECOND : REFUSALS_PER_SECOND);
+  // Some servers log a failed request at the lowest level, with its error.
+  return rateOf(burst) >= (level >= 2 || countTroubleWords(text) > 2 ? ERRORS_PER_SECOND : REFUSALS_PER_SECOND);
 }
 
 /** While a cluster forms, each node also waits for the others. A log without a known startup may begin with one. */

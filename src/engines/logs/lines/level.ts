@@ -23,7 +23,7 @@ const LEVELS: Readonly<Record<string, Level>> = {
 const WORD =
   /(?:^|[[\s"|<(=:])(trace|debug|dbg|info|inf|notice|note|log|warn|warning|wrn|error|err|severe|fatal|ftl|panic|crit|critical|alert|emerg|emergency)(?=[\]\s"|>):,/]|$)/i;
 /** `E | `, `E0224 03:15`, `F260607 16:21`, `E NETWORK [`, `"s":"E"`; Redis marks warnings with `#`. */
-const LETTER = /(?:^|\s)([DIWECF])(?= \| |\d{4,6} \d\d:| {1,2}[A-Z_-]{1,12} {1,9}\[)|"s": ?"([DIWEF])"| (#) /;
+const LETTER = /(?:^|\s)([DIWECF])(?= \| |\d{4,6} \d\d:| {1,2}[A-Z_-]{1,12} {1,9}\[)|"s": ?"([DIWEF])"|(?:^| )(#) /;
 const LETTERS: Readonly<Record<string, Level>> = { W: 1, E: 2, C: 3, F: 3, '#': 1 };
 /** Crash messages, which have no level. */
 const CRASH =

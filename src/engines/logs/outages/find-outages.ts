@@ -5,7 +5,7 @@
 
 import { ANY, around, indexByTimestamp, indexSpans } from '../analysis/time-index.ts';
 import type { Situation } from '../detectors/finding.ts';
-import { EDGE_MS, IMMEDIATE_FAILURE_MS, NODES_MIN, ONE_INCIDENT_MS, TRANSFER_MS } from '../thresholds.ts';
+import { DETECTION_MS, EDGE_MS, IMMEDIATE_FAILURE_MS, NODES_MIN, ONE_INCIDENT_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { causeOf } from './causes.ts';
 import { Cluster, loggedBy, matches } from './cluster.ts';
@@ -38,8 +38,10 @@ export function findOutages(situation: Situation): readonly LoggedOutage[] {
       fromMs: Math.min(fromMs + EDGE_MS, outage.latestMs),
       untilMs: Math.max(fromMs, outage.untilMs - EDGE_MS),
     });
-    const beginning = onsets.all(ANY, { fromMs: fromMs - TRANSFER_MS, untilMs: outage.latestMs + EDGE_MS });
-    const [opening] = beginning.toSorted((a, b) => b.weight - a.weight);
+    const beginning = onsets.all(ANY, { fromMs: fromMs - DETECTION_MS, untilMs: outage.latestMs + EDGE_MS });
+    // Only the paused node's own last line can say why it paused.
+    const candidates = beginning.filter(({ node }) => outage.trigger !== 'pause' || node === outage.node);
+    const [opening] = candidates.toSorted((a, b) => b.weight - a.weight);
     return { ...outage, missing: [...new Map(missing.map((fault) => [fault.node, fault])).values()], opening };
   });
 }

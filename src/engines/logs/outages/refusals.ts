@@ -103,7 +103,8 @@ function alarmRuns({ events }: Situation): readonly Run[] {
     }
     return series.flatMap((all): Run[] => {
       const [line, last] = [all[0], all.at(-1)] as [IncidentEvent, IncidentEvent];
-      const run = { fromMs: line.timeMs, untilMs: lastRepeatMs(last), nodes: [line.about], line };
+      const nodes = [...new Set([line.about, ...all.map(({ node }) => node)])];
+      const run = { fromMs: line.timeMs, untilMs: lastRepeatMs(last), nodes, line };
       const end = { ...last, line: last.lastLine ?? last.line };
       return run.untilMs - run.fromMs < EDGE_MS ? [] : [{ ...run, basis: 'alarm', end }];
     });

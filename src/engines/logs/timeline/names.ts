@@ -66,7 +66,7 @@ export function nameNodes(nodeLogs: readonly NodeLogs[]): NodeNames {
     nodeByName.get(plain) ??
     nodeByName.get(hostOf(plain)) ??
     machines.get(machineOf(plain)) ??
-    nodeByName.get(hostWithoutDomain(plain));
+    nodeByName.get(shortHostOf(plain));
   const find = (name: string): number | undefined => {
     const plain = normalizeName(name);
     const existing = lookUp(plain);
@@ -159,7 +159,7 @@ function normalizeName(name: string): string {
 }
 
 /** Strips an ephemeral port, which does not identify a server. */
-function machineOf(name: string): string {
+export function machineOf(name: string): string {
   const [, machine = name, port = '0'] = ADDRESS.exec(name) ?? [];
   return Number(port) < CLIENT_PORT_MIN ? name : machine;
 }
@@ -169,7 +169,7 @@ function hostOf(name: string): string {
   return /^[a-z\d][\w.-]*:\d{1,5}$/.test(name) ? name.slice(0, name.indexOf(':')) : name;
 }
 
-/** Returns `db1` for `db1.shop.example:27017`, because log files are often named after the short host name. */
-function hostWithoutDomain(name: string): string {
-  return /^([a-z][\w-]*)\.[a-z][\w.-]*:\d{1,5}$/.exec(name)?.[1] ?? name;
+/** Returns `db1` for `db1.shop.example:27017` and `rabbit@db1`, because log files are often named after the short host name. */
+function shortHostOf(name: string): string {
+  return /^(?:[\w-]+@(?=[a-z])|(?=.*:\d{1,5}$))([a-z][\w-]*)(?:\.[a-z]|$)/.exec(name)?.[1] ?? name;
 }
