@@ -185,7 +185,6 @@ export const ZOOM_SHARE_MIN = 0.15;
 export const ZOOM_MARGIN_MS = 5000;
 
 // Outages.
-
 /** A frequent message is stored at most once in this time, however often the state of its node changes. */
 export const PHASE_MIN_MS = 3000;
 /** A node closes its old replication link within this time of a role change. */

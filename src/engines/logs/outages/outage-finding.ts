@@ -135,7 +135,7 @@ function describes(finding: Finding, outage: LoggedOutage): boolean {
 /** A failure that a line states, such as a full disk, is the deeper cause of an outage, or a worse incident. */
 function outranks(finding: Finding, outage: LoggedOutage): boolean {
   const { mode, basis } = finding;
-  if (finding.isInjected) return true;
+  if (finding.isInjected || (mode === 'resource_alarm' && outage.basis === 'alarm')) return true;
   // A run of refusals states its own reason, so only a line that began with it can give a better one.
   if (outage.basis !== 'failover') {
     const isAtStart = finding.evidence.some(({ timeMs }) => Math.abs(timeMs - startOf(outage)) < SEVERE_STALL_MS);
