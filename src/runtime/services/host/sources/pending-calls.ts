@@ -15,7 +15,7 @@ interface Call {
 export class PendingCalls {
   private calls: Call[] = [];
 
-  /** `call` is SQL, an HTTP method with a path, or the first words of a Redis command. */
+  /** `call` is SQL, an HTTP method with a path, or the first words of a Redis or MongoDB command. */
   add(call: string | readonly string[], frames: readonly SourceLocation[]): void {
     const fragments = typeof call === 'string' ? normalize(call).split(PLACEHOLDER) : [normalize(redisTemplate(call))];
     if (this.calls.push({ fragments, frames }) > CALLS_MAX) this.calls.shift();

@@ -46,6 +46,26 @@ test('round trips get their original lines on request, and the user keeps NODE_O
   expect(outputOf(testbed)).toEqual(['node', 'python', 'node', 'python']);
 });
 
+test('MongoDB commands get their lines, also through a thenable as in Mongoose', async () => {
+  const files = {
+    'app.cjs': `const notes = new (require('mongodb').MongoClient)(process.env.MONGODB_URL).db().collection('notes');
+(async () => {
+  await notes.insertOne({ n: 1 });
+  await require('query')(notes);
+  await notes.updateOne({ n: 1 }, { $inc: { n: 1 } });
+  await notes.find().toArray();
+  process.exit();
+})();`,
+    'node_modules/query/index.js':
+      'module.exports = (notes) => ({ then: async (done) => { await 0; done(await notes.findOne()); } });',
+  };
+  const NODE_PATH = fileURLToPath(new URL('../../../../../node_modules', import.meta.url));
+  const testbed = await openTestbed(files, ['mongodb'], { NODE_PATH });
+  testbed.traceSources(true);
+  await testbed.snapshot();
+  expect((await runToExit(testbed, 'node app.cjs')).map(({ source }) => source?.line)).toEqual([3, 4, 5, 6]);
+});
+
 test.each([
   [['select a from t where b = %s', 'select a from t'], "select a from t where b = 'x'", 1],
   [['select a from t for update', 'select a\n  from t;'], 'select a from t', 2],

@@ -32,6 +32,7 @@ const DRIVERS = [
     (call) => isNew(call) && words([call.name, ...call.args]),
   ],
   [/\/@redis\/client\/dist\/lib\/client\/commands-queue\.js$/, ['addCommand'], words],
+  [/\/mongodb\/lib\/cmap\/connection\.js$/, ['command'], (_namespace, command) => mongoCommand(command)],
 ];
 
 /** These take a callback, but send no statement. */
@@ -55,8 +56,9 @@ function install() {
     const result = load.call(this, file, ...rest);
     const [, methods, describe] = DRIVERS.find(([pattern]) => pattern.test(file)) ?? [];
     if (methods === undefined) return result;
-    const { prototype } = this.exports.default ?? this.exports;
-    for (const name of methods) observe(prototype, name, (_, first) => logCall(describe(first)));
+    const { prototype } =
+      [this.exports.default, this.exports, this.exports.Connection].find((each) => typeof each === 'function') ?? {};
+    for (const name of methods) observe(prototype, name, (_, ...args) => logCall(describe(...args)));
     for (const name of CONNECT_METHODS) observe(prototype, name, () => {});
     return result;
   };
@@ -84,12 +86,17 @@ function observe(prototype, name, onCall) {
   prototype[name] = new Proxy(prototype[name], {
     apply: (method, self, args) => {
       quietly(() => {
-        if (hook && typeof args.at(-1) === 'function') args[args.length - 1] = withOrigin(args.at(-1));
+        if (hook && isCallback(args.at(-1))) args[args.length - 1] = withOrigin(args.at(-1));
         onCall(self, ...args);
       });
       return Reflect.apply(method, self, args);
     },
   });
+}
+
+/** MongoDB's driver passes a class as its last argument. The prototype of a class is read-only. */
+function isCallback(value) {
+  return typeof value === 'function' && Object.getOwnPropertyDescriptor(value, 'prototype')?.writable !== false;
 }
 
 /** A pool may run the callback on the stack of another request, which has released its connection. */
@@ -189,6 +196,13 @@ function toPath(name) {
 
 function words(command) {
   return command.slice(0, 4).map((word) => String(word).slice(0, 300));
+}
+
+/** The text of a MongoDB statement has the command, its collection, and then its other fields. */
+function mongoCommand(command) {
+  const [name] = Object.keys(command);
+  const collection = command.collection ?? command[name];
+  return `${name} ${typeof collection === 'string' ? collection : ''} {?`;
 }
 
 function isNew(object) {

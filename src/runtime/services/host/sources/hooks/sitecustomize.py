@@ -21,7 +21,7 @@ receivers = {}
 
 
 def text(value):
-    return value.decode(errors="replace") if isinstance(value, bytes) else str(value)
+    return value.decode(errors="replace") if isinstance(value, (bytes, bytearray)) else str(value)
 
 
 def sql(owner, query, *_, **__):
@@ -51,6 +51,9 @@ HTTPX = {"_send_single_request": lambda self, sent: request(self, sent.method, s
 # By module, class and method: the function that lists the statements of a call.
 DRIVERS = {
     "psycopg2.extensions": {"cursor": CURSOR, "connection": CONNECTION},
+    # PyMySQL's `executemany` calls `execute`.
+    "pymysql.cursors": {"Cursor": {"execute": sql}},
+    "pymysql.connections": {"Connection": {"commit": lambda _: ["commit"], "rollback": lambda _: ["rollback"]}},
     "sqlite3": {"Cursor": CURSOR, "Connection": CURSOR},
     "psycopg": {"Cursor": CURSOR, "AsyncCursor": CURSOR, "Connection": CONNECTION, "AsyncConnection": CONNECTION},
     "asyncpg.connection": {"Connection": dict.fromkeys(FETCHES, sql)},
