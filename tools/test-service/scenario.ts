@@ -22,6 +22,7 @@ const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
   switch: { do: 'hold', actor: 'node', options: ['nodes', 'ms'] },
   split: { do: 'hold', actor: 'node', type: 'implicit-commit', options: ['nodes', 'ms'] },
   'split-batch': { do: 'hold', actor: 'node', options: ['nodes', 'ms'] },
+  'late-reply': { do: 'hold', actor: 'node', type: 'reply', options: ['nodes', 'ms'] },
   overtake: { do: 'hold', actor: 'from', options: ['ms'] },
   'early-webhook': { do: 'hold', actor: 'to' },
   outcome: { do: 'release', actor: 'from' },

@@ -168,6 +168,11 @@ export const REASON_CODES = {
     cause: 'With `since`, no process loaded a changed source file.',
     fix: 'Add the request or worker that runs it. List tests and scripts under `scan.unrelated`.',
   },
+  'scan/lost_guard': {
+    cause:
+      'With `since`, the change has [lost a guard](review.md#lost-guards), and no case showed that to be harmless.',
+    fix: 'Restore it, record the requests that the summary names, or list the id under `scan.accepted`.',
+  },
   'scan/undecided': {
     cause: 'A case had no result.',
     fix: 'Look up its code, listed under "Undecided".',

@@ -4,7 +4,7 @@
  * `defer-commit` needs `canDeferCommit`: the statement executes, and unless it fails, its commit is held next.
  * `error-after-effect` is for a `call`: it executes, and the caller gets a gateway error.
  * `saved-error` needs `canSaveError`: the call executes, and it and every retry with its idempotency key get a 500.
- * `hold-response` is for a call to a stub: it executes, and its response is held next.
+ * `hold-response` is for a store or a stub: the request executes, and its response is held next.
  * `admit-readers` needs `canAdmitReaders`: the commit stays held, but without the lock that blocks readers.
  * `splitAfter` is one of the `splitPoints`: that many statements execute, and unless one fails, the others are held next.
  */
@@ -51,8 +51,20 @@ export type Lock = { readonly isTry: boolean } & (
   | { readonly kind: 'table' | 'advisory' | 'key' }
 );
 
+/** A column or field that a write tests. A script has its keywords, such as `if`, instead. */
+export interface Condition {
+  readonly name: string;
+  readonly test: 'equals' | 'differs' | 'range' | 'keyword';
+}
+
 export interface Clauses {
   readonly lock?: Lock | undefined;
+  /** Negative for a lock that is weaker than an exclusive one. */
+  readonly lockStrength?: number;
+  /** An SQL update assigns an expression, and not only constants and the time. */
+  readonly isComputed?: true;
+  /** In SQL, the list may include keywords and other names. */
+  readonly conditions?: readonly Condition[] | undefined;
   /** The action on a duplicate key. `skip` takes no lock on the existing row, whereas `ignore` may. */
   readonly conflict?: 'skip' | 'ignore' | 'update' | 'replace' | undefined;
   /** A `guard` decides only whether constants are inserted, so the row count reveals its result. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
 import { scanIn } from '../testdata/project.ts';
-import { GUARDS, type Guard, GuardProject } from './testdata/guard-project.ts';
+import { GUARDS, type Guard, GuardProject, withSecondRecording } from './testdata/guard-project.ts';
 
 const SCAN = { scan: 'requests.yaml' };
 const isFirstOfStore = (row: Guard) => GUARDS.find(({ store }) => store === row.store) === row;
@@ -27,6 +27,16 @@ describe.for(GUARDS.filter((row) => IS_FULL_SIZE || isFirstOfStore(row)).map((ro
       const { verdict, summary } = await scanIn(project.directory, SCAN);
       expect(verdict, summary).toBe('holds');
       await expectNewFinding(project, row);
+    });
+
+    test('a recording that never reaches its refusal holds only with the guard', async () => {
+      const project = new GuardProject(withSecondRecording(row));
+      const guarded = await scanIn(project.directory, SCAN);
+      expect(guarded.verdict, guarded.summary).toBe('holds');
+      project.setGuard(false);
+      const { verdict, summary } = await scanIn(project.directory, { ...SCAN, since: 'HEAD' });
+      expect(verdict, summary).toBe(row.lost ? 'unknown' : 'violated');
+      if (row.lost) expect(summary).toContain(`list ${row.lost}`);
     });
 
     test('an accepted bug on the same route does not hide its removal', async () => {

@@ -47,6 +47,7 @@ const NOUNS: Readonly<Record<DeviationKind, string>> = {
   switch: 'preemption',
   split: 'held commit',
   'split-batch': 'held statement',
+  'late-reply': 'late reply',
   overtake: 'reordering',
   'lose-response': 'lost response',
   pause: 'pause',
@@ -160,10 +161,7 @@ function describeReplicas({ schedule }: ServiceRun, { plan, record }: ServiceRes
   const sessions = replicaRequirements(plan, record.coverage).map(
     ({ missing, remedy }) => text`${missing}: ${remedy}.`,
   );
-  if (schedule.isShared) return ['The actions shared one process.', ...sessions];
-  return record.needsTwoReplicas
-    ? ['This schedule needs two processes: if only one is deployed, set replicas: 1.']
-    : [];
+  return schedule.isShared ? ['The actions shared one process.', ...sessions] : [];
 }
 
 function completeness({ record, isSearch }: ServiceResult): CodedRequirement[] {

@@ -11,6 +11,7 @@ import {
   type ServiceEvent,
   type ServiceRun,
   senderOf,
+  switchesAfterPoint,
 } from '../../../src/engines/services/model/schedule.ts';
 import { isWebhook } from '../../../src/engines/services/model/service-plan.ts';
 import { linesIn, parseLine } from '../../../src/engines/services/model/source-lines.ts';
@@ -54,6 +55,7 @@ const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, 
   switch: (actor, statement, others) => `${others} ran before ${actor}'s ${statement}`,
   split: (actor, statement, others) => `${others} ran before ${actor}'s ${statement} had committed`,
   'split-batch': (actor, statement, others) => `${others} ran between the statements of ${actor}'s ${statement}`,
+  'late-reply': (actor, statement, others) => `${others} ran before the reply to ${actor}'s ${statement} had arrived`,
   overtake: (actor, statement) => `other work of its process overtook ${actor}'s ${statement}`,
   'early-webhook': (actor, statement) => `a webhook arrived before the response to ${actor}'s ${statement}`,
   outcome: (actor, statement, outcome) => `${actor}'s ${statement} had the outcome ${outcome}`,
@@ -80,6 +82,7 @@ const NOTES: Readonly<Partial<Record<DeviationKind, (actor: string, statement: s
   switch: (actor, statement) => `${actor} is held before ${statement}`,
   split: (actor) => `${actor} is held before the implicit commit of its next statement`,
   'split-batch': (actor) => `${actor} is held inside its next batch, whose remaining statements are a later step`,
+  'late-reply': (actor) => `the reply to ${actor}'s next statement is held`,
   overtake: (actor, statement) => `${actor}'s ${statement} is held, and its other connections continue`,
   'early-webhook': (actor, statement) => `the response to ${actor}'s ${statement} is held`,
   pause: (actor, statement) => `${actor} pauses before ${statement}`,
@@ -105,7 +108,7 @@ export function describeDeviation(
   later: readonly ServiceEvent[],
 ): string {
   const { kind, actor } = deviation;
-  const exchanges = exchangesOf(later).slice(kind === 'split' || kind === 'split-batch' ? 1 : 0);
+  const exchanges = exchangesOf(later).slice(switchesAfterPoint(kind) ? 1 : 0);
   const resumed = exchanges.findIndex((each) => each.actor === actor);
   const meanwhile = resumed < 0 ? exchanges : exchanges.slice(0, resumed);
   const others = formatList([

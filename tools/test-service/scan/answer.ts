@@ -66,6 +66,16 @@ function describeExtent({ steps, progress }: ScanResult): string {
   return `The scan replayed ${plural(steps.length, 'request')}, of which ${steps.filter(isWriting).length} wrote, and finished ${finished.length} of ${plural(cases.length, 'case')} in ${plural(schedules, 'schedule')} with ${plural(faults, 'fault')}${skipped}.`;
 }
 
+/** A scan that has stopped still names the first violation and the first lost guard that it has seen. */
+function describeUndecided({ since }: ScanDetails): string[] {
+  const [violation] = since?.not_compared ?? [];
+  const guard = since?.lost_guards?.find(({ status }) => status === 'open');
+  return [
+    ...(violation ? [`A run had a violation that is not yet known to be new. ${violation.text}`] : []),
+    ...(guard ? [`${guard.text}.`] : []),
+  ];
+}
+
 export function verdictOf(
   result: ScanResult,
   scan: ScanDetails,
@@ -109,8 +119,10 @@ export function verdictOf(
     return { verdict: addToAnswer(verdict, { conditions: [gap] }), remarks: [describeExtent(result), ...others] };
   }
   const related = [...unused.map(({ code }) => code), ...(progress?.undecidedCodes ?? [])];
-  if (obstacle !== undefined)
-    return { verdict: unknownBecause(obstacle, evidence, related), remarks: [describeExtent(result), ...gaps] };
+  if (obstacle !== undefined) {
+    const verdict = addToAnswer(unknownBecause(obstacle, evidence, related), { conditions: describeUndecided(scan) });
+    return { verdict, remarks: [describeExtent(result), ...gaps] };
+  }
   const hasWrite: CodedRequirement = {
     isMet: writes > 0,
     code: 'scan/no_case',

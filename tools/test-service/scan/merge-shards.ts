@@ -56,8 +56,12 @@ function mergeComparisons(all: readonly Comparison[]): Comparison | undefined {
   ];
   const intersection = (key: 'not_run' | 'not_loaded'): string[] =>
     first[key]?.filter((name) => replayed.every((each) => each[key]?.includes(name))) ?? [];
+  const open = replayed.flatMap(({ lost_guards: guards = [] }) => guards.filter(({ status }) => status === 'open'));
   return {
     ...first,
+    ...(first.lost_guards && {
+      lost_guards: first.lost_guards.map((own) => open.find(({ id }) => id === own.id) ?? own),
+    }),
     existing: union('existing'),
     not_compared: union('not_compared'),
     not_run: intersection('not_run'),

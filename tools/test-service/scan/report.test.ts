@@ -28,3 +28,13 @@ test('a checkpoint without codes keeps its undecided cases', () => {
     scan: { undecided },
   });
 });
+
+test('a scan that stops during the search of the base shows the violation', () => {
+  const symptom = { kind: 'race', operations: ['POST /pay'], details: [] } as const;
+  const baseline = [{ symptom, index: 0, pending: { subject: 'orders', text: 'B ran before the commit of A.' } }];
+  const obstacle = { code: 'search/stopped', message: 'The scan was interrupted.' } as const;
+  const progress = { ...emptyProgress<SavedFinding>('', ['POST /pay twice']), baseline };
+  const { verdict, answer, scan } = report({ progress, obstacle, revision: 'main' });
+  expect([verdict, scan.since?.not_compared.length]).toEqual(['unknown', 1]);
+  expect(JSON.stringify(answer)).toContain('B ran before the commit of A.');
+});

@@ -115,6 +115,7 @@ function sinceOf(result: ScanResult, revision: string): ScanDetails['since'] {
   return {
     revision,
     ...(change && { differences: [...change.differences], not_loaded: [...change.unloaded] }),
+    ...(change?.guards.length && { lost_guards: [...change.guards] }),
     existing: [
       ...(progress?.existing ?? []).map(({ kind, subject, symptoms, details: text }) => ({
         id: findingId(kind, subject, symptoms),
@@ -122,9 +123,22 @@ function sinceOf(result: ScanResult, revision: string): ScanDetails['since'] {
       })),
       ...listed('existing'),
     ],
-    not_compared: listed(undefined),
+    not_compared: [...listed(undefined), ...unconfirmedOf(result)],
     not_run: [...(change?.notRun ?? [])],
   };
+}
+
+/** The violations that precede their confirmation: the base has not answered, or the scan stopped after its answer. */
+function unconfirmedOf({ progress }: ScanResult): NonNullable<ScanDetails['since']>['not_compared'] {
+  const { baseline = [], findings = [], accepted = [], notes = [], finished = [], cases = [] } = progress ?? {};
+  const tolerated = [...accepted, ...notes].map(({ symptom }) => symptom);
+  const open = baseline.flatMap(({ symptom, index, occurs, pending }) => {
+    const reported = [...findings.flatMap(({ symptoms }) => symptoms), ...(occurs === undefined ? [] : tolerated)];
+    const isReported = reported.some((each) => fingerprint(each) === fingerprint(symptom));
+    if (pending === undefined || isReported || occurs || finished.includes(index)) return [];
+    return { id: findingId(symptom.kind, pending.subject, [symptom]), text: `${cases[index]}: ${pending.text}` };
+  });
+  return [...new Map(open.map((each) => [each.id, each])).values()];
 }
 
 /** Without a revision, every finding is new. */

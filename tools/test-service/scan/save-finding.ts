@@ -40,7 +40,6 @@ import type { ScanFinding } from './schema.ts';
 const ROW_LENGTH_MAX = 300;
 /** The start of an ISO time looks like a token. `OpaqueValues` must still find it for the tests that refer to it. */
 const DATE_AND_HOUR = /^\d{4}-\d\d-\d\dT\d\d$/;
-const TWO_REPLICAS = ' This schedule needs two processes: if only one is deployed, set replicas: 1.';
 
 export interface Destination {
   /** Its document has only the environment and the setup. */
@@ -73,14 +72,14 @@ export function opaqueValuesOf({ document }: ResolvedFile, detector: SecretDetec
 
 export function describeFinding(
   { subject }: Cause,
-  { plan, needsTwoReplicas, ...evidence }: Evidence,
+  { plan, ...evidence }: Evidence,
   mask: Mask,
 ): Omit<SavedFinding, keyof SavedTest> {
   const run = maskDeep(evidence.run, mask);
   const explanation = explainRun(run, plan.checks);
   return {
     harm: describeHarm(run, plan, subject),
-    text: describeViolation(run, plan.checks) + describeWait(run.waitedMs) + (needsTwoReplicas ? TWO_REPLICAS : ''),
+    text: describeViolation(run, plan.checks) + describeWait(run.waitedMs),
     conflict: explanation.conflict,
     steps: findingSteps(explanation),
     rows: explainRows(run).map((row) => oneLine(row, ROW_LENGTH_MAX)),

@@ -118,7 +118,7 @@ export class ScanSession {
     }
     if (!result.isVerification) await this.completeTests();
     // Only a reduction was stopped.
-    if (result.obstacle === OUT_OF_BUDGET && isFinished(result.progress)) result.obstacle = undefined;
+    if (result.obstacle === OUT_OF_BUDGET && this.isComplete()) result.obstacle = undefined;
     if (result.obstacle === undefined) await saved?.discard();
     const digest = result.progress?.planDigest ?? '';
     const hasResumed = saved?.resume?.planDigest === digest;
@@ -160,6 +160,7 @@ export class ScanSession {
       change: change && {
         ...change,
         ...maskDeep({ differences: change.differences, baseProblem: change.baseProblem }, this.mask),
+        guards: change.guards.map((guard) => ({ ...maskDeep(guard, this.mask), id: guard.id })),
       },
       progress: this.maskedProgress(),
     };
@@ -221,7 +222,7 @@ export class ScanSession {
   private stopIfDecided(progress: ScanProgress<SavedFinding>): void {
     if (!this.settings.isBrief || this.seconds() < DECIDED_SECONDS) return;
     if (this.result.obstacle !== undefined || isFinished(progress)) return;
-    if (progress.findings.some((each) => labelOf(each, progress) === 'new')) this.stop(DECIDED);
+    if (hasNewFinding(progress)) this.stop(DECIDED);
   }
 
   private async scan(input: RecordingInput): Promise<void> {
@@ -243,12 +244,14 @@ export class ScanSession {
     result.cases = cases;
     review?.limitTo(cases);
     context.notice?.(`Plan: ${plural(cases.length, 'case')} from ${plural(result.steps.length, 'request')}.`);
+    const baseSearch = { plan, steps: result.steps, faults: settings.faults, hasBudget: this.hasTime };
     const scan: Scan<SavedFinding> = new Scan({
       ...settings,
       plan,
       cases,
       steps: result.steps,
-      change: review?.oracle({ plan, steps: result.steps, faults: settings.faults, hasBudget: this.hasTime }),
+      change: review?.oracle(baseSearch, (line) => context.notice?.(line)),
+      needsEvidence: review?.needsEvidence,
       resume: settings.saved?.resume,
       hasBudget: () =>
         this.hasTime() &&
@@ -279,9 +282,17 @@ export class ScanSession {
       await review?.onSearched(each);
       await this.reduceTests(each, reducer);
     });
+    // A new finding decides the verdict without the guards.
+    if (!hasNewFinding(scan.progress)) await review?.clearGuards(cases, scan.progress, baseSearch);
     if (review?.base.problem !== undefined && !isCompared(scan.progress))
       throw new Inconclusive('scan/no_baseline', `${result.revision} could not be scanned: ${review.base.problem}`);
-    if (!isFinished(scan.progress)) throw new Inconclusive(OUT_OF_BUDGET.code, OUT_OF_BUDGET.message);
+    if (!this.isComplete()) throw new Inconclusive(OUT_OF_BUDGET.code, OUT_OF_BUDGET.message);
+  }
+
+  /** The budget may also end during the comparison of a lost guard, which the next call then continues. */
+  private isComplete(): boolean {
+    const { progress } = this.result;
+    return isFinished(progress) && this.review?.isComparingGuards !== true;
   }
 
   private async openFirst(recording: Recording | undefined): Promise<Testbed> {
@@ -373,6 +384,10 @@ export class ScanSession {
 
 function isFinished(progress: ScanProgress<unknown> | undefined): boolean {
   return progress !== undefined && progress.finished.length === progress.cases.length && isCompared(progress);
+}
+
+function hasNewFinding(progress: ScanProgress<unknown>): boolean {
+  return progress.findings.some((each) => labelOf(each, progress) === 'new');
 }
 
 function isCompared({ baseline = [] }: ScanProgress<unknown>): boolean {

@@ -68,12 +68,19 @@ const difference = z.object({
   source: z.string().optional().describe('FILE:LINE of the statement.'),
   base_source: z.string().optional().describe('FILE:LINE of the statement in the revision.'),
 });
+const guard = z.object({
+  id: z.string().describe('The id for scan.accepted.'),
+  status: z.enum(['open', 'cleared', 'accepted']).describe('An open one withholds holds.'),
+  text: z.string().describe('One line.'),
+  remedy: z.string().optional().describe('What would clear it.'),
+});
 const since = z.object({
   revision: z.string().describe('The value of since.'),
   differences: z.array(difference).optional().describe('How the replay differs from that of the merge base.'),
+  lost_guards: z.array(guard).optional().describe('The lost locks, conditions, constraints and transactions.'),
   not_loaded: lines.optional().describe('The changed source files that no process loaded.'),
   existing: listed.describe('The findings that the revision has too.'),
-  not_compared: listed.describe('The findings that have not been tried on the revision.'),
+  not_compared: listed.describe('The violations whose comparison has not finished.'),
   not_run: lines.describe('The changed functions that no request ran.'),
 });
 
@@ -107,5 +114,6 @@ export const scanSchema = z.object({
 
 export type ScanFinding = z.output<typeof findingSchema>;
 export type ScanDifference = z.output<typeof difference>;
+export type ScanGuard = z.output<typeof guard>;
 export type ScanCoverage = z.output<typeof coverage>;
 export type ScanDetails = z.output<typeof scanSchema>;

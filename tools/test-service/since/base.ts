@@ -1,6 +1,7 @@
 /** Runs the base revision. It starts only if the cache lacks an answer that the scan is likely to need. */
 
 import { type Behavior, behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
+import type { CaseEvidence } from '../../../src/engines/services/changes/case-evidence.ts';
 import type { ExecutorOptions } from '../../../src/engines/services/execution/deployment/deployment.ts';
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ServiceSchedule } from '../../../src/engines/services/model/schedule.ts';
@@ -12,7 +13,7 @@ import { Player } from '../../../src/engines/services/recording/replay.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
 import { type BaseResult, BaseSearch, occursIn } from '../../../src/engines/services/scan/baseline.ts';
 import type { ScanOptions } from '../../../src/engines/services/scan/scan.ts';
-import type { BaseAnswer, Sighting } from '../../../src/engines/services/scan/scan-record.ts';
+import type { BaseAnswer, BaselineEntry, Sighting } from '../../../src/engines/services/scan/scan-record.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
 import { type Failure, FailureError } from '../../../src/kernel/failure.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
@@ -38,7 +39,8 @@ export type SearchContext = Pick<ScanOptions<never>, 'plan' | 'steps' | 'faults'
 /** A fair coin shows one side in these and the first two replays with a probability below 1%. */
 const FURTHER_REPLAYS = 6;
 /** Changes with the form of `Results`. */
-const CACHE_FORMAT = 3;
+const CACHE_FORMAT = 4;
+const SCHEDULES_PER_SAVE = 5;
 
 interface Results {
   readonly behavior: Behavior;
@@ -84,7 +86,7 @@ export class Base {
   }
 
   hasSearched(subject: ScanCase): boolean {
-    return this.results?.cases[keyOf(subject)] !== undefined;
+    return this.results?.cases[keyOf(subject, [])] !== undefined;
   }
 
   /** Starts the revision in the background, because a question is likely to follow. */
@@ -124,37 +126,56 @@ export class Base {
   /** Undefined if the revision does not run, or the budget has ended. */
   async occurs(
     subject: ScanCase,
-    sighting: Sighting,
+    entry: BaselineEntry,
     options: SearchContext,
     schedule?: ServiceSchedule,
   ): Promise<BaseAnswer | undefined> {
-    const key = keyOf(subject);
-    const known = (): BaseAnswer | undefined => occursIn(this.results?.cases[key], sighting);
-    return (
-      known() ??
-      this.enqueue(async () => {
+    // A fault that the violation does not need would only multiply the runs.
+    const faults = options.faults.filter((kind) => entry.faults?.includes(kind) ?? true);
+    return occursIn(await this.search(subject, { ...options, faults }, entry, schedule), entry);
+  }
+
+  /** Searches the whole case without faults. Undefined if the revision does not run, or the budget has ended. */
+  async evidenceOf(subject: ScanCase, options: SearchContext): Promise<CaseEvidence | undefined> {
+    const result = await this.search(subject, { ...options, faults: [] });
+    return result?.end && result.evidence;
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.testbeds?.close();
+  }
+
+  /** Searches the case until the sighting occurs, and saves the progress at intervals for the next call. */
+  private async search(
+    subject: ScanCase,
+    options: SearchContext,
+    sighting?: Sighting,
+    schedule?: ServiceSchedule,
+  ): Promise<BaseResult | undefined> {
+    const key = keyOf(subject, options.faults);
+    const isAnswer = (result: BaseResult | undefined): boolean =>
+      (sighting ? occursIn(result, sighting) : result?.end) !== undefined;
+    if (isAnswer(this.results?.cases[key])) return this.results?.cases[key];
+    return this.enqueue(async () => {
+      let result = this.results?.cases[key];
+      while (this.results !== undefined && !isAnswer(result) && options.hasBudget()) {
         const { results } = this;
-        if (results === undefined || known() !== undefined || !options.hasBudget()) return known();
         const executor = await this.open();
         // A request of a new route would fail the setup of every later case.
         const steps = options.steps.filter(({ number }) =>
           results.behavior.requests.some((each) => each.number === number),
         );
         const plan = { ...options.plan, testbed: executor.testbed.spec };
-        const search = this.searches.get(key) ?? new BaseSearch(subject, { ...options, plan, steps });
+        const search = this.searches.get(key) ?? new BaseSearch(subject, { ...options, plan, steps }, result);
         this.searches.set(key, search);
-        const result = await search.lookFor(executor, sighting, schedule);
+        result = await search.lookFor(executor, sighting, schedule, SCHEDULES_PER_SAVE);
         // A case may be undecided by chance, so the next call tries it again.
         const cases = { ...results.cases, ...(result.end !== 'undecided' && { [key]: result }) };
         await this.save({ ...results, cases });
-        return occursIn(result, sighting);
-      })
-    );
-  }
-
-  close(): void {
-    this.isClosed = true;
-    this.testbeds?.close();
+      }
+      return result;
+    });
   }
 
   /** The revision has one testbed, so its work runs in turn. The first error ends all of it. */
@@ -221,6 +242,6 @@ function describeFailure({ code, message, path, received, nextStep }: Failure): 
   return `${message}${received ? ` (${received.trim()})` : ''}. ${remedy}`;
 }
 
-function keyOf({ name, first, second = first, prelude }: ScanCase): string {
-  return fingerprint([name, [first, second, ...prelude].map(({ number }) => number)]);
+function keyOf({ name, first, second = first, prelude }: ScanCase, faults: SearchContext['faults']): string {
+  return fingerprint([name, [first, second, ...prelude].map(({ number }) => number), faults]);
 }

@@ -1,5 +1,6 @@
 /** The part of a scan that `since` adds: it compares two replays, bounds the cases, and asks the base about violations. */
 import { type Behavior, behaviorOf } from '../../../src/engines/services/changes/behavior.ts';
+import { NO_EVIDENCE } from '../../../src/engines/services/changes/case-evidence.ts';
 import {
   boundOfChange,
   type Comparison,
@@ -8,11 +9,13 @@ import {
 } from '../../../src/engines/services/changes/change-bound.ts';
 import { ChangedCode } from '../../../src/engines/services/changes/changed-code.ts';
 import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
+import { findLostGuards } from '../../../src/engines/services/changes/lost-guards.ts';
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
 import type { Recording } from '../../../src/engines/services/recording/recording.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
 import type { ChangeOracle } from '../../../src/engines/services/scan/scan.ts';
+import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import {
   type ChangedFunction,
@@ -27,11 +30,13 @@ import { describeViolation } from '../report/answer.ts';
 import { Base, type BaseContext, type SearchContext } from './base.ts';
 import type { ChangeResult } from './describe-bound.ts';
 import { describeDifferences } from './describe-differences.ts';
+import { clearGuard, describeGuard, type TrackedGuard, trackGuards } from './lost-guards.ts';
 
 interface Context extends BaseContext {
   /** The caller has set no budget. */
   readonly isBrief: boolean;
   readonly mask: Mask;
+  readonly accepted: readonly string[];
 }
 
 interface Replayed {
@@ -46,6 +51,8 @@ export class ChangeReview {
   result: ChangeResult | undefined;
   /** The base starts and replays beside the work tree, which takes a core. */
   isBaseBusy = false;
+  /** Stays true if the budget ends before the base has run the cases of the lost guards. */
+  isComparingGuards = false;
   private readonly context: Context;
   private readonly coverage = new CodeCoverage();
   private change: CodeChange | undefined;
@@ -53,6 +60,8 @@ export class ChangeReview {
   private baseBehavior: Promise<Behavior | undefined> | undefined;
   private recording: Recording | undefined;
   private code: ChangedCode | undefined;
+  private readonly announced = new Set<string | undefined>();
+  private guards: TrackedGuard[] = [];
 
   constructor(context: Context) {
     this.context = context;
@@ -89,7 +98,7 @@ export class ChangeReview {
 
   async select(all: readonly ScanCase[], { replays, catalog, names }: Replayed): Promise<readonly ScanCase[]> {
     const { coverage, startup } = this;
-    const { isBrief, mask, revision } = this.context;
+    const { isBrief, mask, revision, accepted } = this.context;
     const comparison = await this.compare(behaviorOf(replays, catalog, mask));
     const usage = await this.readUsage();
     const code = new ChangedCode({ files: this.change?.files ?? [], coverage, startup, replays }, usage);
@@ -97,6 +106,11 @@ export class ChangeReview {
     const isUntouched = comparison === undefined && usage.used.length + usage.unloaded.length === 0;
     const bound = boundOfChange(isUntouched ? [] : all, comparison, code, hasAllPairs);
     this.code = code;
+    if (comparison !== undefined) {
+      const operations = new Map([...names].map(([{ number }, name]) => [number, name]));
+      const lost = findLostGuards(comparison.base, comparison.current, operations);
+      this.guards = trackGuards(lost, bound.cases, comparison.base, accepted);
+    }
     this.result = {
       ...bound,
       ...usage,
@@ -104,6 +118,7 @@ export class ChangeReview {
       ...this.untested(usage),
       allowsUntested: revision.allowsUntested,
       differences: describeDifferences(comparison?.differences ?? [], names, revision.name),
+      guards: this.describeGuards(),
       baseProblem: isUntouched ? undefined : this.base.problem,
     };
     const differing = bound.cases.filter(({ tier }) => tier === TIER.differing);
@@ -116,7 +131,7 @@ export class ChangeReview {
     this.result &&= { ...this.result, cases };
   }
 
-  oracle(options: SearchContext): ChangeOracle {
+  oracle(options: SearchContext, notice: (line: string) => void): ChangeOracle {
     return {
       isRequired: async (subject, executor) => {
         await this.readCoverage(executor);
@@ -129,8 +144,14 @@ export class ChangeReview {
         };
         return false;
       },
-      occursInBase: (subject, sighting, schedule) => this.base.occurs(subject, sighting, options, schedule),
-      describeExisting: (run, { checks }) => describeViolation(maskDeep(run, this.context.mask), checks),
+      occursInBase: (subject, entry, schedule) => {
+        const { mask, revision } = this.context;
+        if (entry.pending && !this.announced.has(entry.pending.text))
+          notice(mask(`Trying a violation of ${subject.name} on ${revision.name}. ${entry.pending.text}`));
+        this.announced.add(entry.pending?.text);
+        return this.base.occurs(subject, entry, options, schedule);
+      },
+      describeViolation: (run, { checks }) => describeViolation(maskDeep(run, this.context.mask), checks),
     };
   }
 
@@ -139,6 +160,32 @@ export class ChangeReview {
     await this.readCoverage(executor);
     const usage = this.result?.unloaded.length || this.result?.dormant?.length ? await this.readUsage() : undefined;
     this.result &&= { ...this.result, ...usage, ...this.untested(usage ?? this.result) };
+  }
+
+  readonly needsEvidence = (subject: ScanCase): boolean => this.guards.some(({ cases }) => cases.includes(subject));
+
+  /** Compares the cases of each lost guard with the base. `cases` are those of `progress`. */
+  async clearGuards(
+    cases: readonly ScanCase[],
+    progress: ScanProgress<unknown>,
+    options: SearchContext,
+  ): Promise<void> {
+    this.isComparingGuards = this.guards.length > 0;
+    for (const [index, guard] of this.guards.entries()) {
+      this.guards[index] = await clearGuard(guard, {
+        current: (subject) => {
+          const position = cases.indexOf(subject);
+          return progress.finished.includes(position) ? (progress.evidence?.[position] ?? NO_EVIDENCE) : undefined;
+        },
+        base: (subject) => this.base.evidenceOf(subject, options),
+      });
+      this.result &&= { ...this.result, guards: this.describeGuards() };
+    }
+    this.isComparingGuards = !options.hasBudget() && this.guards.some(({ state }) => state.kind === 'not-searched');
+  }
+
+  private describeGuards(): ChangeResult['guards'] {
+    return this.guards.map((each) => describeGuard(each, this.context.revision.name));
   }
 
   private untested(usage: FileUsage): Pick<ChangeResult, 'notRun' | 'untraced'> {

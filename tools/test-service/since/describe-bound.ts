@@ -5,12 +5,14 @@ import { formatList, plural } from '../../../src/kernel/format.ts';
 import type { FileUsage } from '../../../src/kernel/services/code-change.ts';
 import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
 import { spellText, text } from '../../../src/kernel/text.ts';
-import type { ScanDifference } from '../scan/schema.ts';
+import type { ScanDifference, ScanGuard } from '../scan/schema.ts';
 import { buildRequirement } from '../upgrade/requirements.ts';
 import { shortList } from './describe-differences.ts';
+import { guardRequirements } from './lost-guards.ts';
 
 export interface ChangeResult extends ChangeBound, FileUsage {
   readonly differences: readonly ScanDifference[];
+  readonly guards: readonly ScanGuard[];
   /** A file whose change may affect every request. */
   readonly sharedFile: string | undefined;
   /** The changed functions that nothing has run, as `NAME (FILE:LINE)`. */
@@ -38,11 +40,12 @@ export function describeUntested({ notRun, unloaded, untraced }: ChangeResult): 
 
 /** The lines that precede the search, so that nobody waits for a verdict that it cannot give. */
 export function describeComparison(change: ChangeResult): string[] {
-  const { differences, baseProblem } = change;
+  const { differences, guards, baseProblem } = change;
   return [
     ...differences.map((difference) => `Changed: ${difference.text}.`),
+    ...guards.map((guard) => `Lost guard: ${guard.text} [${guard.id}].`),
     ...(baseProblem === undefined ? [] : [`The base could not be replayed: ${baseProblem}`]),
-    ...changeRequirements(change).flatMap(({ isMet, missing, remedy }) =>
+    ...codeRequirements(change).flatMap(({ isMet, missing, remedy }) =>
       isMet ? [] : spellText(text`So far: ${missing}: ${remedy}.`),
     ),
   ];
@@ -76,6 +79,10 @@ export function changeRemarks(change: ChangeResult, revision: string): string[] 
 }
 
 export function changeRequirements(change: ChangeResult): CodedRequirement[] {
+  return [...guardRequirements(change.guards), ...codeRequirements(change)];
+}
+
+function codeRequirements(change: ChangeResult): CodedRequirement[] {
   const { unbuilt, unloaded, notRun, allowsUntested } = change;
   return [
     ...(unbuilt ? [buildRequirement(unbuilt)] : []),

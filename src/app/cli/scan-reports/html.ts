@@ -38,6 +38,7 @@ export function renderScanPage({ verdict, summary, scan, upgrade }: ScanOutcome,
   const details = scan ?? upgrade;
   const lists = {
     'Changed behavior': scan?.since?.differences?.map(({ text }) => text),
+    'Lost guards': scan?.since?.lost_guards?.map(({ id, status, text }) => `${text} [${id}, ${status}]`),
     'Changed functions that no request ran': scan?.since?.not_run,
     'Changed files that no process loaded': scan?.since?.not_loaded,
     Extent: scan?.remarks,

@@ -35,6 +35,10 @@ export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, p
   return joinSections([
     ...resultSections({ summary, verdict }, page),
     ...section(`Changed since ${since?.revision}`, list(since?.differences?.map(({ text }) => text) ?? [])),
+    ...section(
+      'Lost guards',
+      list(since?.lost_guards?.map(({ id, status, text }) => `${text} [${id}, ${status}]`) ?? []),
+    ),
     ...findings.flatMap((finding, index) =>
       section(`${index + 1}. ${finding.id}`, findingLines(finding, index === 0, inner)),
     ),

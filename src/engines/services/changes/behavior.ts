@@ -2,10 +2,10 @@
 
 import type { Catalog } from '../../../kernel/services/migration.ts';
 import type { Mask } from '../../../kernel/services/secret-mask.ts';
-import type { IsolationLevel } from '../../../kernel/services/statement.ts';
+import type { Condition, IsolationLevel } from '../../../kernel/services/statement.ts';
 import { ANY_DATA, isOpaque, unqualified } from '../model/conflicts.ts';
 import { statementName } from '../model/masks.ts';
-import { clausesOf, lockingClauseOf, onlyEndsTransaction } from '../model/meaning.ts';
+import { clausesOf, insertsConstants, lockingClauseOf, mentions, onlyEndsTransaction } from '../model/meaning.ts';
 import { type Exchange, effectsOf } from '../model/schedule.ts';
 import { distinctiveLines } from '../model/source-lines.ts';
 import { unlocked } from '../plans/locks.ts';
@@ -30,6 +30,14 @@ export interface Access {
   readonly isolation?: IsolationLevel;
   /** The digests of its server-side scripts. */
   readonly script?: string;
+  readonly lock?: { readonly strength: number; readonly isOnRows: boolean };
+  readonly conditions?: readonly Condition[];
+  readonly insert?: 'plain' | 'upsert' | 'query';
+  /** Equal for the accesses that take effect together. A pipeline has none. */
+  readonly transaction?: number | undefined;
+  readonly isLocal?: true;
+  /** It begins a transaction of an embedded store, whose further statements are not visible. */
+  readonly hidesStatements?: true;
   /** `FILE:LINE`, or empty without a hook. */
   readonly source: string;
 }
@@ -53,6 +61,8 @@ interface Naming {
   readonly dataOf: (resource: string) => string;
   readonly valuesOf: ValueReader['valuesOf'];
   readonly lineOf: (exchange: Exchange) => string;
+  /** The names of all columns, in lowercase. */
+  readonly columnNames: ReadonlySet<string>;
 }
 
 /** `replays` has the replay and its repetitions on the same processes. */
@@ -65,6 +75,10 @@ export function behaviorOf(
   const dataOf = (resource: string): string =>
     tables.has(unqualified(resource)) ? unqualified(resource) : statementName({ template: mask(resource) });
   const lineOf = distinctiveLines(steps.flatMap(({ work }) => work));
+  const columns = [...catalog].flatMap(([name, relation]) =>
+    relation.columns.map((each) => ({ data: unqualified(name), column: each.name })),
+  );
+  const columnNames = new Set(columns.map(({ column }) => column.toLowerCase()));
   const requests = steps.map((step) => {
     const { number, status } = step;
     const copies = repetitions.flat().filter((each) => each.number === number && each.status === status);
@@ -74,17 +88,16 @@ export function behaviorOf(
     const { valuesOf, rowsOf } = valueReaderOf(step, copies, mask);
     const accesses = accessesOf(
       { ...step, work: step.work.filter((each) => !isCached(each)) },
-      { mask, dataOf, valuesOf, lineOf },
+      { mask, dataOf, valuesOf, lineOf, columnNames },
     );
     return { number, status, accesses, rows: rowsOf(dataOf), hasIdleJobs: effectsOf(step.jobs).length === 0 };
   });
-  const columns = [...catalog].flatMap(([name, relation]) =>
-    relation.columns.map((each) => ({ data: unqualified(name), column: each.name })),
-  );
   return { requests, columns, definitions: schemaPartsOf(catalog, mask) };
 }
 
-function accessesOf({ work, trailing = [], jobs }: Step, { mask, dataOf, valuesOf, lineOf }: Naming): Access[] {
+function accessesOf({ work, trailing = [], jobs }: Step, naming: Naming): Access[] {
+  const { mask, dataOf, valuesOf, lineOf } = naming;
+  const transactions = transactionsOf(work);
   const nameOf = ({ template, verb }: Exchange): string =>
     statementName({ verb, template: mask(template.replace(TIME, '?')) });
   const dataIn = (resources: readonly string[] = []): string[] => [...new Set(resources.map(dataOf))].sort();
@@ -101,8 +114,10 @@ function accessesOf({ work, trailing = [], jobs }: Step, { mask, dataOf, valuesO
       ...(isInTransaction && { isInTransaction }),
       ...(isolation && { isolation }),
       ...(scripts.length > 0 && { script: scripts.join() }),
+      transaction: transactions.get(exchange),
       source: lineOf(exchange),
     };
+    const guards = guardsOf(exchange, naming);
     const clause = lockingClauseOf(exchange);
     if (clause === undefined) {
       const kind = verb === 'call' ? 'call' : onlyEndsTransaction(exchange) ? 'commit' : isRead ? 'read' : 'write';
@@ -110,6 +125,7 @@ function accessesOf({ work, trailing = [], jobs }: Step, { mask, dataOf, valuesO
       return [
         {
           ...common,
+          ...guards,
           ...(hasLock && { hasLock }),
           kind,
           name: nameOf(exchange),
@@ -121,8 +137,41 @@ function accessesOf({ work, trailing = [], jobs }: Step, { mask, dataOf, valuesO
     }
     const read = { name: nameOf(unlocked(exchange)), values: valuesOf(exchange, clause) };
     return [
-      { ...common, kind: 'lock', name: clause.trim(), values: [], reads: [], writes },
+      { ...common, ...guards, kind: 'lock', name: clause.trim(), values: [], reads: [], writes },
       { ...common, kind: 'read', ...read, reads: [...new Set([...reads, ...writes])].sort(), writes: [] },
     ];
   });
+}
+
+/** Numbers the transactions by their first statement. A single statement is one too. */
+function transactionsOf(work: readonly Exchange[]): Map<Exchange, number> {
+  const [numbers, open] = [new Map<Exchange, number>(), new Map<number | undefined, number>()];
+  for (const [index, exchange] of work.entries()) {
+    const { connection, isInTransaction, parts, verb, isBatch } = exchange;
+    const isPipeline = parts !== undefined && verb !== 'commit' && !isBatch && !isInTransaction;
+    const number = open.get(connection) ?? index;
+    if (!isPipeline) numbers.set(exchange, number);
+    if (isInTransaction) open.set(connection, number);
+    else open.delete(connection);
+  }
+  return numbers;
+}
+
+function guardsOf(exchange: Exchange, { mask, columnNames }: Naming): Partial<Access> {
+  const { verb, isLocal, isRead, reads } = exchange;
+  const clauses = clausesOf(exchange);
+  // A script may be a lock, but its conditions say more.
+  const locking = clauses.find(({ lock, script }) => lock !== undefined && script === undefined);
+  const conditions = clauses
+    .flatMap(({ conditions: own = [], words }) => own.filter(({ name }) => !words || columnNames.has(name)))
+    .map(({ name, test }) => ({ name: statementName({ template: mask(name) }).toLowerCase(), test }));
+  const isUpsert = clauses.some(({ conflict }) => conflict === 'update' || conflict === 'replace');
+  const readsMore = isOpaque(exchange) || (isRead && reads?.some((name) => !mentions(exchange, name)));
+  return {
+    ...(locking && { lock: { strength: locking.lockStrength ?? 0, isOnRows: locking.lock?.kind === 'row' } }),
+    ...(!isRead && conditions.length > 0 && { conditions }),
+    ...(verb === 'insert' && { insert: insertsConstants(exchange) ? 'plain' : isUpsert ? 'upsert' : 'query' }),
+    ...(isLocal && { isLocal }),
+    ...(isLocal && verb !== 'commit' && readsMore && { hidesStatements: true }),
+  };
 }

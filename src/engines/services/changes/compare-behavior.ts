@@ -62,7 +62,7 @@ export function compareBehavior(base: Behavior, current: Behavior): BehaviorDiff
 }
 
 /** The time of day decides after which request a cron job runs, so only one revision may have its idle tick. */
-function isFollowedByTick(revisions: readonly RequestBehavior[]): boolean {
+export function isFollowedByTick(revisions: readonly RequestBehavior[]): boolean {
   return (
     revisions.every(({ hasIdleJobs }) => hasIdleJobs) &&
     revisions.some(({ accesses }) => accesses.every(({ job }) => job === undefined))

@@ -1,4 +1,5 @@
 /** Compares the schemas of two revisions by the server's own definitions. */
+import { guardKeywordsOf } from '../../../kernel/services/guard-keywords.ts';
 import type { Catalog, Definition, Relation } from '../../../kernel/services/migration.ts';
 import type { Mask } from '../../../kernel/services/secret-mask.ts';
 import { ANY_DATA, unqualified } from '../model/conflicts.ts';
@@ -6,10 +7,12 @@ import { subtract } from '../oracles/state-difference.ts';
 
 const COLUMN_KINDS: readonly Definition['kind'][] = ['column', 'not null', 'default', 'sequence'];
 
-export interface SchemaPart extends Pick<Definition, 'kind' | 'name' | 'text' | 'columns'> {
+export interface SchemaPart extends Pick<Definition, 'kind' | 'name' | 'text' | 'columns' | 'isDisabled'> {
   readonly data: string;
   /** The data on whose races the part can have an effect. */
   readonly reach: readonly string[];
+  /** The conditions, errors and locks of a trigger or a routine. */
+  readonly keywords?: readonly string[];
 }
 
 export interface SchemaDifference extends Pick<SchemaPart, 'data' | 'reach'> {
@@ -28,6 +31,7 @@ export function schemaPartsOf(catalog: Catalog, mask: Mask): SchemaPart[] {
         data,
         text: mask(each.text.replaceAll(/\s+/g, ' ')),
         reach: [data, ...furtherReachOf(each, relation)],
+        ...((each.kind === 'trigger' || each.kind === 'body') && { keywords: guardKeywordsOf(each.text) }),
       }));
   });
 }

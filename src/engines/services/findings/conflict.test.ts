@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Row } from '../../../kernel/services/testbed.ts';
 import type { Exchange, ServiceEvent } from '../model/schedule.ts';
-import { deviation, runWith, sqlCheck, statement } from '../testdata/runs.ts';
+import { markReads } from '../oracles/serial-reads.ts';
+import { deviation, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
 import { checkedResources, findConflict } from './conflict.ts';
 
 const a = (text: string, fields: Partial<Exchange> = {}, table = 't'): Exchange => statement('A', text, table, fields);
@@ -138,4 +139,14 @@ test.each<[object, string[]]>([
   ];
   const run = runWith(events, { violation: { kind: 'check', check: '', when: 'never', rows: [], ...fields } });
   expect([...checkedResources(run, [sqlCheck('select from Orders, quorate.calls')])]).toEqual(expected);
+});
+
+test('of two jobs, the one that missed its row has the stale read', () => {
+  const job = (id: number, reply: string): Exchange =>
+    statement('worker', `select * from t where id = ${id}`, 't', { reply });
+  const call = (): Exchange => statement('worker', 'insert', 'api', CALL);
+  const [missed, found] = [job(1, 'SELECT 0'), job(2, 'SELECT 1 (2)')];
+  const run = runWith([a('insert', OPEN), HOLD, missed, found, call(), a('commit', COMMIT)]);
+  markReads(run, [runWith([job(1, 'SELECT 1 (1)'), job(2, 'SELECT 1 (2)')])], planWith({ workers: ['worker'] }));
+  expect(findConflict(run, new Set(['api']))?.statements[0]).toBe(missed);
 });

@@ -29,6 +29,7 @@ export const APPLIES_TO: Readonly<Record<DeviationKind, (message: Message) => bo
   switch: ({ role }) => role !== 'response',
   split: ({ canDeferCommit }) => canDeferCommit === true,
   'split-batch': ({ splitPoints = [] }) => splitPoints.length > 0,
+  'late-reply': isRemote,
   'early-webhook': ({ verb }) => verb === 'call',
   outcome: ({ verb }) => verb === 'call',
   overtake: isRoundTrip,

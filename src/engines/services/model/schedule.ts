@@ -18,9 +18,10 @@ import type { Violation } from './violation.ts';
 /**
  * A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first.
  * A `split-batch` executes the first statements of a batch, and switches before the others.
+ * A `late-reply` executes a statement, and switches before its reply arrives.
  * An `early-webhook` holds a stub's response until the webhooks of that call have been handled.
  */
-const PREEMPTIONS = ['switch', 'split', 'split-batch', 'overtake', 'early-webhook'] as const;
+const PREEMPTIONS = ['switch', 'split', 'split-batch', 'late-reply', 'overtake', 'early-webhook'] as const;
 
 /** These faults have oracles of their own, so they need no check. */
 const TOPOLOGY_FAULTS = ['lag', 'stop', 'failover'] as const;
@@ -259,6 +260,11 @@ export function effectsOf(work: readonly Exchange[]): Exchange[] {
 
 export function isFault({ kind }: Pick<Deviation, 'kind'>): boolean {
   return !PREEMPTIONS.some((each) => each === kind);
+}
+
+/** Such a preemption executes its point before it switches. */
+export function switchesAfterPoint(kind: DeviationKind | undefined): boolean {
+  return kind === 'split' || kind === 'split-batch' || kind === 'late-reply';
 }
 
 export function isTopologyFault(kind: string): kind is TopologyFault {

@@ -37,6 +37,18 @@ export function markReads(run: ServiceRun, serialRuns: readonly ServiceRun[], pl
       else read.inSerial = read.isLocal || (read.reply?.length ?? 0) >= CUT_LENGTH_MIN ? 'present' : 'same';
     }
   }
+  markJobReads(run, serialRuns, plan.workers);
+}
+
+/** Jobs have no fixed order. If one got a kind of reply that no serial run has, the same read of the others is harmless. */
+function markJobReads(run: ServiceRun, serialRuns: readonly ServiceRun[], workers: readonly string[]): void {
+  const readsIn = (each: ServiceRun): Exchange[] => workers.flatMap((worker) => readsOf(each, worker));
+  const shapeOf = (read: Exchange): string => `${labelOf(read)} ${maskValues(read.reply ?? '')}`;
+  const usual = new Set(serialRuns.flatMap(readsIn).map(shapeOf));
+  for (const reads of groupBy(readsIn(run), labelOf).values()) {
+    const harmless = reads.filter((read) => usual.has(shapeOf(read)));
+    if (harmless.length < reads.length) for (const read of harmless) read.inSerial = 'same';
+  }
 }
 
 function unwrittenBy(run: ServiceRun, whole: ServiceRun): string[] {

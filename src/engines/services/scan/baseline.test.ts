@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ServiceSchedule } from '../model/schedule.ts';
 import type { Routine } from '../testdata/memory-testbed.ts';
 import { prepareScan } from '../testdata/scan-in-memory.ts';
-import { BaseSearch, occursIn } from './baseline.ts';
+import { type BaseResult, BaseSearch, occursIn } from './baseline.ts';
 import { Scan } from './scan.ts';
 import type { Sighting } from './scan-record.ts';
 
@@ -43,7 +43,7 @@ test('the base first tries the schedule that has failed in the work tree', async
     ...options,
     change: {
       isRequired: async () => true,
-      describeExisting: () => '',
+      describeViolation: () => '',
       occursInBase: async (_, sighting, schedule) => ({
         occurs: questions.push([sighting, schedule]) > 0,
         hasSymptom: true,
@@ -59,4 +59,38 @@ test('the base first tries the schedule that has failed in the work tree', async
   };
   expect(await countSchedules()).toBeGreaterThan(1);
   expect(await countSchedules(failing)).toBe(1);
+});
+
+test('a violation is in the progress while the base is being searched', async () => {
+  const { options, executor } = await prepareScan([update]);
+  const seen: unknown[] = [];
+  const scan: Scan<boolean> = new Scan({
+    ...options,
+    change: {
+      isRequired: async () => true,
+      describeViolation: () => 'A lost update.',
+      occursInBase: async () => void seen.push(structuredClone(scan.progress.baseline)),
+    },
+  });
+  await scan.work(executor);
+  expect(seen[0]).toMatchObject([{ faults: [], pending: { text: 'A lost update.' } }]);
+});
+
+test('another call continues the search of the base', async () => {
+  const { options, executor, ledger } = await prepareScan([update]);
+  const search = async (schedulesMax: number, earlier?: BaseResult) => {
+    ledger.events.length = 0;
+    const base = new BaseSearch(options.cases[0]!, options, earlier && JSON.parse(JSON.stringify(earlier)));
+    const result = await base.lookFor(executor, undefined, undefined, schedulesMax);
+    return {
+      result,
+      runs: ledger.events.filter(({ type, purpose }) => type === 'run' && purpose === 'schedule').length,
+    };
+  };
+  const whole = await search(Infinity);
+  const first = await search(1);
+  const rest = await search(Infinity, first.result);
+  expect([first.result.end, rest.result.end]).toEqual([undefined, 'finished']);
+  expect(Object.keys(rest.result.races)).toEqual(Object.keys(whole.result.races));
+  expect(rest.runs).toBeLessThan(whole.runs);
 });

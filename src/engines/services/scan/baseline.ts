@@ -1,12 +1,13 @@
 /** Searches the case of each violation on the base revision, to tell a new bug from one that the revision has too. */
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { type CaseEvidence, NO_EVIDENCE } from '../changes/case-evidence.ts';
 import type { Executor } from '../execution/executor.ts';
 import type { ServiceSchedule } from '../model/schedule.ts';
-import type { ScanCase } from '../plans/cases.ts';
+import { digestOf, type ScanCase } from '../plans/cases.ts';
 import { isAmong, type Race } from './race-identity.ts';
 import { Scan, type ScanOptions } from './scan.ts';
-import type { BaseAnswer, Finding, ScanProgress, Sighting } from './scan-record.ts';
+import { type BaseAnswer, emptyProgress, type Finding, type ScanProgress, type Sighting } from './scan-record.ts';
 
 export type Label = 'new' | 'existing';
 
@@ -18,26 +19,43 @@ interface BaseRace extends Race {
 export interface BaseResult {
   /** By the fingerprint of their symptom. */
   readonly races: Readonly<Record<string, readonly BaseRace[]>>;
+  /** The schedules of an unfinished search that need not run again. */
+  readonly covered?: readonly string[];
+  readonly evidence?: CaseEvidence | undefined;
   /** `undecided` is the end of a case that the revision cannot run, such as one of a new route. */
   readonly end?: 'finished' | 'undecided' | undefined;
 }
 
-/** Each question continues the search where the previous one ended. */
+/** Each question continues the search where the previous one ended, also if that was in an earlier call. */
 export class BaseSearch {
   private readonly scan: Scan<true>;
-  private readonly races: Record<string, readonly BaseRace[]> = {};
+  private readonly races: Record<string, readonly BaseRace[]>;
   private wanted: Sighting | undefined;
   private preferred: string | undefined;
+  private schedulesMax = Infinity;
 
-  /** `options` are those of the scan, with the plan of the revision. */
-  constructor(subject: ScanCase, options: Pick<ScanOptions<never>, 'plan' | 'steps' | 'faults' | 'hasBudget'>) {
-    this.scan = new Scan({
+  /** `options` are those of the scan, with the plan of the revision and the faults of the failing schedule. */
+  constructor(
+    subject: ScanCase,
+    options: Pick<ScanOptions<never>, 'plan' | 'steps' | 'faults' | 'hasBudget'>,
+    earlier?: BaseResult,
+  ) {
+    this.races = { ...earlier?.races };
+    this.scan = new Scan<true>({
       ...options,
       cases: [subject],
       accepted: [],
       isBaseline: true,
-      resume: undefined,
-      hasBudget: () => options.hasBudget() && !(this.wanted && occursIn({ races: this.races }, this.wanted)),
+      needsEvidence: () => true,
+      resume: {
+        ...emptyProgress(digestOf([subject]), [subject.name]),
+        covered: [...(earlier?.covered ?? [])],
+        evidence: [earlier?.evidence ?? NO_EVIDENCE],
+      },
+      hasBudget: () =>
+        options.hasBudget() &&
+        this.scan.progress.schedules < this.schedulesMax &&
+        !(this.wanted && occursIn({ races: this.races }, this.wanted)),
       isPreferred: (schedule) => statementKeyOf(schedule) === this.preferred,
       describe: () => true,
       onEvent: (event) => {
@@ -48,14 +66,24 @@ export class BaseSearch {
     });
   }
 
-  /** An existing bug mostly shows in the same `schedule` as in the work tree. */
-  async lookFor(executor: Executor, sighting: Sighting, schedule?: ServiceSchedule): Promise<BaseResult> {
+  /**
+   * Searches until the sighting occurs or `schedulesMax` further schedules have run. An existing bug mostly shows in the
+   * same `schedule` as in the work tree.
+   */
+  async lookFor(
+    executor: Executor,
+    sighting: Sighting | undefined,
+    schedule?: ServiceSchedule,
+    schedulesMax = Infinity,
+  ): Promise<BaseResult> {
     this.preferred = schedule && statementKeyOf(schedule);
     this.wanted = sighting;
+    this.schedulesMax = this.scan.progress.schedules + schedulesMax;
     await this.scan.work(executor);
-    const { finished, undecided } = this.scan.progress;
+    const { finished, undecided, covered, evidence } = this.scan.progress;
     const end = undecided.length > 0 ? 'undecided' : 'finished';
-    return { races: { ...this.races }, ...(finished.length > 0 && { end }) };
+    const result = { races: { ...this.races }, covered: [...covered], evidence: evidence?.[0] };
+    return { ...result, ...(finished.length > 0 && { end }) };
   }
 }
 

@@ -137,14 +137,14 @@ export class Reducer {
     executor: Executor,
     plan: ServicePlan,
     { run: failing }: Evidence,
-  ): Promise<Omit<Evidence, 'needsTwoReplicas'> | undefined> {
+  ): Promise<Evidence | undefined> {
     const search = new RaceSearch(plan, {
       faults: [],
       depth: 'quick',
       hasBudget: () => true,
       onEvent: () => {},
     });
-    const attempt = async (): Promise<Omit<Evidence, 'needsTwoReplicas'> | undefined> => {
+    const attempt = async (): Promise<Evidence | undefined> => {
       await search.runFirst(executor, { purpose: 'reduction', scope: failing.scope });
       const options = {
         purpose: 'reduction',

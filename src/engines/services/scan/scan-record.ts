@@ -3,8 +3,10 @@
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason, ReasonCode } from '../../../kernel/services/reason-codes.ts';
+import type { CaseEvidence } from '../changes/case-evidence.ts';
 import type { IdleDays } from '../execution/deployment/deployment.ts';
 import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
+import type { DeviationKind } from '../model/schedule.ts';
 import type { Violation } from '../model/violation.ts';
 import type { InexactFields } from '../oracles/normalizer.ts';
 import type { NoteReason } from '../oracles/notes.ts';
@@ -41,6 +43,10 @@ export interface BaseAnswer {
 /** A sighting with its first case, and the answer of the base revision once it has one. */
 export interface BaselineEntry extends Sighting, Partial<BaseAnswer> {
   readonly index: number;
+  /** The kinds of fault in the failing schedule. Checkpoints of earlier versions lack them. */
+  readonly faults?: readonly DeviationKind[];
+  /** Describes the violation until the base has answered. */
+  pending?: { readonly subject: string; readonly text: string } | undefined;
 }
 
 export interface ScanProgress<Details> {
@@ -70,6 +76,8 @@ export interface ScanProgress<Details> {
   baseline?: BaselineEntry[] | undefined;
   /** The violations that the base revision has too, and has confirmed. Their details are their text. */
   existing?: Finding<string>[];
+  /** By the index of a case, for the cases of a lost guard. */
+  evidence?: Record<number, CaseEvidence>;
   /** Only a checkpoint has them. */
   readonly idleDays?: IdleDays | undefined;
 }

@@ -7,13 +7,14 @@ import { FailureError } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason } from '../../../kernel/services/reason-codes.ts';
 import { Obstructed } from '../../../kernel/services/testbed.ts';
+import { NO_EVIDENCE, withRun } from '../changes/case-evidence.ts';
 import { TIER } from '../changes/change-bound.ts';
 import { PreludeError } from '../execution/deployment/service-deployment.ts';
 import type { Executor } from '../execution/executor.ts';
 import { type Cause, causeOf, type Symptom } from '../findings/cause.ts';
 import { broadIdsOf, covers } from '../findings/finding-id.ts';
 import type { OtherFindings } from '../findings/other-findings.ts';
-import { isFault, isPassed, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
+import { type DeviationKind, isFault, isPassed, type ServiceRun, type ServiceSchedule } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import type { SharedVariation } from '../oracles/serial-outcomes.ts';
 import { digestOf, isRaceWithItself, PASS, type ScanCase } from '../plans/cases.ts';
@@ -24,6 +25,7 @@ import { raceOf } from './race-identity.ts';
 import {
   applyScanEvent,
   type BaseAnswer,
+  type BaselineEntry,
   baselineOf,
   emptyProgress,
   isKnown,
@@ -38,7 +40,6 @@ const QUOTA = { best: 2, further: 7 };
 export interface Evidence {
   readonly plan: ServicePlan;
   readonly run: ServiceRun;
-  readonly needsTwoReplicas: boolean;
   readonly serialResults: ServicePlan['serialResults'];
 }
 
@@ -47,8 +48,8 @@ export interface ChangeOracle {
   /** Is asked before each visit to a case. */
   isRequired(subject: ScanCase, executor: Executor): Promise<boolean>;
   /** Undefined if the base revision cannot answer. `schedule` has shown the symptom in the work tree. */
-  occursInBase(subject: ScanCase, sighting: Sighting, schedule?: ServiceSchedule): Promise<BaseAnswer | undefined>;
-  describeExisting(run: ServiceRun, plan: ServicePlan): string;
+  occursInBase(subject: ScanCase, entry: BaselineEntry, schedule?: ServiceSchedule): Promise<BaseAnswer | undefined>;
+  describeViolation(run: ServiceRun, plan: ServicePlan): string;
 }
 
 export interface ScanOptions<Details>
@@ -58,6 +59,8 @@ export interface ScanOptions<Details>
   /** The scan collects the violations of a base revision, none of which fails it. */
   readonly isBaseline?: boolean;
   readonly change?: ChangeOracle | undefined;
+  /** The progress keeps the evidence of such a case. */
+  readonly needsEvidence?: ((subject: ScanCase) => boolean) | undefined;
   /** The scan verifies one finding, and reports no other. */
   readonly others?: OtherFindings | undefined;
   readonly resume: ScanProgress<Details> | undefined;
@@ -112,17 +115,26 @@ export class Scan<Details> {
       });
     }
     // An earlier call may have ended before the base had answered.
-    for (const entry of this.progress.baseline ?? []) await this.askBase(entry, entry.index);
+    for (const entry of this.progress.baseline ?? []) await this.askBase(entry);
   }
 
-  private async askBase({ symptom, race }: Sighting, index: number, schedule?: ServiceSchedule): Promise<void> {
-    const { progress, options } = this;
-    const sighting = { symptom, race };
-    if (baselineOf(progress, sighting)?.occurs !== undefined) return;
-    const answer = await options.change?.occursInBase(itemAt(options.cases, index), sighting, schedule);
-    const entry = baselineOf(progress, sighting);
-    if (entry === undefined) progress.baseline?.push({ ...sighting, index, ...answer });
-    else if (entry.occurs === undefined) Object.assign(entry, answer);
+  /** The entry precedes the search of the base, so that a report in the meantime shows the violation. */
+  private entryOf(cause: Cause & Sighting, index: number, run: ServiceRun, plan: ServicePlan): BaselineEntry {
+    const { symptom, race, subject } = cause;
+    const known = baselineOf(this.progress, cause);
+    if (known !== undefined) return known;
+    const faults: DeviationKind[] = run.schedule.deviations.filter(isFault).map(({ kind }) => kind);
+    const pending = { subject, text: this.options.change?.describeViolation(run, plan) ?? '' };
+    const entry = { symptom, race, index, faults, pending };
+    this.progress.baseline?.push(entry);
+    return entry;
+  }
+
+  private async askBase(entry: BaselineEntry, schedule?: ServiceSchedule): Promise<void> {
+    const { change, cases } = this.options;
+    if (entry.occurs !== undefined) return;
+    const answer = await change?.occursInBase(itemAt(cases, entry.index), entry, schedule);
+    if (entry.occurs === undefined) Object.assign(entry, answer);
   }
 
   private causeOf(run: ServiceRun, plan: ServicePlan, { operations }: ScanCase): Cause & Sighting {
@@ -195,7 +207,7 @@ export class Scan<Details> {
         const cause = this.causeOf(run, plan, subject);
         // Other statements may give an accepted symptom a second cause.
         const mayBeNew = subject.tier === TIER.differing || this.acceptanceOf(cause, run, plan) === undefined;
-        if (mayBeNew) await this.askBase(cause, index, run.schedule);
+        if (mayBeNew) await this.askBase(this.entryOf(cause, index, run, plan), run.schedule);
       },
       isKnown: (run, plan) => {
         const cause = this.causeOf(run, plan, subject);
@@ -211,6 +223,11 @@ export class Scan<Details> {
 
   private onSearchEvent(index: number, event: SearchEvent, plan: ServicePlan, keyOf: typeof scheduleKey): void {
     const subject = itemAt(this.options.cases, index);
+    if (event.type === 'schedule' && this.options.needsEvidence?.(subject)) {
+      const { evidence = {} } = this.progress;
+      const own = withRun(evidence[index] ?? NO_EVIDENCE, event.run, plan, subject.operations);
+      this.progress.evidence = { ...evidence, [index]: own };
+    }
     if (event.type === 'schedule' && event.candidate !== undefined) {
       const { run, candidate, isLeaf } = event;
       const isDecided = isLeaf && (isPassed(run) || run.violation !== undefined);
@@ -225,7 +242,7 @@ export class Scan<Details> {
     else if (event.type === 'note' && run.violation)
       this.emit({ type: 'note', index, cause, reason: event.reason, violation: run.violation });
     else if (this.options.change && baselineOf(this.progress, cause)?.occurs)
-      this.emit({ type: 'existing', index, cause, text: this.options.change.describeExisting(run, plan) });
+      this.emit({ type: 'existing', index, cause, text: this.options.change.describeViolation(run, plan) });
     else {
       const isNew = event.type === 'finding' && !isKnown(this.progress, cause);
       const described = isNew && { details: this.options.describe(cause, { ...event, plan }, subject.name) };

@@ -21,6 +21,7 @@ import {
   isFault,
   labelOf,
   type ServiceRun,
+  switchesAfterPoint,
 } from '../model/schedule.ts';
 import { isHttpAction, isWebhook, type ServicePlan } from '../model/service-plan.ts';
 
@@ -60,7 +61,7 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
     schedule.isShared || hasFault ? [] : space.faults.filter((kind) => last === undefined || !needsSerialOrder(kind));
   const walk = new Walk(exchanges, schedule.order, space);
   // The point of a split has already run, and the actor after a switch or a split is part of that deviation.
-  const isSplit = last?.kind === 'split' || last?.kind === 'split-batch';
+  const isSplit = switchesAfterPoint(last?.kind);
   const first = from + Number(isSplit || last?.kind === 'early-webhook');
   const isForced = (index: number): boolean => index === first && (last?.kind === 'switch' || isSplit);
   return exchanges.flatMap((exchange, index) => {
@@ -91,6 +92,34 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
     walk.pass(exchange);
     return branches.filter(({ cost }) => cost <= costMax);
   });
+}
+
+/**
+ * On a connection that two actors share, a held statement also holds the other actor. Returns the deviation that gives
+ * that actor its turn, by holding the preceding reply instead. Separate replicas have covered this for a shared one.
+ */
+export function lateReplyOf({ events, schedule }: ServiceRun, space: Space): Deviation | undefined {
+  const last = schedule.deviations.at(-1);
+  if (schedule.isShared || (last?.kind !== 'switch' && last?.kind !== 'late-reply')) return undefined;
+  const exchanges = exchangesOf(events);
+  const from = exchangesOf(events.slice(0, events.findLastIndex(({ kind }) => kind === 'deviation') + 1)).length;
+  const later = exchanges.slice(from + Number(last.kind === 'late-reply'));
+  const end = later.findIndex(({ actor }) => actor === last.actor);
+  const held = later[end];
+  if (held?.connection === undefined) return undefined;
+  const isRival = ({ actor }: Exchange): boolean => actor === last.first?.[0];
+  const turn = later.slice(0, end).filter(isRival);
+  const stalled = last.kind === 'switch' ? later.slice(end).find(isRival) : turn.at(-1);
+  if (stalled?.connection !== held.connection || turn.some(({ role }) => role === 'response')) return undefined;
+  const index = exchanges.slice(0, from).findLastIndex(({ task }) => task === held.task);
+  const previous = exchanges[index];
+  // Only a store or a stub can hold a reply, and the deviations must stay in their order.
+  const canHold = previous && APPLIES_TO['late-reply'](previous) && !space.plan.testbed.services?.[previous.target];
+  if (!canHold || events.slice(events.indexOf(previous)).filter(({ kind }) => kind === 'deviation').length > 1)
+    return undefined;
+  const walk = new Walk(exchanges, schedule.order, space);
+  for (const each of exchanges.slice(0, index)) walk.pass(each);
+  return { kind: 'late-reply', first: last.first, ...walk.locate(previous) };
 }
 
 /** An actor that only polls in vain, or begins to wait for a job, changes nothing. Other branches cover what follows. */

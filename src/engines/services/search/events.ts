@@ -31,7 +31,6 @@ export type SearchEvent =
   | {
       readonly type: 'finding';
       readonly run: ServiceRun;
-      readonly needsTwoReplicas: boolean;
       readonly serialResults: ServicePlan['serialResults'];
     }
   /** A violation that needs no confirmation, because its cause is known. */

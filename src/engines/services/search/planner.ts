@@ -2,7 +2,7 @@
 
 import { exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
 import { programOf } from '../model/service-plan.ts';
-import { type Branch, branchesOf, type Space } from './branching.ts';
+import { type Branch, branchesOf, lateReplyOf, type Space } from './branching.ts';
 import { type Candidate, childPath, STAGE } from './frontier.ts';
 import { Likelihood } from './likelihood.ts';
 
@@ -46,7 +46,13 @@ export class Planner {
   }
 
   childrenOf(run: ServiceRun, parent: Omit<Candidate, 'schedule' | 'rank'>, costMax: number): Candidate[] {
-    return this.candidatesOf(run, branchesOf(run, this.space, costMax - parent.cost), parent);
+    const children = this.candidatesOf(run, branchesOf(run, this.space, costMax - parent.cost), parent);
+    const late = lateReplyOf(run, this.space);
+    if (late === undefined) return children;
+    // The deviation replaces the last one, so it adds no cost.
+    const schedule = { ...run.schedule, deviations: run.schedule.deviations.with(-1, late) };
+    const { cost, stage, path } = parent;
+    return [...children, { schedule, cost, stage, rank: 0, path: childPath(path, children.length) }];
   }
 
   private candidatesOf(

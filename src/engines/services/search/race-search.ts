@@ -130,14 +130,8 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
 
   override async report(executor: Executor, failing: ServiceRun): Promise<void> {
     const run = await this.withoutNeedlessFaults(executor, failing);
-    const isSchedule = run.violation?.kind !== 'regression';
     const serialResults = this.options.isKnown && (await this.resultsToRemember(executor, run));
-    this.emit({
-      type: 'finding',
-      run,
-      serialResults,
-      needsTwoReplicas: isSchedule && (await this.needsTwoReplicas(executor, run)),
-    });
+    this.emit({ type: 'finding', run, serialResults });
   }
 
   async resultsToRemember(executor: Executor, failing: ServiceRun): Promise<ServicePlan['serialResults']> {
@@ -189,14 +183,6 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
     if (attempt.violation?.kind !== violation?.kind || attempt.violation?.check !== violation?.check) return failing;
     const run = await this.runner.confirm(executor, attempt);
     return run.violation === undefined ? failing : run;
-  }
-
-  /** Whether the failing schedule passes if all actions use one replica. */
-  private async needsTwoReplicas(executor: Executor, { schedule }: ServiceRun): Promise<boolean> {
-    if (schedule.isShared || schedule.deviations.some(isFault) || !canShareReplica(this.plan)) return false;
-    const options = { purpose: 'confirmation', ...(schedule.deviations.length === 0 && A_DAY) } as const;
-    const { violation, pending } = await this.runner.attempt(executor, { ...schedule, isShared: true }, options);
-    return (violation ?? pending) === undefined;
   }
 
   /** A candidate's descendants stay in its shard. */

@@ -62,7 +62,6 @@ export class SearchRecord {
   /** The quiet period after which a serial order last changed data. No run ends earlier. */
   horizonMs = 0;
   /** The failing schedule passes if all actions use one replica. */
-  needsTwoReplicas = false;
   failure: { readonly run: ServiceRun; readonly index: number } | undefined;
   failures = 0;
   /** The run to report if none failed. */
@@ -179,7 +178,6 @@ export class SearchRecord {
         break;
       case 'finding':
         this.failure = { index: this.failure?.index ?? this.schedules, run: event.run };
-        this.needsTwoReplicas = event.needsTwoReplicas;
         break;
       case 'recurrence':
         break;

@@ -117,7 +117,7 @@ describe.each(['quick', 'full'] as const)('a %s search finds', (depth) => {
     const service: Service = { actions: [note(1), note(2)], never: ({ data }) => data.note1 === 2 };
     expect(resultOf(await search({ ...service, plan: { hasSeparateReplicas: true } }, { depth }))).toBe('holds');
     const record = await search(service, { depth });
-    expect(record).toMatchObject({ needsTwoReplicas: false, failure: { run: { schedule: { isShared: true } } } });
+    expect(record).toMatchObject({ failure: { run: { schedule: { isShared: true } } } });
     expect(
       exchangesOf(record.failure!.run.events)
         .map(({ actor }) => actor)
@@ -134,9 +134,8 @@ test('a mutex in memory protects only a single replica', async () => {
     memory.isBusy = 0;
   };
   const service = { actions: [guarded, guarded], finally: lostUpdate };
-  expect((await search(service)).needsTwoReplicas).toBe(true);
+  expect(resultOf(await search(service))).toBe('violated');
   expect(resultOf(await search({ ...service, plan: { hasOneReplica: true } }))).toBe('holds');
-  expect((await search({ ...service, actions: [increment, increment] })).needsTwoReplicas).toBe(false);
 });
 
 test('requests that block each other for ever are a violation', async () => {

@@ -106,7 +106,7 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
 
   /** Emits a confirmed violation as a finding. */
   async report(_executor: Executor, run: ServiceRun): Promise<void> {
-    this.emit({ type: 'finding', run, serialResults: undefined, needsTwoReplicas: false });
+    this.emit({ type: 'finding', run, serialResults: undefined });
   }
 
   protected readonly isWanted = ({ schedule }: Candidate): boolean => this.options.isWanted?.(schedule) ?? true;

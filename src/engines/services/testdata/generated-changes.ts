@@ -73,7 +73,7 @@ export async function judgeChange({ before, after, number }: ReturnType<typeof g
     cases,
     change: {
       isRequired: async () => true,
-      describeExisting: () => '',
+      describeViolation: () => '',
       occursInBase: async (subject, symptom, schedule) =>
         occursIn(await new BaseSearch(subject, { ...old.options, steps: current.options.steps }).lookFor(old.executor, symptom, schedule), symptom),
     },

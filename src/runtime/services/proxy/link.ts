@@ -31,6 +31,14 @@ const IMPLICIT_COMMIT: Statement = {
   verb: 'commit',
   ...NO_ACCESS,
 };
+const LATE_REPLY: Statement = {
+  template: 'late reply',
+  text: 'late reply',
+  isRead: true,
+  canFail: false,
+  verb: 'query',
+  ...NO_ACCESS,
+};
 const DELIVERED: Reply = {
   text: '',
   isTransient: false,
@@ -96,6 +104,8 @@ export class Link {
   private lastForwarded: Forwarded | undefined;
   private heldRequest: RoundTrip | undefined;
   private heldMessage: RoundTrip | undefined;
+  /** While this is present, the client gets no output. */
+  private heldReply: RoundTrip | undefined;
   private transaction: { readonly statements: Statement[]; hasEffect: boolean } = { statements: [], hasEffect: false };
 
   constructor(client: Socket, options: LinkOptions) {
@@ -122,10 +132,10 @@ export class Link {
     return this.forwarded[0]?.request;
   }
 
-  /** At most one round trip per direction. */
+  /** At most one round trip per direction, and a late reply. */
   held(): RoundTrip[] {
     this.heldRequest ??= this.holdRequest();
-    return [this.heldMessage, this.heldRequest].filter((each) => each !== undefined);
+    return [this.heldReply, this.heldMessage, this.heldRequest].filter((each) => each !== undefined);
   }
 
   cut(wantedTls = this.options.protocol.wantsTls === true): void {
@@ -209,6 +219,7 @@ export class Link {
       this.transaction.hasEffect ||= !first.expectsReply && !own.isRead;
       const onResults = (results: readonly Result[]): void =>
         onReply(this.replyOf(fate === 'error' ? { ...own, canFail: false } : own, results, isTail));
+      if (fate === 'hold-response') this.holdReply();
       if (fate === 'defer-commit') {
         invariant(deferred !== undefined, 'only a statement with canDeferCommit is deferred');
         this.executeUncommitted(deferred, onResults);
@@ -382,8 +393,20 @@ export class Link {
         this.receive(next, next.bytes);
       } else this.holdMessage(next.statement, next);
     }
+    if (this.heldReply !== undefined) return;
     if (this.output.length > 0 && this.client.writable) this.client.write(Buffer.concat(this.output));
     this.output = [];
+  }
+
+  /** The later replies of the connection wait behind this one. */
+  private holdReply(): void {
+    this.heldReply ??= this.roundTrip(LATE_REPLY, (fate, onReply) => {
+      this.heldReply = undefined;
+      if (fate !== 'lose-request')
+        onReply({ ...DELIVERED, hasEffect: false, isInTransaction: this.options.protocol.isInTransaction === true });
+      if (fate === 'hold-response') this.holdReply();
+      return fate === 'lose-request' || fate === 'lose-response' ? this.cut() : this.flush();
+    });
   }
 
   /** TCP loses a message only together with its connection. */

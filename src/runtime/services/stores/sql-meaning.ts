@@ -3,6 +3,7 @@
  * accepts all of SQLite or MariaDB. The tests compare the result with PostgreSQL's own parser.
  */
 import type { Clauses, Lock, Meaning, Verb } from '../../../kernel/services/statement.ts';
+import { sqlGuardsOf } from './guard-clauses.ts';
 
 const VERBS: readonly (readonly [RegExp, Verb])[] = [
   [/^(?:select|values|table)\b/, 'query'],
@@ -35,6 +36,7 @@ export function meaningOf(command: string): Meaning {
   const verb = verbOf(code);
   const clauses: Clauses = {
     lock: lockOf(code, command),
+    ...sqlGuardsOf(code, command, verb),
     conflict: conflictOf(code),
     subquery: subqueryOf(code, verb),
     ordering: ORDERING.test(code) ? [...command.matchAll(INEQUALITY)].flatMap((match) => match.slice(1)) : undefined,

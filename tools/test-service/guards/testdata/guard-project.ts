@@ -22,6 +22,10 @@ export interface Guard {
   readonly test?: { readonly stubs?: readonly string[] };
   /** The routes of force.cjs, and an expression that is true after the harm. */
   readonly force: { readonly first: string; readonly second: string; readonly crash?: true; readonly harm: string };
+  /** A second recording, which never reaches the refusal of the guard. `edit` replaces a text of the schema and the routes. */
+  readonly unreached: Partial<Pick<Guard, 'requests' | 'routes' | 'test'>> & { readonly edit?: readonly [string, string] };
+  /** The start of the id that the second recording reports. Without one, any recording shows the harm. */
+  readonly lost?: string;
   /** A part of the report. */
   readonly difference: string;
 }
@@ -33,6 +37,13 @@ export const GUARDS: Guard[] = readdirSync(here('tables')).flatMap((name) => {
   const { rows } = parse(readFileSync(here(`tables/${name}`), 'utf8'), { merge: true });
   return rows.map((row: Guard) => ({ ...row, store, name: `${store}: ${row.name}` }));
 });
+
+/** Untested code would withhold `holds` by itself. */
+export function withSecondRecording(row: Guard): Guard {
+  const { edit, ...overrides } = row.unreached;
+  const edited = edit ? JSON.parse(JSON.stringify(row).replaceAll(...edit)) : row;
+  return { ...edited, ...overrides, test: { ...row.test, ...overrides.test, scan: { untested: 'report' } } };
+}
 
 /** The read and the write of an unrelated lost update. They precede the first route. */
 const OLD_BUG: Partial<Record<StoreName | 'sql', readonly [string, string]>> = {

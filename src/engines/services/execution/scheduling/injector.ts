@@ -99,6 +99,9 @@ export class Injector {
       case 'split':
         await release('defer-commit');
         return this.switchAway(deviation, choice);
+      case 'late-reply':
+        await release('hold-response');
+        return this.switchAway(deviation, choice);
       case 'split-batch': {
         const splitAfter = point.splitPoints?.find((count) => count === deviation.splitAfter);
         if (splitAfter === undefined) return this.deliver(point, choice);

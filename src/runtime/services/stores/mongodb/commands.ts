@@ -3,6 +3,7 @@ import { crc32 } from 'node:zlib';
 import type { Document } from 'bson';
 import type { Clauses, Statement, Verb } from '../../../../kernel/services/statement.ts';
 import type { Result } from '../../proxy/protocol.ts';
+import { filterConditionsOf } from '../guard-clauses.ts';
 import { ROWS_SHOWN, walkTree } from '../sql-statement.ts';
 
 const TEXT_LENGTH_MAX = 600;
@@ -32,7 +33,7 @@ export function statementOf(command: Document): Statement | undefined {
   const keys = Object.keys(filter ?? {}).join(', ');
   return {
     verb: isRead ? 'query' : verbOfWrite(name),
-    clauses: clausesOf({ ...fields, documents: [] }),
+    clauses: { ...clausesOf({ ...fields, documents: [] }), conditions: filterConditionsOf(filter) },
     template: keys === '' ? head : `${head} by ${keys}`,
     text: `${head} ${toJson(fields).slice(0, TEXT_LENGTH_MAX)}`,
     isRead,

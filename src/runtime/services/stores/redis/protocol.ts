@@ -2,10 +2,11 @@
 
 import { createHash } from 'node:crypto';
 import { type RespValue, readResp, writeCommand } from '../../../../kernel/resp.ts';
-import type { Meaning, Statement } from '../../../../kernel/services/statement.ts';
+import type { Condition, Meaning, Statement } from '../../../../kernel/services/statement.ts';
 import { BINARY, printable } from '../../proxy/printable.ts';
 import type { Protocol, Request, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { joinAccess, joinMeanings, NO_ACCESS } from '../../proxy/statements.ts';
+import { scriptConditionsOf } from '../guard-clauses.ts';
 import { CommandTable, listOf, textOf } from './commands.ts';
 import { redisStandby } from './standby.ts';
 
@@ -44,14 +45,14 @@ const FAILING: RedisRequest = {
 /** Returns a factory of codecs for one server, given its reply to `COMMAND`. */
 export function createRedisCodec(commandReply: RespValue): () => Protocol {
   const commands = new CommandTable(commandReply);
-  const scripts = new Set<string>();
+  const scripts = new Map<string, Condition[]>();
   return () => new RedisProtocol(commands, scripts);
 }
 
 class RedisProtocol implements Protocol<RedisRequest> {
   readonly failing = FAILING;
   private readonly commands: CommandTable;
-  private readonly scripts: Set<string>;
+  private readonly scripts: Map<string, Condition[]>;
   /** Present between `MULTI` and `EXEC`. */
   private queued: RedisRequest[] | undefined;
   /** The confirmed channels, by the command that subscribed to them. No set is empty. */
@@ -61,8 +62,8 @@ class RedisProtocol implements Protocol<RedisRequest> {
   /** The number of channels of the current request that the server has confirmed. */
   private confirmed = 0;
 
-  /** `scripts` has the digests of the scripts that the server knows, and is shared by its connections. */
-  constructor(commands: CommandTable, scripts: Set<string>) {
+  /** `scripts` has the conditions of the server's scripts by digest, and is shared by its connections. */
+  constructor(commands: CommandTable, scripts: Map<string, Condition[]>) {
     this.commands = commands;
     this.scripts = scripts;
   }
@@ -77,7 +78,7 @@ class RedisProtocol implements Protocol<RedisRequest> {
     if (name === '') return { bytes: own, expectsReply: false };
     const script = name === 'EVAL' ? words[1] : name === 'SCRIPT' ? words[2] : undefined;
     const digest = script && createHash('sha1').update(script).digest('hex');
-    if (digest !== undefined) this.scripts.add(digest);
+    if (digest !== undefined) this.scripts.set(digest, scriptConditionsOf(String(script)));
     const request = emulate(own.length, name, args) ?? this.requestOf(own, name, args, digest);
     if (['EXEC', 'DISCARD', 'RESET'].includes(name)) this.queued = undefined;
     else if (name === 'MULTI') this.queued ??= [];
@@ -170,7 +171,9 @@ class RedisProtocol implements Protocol<RedisRequest> {
       text: shown.join(' '),
       canFail: !isQueued && !SUBSCRIBE.test(name),
       ...this.accessOf(name, args),
-      ...(SCRIPT.test(name) && { clauses: { lock: KEY_LOCK, script: digest } }),
+      ...(SCRIPT.test(name) && {
+        clauses: { lock: KEY_LOCK, script: digest, conditions: this.scripts.get(digest ?? '') },
+      }),
     };
     const timeoutMs = isQueued ? Number.NaN : Number(timeoutOf(name, args)) * (name.startsWith('XREAD') ? 1 : 1_000);
     return {
@@ -190,7 +193,7 @@ class RedisProtocol implements Protocol<RedisRequest> {
     if (name === 'PSUBSCRIBE') return { isRead: true, verb: 'subscribe' };
     if (SUBSCRIBE.test(name)) return { isRead: true, verb: 'subscribe', reads: args, writes: [] };
     if (name === 'PUBLISH') return { verb: 'write', isRead: false, reads: [], writes: args.slice(0, 1) };
-    if (name === 'WATCH') return { verb: 'query', isRead: true, reads: args, writes: [] };
+    if (name === 'WATCH') return { verb: 'query', isRead: true, reads: args, writes: [], clauses: { lock: KEY_LOCK } };
     if (['MULTI', 'DISCARD', 'TIME'].includes(name)) return { verb: 'query', isRead: true, ...NO_ACCESS };
     if (name !== 'EXEC') {
       const access = this.commands.accessOf([name, ...args]);

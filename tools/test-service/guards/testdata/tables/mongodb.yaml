@@ -1,5 +1,7 @@
 rows:
   - name: a unique index
+    unreached: { edit: ["mail: 'a'", 'mail: crypto.randomUUID()'] }
+    lost: lost-constraint-users
     routes:
       start: "await mongo().collection('users').createIndex({ mail: 1 }, { unique: GUARD });"
       join: |
@@ -11,6 +13,8 @@ rows:
     force: { first: join, second: join, harm: both }
     difference: no longer has unique mail_1
   - name: a version in the filter
+    unreached: { edit: ['n: 1', 'n: 50'] }
+    lost: lost-condition-stock
     routes:
       start: &stock "await mongo().collection('stock').updateOne({ _id: 1 }, { $setOnInsert: { n: 1 } }, { upsert: true });"
       sell: |
@@ -23,6 +27,8 @@ rows:
     force: { first: sell, second: sell, harm: both }
     difference: writes stock
   - name: a transaction
+    unreached: { edit: ['n: 1', 'n: 50'] }
+    lost: lost-transaction-stock
     routes:
       start: *stock
       sell: |

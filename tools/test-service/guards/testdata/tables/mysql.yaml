@@ -3,6 +3,8 @@ services:
     schema: create table stock (id int primary key, n int); insert into stock values (1, 1);
     requests: [{ post: /sell }]
     force: { first: sell, second: sell, harm: both }
+    unreached: { edit: ['(1, 1)', '(1, 50)'] }
+    lost: lost-constraint-stock
   - &checked-sale
     <<: *stock
     routes:
@@ -14,6 +16,7 @@ services:
 rows:
   - <<: *stock
     name: a conditional update
+    lost: lost-condition-stock
     routes:
       sell: |
         if ((await sql('select n from stock'))[0].n < 1) return 409;
@@ -23,6 +26,7 @@ rows:
     difference: without `where n > ?`
   - <<: *stock
     name: a level for the next transaction
+    lost: lost-isolation-level-stock
     routes:
       sell: |
         await sql('set transaction isolation level GUARD');
@@ -40,6 +44,8 @@ rows:
     guard: [check (n >= 0), '']
     difference: no longer has check
   - name: a transaction around two writes
+    unreached: { test: { faults: [] } }
+    lost: lost-transaction-accounts
     schema: create table accounts (id int primary key, n int); insert into accounts values (1, 100), (2, 0);
     routes:
       move: |
@@ -61,6 +67,8 @@ rows:
     guard: [unsigned, '']
     difference: unsigned
   - name: ON UPDATE RESTRICT
+    unreached: { requests: [{ post: /sign }] }
+    lost: lost-constraint-contracts
     schema: |
       create table plans (price int primary key); insert into plans values (10);
       create table contracts (price int, foreign key (price) references plans (price) on update GUARD);

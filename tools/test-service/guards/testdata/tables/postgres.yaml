@@ -19,6 +19,8 @@ services:
     requests: [{ post: /borrow }, { post: /close, status: 409 }]
     force: { first: borrow, second: close, harm: both }
     difference: isolation level read committed instead of serializable
+    unreached: { requests: [{ post: /borrow }] }
+    lost: lost-isolation-level
   # The application checks first, and the schema decides a race.
   - &booking
     routes:
@@ -28,6 +30,8 @@ services:
         await sql("insert into bookings values (1, '[1,3)')");
     requests: [{ post: /book }]
     force: { first: book, second: book, harm: both }
+    unreached: { routes: { book: "await sql(`insert into bookings values (null, 'empty')`);" } }
+    lost: lost-constraint-bookings
   - &parent
     routes:
       close: |
@@ -42,11 +46,14 @@ services:
       create table loans (account int GUARD);
     requests: [{ post: /borrow }, { post: /close, status: 409 }]
     force: { first: close, second: borrow, harm: both }
+    unreached: { requests: [{ post: /borrow }] }
+    lost: lost-constraint-loans
   - &charge
     schema: create table orders (paid bool); insert into orders values (false);
     requests: [{ post: /pay }]
     force: { first: pay, second: pay, crash: true, harm: effects.bank.size > 1 }
     test: { stubs: [bank], faults: [loss] }
+    unreached: { requests: [{ post: /pay }, { post: /pay, status: 200 }] }
 
 rows:
   - <<: *loans
@@ -59,9 +66,19 @@ rows:
       - await sql('begin')
   - <<: *loans
     name: an advisory lock
+    lost: lost-lock-advisory-locks
     guard: ["await sql('begin'); await sql('select pg_advisory_xact_lock(1)')", "await sql('begin')"]
     difference: advisory locks
   - name: a row lock
+    unreached:
+      edit: ['(100)', '(5000)']
+      routes:
+        withdraw: |
+          await sql('begin');
+          if ((await sql('select balance from accounts GUARD'))[0].balance < 30) return 409;
+          await sql('update accounts set balance = balance - 30');
+          await sql('commit');
+    lost: lost-lock-accounts
     schema: create table accounts (balance int); insert into accounts values (100);
     routes:
       withdraw: |
@@ -81,6 +98,7 @@ rows:
     difference: no longer has unique
   - <<: *booking
     name: the body of a trigger
+    unreached: { routes: { book: "await sql('update visits set n = n + 1');" } }
     schema: |
       create table bookings (room int, days int4range);
       create function refuse() returns trigger language plpgsql as $$ begin GUARD return new; end $$;
@@ -117,6 +135,8 @@ rows:
     guard: ['{ "Idempotency-Key": "order-1" }', '{}']
     difference: retry.json
   - name: a commit before the response with the id
+    unreached: { requests: [{ post: /create }] }
+    lost: lost-early-commit-notes
     schema: create table notes (id serial);
     routes:
       create: |
@@ -129,6 +149,7 @@ rows:
     force: { first: create, second: show, harm: followsResponse && b === 404 }
     difference: after its response
   - name: a commit before the enqueueing
+    unreached: { requests: [{ post: /order }, { post: /order }] }
     schema: create table orders (sent bool); create table jobs (id serial);
     routes:
       order: |
@@ -162,6 +183,8 @@ rows:
         await sql('commit');
     guard: [serializable, read committed]
   - name: a level in the options of the connection
+    unreached: { edit: [values (1), values (50)] }
+    lost: lost-isolation-level-stock
     schema: create table stock (n int); insert into stock values (1);
     routes:
       sell: |
@@ -187,6 +210,7 @@ rows:
     difference: no longer has not null
   - <<: *loans
     name: the mode of a row lock
+    lost: lost-lock-accounts
     guard:
       - await sql('begin'); await sql('select from accounts for update')
       - await sql('begin'); await sql('select from accounts for key share')

@@ -6,6 +6,13 @@ services:
 rows:
   - <<: *deposit
     name: a condition in a script
+    unreached:
+      routes:
+        deposit: |
+          const script = "GUARD return redis.call('incrby', KEYS[1], 10)";
+          const balance = Number(await redis().get('balance'));
+          if (balance > 5000 || !(await redis().eval(script, 1, 'balance', balance))) return 409;
+    lost: lost-condition-balance
     routes:
       deposit: |
         const balance = Number(await redis().get('balance'));
@@ -16,6 +23,9 @@ rows:
     difference: with another script
   - <<: *deposit
     name: a lock with SET NX
+    unreached:
+      edit: ["await redis().set('balance', balance + 10)", "if (balance < 5000) await redis().incrby('balance', 10)"]
+    lost: lost-lock-lock
     routes:
       deposit: |
         if (!(await redis().set('lock', 1, 'PX', 30000, GUARD))) return 409;
@@ -27,6 +37,8 @@ rows:
     difference: writes lock
   - <<: *deposit
     name: WATCH
+    unreached: { edit: ["set('balance', balance + 10)", "incrby('balance', 10)"] }
+    lost: lost-lock-balance
     routes:
       deposit: |
         const own = redis().duplicate();

@@ -1,5 +1,7 @@
 rows:
   - name: a commit before the response
+    unreached: { requests: [{ post: /remove }] }
+    lost: lost-early-commit-notes
     schema: create table notes (id int); insert into notes values (1);
     routes:
       remove: |
@@ -12,6 +14,8 @@ rows:
     force: { first: remove, second: show, harm: followsResponse && b === 200 }
     difference: after its response
   - name: PRAGMA foreign_keys
+    unreached: { requests: [{ post: /borrow }] }
+    lost: lost-constraint-loans
     schema: |
       create table accounts (id int primary key); insert into accounts values (1);
       create table loans (account int references accounts);
@@ -30,6 +34,7 @@ rows:
     force: { first: close, second: borrow, harm: both }
     difference: foreign_keys = off instead of on
   - name: an upsert that adds
+    unreached: { requests: [{ post: /add }, { post: /add }] }
     schema: create table totals (id int primary key, n int);
     routes:
       add: |
@@ -41,6 +46,8 @@ rows:
     force: { first: add, second: add, harm: "(await sql('select n from totals'))[0].n === 5" }
     difference: writes totals without `n +`
   - name: BEGIN IMMEDIATE
+    unreached: { edit: [values (1), values (50)] }
+    lost: lost-transaction-stock
     schema: create table stock (n int); insert into stock values (1);
     routes:
       sell: |
@@ -55,6 +62,8 @@ rows:
     force: { first: sell, second: sell, harm: both }
     difference: POST /sell now reads stock
   - name: a trigger that aborts
+    unreached: { edit: [values (1), values (50)] }
+    lost: lost-constraint-stock
     schema: create table stock (n int); insert into stock values (1); GUARD
     routes:
       sell: |

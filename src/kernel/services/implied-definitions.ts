@@ -1,0 +1,66 @@
+/** Compares constraints, triggers and routines by the rows that they reject, from the server's own definitions. */
+import { canRefuse } from './guard-keywords.ts';
+import type { Definition } from './migration.ts';
+
+/** `keywords` are the guard keywords of a trigger or a routine. */
+type Part = Pick<Definition, 'kind' | 'text' | 'columns'> & { readonly keywords?: readonly string[] };
+
+const TOKEN = /'(?:[^']|'')*'|[\p{L}\w$]+|[<>=!&|~+*/-]+/gu;
+const CAST = /::[\w ]+?(?:\[\])?(?=[),]| [^\w ]| AND | OR |$)/g;
+/** These words of a unique constraint or index do not change which rows it rejects. */
+const INDEX_WORDS = /^(?:primary|unique|key|index|using|btree|asc|desc|background|true|-|\d+)$/;
+const DEFAULT_ACTION = / on (?:delete|update) (?:restrict|no action)/g;
+const ACTION = / on (?:delete|update) (?:cascade|set null|set default)/g;
+
+export function rejectsRows({ kind, text, keywords = [] }: Part): boolean {
+  if (kind === 'trigger') return keywords.some(canRefuse);
+  if (kind === 'column') return /\bunsigned\b/i.test(text);
+  return ['unique', 'check', 'foreign key', 'exclusion', 'not null'].includes(kind);
+}
+
+/** Whether the `others`, which have the table and the kind of `part`, reject every row that it rejects. */
+export function implies(others: readonly Part[], part: Part, rename: (word: string) => string): boolean {
+  const tokensOf = (text: string): string[] => text.replace(CAST, '').toLowerCase().match(TOKEN)?.map(rename) ?? [];
+  const textOf = ({ text }: Part): string => tokensOf(text).join(' ').replace(' not valid', '');
+  switch (part.kind) {
+    case 'trigger':
+    case 'body':
+      return (
+        subtract(
+          part.keywords ?? [],
+          others.flatMap(({ keywords = [] }) => keywords),
+        ).length === 0
+      );
+    case 'unique':
+      return others.some((other) => isStricterKey(textOf(other), textOf(part), part.columns ?? []));
+    case 'check': {
+      const termsOf = (each: Part): string[] => textOf(each).replace('check ', '').split(' and ');
+      return termsOf(part).every((term) => others.flatMap(termsOf).includes(term));
+    }
+    case 'foreign key': {
+      const own = textOf(part).replace(DEFAULT_ACTION, '');
+      return others.some((each) => [own, own.replace(ACTION, '')].includes(textOf(each).replace(DEFAULT_ACTION, '')));
+    }
+    case 'exclusion':
+      return others.some((each) => tokensOf(each.text).sort().join() === tokensOf(part.text).sort().join());
+    default:
+      return others.some(({ columns }) => columns?.join() === part.columns?.join());
+  }
+}
+
+/** A key is at least as strict as another if it has no further column, and no other predicate. */
+function isStricterKey(text: string, other: string, columns: readonly string[]): boolean {
+  const [[key = '', predicate], [otherKey = '', otherPredicate]] = [text.split(' where '), other.split(' where ')];
+  const [own = [], old = []] = [key, otherKey].map((each) => each.split(' ').filter((word) => !INDEX_WORDS.test(word)));
+  return (
+    (predicate === undefined || predicate === otherPredicate) &&
+    subtract(own, old).length === 0 &&
+    subtract(old, own).every((word) => columns.some((column) => column.toLowerCase() === word))
+  );
+}
+
+/** Removes one occurrence for each of the `others`. */
+function subtract(words: readonly string[], others: readonly string[]): string[] {
+  const countIn = (list: readonly string[], word: string): number => list.filter((each) => each === word).length;
+  return words.filter((word, index) => countIn(words.slice(0, index + 1), word) > countIn(others, word));
+}
