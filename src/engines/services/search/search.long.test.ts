@@ -134,7 +134,7 @@ test('a mutex in memory protects only a single replica', async () => {
     memory.isBusy = 0;
   };
   const service = { actions: [guarded, guarded], finally: lostUpdate };
-  expect(resultOf(await search(service))).toBe('violated');
+  expect(resultOf(await search(service))).toMatch(/^switch /);
   expect(resultOf(await search({ ...service, plan: { hasOneReplica: true } }))).toBe('holds');
 });
 

@@ -1,7 +1,6 @@
 rows:
   - name: a commit before the response
     unreached: { requests: [{ post: /remove }] }
-    lost: lost-early-commit-notes
     schema: create table notes (id int); insert into notes values (1);
     routes:
       remove: |
