@@ -154,3 +154,21 @@ test("the manual's example for Supabase supplies the object that the result name
   const { verdict, summary } = await migrateFolder(old, changes, parse(yaml));
   expect([verdict, summary]).toEqual(['holds', expect.stringContaining('as Supabase does')]);
 });
+
+const ATOMIC = "create function one() returns text language sql begin atomic select 1; select 'é;'; end;";
+
+test.each([
+  ['lock table notes; alter table notes add n int;', 'violated', 'can only be used in transaction blocks'],
+  ['alter table notes add n int; create index concurrently on notes (n);', 'violated', 'within a pipeline'],
+  ['create index concurrently on notes (id); alter table notes add n int;', 'holds', ''],
+  [`begin; lock table notes; ${ATOMIC} grant select on notes to reader; commit; -- Done.`, 'holds', ''],
+  ['alter table notes add n int; -- Drafts.\ndelete from notes where body is null', 'unknown', 'deleted:notes'],
+  ['alter table notes add n int; update notes set n = 1;', 'holds', 'blocks reads and writes of notes while it scans'],
+])('Supabase sends a file as one pipeline: %s', async (sql, verdict, part) => {
+  const report = await migrateFolder(
+    { '../supabase/migrations/1_a.sql': 'create table notes (id int primary key, body text);' },
+    { '../supabase/migrations/2_b.sql': sql },
+    { postgres: 'supabase/migrations/' },
+  );
+  expect([report.verdict, `${report.summary} ${report.exception}`]).toEqual([verdict, expect.stringContaining(part)]);
+});

@@ -1,4 +1,4 @@
-/** The Supabase CLI, as read from its `pkg/migration`: a file has one implicit transaction. No test runs the real tool. */
+/** The Supabase CLI, as read from `ExecBatch` in its `pkg/migration`: a file is one pipeline. No test runs the real tool. */
 import { NUMBERED, type Tool, versioned, whole } from './tool.ts';
 
 export const SUPABASE: Tool = {
@@ -9,7 +9,7 @@ export const SUPABASE: Tool = {
     (name) =>
       home.endsWith('/supabase/migrations') && NUMBERED.test(name),
   list: ({ names }) => versioned(names, NUMBERED),
-  parse: ({ text }) => whole(text, 'query'),
+  parse: ({ text }) => whole(text, 'pipeline'),
   byteOrderMark: 'none',
 };
 

@@ -16,9 +16,10 @@ export interface Section {
   /**
    * - `statement`: autocommit.
    * - `query`: the section is one query, which only PostgreSQL runs in an implicit transaction.
+   * - `pipeline`: the statements are sent together in PostgreSQL's extended protocol.
    * - `file`, `run`: an explicit transaction around the section, or around all pending files.
    */
-  readonly scope: 'statement' | 'query' | 'file' | 'run';
+  readonly scope: 'statement' | 'query' | 'pipeline' | 'file' | 'run';
 }
 
 export function sqlOf({ sections }: Pick<Script, 'sections'>, encoding: 'latin1' | 'utf8' = 'latin1'): string {

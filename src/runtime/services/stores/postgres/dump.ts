@@ -56,7 +56,11 @@ export function adaptScript(text: string): string {
 
 /** The statements of a script, each on one line. */
 export function statementsOf(text: string): string[] {
-  return [...splitScript(text)].filter(isStatement).map(collapse);
+  return rawStatementsOf(text).map(collapse);
+}
+
+export function rawStatementsOf(text: string): string[] {
+  return [...splitScript(text)].filter(isStatement);
 }
 
 export function fitsTransaction(text: string): boolean {

@@ -11,7 +11,7 @@ import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import type { Login } from '../login.ts';
-import { type Script, withTransactions } from '../script.ts';
+import { type Script, sqlOf, withTransactions } from '../script.ts';
 import {
   type Database,
   type ExportedTable,
@@ -32,6 +32,7 @@ import { createForeignViews, exportTables, readForeignTables } from './foreign-t
 import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
 import { rejectMissingExtension, rejectMissingObject } from './missing-object.ts';
+import { pipelineClient } from './pipeline-client.ts';
 import { probePostgresWrites } from './probe-writes.ts';
 import { loadPostgresCodec, ServerFacts } from './protocol.ts';
 import { PostgresReplica } from './replica.ts';
@@ -152,7 +153,13 @@ class Postgres implements Database {
     });
   }
 
-  scriptClient(scripts: readonly Script[], { DATABASE_URL = '' }: Variables): ScriptClient {
+  scriptClient(scripts: readonly Script[], variables: Variables): ScriptClient {
+    if (scripts[0]?.sections[0]?.scope === 'pipeline')
+      return pipelineClient(
+        scripts.map((each) => sqlOf(each)),
+        variables,
+      );
+    const { DATABASE_URL = '' } = variables;
     const files = scripts.flatMap((script) =>
       script.sections.map(({ sql, scope }) => ({
         scope,
