@@ -91,6 +91,8 @@ function complaintOf({ verdict, upgrade, summary }: Answer, countsTimeout = fals
   if (work) return `${work.work} under ${work.lock}`;
   if (verdict === 'violated') return 'the migration fails';
   if (untested.length > 0) return `untested ${untested.map(({ id }) => id).join()}`;
+  const failed = upgrade.migration?.tightened.flatMap(({ id }) => id ?? []) ?? [];
+  if (failed.length > 0) return failed.join();
   if (verdict === 'unknown') return removed.length > 0 ? `removes ${removed.join()}` : `deletes from ${deleted.join()}`;
   const waits =
     countsTimeout && locks.find(({ blocks, lock_timeout: hasTimeout }) => blocks !== 'schema changes' && !hasTimeout);

@@ -55,7 +55,8 @@ async function answerOf({ verdict, upgrade }: Answer, client: pg.Client): Promis
     failing_values: failing = [],
   } = upgrade?.migration ?? {};
   if (verdict === 'unknown' && deleted.length + overwritten.length > 0) return 'loss';
-  if (verdict !== 'holds') return untested.length > 0 ? 'untested' : verdict;
+  const hasFailed = [...tightened, ...failing].some(({ id }) => id !== undefined);
+  if (untested.length > 0 || (verdict !== 'holds' && !hasFailed)) return untested.length > 0 ? 'untested' : verdict;
   for (const { query } of [...tightened, ...failing]) {
     const findsRows = await client.query(query).then(
       ({ rows }) => rows.length > 0,
@@ -63,7 +64,7 @@ async function answerOf({ verdict, upgrade }: Answer, client: pg.Client): Promis
     );
     if (findsRows) return 'query';
   }
-  return 'holds';
+  return verdict;
 }
 
 async function outcomeOf({ migration, columns }: ComposedMigration, client: pg.Client): Promise<Outcome> {

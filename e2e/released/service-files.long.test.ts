@@ -44,9 +44,10 @@ testRelease('a7655a1c', [
   // The accepted finding has hidden another one.
   ['upgrade/accepted', 'scan requests.yaml --file accepted.yaml --upgrade-from deployed --threads 1', 1],
   ['migration/strict', 'scan --upgrade-from deployed --strict', 1],
-  ['migration/accepted', 'test accepted.yaml', 0],
   ['lines/hold', 'test --scenario hold.scenario.yaml', 1],
 ]);
+
+testRelease('a7655a1c', [['migration/accepted', 'test accepted.yaml', 0]], supplyRows);
 
 testRelease('e0db70a4', [
   ['scan/saved', 'test quorate-findings --threads 1', 1],
@@ -106,4 +107,10 @@ function contractOf({ verdict, basis, findings, replay, tests, scan, upgrade }: 
     ...(upgrade && { safeOrder: upgrade.safe_order, rollback: upgrade.rollback }),
     ...(upgrade?.findings && { ids: upgrade.findings.map(({ id }) => id), accepted: upgrade.accepted }),
   };
+}
+
+/** A generated NULL now fails this migration, so the test supplies its own rows. */
+function supplyRows(cwd: string): void {
+  writeFileSync(join(cwd, 'rows.sql'), 'insert into users values (2, 40, null);');
+  writeFileSync(join(cwd, 'accepted.yaml'), '  rows: rows.sql\n', { flag: 'a' });
 }

@@ -33,6 +33,11 @@ const lock = z.object({
   lock_timeout: z.boolean().describe('Whether the session limits its wait for a lock.'),
 });
 
+const failure = {
+  id: z.string().optional().describe('List it under upgrade.accepted to accept the failure.'),
+  error: z.string().optional().describe("The server's error, if the migration failed on such a row."),
+};
+
 const migration = z.object({
   removed: names.describe('The objects and their parts that are dropped or disabled, or renamed for their callers.'),
   definitions: z
@@ -57,7 +62,8 @@ const migration = z.object({
     .optional()
     .describe('The writes that succeeded only before the migration.'),
   required: names.describe('The columns to which an insert must now give a value.'),
-  missing: names.describe('The tables and columns that only a new database has.'),
+  missing: names.describe('The objects and parts that only a new database has.'),
+  leftover: names.optional().describe('The columns and parts that a new database lacks.'),
   deleted: names.describe('The tables that have fewer rows.'),
   overwritten: names.describe('The columns in which a row has lost its value.'),
   untested: z
@@ -84,15 +90,17 @@ const migration = z.object({
         target: z.string().describe('The table and columns.'),
         change: z.string().describe('The new constraint or type.'),
         query: z.string().describe('Finds the offending rows before the migration. A cast fails at the first.'),
+        ...failure,
       }),
     )
-    .describe('The changes that existing rows may violate.'),
+    .describe('The changes that existing rows may violate, unless the migration repairs those rows.'),
   failing_values: z
     .array(
       z.object({
         target: z.string().describe('The table and column.'),
         value: z.string().describe('The generated value.'),
         query: z.string().describe('Finds that value, or the extremes of the column.'),
+        ...failure,
       }),
     )
     .optional()

@@ -200,9 +200,13 @@ export const REASON_CODES = {
     cause: 'The migration removes, requires, deletes, overwrites, breaks or omits something that no request needed.',
     fix: 'Record a request that uses it, or list the id under `upgrade.accepted`.',
   },
+  'upgrade/fails_on_rows': {
+    cause: 'The migration failed on a row that the old schema permits.',
+    fix: 'Repair such rows in the migration, or run the query in production and accept the id.',
+  },
   'upgrade/untested_rows': {
     cause:
-      'A table could not be filled, the migration failed on ordinary generated rows, or a statement that deletes or overwrites changed none.',
+      'A table could not be filled, the migration failed on ordinary generated rows, or one of its queries, deletions or updates matched none.',
     fix: 'Supply rows with `upgrade.rows`, or list the id under `upgrade.accepted`.',
   },
   'upgrade/unknown_tool': {

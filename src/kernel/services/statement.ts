@@ -134,6 +134,8 @@ export interface Reply {
   readonly isTransient: boolean;
   readonly isError: boolean;
   readonly isDeadlock: boolean;
+  /** The statement returned and changed no row. */
+  readonly isEmpty?: true;
   /** False only if the statement certainly changed nothing. */
   readonly hasEffect: boolean;
   readonly isInTransaction: boolean;

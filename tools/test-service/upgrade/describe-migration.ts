@@ -1,8 +1,8 @@
 /** The sentences and the result field about the catalog, the rows and the locks of a migration. */
 
-import type { Tightening } from '../../../src/engines/services/model/migration-effects.ts';
 import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts';
 import type { LockReport } from '../../../src/engines/services/oracles/lock-reports.ts';
+import type { OpenRule } from '../../../src/engines/services/upgrade/check-rows.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
@@ -13,7 +13,7 @@ import { parseStoreName } from '../../../src/kernel/services/service-names.ts';
 import { arg, type Text, text } from '../../../src/kernel/text.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { MigrationDetails } from '../../testing/upgrade-schema.ts';
-import { type Blocking, listedTables, type MigrationReview, nameOf, type Risk } from './review-migration.ts';
+import { type Blocking, listedTables, type MigrationReview, nameOf, objectOf, type Risk } from './review-migration.ts';
 
 const STATEMENT_LENGTH_MAX = { sentence: 80, field: 1_000 };
 const VALUE_LENGTH_MAX = 30;
@@ -39,7 +39,7 @@ const SAFE_FORMS: Readonly<Record<Operation, string>> = {
 };
 
 const RISKS: Readonly<
-  Record<Exclude<Risk['kind'], 'untested'>, readonly [change: (names: string) => string, condition: string]>
+  Record<Exclude<Risk['kind'], 'untested' | 'failed'>, readonly [change: (names: string) => string, condition: string]>
 > = {
   removed: [(names) => `The migration removes ${names}`, 'the old code does not use that'],
   required: [
@@ -55,9 +55,10 @@ const RISKS: Readonly<
     'your deployment applies it anyway',
   ],
   missing: [
-    (names) => `The migration does not create ${names}, which a new database has`,
-    'the new code does not use that',
+    (names) => `The migration does not create ${names} as a new database has it`,
+    'the new code does not need that',
   ],
+  leftover: [(names) => `The migration keeps ${names}, which a new database lacks`, 'that is intended'],
 };
 
 export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
@@ -69,7 +70,15 @@ export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
   ].map((own) => {
     const first = itemAt(own, 0);
     const names = listOf(own.map(phraseOf));
-    const accept = `set upgrade: { accepted: [${own.map(({ id }) => JSON.stringify(id)).join(', ')}] }`;
+    const ids = [...new Set(own.map(({ id }) => JSON.stringify(id)))];
+    const accept = `set upgrade: { accepted: [${ids.join(', ')}] }`;
+    if (first.kind === 'failed')
+      return {
+        code: 'upgrade/fails_on_rows',
+        isMet: false,
+        missing: `The migration fails on rows that the old schema permits, at ${names}${evidenceOf(first)}`,
+        remedy: `repair such rows in the migration, or check production with ${own.length > 1 ? 'the queries of this report' : `"${first.query}"`} and ${accept}`,
+      };
     if (first.kind === 'untested' || first.isUntested)
       return {
         code: 'upgrade/untested_rows',
@@ -106,6 +115,10 @@ function describeUntested(risk: Risk, names: string): string {
       return `The migration changes columns of ${names} that had only NULL in the test (${detail})`;
     case 'failure':
       return `The migration fails on generated rows of ${names} (${detail})`;
+    case 'empty query':
+      return `No row of the test matched ${names}, so the migration's code for such rows did not run${evidenceOf(risk)}`;
+    case 'too many rules':
+      return `The migration has more than ${detail} new rules, so some on ${names} got no violating row`;
   }
 }
 
@@ -187,10 +200,12 @@ export function safeFormsOf({ locks }: Blocking): string[] {
 export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview): string[] {
   const { effects, plan, migration, rows } = record;
   if (effects === undefined) return [];
-  const [tightened, trace] = [tighteningsOf(record), rows?.locks ?? effects.locks];
+  const trace = rows?.locks ?? effects.locks;
+  const undecided = rulesOf(record).filter(({ error }) => error === undefined);
+  const tightened = undecided.filter(({ kind }) => kind !== 'value');
   const overwritten = rows ? [] : effects.overwritten;
   const waiting = locks.filter(({ blocks, hasLockTimeout }) => blocks !== 'schema changes' && !hasLockTimeout);
-  const failing = failingValuesOf(record).map(({ target, value }) => `${value} in ${target}`);
+  const failing = undecided.flatMap((each) => (each.kind === 'value' ? `${each.detail} in ${targetOf(each)}` : []));
   const unknown = unknownTables(record);
   const replaced = effects.definitions.flatMap(({ table, name, kind, before, after = before, isRemoval }) =>
     after === before || isRemoval || kind === 'column'
@@ -226,15 +241,21 @@ export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview
   ];
 }
 
-function tighteningsOf({ effects, rows }: UpgradeRecord): Tightening[] {
-  return [...(effects?.tightened ?? []), ...(rows?.tightened.filter(({ kind }) => kind !== 'value') ?? [])];
+function rulesOf({ effects, rows }: UpgradeRecord): readonly OpenRule[] {
+  return rows?.rules ?? effects?.tightened ?? [];
 }
 
-/** A guard or an overflow refuses these values, although the new schema permits them. */
-function failingValuesOf({ rows }: UpgradeRecord): NonNullable<MigrationDetails['failing_values']> {
-  return (rows?.tightened ?? []).flatMap((each) =>
-    each.kind === 'value' ? { target: targetOf(each), value: each.detail, query: each.query } : [],
-  );
+function ruleDetails(rule: OpenRule): Omit<MigrationDetails['tightened'][number], 'change'> {
+  const { query, error } = rule;
+  const failure = error !== undefined && {
+    id: `failed:${nameOf(objectOf(rule))}`,
+    error: oneLine(error, STATEMENT_LENGTH_MAX.field),
+  };
+  return { target: targetOf(rule), query, ...failure };
+}
+
+function changeOf({ kind, detail }: OpenRule): string {
+  return detail === '' ? kind : `${kind} ${kind === 'type' ? detail : `(${detail})`}`;
 }
 
 export function migrationDetails(record: UpgradeRecord, review: MigrationReview): MigrationDetails | undefined {
@@ -253,6 +274,7 @@ export function migrationDetails(record: UpgradeRecord, review: MigrationReview)
       unwritable: rows && [...rows.brokenWrites],
       required: names('required'),
       missing: names('missing'),
+      leftover: names('leftover'),
       deleted: names('deleted'),
       overwritten: [...new Set([...effects.overwritten.map(nameOf), ...names('overwritten')])],
       untested: review.risks.flatMap((each) =>
@@ -264,13 +286,12 @@ export function migrationDetails(record: UpgradeRecord, review: MigrationReview)
         table,
         rows: rows.filled.find((each) => each.table === table)?.generated ?? 0,
       })),
-      tightened: tighteningsOf(record).map((each) => ({
-        target: targetOf(each),
-        change:
-          each.detail === '' ? each.kind : `${each.kind} ${each.kind === 'type' ? each.detail : `(${each.detail})`}`,
-        query: each.query,
-      })),
-      failing_values: failingValuesOf(record),
+      tightened: rulesOf(record).flatMap((each) =>
+        each.kind === 'value' ? [] : { ...ruleDetails(each), change: changeOf(each) },
+      ),
+      failing_values: rulesOf(record).flatMap((each) =>
+        each.kind === 'value' ? { ...ruleDetails(each), value: each.detail } : [],
+      ),
       locks: effects.locks && review.locks.slice(0, LOCKS_MAX).map(lockDetails),
       blocking: review.blocking.flatMap((each) =>
         each.isAccepted
@@ -297,7 +318,7 @@ function lockDetails(report: LockReport): NonNullable<MigrationDetails['locks']>
   };
 }
 
-function targetOf({ table, columns }: Tightening): string {
+function targetOf({ table, columns }: OpenRule): string {
   return columns.length > 1 ? `${table} (${columns.join(', ')})` : [table, ...columns].join('.');
 }
 

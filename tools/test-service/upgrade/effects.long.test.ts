@@ -25,18 +25,19 @@ const CONSTRAINTS = 'add unique (note), add check (age > 0), add foreign key (te
 /** Each row breaks one rule, and the rows 5 and 6 break the unique constraint together. */
 const OFFENDERS = `insert into users values (2, null, 1, 1, '1', null), (3, 'b', -1, 1, '1', null), (4, 'c', 1, 9, '1', null),
   (5, 'd', 1, 1, '1', 'x'), (6, 'e', 1, null, null, 'x'), (7, 'a-very-long-address@example.com', 1, 1, '1', null), (8, 'f', 1, 1, 'x', null);`;
-const TYPES = ['type 7', 'type 8'];
+/** SQLite enforces no type, and this tool does not make it check foreign keys. */
+const ENFORCED = ['foreign 4', 'type 7', 'type 8'];
 
 test.each([
   [
     'postgres',
     `alter table users alter email set not null, alter email type varchar(20), alter code type int using code::int, alter age type bigint, ${CONSTRAINTS};`,
-    TYPES,
+    ENFORCED,
   ],
   [
     'mysql',
     `alter table users modify email varchar(20) not null, modify code int, modify age bigint, ${CONSTRAINTS};`,
-    TYPES,
+    ENFORCED,
   ],
   [
     'sqlite',
@@ -44,15 +45,15 @@ test.each([
     insert into copy select * from users; drop table users; alter table copy rename to users; create unique index n on users (lower(note) desc) where id > 0;`,
     [],
   ],
-])('on %s, the query of each tightened column finds exactly its offending rows', async (store, sql, types) => {
+])('on %s, the query of each tightened column finds exactly its offending rows', async (store, sql, enforced) => {
   const { upgrade, summary, verdict } = await migrate(sql, {}, {}, store);
-  expect([verdict, summary]).toEqual(['holds', expect.stringContaining('The code was not tested')]);
+  expect([verdict, summary]).toEqual(['unknown', expect.stringContaining('The code was not tested')]);
   expect(summary.includes('Locks were not judged')).toBe(store !== 'postgres');
   const found = upgrade!.migration!.tightened.map(({ change, query }) => {
     const kind = change.split(' ')[0];
     return `select '${kind}' as kind, ${kind === 'unique' ? '5' : 'id'} as id from (${query}) q`;
   });
-  const expected = ['not 2', 'check 3', 'foreign 4', 'unique 5', ...types];
+  const expected = ['not 2', 'check 3', 'unique 5', ...enforced];
   const union = `select * from (${found.join(' union all ')}) f`;
   const document = {
     service: undefined,

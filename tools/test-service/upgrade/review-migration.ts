@@ -2,6 +2,7 @@
 
 import { resolveTable, rootOf } from '../../../src/engines/services/model/catalog-identity.ts';
 import { mayAccess } from '../../../src/engines/services/model/conflicts.ts';
+import { commandsOf } from '../../../src/engines/services/model/meaning.ts';
 import {
   type DefinitionChange,
   includesObject,
@@ -12,7 +13,8 @@ import { workOf } from '../../../src/engines/services/model/schedule.ts';
 import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts';
 import { missingFrom } from '../../../src/engines/services/oracles/catalog-changes.ts';
 import { type LockReport, lockReportsOf } from '../../../src/engines/services/oracles/lock-reports.ts';
-import type { Loss, UntestedTable } from '../../../src/engines/services/upgrade/check-rows.ts';
+import type { Loss, OpenRule, UntestedTable } from '../../../src/engines/services/upgrade/check-rows.ts';
+import { partsMissingFrom } from '../../../src/engines/services/upgrade/new-database.ts';
 import { runsOf } from '../../../src/engines/services/upgrade/references.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
 import { fingerprint } from '../../../src/kernel/canonical-json.ts';
@@ -24,19 +26,24 @@ const HASH_LENGTH = 7;
 /** A change that may break the old code or lose data, where the requests cannot show that. */
 export interface Risk
   extends SchemaObject,
-    Partial<Pick<Loss, 'sql' | 'example' | 'triggers'> & Pick<UntestedTable, 'cause' | 'detail'>> {
+    Partial<Pick<Loss, 'sql' | 'example' | 'triggers'> & Pick<UntestedTable, 'detail'>> {
   readonly kind:
     | 'removed'
     | 'required'
     | 'deleted'
     | 'overwritten'
     | 'unwritable'
+    | 'failed'
     | 'untested'
     | 'missing'
+    | 'leftover'
     | 'unordered'
     | 'skipped';
   /** The kind of a removed definition. Requests cannot show that nothing needs it. */
   readonly part?: DefinitionChange['kind'];
+  readonly cause?: UntestedTable['cause'] | 'empty query';
+  /** Finds the rows on which the migration has failed. */
+  readonly query?: string;
   /** The statement could cause this loss, but changed no value in the test. */
   readonly isUntested?: boolean;
   readonly id: string;
@@ -91,11 +98,7 @@ export function reviewMigration(record: UpgradeRecord, accepted: readonly string
 }
 
 function risksOf(record: UpgradeRecord, effects: MigrationEffects): Omit<Risk, 'id' | 'isAccepted'>[] {
-  const { plan, references, rows, startupMigration } = record;
-  // The rollouts test a table that the requests use, and a request may create one.
-  const missing = missingFrom(effects.catalog, references.new.catalog).filter(
-    ({ table, column }) => plan.roundLength > 0 && (column !== undefined || !isUsed(record, table)),
-  );
+  const { plan, rows, startupMigration } = record;
   // Without generated rows, as at the startup, only the rows of the requests can clear a replaced column.
   const isJudged = (table: string): boolean =>
     !startupMigration &&
@@ -121,18 +124,53 @@ function risksOf(record: UpgradeRecord, effects: MigrationEffects): Omit<Risk, '
     column: operation,
     detail: error,
   }));
+  const failed = rows?.rules.flatMap((rule) =>
+    rule.error === undefined ? [] : { ...objectOf(rule), detail: rule.error, query: rule.query },
+  );
+  const queries = rows?.emptyQueries.map(({ table, columns, sql }) => ({
+    table,
+    column: `query(${columns.join()})`,
+    cause: 'empty query',
+    sql,
+  }));
   const groups: readonly (readonly [Risk['kind'], readonly SchemaObject[]])[] = [
     ['removed', [...effects.removed, ...replaced, ...parts]],
     ['required', effects.required],
     ['deleted', losses.filter(({ column }) => column === undefined)],
     ['overwritten', losses.filter(({ column }) => column !== undefined)],
     ['unwritable', unwritable ?? []],
+    ['failed', failed ?? []],
     ['untested', rows?.untestedTables ?? []],
-    ['missing', missing],
+    ['untested', queries ?? []],
+    ...differencesFromNew(record, effects),
     ['skipped', plan.skipped?.map(({ path, reason }) => ({ table: path, detail: reason })) ?? []],
     ['unordered', plan.outOfOrder?.map(({ tool, path }) => ({ table: tool, detail: path })) ?? []],
   ];
   return groups.flatMap(([kind, objects]) => objects.map((each) => ({ ...each, kind })));
+}
+
+function differencesFromNew(record: UpgradeRecord, { catalog }: MigrationEffects): [Risk['kind'], SchemaObject[]][] {
+  const { plan, references, newCatalog } = record;
+  // The rollouts test a table that the requests use, and a request may create one.
+  const missing = missingFrom(catalog, newCatalog).filter(
+    ({ table, column }) => column !== undefined || !isUsed(record, table),
+  );
+  // A dump prints a definition differently, and a service may add parts itself.
+  const changesSchema = runsOf(references).some((run) =>
+    [...run.startup, ...workOf(run)].some((each) => commandsOf(each).some(({ verb }) => verb === 'schema')),
+  );
+  if (!plan.usesSchemaCommand || changesSchema) return [['missing', missing]];
+  const parts = partsMissingFrom(catalog, newCatalog);
+  const columns = missingFrom(newCatalog, catalog).filter(({ column }) => column !== undefined);
+  return [
+    ['missing', [...missing, ...parts]],
+    ['leftover', [...columns, ...partsMissingFrom(newCatalog, catalog).filter((each) => !includesObject(parts, each))]],
+  ];
+}
+
+/** A rule is named as the catalog names a part without a name, such as `not_null(email)`. */
+export function objectOf({ table, kind, columns }: OpenRule): SchemaObject {
+  return { table, column: `${kind.replace(' ', '_')}(${columns.join()})` };
 }
 
 /** The tables that a list in the test file denotes. An unknown name stays, because it may be that of a collection. */

@@ -122,9 +122,10 @@ test('work under a lock counts only if it grows with the table, and follows the 
 test('a failure on a possible row gives its query, and no violation', async () => {
   const sql = 'alter table a add n int; update a set n = name::int; alter table a alter n set not null;';
   const { verdict, upgrade } = await migrate(tables('a'), sql, { accepted: ['required:a.n'] });
-  expect([verdict, upgrade!.migration!.tightened.map(({ query }) => query)]).toEqual([
-    'holds',
-    ['select cast(name as int) from a', 'select * from a where name is null'],
+  expect([verdict, ...upgrade!.migration!.tightened.map(({ id, query }) => [id, query])]).toEqual([
+    'unknown',
+    ['failed:a.type(name)', 'select cast(name as int) from a'],
+    ['failed:a.not_null(name)', 'select * from a where name is null'],
   ]);
 });
 

@@ -241,6 +241,7 @@ class UpgradeSession {
       others: Array.from({ length: count }, () => openAdditional(() => Executor.openUpgrade(plan, testbeds, shared))),
       accepted: this.accepted,
       loadedScripts: async () => (await this.compareWith(input.old)).migrationScripts ?? [],
+      newCatalog: async () => (await this.runNewVersion(plan, shared)).catalog,
       isUnchanged: () => this.isUnchanged(),
       hasBudget: (started) => record.resumed + started < schedules && context.programs.nowMs() < endMs,
       onProgress: (direction) => this.onProgress(record, direction),

@@ -1,9 +1,18 @@
 /** The rows that are generated for a migration. No process of the application sees them. */
-import type { WriteOperation } from '../../../kernel/services/migration.ts';
+import type { Column, WriteOperation } from '../../../kernel/services/migration.ts';
 import type { Tightening } from './migration-effects.ts';
 
 /** The least number of ordinary rows that a table is offered. Its constraints may refuse some. */
 export const ORDINARY_ROWS = 32;
+
+export type TextRow = Readonly<Record<string, string | null>>;
+
+export interface ColumnSource {
+  readonly column: Column;
+  readonly isNullable: boolean;
+  /** The preferred series is the first. */
+  readonly series: readonly ((index: number) => string | null)[];
+}
 
 /** A row that is ordinary except in these columns. Production may have such a row, but need not. */
 export interface EdgeRow {
@@ -23,6 +32,8 @@ export interface RowRequest {
   readonly edges: readonly EdgeRow[];
   /** The constraints of the new schema that the rows must satisfy too. */
   readonly rules: readonly Tightening[];
+  /** A further rule, which most rows of its table violate if the old schema permits that. */
+  readonly violated?: Tightening;
 }
 
 export interface FilledTable {
@@ -30,6 +41,8 @@ export interface FilledTable {
   readonly generated: number;
   /** The reason why the table is still empty. */
   readonly error?: string | undefined;
+  /** The query of the `violated` rule has found a row in this table. */
+  readonly hasViolation?: boolean;
 }
 
 /** A write that succeeded before the migration, and fails after it. */

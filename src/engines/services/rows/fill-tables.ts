@@ -5,18 +5,26 @@ import type { Catalog, Column, Constraint, Relation } from '../../../kernel/serv
 import { quoteLiteral, type Series, seriesFromLiterals, seriesOf } from '../../../kernel/services/sql/column-values.ts';
 import { columnsIn, literalsIn } from '../../../kernel/services/sql/expressions.ts';
 import type { Testbed } from '../../../kernel/services/testbed.ts';
-import { parentOf, rootOf } from '../model/catalog-identity.ts';
-import type { FilledTable, RowRequest } from '../model/generated-rows.ts';
+import { parentOf, parentsOf, rootOf } from '../model/catalog-identity.ts';
+import type { ColumnSource, FilledTable, RowRequest, TextRow } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';
-import { type ColumnSource, TableWriter, type TextRow } from './table-writer.ts';
+import { TableWriter } from './table-writer.ts';
+import { countViolations, proposeViolations } from './violations.ts';
 
 type ForeignKey = Extract<Constraint, { readonly kind: 'foreign key' }>;
 type Database = Pick<Testbed, 'tables' | 'write'>;
 
 export async function fillTables(database: Database, catalog: Catalog, request: RowRequest): Promise<FilledTable[]> {
+  const { violated } = request;
   const filler = new Filler(database, catalog, request);
+  const relation = violated && catalog.get(violated.table);
+  // The query of a new foreign key needs the rows of its parent.
+  const parent = relation && violated.constraint?.kind === 'foreign key' && violated.constraint.parent;
+  if (parent) await filler.rowsOf(rootOf(catalog, parentOf(catalog, relation, parent) ?? ''));
   for (const table of request.tables) await filler.rowsOf(table);
-  return filler.results;
+  if (relation === undefined || violated === undefined) return filler.results;
+  const hasViolation = countViolations(violated, await database.write(relation, violated.query)) > 0;
+  return filler.results.map((each) => (each.table === violated.table ? { ...each, hasViolation } : each));
 }
 
 /** The rows have explicit ids. In production, each sequence has already returned the ids in its column. */
@@ -57,7 +65,7 @@ class Filler {
   }
 
   private async fill(table: string, relation: Relation): Promise<TableWriter> {
-    const { count, edges } = this.request;
+    const { count, edges, violated } = this.request;
     const rules = this.rulesOf(table);
     const constraints = [...relation.constraints, ...rules.flatMap(({ constraint }) => constraint ?? [])];
     const references = await this.referencesOf(
@@ -87,10 +95,21 @@ class Filler {
     });
     const writer = new TableWriter(relation, sources, rules, (sql) => this.database.write(relation, sql));
     await writer.fill(
-      count,
+      count + Number(this.isFormerParent(table)),
       edges.filter((edge) => edge.table === table),
+      violated?.table === table
+        ? proposeViolations(violated, { sources, constraints, rules, index: count })
+        : undefined,
     );
     return writer;
+  }
+
+  /** A foreign key that moves to another parent is violated only by a key that the old parent alone has. */
+  private isFormerParent(table: string): boolean {
+    const { catalog, request } = this;
+    const { table: child = '', constraint } = request.violated ?? {};
+    if (constraint?.kind !== 'foreign key' || catalog.get(table)?.sql === constraint.parent) return false;
+    return parentsOf(catalog, child).includes(table);
   }
 
   /**

@@ -5,26 +5,22 @@
 
 import { itemAt } from '../../../kernel/invariant.ts';
 import { createPrng } from '../../../kernel/prng.ts';
-import type { Column, Relation } from '../../../kernel/services/migration.ts';
+import type { Relation } from '../../../kernel/services/migration.ts';
 import { literalOf } from '../../../kernel/services/sql/column-values.ts';
 import { columnsBlamedBy } from '../../../kernel/services/sql/expressions.ts';
-import type { EdgeRow } from '../model/generated-rows.ts';
+import type { ColumnSource, EdgeRow, TextRow } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';
+import { countViolations, type Violations } from './violations.ts';
 
 const ATTEMPTS_MAX = { first: 400, ordinary: 40, edge: 6 };
 /** After this many refused ordinary rows, the constraints probably permit no more. */
 const REFUSALS_MAX = 4;
+/** The first rows stay ordinary, because a repair may take its values from valid rows. */
+const VALID_ROWS = 4;
+/** Each of these still gets a row of its own, besides the edge rows. */
+const VIOLATIONS_MAX = 24;
 /** In place of the index of a series. */
 const NULL = -1;
-
-export type TextRow = Readonly<Record<string, string | null>>;
-
-export interface ColumnSource {
-  readonly column: Column;
-  readonly isNullable: boolean;
-  /** The preferred series is the first. */
-  readonly series: readonly ((index: number) => string | null)[];
-}
 
 /** The series of each column that does not use its first one. */
 type Choice = ReadonlyMap<ColumnSource, number>;
@@ -48,12 +44,19 @@ export class TableWriter {
     this.write = write;
   }
 
-  async fill(count: number, edges: readonly EdgeRow[]): Promise<void> {
+  async fill(count: number, edges: readonly EdgeRow[], violations?: Violations): Promise<void> {
     if (this.sources.length === 0 || !(await this.search(0, ATTEMPTS_MAX.first))) return;
-    const pinned = [
-      ...Array.from({ length: count - edges.length - 1 }, () => undefined),
-      ...edges.map((edge) => this.valuesOf(edge)),
-    ];
+    const violating = violations ? await this.selectViolations(violations) : [];
+    const ordinary = Array.from({ length: count - edges.length - 1 }, (): TextRow | undefined => undefined);
+    // With violations, the edge rows come early, so that the last rows are free to refer to the edge rows of parents.
+    const own = ordinary.toSpliced(violations ? VALID_ROWS : Infinity, 0, ...edges.map((edge) => this.valuesOf(edge)));
+    // The edge rows violate the rule too, so that a repair of only some rows fails. The shift per round breaks the
+    // correlation with columns whose values alternate.
+    const pinned = own.map((values, position) => {
+      const index = position - VALID_ROWS;
+      const violation = index >= 0 && violating[(index + Math.floor(index / violating.length)) % violating.length];
+      return violation ? { ...violation, ...values } : values;
+    });
     const rest = pinned.map((values, index) => ({ ...this.rowOf(index + 1, this.choice), ...values }));
     if (this.rules.length > 0 || (await this.insert(rest))) {
       let refusals = 0;
@@ -67,6 +70,34 @@ export class TableWriter {
     for (const [position, source] of this.sources.entries())
       if (this.choice.get(source) === NULL && this.rows.every((row) => row[source.column.name] === null))
         await this.search(count + position, ATTEMPTS_MAX.first, {}, source);
+  }
+
+  /** Inserts each candidate, asks the rule's query, and deletes the candidate again. */
+  private async selectViolations({ rule, candidates }: Violations): Promise<TextRow[]> {
+    const count = async (): Promise<number> => countViolations(rule, await this.write(rule.query));
+    const selected: TextRow[] = [];
+    // A cast that already fails on the first row cannot tell the candidates apart.
+    const before = await count();
+    for (const candidate of candidates) {
+      if (selected.length >= VIOLATIONS_MAX) break;
+      for (const values of candidate) await this.search(this.rows.length, ATTEMPTS_MAX.edge, values);
+      const inserted = this.rows.splice(1);
+      if (inserted.length === candidate.length && (await count()) > before) selected.push(...candidate);
+      for (const row of inserted) await this.delete(row, Object.keys(itemAt(candidate, 0)));
+    }
+    return selected;
+  }
+
+  /** A table without a primary key finds the row by the `pinned` columns. */
+  private async delete(row: TextRow, pinned: readonly string[]): Promise<void> {
+    const { sql, key, columns } = this.relation;
+    const conditions = columns
+      .filter(({ name }) => (key.length > 0 ? key : pinned).includes(name))
+      .map((column) => {
+        const value = row[column.name] ?? null;
+        return `${column.sql} ${value === null ? 'is' : '='} ${literalOf(value, column)}`;
+      });
+    await this.write(`delete from ${sql} where ${conditions.join(' and ')}`);
   }
 
   private valuesOf({ kind, columns, value }: EdgeRow): TextRow {

@@ -2,6 +2,7 @@
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
+import { APPLY_FILES, type Catalog } from '../../../kernel/services/migration.ts';
 import { Inconclusive } from '../../../kernel/services/testbed.ts';
 import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
@@ -49,6 +50,8 @@ export interface UpgradeOptions {
   readonly isUnchanged: () => Promise<boolean>;
   /** The text of the new SQL files that the migration command has read. */
   readonly loadedScripts: () => Promise<readonly string[]>;
+  /** Creates a database with the new version, and returns its catalog. */
+  readonly newCatalog: () => Promise<Catalog>;
   readonly onProgress: (direction: Direction) => void;
 }
 
@@ -85,6 +88,9 @@ export class UpgradeCheck {
       record.isUnrepeatable = asRollout(result).abort !== undefined;
     }
     if (hasTraffic) await this.assessAlternatives();
+    // With requests, the new version has already created a database. A folder refuses an edit of an applied file.
+    else if (record.effects && record.plan.migrations.some(({ command }) => command[0] !== APPLY_FILES))
+      record.newCatalog = await this.options.newCatalog();
     await this.checkRows();
   }
 

@@ -70,7 +70,13 @@ export function edgeRowsOf(scope: MigrationScope, table: string, old: Relation):
     !uniques.some((key) => key.every((name) => group.includes(name))) &&
     !references.some((key) => key.length > 1 && key.some((name) => group.includes(name)));
   const duplicates = [...new Map(groups.filter(isPermitted).map((group) => [group.join(), group])).values()];
-  return [...values, ...duplicates.map((columns): EdgeRow => ({ table, columns, kind: 'duplicate' }))];
+  // A backfill may fall back from one column to another.
+  const nullable = values.flatMap(({ kind, columns }) => (kind === 'null' ? columns : []));
+  return [
+    ...values,
+    ...(nullable.length > 1 ? [{ table, columns: nullable, kind: 'null' } as const] : []),
+    ...duplicates.map((columns): EdgeRow => ({ table, columns, kind: 'duplicate' })),
+  ];
 }
 
 /** A cast of a text column fails on other text, as a new type does. */
@@ -99,8 +105,18 @@ export function indexRules({ table, old, columns }: TablePair): Tightening[] {
   });
 }
 
-/** Whether the rule forbids the edge row. The writer evaluates checks and unique constraints itself. */
-export function breaksRule(edge: EdgeRow, { table, columns, kind, constraint }: Tightening): boolean {
+/** The edge rows that the rules permit. The writer evaluates checks and unique constraints itself. */
+export function edgesWithin(rules: readonly Tightening[], edges: readonly EdgeRow[]): EdgeRow[] {
+  return edges.flatMap((edge) => {
+    const isPermitted = (columns: readonly string[]): boolean =>
+      !rules.some((rule) => breaksRule({ ...edge, columns }, rule));
+    if (isPermitted(edge.columns)) return edge;
+    const columns = edge.kind === 'null' ? edge.columns.filter((name) => isPermitted([name])) : [];
+    return columns.length > 1 ? { ...edge, columns } : [];
+  });
+}
+
+function breaksRule(edge: EdgeRow, { table, columns, kind, constraint }: Tightening): boolean {
   if (edge.table !== table || !edge.columns.some((name) => columns.includes(name))) return false;
   if (edge.kind === 'null') return kind === 'not null';
   if (edge.kind === 'duplicate') return kind === 'foreign key' && columns.length > 1;
@@ -111,7 +127,8 @@ export function breaksRule(edge: EdgeRow, { table, columns, kind, constraint }: 
 export function ruleAgainst({ table, columns, kind, value = '' }: EdgeRow, relation: Relation): Tightening {
   const expressions = relation.columns.flatMap(({ name, sql }) => (columns.includes(name) ? sql : []));
   const [target, sql, rows] = [{ table, columns }, expressions.join(', '), `select * from ${relation.sql} where`];
-  if (kind === 'null') return { ...target, kind: 'not null', detail: '', query: `${rows} ${sql} is null` };
+  if (kind === 'null')
+    return { ...target, kind: 'not null', detail: '', query: `${rows} ${expressions.join(' is null and ')} is null` };
   if (kind === 'duplicate')
     return { ...target, kind: 'unique', detail: sql, query: queryOf({ kind: 'unique', expressions }, relation.sql) };
   if (kind === 'value' || value === '0' || value.startsWith('{'))

@@ -16,7 +16,7 @@ export interface Reference {
   readonly first: RolloutRun;
   /** Unlike the first run, it tells the polls from the work. */
   readonly second: RolloutRun;
-  /** Empty if the test has no requests. */
+  /** Empty for the old version if the test has no requests. */
   readonly catalog: Catalog;
 }
 
@@ -35,7 +35,7 @@ export async function runReference(plan: UpgradePlan, version: Version, executor
   return {
     first: itemAt(runs, 0),
     second: itemAt(runs, runs.length - 1),
-    catalog: hasTraffic ? await executor.testbed.catalog() : new Map(),
+    catalog: hasTraffic || version === 'new' ? await executor.testbed.catalog() : new Map(),
   };
 }
 

@@ -1,6 +1,7 @@
 /** The results of an upgrade test, from which its verdict and its report derive. */
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
+import type { Catalog } from '../../../kernel/services/migration.ts';
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
 import { commandsOf } from '../model/meaning.ts';
@@ -50,6 +51,8 @@ export class UpgradeRecord {
   startupMigration: Exchange | undefined;
   /** Joins the observations of all rollouts. */
   effects: MigrationEffects | undefined;
+  /** The catalog of a database that the new version has created. Empty if it cannot differ from the migrated one. */
+  newCatalog: Catalog;
   /** Absent if the test has no migration command, or if it ended before the generated rows. */
   rows: RowReport | undefined;
   readonly agreement: Agreement;
@@ -70,6 +73,7 @@ export class UpgradeRecord {
     // A report copies the record to mask it, and needs no uploads.
     this.plan = { ...plan, base: { ...plan.base, uploads: new Map() } };
     this.references = references;
+    this.newCatalog = references.new.catalog;
     this.agreement = new Agreement(runsOf(references), plan.base);
     this.planDigest = fingerprint([FORMAT, plan.roundLength, boundariesOf(plan, references)]);
     this.covered = resume?.planDigest === this.planDigest ? [...resume.covered] : [];

@@ -108,6 +108,13 @@ export function edgeValues(column: Type, literals: readonly string[]): { kind: '
   ];
 }
 
+/** A number beside a text column may limit its length. */
+export function textsLongerThan(column: Type, literals: readonly string[]): string[] {
+  const { type, size = Infinity } = parseType(column);
+  const lengths = TEXT.test(type) ? literals.filter((each) => /^\d{1,5}$/.test(each)).map(Number) : [];
+  return lengths.flatMap((length) => (length < size ? 'a'.repeat(length + 1) : []));
+}
+
 function limitsOf(column: Type): string[] {
   const { type, size, scale } = parseType(column);
   if (type.endsWith('[]'))

@@ -90,6 +90,25 @@ export class StatementReader {
   }
 }
 
+/** The parts of a SELECT, of the declaration of a cursor, or of a FETCH, which has only a `cursor`. */
+export function readQuery(sql: string): Partial<Record<'cursor' | 'table' | 'conditions', string>> | undefined {
+  const tokens = tokenize(sql);
+  if (isKeyword(tokens[0], 'fetch')) return { cursor: tokens.at(-1)?.value ?? '' };
+  // The FROM of a function, as in EXTRACT, has no SELECT at its depth.
+  const start = tokens.findIndex(
+    (token, index) =>
+      isKeyword(token, 'from') &&
+      nameAt(tokens, index + 1) !== '' &&
+      tokens.slice(0, index).some((each) => isKeyword(each, 'select') && each.depth === token.depth),
+  );
+  if (start < 0 || !isKeyword(tokens[0], 'select', 'with', 'declare')) return undefined;
+  return {
+    ...(isKeyword(tokens[0], 'declare') && { cursor: tokens[1]?.value ?? '' }),
+    table: nameAt(tokens, start + 1),
+    conditions: sql.slice(tokens[start + 1]?.end),
+  };
+}
+
 /** Whether the text ends outside all strings, comments, parentheses and bodies of routines. */
 export function isCompleteScript(sql: string): boolean {
   const tokens = tokenize(`${sql}\n; select`);

@@ -315,6 +315,7 @@ export class Link {
       isTransient: canFail && (isInTransaction ?? isRead),
       isError,
       isDeadlock: results.some(({ isDeadlock }) => isDeadlock),
+      ...(results.length === 1 && results[0]?.isEmpty && { isEmpty: true }),
       hasEffect: commitsEffect || results.some(({ hasEffect }) => hasEffect),
       isInTransaction: isInTransaction === true,
       ...(results[0]?.writes && { writes: results[0].writes }),

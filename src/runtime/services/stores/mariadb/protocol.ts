@@ -111,7 +111,8 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     if (isDeadlock) this.status &= ~STATUS.inTransaction;
     // SET TRANSACTION precedes its transaction, so only a held statement ends its effect.
     if (request.statement && !this.isInTransaction) this.isolation.onTransactionEnd();
-    return { length, result: { text, isError, isDeadlock, hasEffect: hasEffect(request, this.hasRows, isError) } };
+    const result = { text, isError, isDeadlock, isEmpty: !this.hasRows };
+    return { length, result: { ...result, hasEffect: hasEffect(request, this.hasRows, isError) } };
   }
 
   /** Each command of a script commits separately, and starting a transaction would release table locks. */

@@ -83,7 +83,8 @@ export function resultOf(command: Document, { isRead }: Statement, reply: Docume
   };
   const text = describe();
   const digest = crc32(text + toJson(batch));
-  return { text: text.slice(0, TEXT_LENGTH_MAX), digest, isError: error !== undefined, hasEffect };
+  const isEmpty = reply.cursor?.firstBatch?.length === 0;
+  return { text: text.slice(0, TEXT_LENGTH_MAX), digest, isError: error !== undefined, hasEffect, isEmpty };
 }
 
 /** ObjectIds, dates and integers beyond 2^53 become text, and decimals become numbers. */

@@ -235,6 +235,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
       content: isError ? undefined : content,
       isError,
       isDeadlock: errorCode === DEADLOCK,
+      isEmpty: !hasRows,
       hasEffect: hasEffect(request, hasRows, isError),
     };
   }
