@@ -33,7 +33,9 @@ test.each([
   [{ overrides: { 'pg-pool': '3' } }, false],
 ])('a manifest with %j keeps the packages: %s', (change, expected) => {
   const before = { dependencies: { pg: '8' }, devDependencies: { eslint: '8' } };
-  expect(keepsPackages('package.json', JSON.stringify(before), JSON.stringify({ ...before, ...change }))).toBe(expected);
+  expect(keepsPackages('package.json', JSON.stringify(before), JSON.stringify({ ...before, ...change }))).toBe(
+    expected,
+  );
 });
 
 test.each([
