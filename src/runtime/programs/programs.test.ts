@@ -60,7 +60,7 @@ test.each([
 });
 
 test('rejects native Windows and suggests WSL', () => {
-  expect(failureOf(programsOn('win32'), ['./gossip.py'])?.nextStep).toContain('WSL');
+  expect(failureOf(programsOn('win32'), ['./gossip.py'])?.nextStep).toContain('wsl');
 });
 
 test.each(['@etcd', '@redis'])('%s may connect only to servers of the current run', async (client) => {

@@ -48,6 +48,7 @@ import { reportUpgrade } from './report.ts';
 import { acceptedIds, reviewMigration } from './review-migration.ts';
 import { blameOldVersion, UpgradeTestbeds } from './upgrade-testbeds.ts';
 
+const INTERRUPTED = 'The test was interrupted.';
 const ARGUMENTS = [
   'file',
   'scan',
@@ -145,7 +146,7 @@ class UpgradeSession {
     const { input, context, result, testbeds } = this;
     this.saved = await this.openSaved();
     const stopListening = onInterrupt(context, () => {
-      result.obstacle = { code: 'search/stopped', message: 'The test was interrupted.' };
+      result.obstacle = { code: 'search/stopped', message: INTERRUPTED };
       this.isStopped = true;
       testbeds.close();
     });

@@ -24,8 +24,8 @@ export interface Message {
 /** The lines of one message, oldest first. */
 export interface MessageLines extends Span {
   readonly message: Message;
-  timeAt(position: number): number;
-  lineAt(position: number): CitedLine;
+  readonly timeAt: (position: number) => number;
+  readonly lineAt: (position: number) => CitedLine;
 }
 
 /** Above `ROWS_MAX`, which leaves 28 bits for the time: milliseconds for three days, and coarser steps beyond. */

@@ -19,7 +19,11 @@ test.each([
   ['node_modules/vitest', true],
   ['node_modules/zod', false],
 ])('beside a production package, an update of %s keeps the packages: %s', (path, expected) => {
-  const packages = { ...JSON.parse(LOCK).packages, 'node_modules/zod': { version: '4.0.0' } };
+  const packages = {
+    ...JSON.parse(LOCK).packages,
+    '': { dependencies: { zod: '4' } },
+    'node_modules/zod': { version: '4.0.0' },
+  };
   const after = { ...packages, [path]: { ...packages[path], version: '99.0.0' } };
   expect(keepsPackages('package-lock.json', JSON.stringify({ packages }), JSON.stringify({ packages: after }))).toBe(
     expected,

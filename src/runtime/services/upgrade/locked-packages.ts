@@ -12,7 +12,12 @@ const table = z.record(z.string(), z.unknown()).default({});
 const NPM_LOCK = z.object({
   packages: z.record(
     z.string(),
-    z.object({ version: z.string().optional(), resolved: z.string().optional(), dev: z.boolean().optional() }),
+    z.object({
+      version: z.string().optional(),
+      resolved: z.string().optional(),
+      dev: z.boolean().optional(),
+      dependencies: table,
+    }),
   ),
 });
 const NPM_MANIFEST = z.object({
@@ -70,14 +75,14 @@ function packagesOf(name: string, text: string): Packages | undefined {
 
 /** The project's own entry is left out. */
 function readNpmLock(text: string): Packages {
-  const all = Object.entries(NPM_LOCK.parse(JSON.parse(text)).packages).filter(([path]) => path !== '');
-  const needed = all.filter(([, { dev }]) => !dev);
-  return new Map(orAll(needed, all).map(([path, { version, resolved }]) => [path, `${version} ${resolved}`]));
+  const { '': project, ...packages } = NPM_LOCK.parse(JSON.parse(text)).packages;
+  const needed = Object.entries(packages).filter(([, { dev }]) => !dev || !hasProductionPackages(project));
+  return new Map(needed.map(([path, { version, resolved }]) => [path, `${version} ${resolved}`]));
 }
 
 function readNpmManifest(text: string): Packages {
   const { dependencies: direct, devDependencies, ...others } = NPM_MANIFEST.parse(JSON.parse(text));
-  const ranges = orAll(Object.entries(direct), Object.entries(devDependencies));
+  const ranges = Object.entries(hasProductionPackages({ dependencies: direct }) ? direct : devDependencies);
   return new Map([...ranges, ['', others] as const].map(([name, range]) => [name, JSON.stringify(range)]));
 }
 
@@ -97,6 +102,6 @@ function readPythonLock(text: string): Packages {
 }
 
 /** A project that bundles its code may list all of its packages for development. */
-function orAll<Item>(needed: readonly Item[], all: readonly Item[]): readonly Item[] {
-  return needed.length > 0 ? needed : all;
+function hasProductionPackages(project: { readonly dependencies: object } | undefined): boolean {
+  return Object.keys(project?.dependencies ?? {}).length > 0;
 }
