@@ -170,7 +170,7 @@ function briefLine({ source, line, excerpt, count, means, unexplained }: KeyLine
     source,
     line,
     excerpt: shorten(messageIn(excerpt), KEY_LINE_LENGTH_MAX),
-    ...defined({ count: count > 1 ? count : undefined, means, unexplained }),
+    ...defined({ count, means, unexplained }),
   };
 }
 
