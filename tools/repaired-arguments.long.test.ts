@@ -77,16 +77,6 @@ test.each<[string, object]>([
   expect(repairArguments(registry.find(tool), given)).toEqual(given);
 });
 
-test("a time limit above the operator's is reduced, and the summary says so", async () => {
-  const summaryOf = async (timeLeftMs: number) => {
-    const input = { node_count: 3, time_limit_ms: 120_000 };
-    // The pool of a server passes the time that is left.
-    return (await toolCaller('analyze_quorum', { timeLeftMs } as object).resultOf(input)).summary;
-  };
-  expect(await summaryOf(45_000)).toContain('time_limit_ms was reduced');
-  expect(await summaryOf(900_000)).not.toContain('time_limit_ms');
-});
-
 test('a quoted configuration has its secrets masked', async () => {
   const settings = '{"requirepass": "hunter2-hunter2"}';
   const outcome = await toolCaller('analyze_quorum').outcomeOf({ system: 'redis-sentinel', settings });

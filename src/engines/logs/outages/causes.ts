@@ -102,7 +102,7 @@ function lostMajority(term: Term, cluster: Cluster): Cause | undefined {
   const needed = Math.ceil(Math.max(3, cluster.members.size) / 2);
   const last = down[needed - 1];
   if (last === undefined || term.untilMs - atMs < EDGE_MS) return undefined;
-  const line = stepDown ?? last.evidence[0];
+  const line = (stepDown ?? last.evidence[0]) as IncidentEvent;
   const trigger = last.kind === 'crash' || last.kind === 'pause' ? last.kind : undefined;
   const estimatedMs = last.kind === 'stop' ? last.fromMs : last.closed?.timeMs;
   return {
