@@ -133,7 +133,7 @@ function runDetectors(
   const leading = byEpisode.flatMap((findings) => findings.slice(0, 1));
   const episodes = leading.filter(({ mode }) => !BENIGN.has(mode));
   const [worst] = leading.toReversed().sort((a, b) => harmOf(b) - harmOf(a));
-  // Maintenance is no answer for logs with an unexplained error or a repeated complaint.
+  // Maintenance does not account for an error or a repeated warning that no finding explains.
   const isQuiet = unexplained.every(({ message, count }) => message.level < 2 && count < RECURRENCES_MIN);
   if (worst === undefined || (BENIGN.has(worst.mode) && !isQuiet)) {
     const dismissed = refutations.flatMap((refutation) => refutation.dismissed);

@@ -40,6 +40,13 @@ test('a failed status is a message of its own', () => {
   expect(outages).toEqual(['refusals 60+25']);
 });
 
+test.each([
+  ['ERROR request GET /orders failed with 500: table not found', ['refusals 60+25']],
+  ['ERROR request GET /logo.png: No such file or directory', []],
+])('only a missing static file is no refusal: %s', (line, outages) => {
+  expect(interpret((isBad) => (isBad ? line : 'INFO served')).outages).toEqual(outages);
+});
+
 test('a background job that retries every second is listed, but is no outage', () => {
   const { rows, outages } = interpret((isBad, tick) =>
     isBad && tick % 10 === 0 ? 'WARN backup failed' : 'INFO served',

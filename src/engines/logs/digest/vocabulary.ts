@@ -41,7 +41,8 @@ export function countTroubleWords(text: string): number {
 }
 
 export const saysRefused = (text: string): boolean => text.search(REFUSAL) >= 0 || FAILED_STATUS.test(text);
-export const isMissingPage = (text: string): boolean => /\bGET\b/.test(text) && /no such file|not found/i.test(text);
+/** A web server logs this error for each 404 of a static file. */
+export const isMissingPage = (text: string): boolean => /\bGET\b/.test(text) && text.includes('No such file');
 export const isAboutClients = (text: string): boolean => text.search(CLIENT) >= 0;
 export const isAboutWrites = (text: string): boolean => text.search(WRITE) >= 0;
 export const isAboutPeers = (text: string): boolean => text.search(PEER) >= 0;
