@@ -22,6 +22,7 @@ export function rejectsRows({ kind, text, keywords = [] }: Part): boolean {
 export function implies(others: readonly Part[], part: Part, rename: (word: string) => string): boolean {
   const tokensOf = (text: string): string[] => text.replace(CAST, '').toLowerCase().match(TOKEN)?.map(rename) ?? [];
   const textOf = ({ text }: Part): string => tokensOf(text).join(' ').replace(' not valid', '');
+  const columnsOf = ({ columns = [] }: Part): string[] => columns.map((name) => rename(name.toLowerCase()));
   switch (part.kind) {
     case 'trigger':
     case 'body':
@@ -32,7 +33,7 @@ export function implies(others: readonly Part[], part: Part, rename: (word: stri
         ).length === 0
       );
     case 'unique':
-      return others.some((other) => isStricterKey(textOf(other), textOf(part), part.columns ?? []));
+      return others.some((other) => isStricterKey(textOf(other), textOf(part), columnsOf(part)));
     case 'check': {
       const termsOf = (each: Part): string[] => textOf(each).replace('check ', '').split(' and ');
       return termsOf(part).every((term) => others.flatMap(termsOf).includes(term));
@@ -44,7 +45,7 @@ export function implies(others: readonly Part[], part: Part, rename: (word: stri
     case 'exclusion':
       return others.some((each) => tokensOf(each.text).sort().join() === tokensOf(part.text).sort().join());
     default:
-      return others.some(({ columns }) => columns?.join() === part.columns?.join());
+      return others.some((each) => columnsOf(each).join() === columnsOf(part).join());
   }
 }
 
@@ -55,7 +56,7 @@ function isStricterKey(text: string, other: string, columns: readonly string[]):
   return (
     (predicate === undefined || predicate === otherPredicate) &&
     subtract(own, old).length === 0 &&
-    subtract(old, own).every((word) => columns.some((column) => column.toLowerCase() === word))
+    subtract(old, own).every((word) => columns.includes(word))
   );
 }
 

@@ -30,7 +30,7 @@ export interface Access {
   readonly isolation?: IsolationLevel;
   /** The digests of its server-side scripts. */
   readonly script?: string;
-  readonly lock?: { readonly strength: number; readonly isOnRows: boolean };
+  readonly lock?: { readonly strength: number; readonly isOnRows: boolean; readonly isAdvisory: boolean };
   readonly conditions?: readonly Condition[];
   readonly insert?: 'plain' | 'upsert' | 'query';
   /** Equal for the accesses that take effect together. A pipeline has none. */
@@ -162,13 +162,16 @@ function guardsOf(exchange: Exchange, { mask, columnNames }: Naming): Partial<Ac
   const clauses = clausesOf(exchange);
   // A script may be a lock, but its conditions say more.
   const locking = clauses.find(({ lock, script }) => lock !== undefined && script === undefined);
+  const kind = locking?.lock?.kind;
   const conditions = clauses
     .flatMap(({ conditions: own = [], words }) => own.filter(({ name }) => !words || columnNames.has(name)))
     .map(({ name, test }) => ({ name: statementName({ template: mask(name) }).toLowerCase(), test }));
   const isUpsert = clauses.some(({ conflict }) => conflict === 'update' || conflict === 'replace');
   const readsMore = isOpaque(exchange) || (isRead && reads?.some((name) => !mentions(exchange, name)));
   return {
-    ...(locking && { lock: { strength: locking.lockStrength ?? 0, isOnRows: locking.lock?.kind === 'row' } }),
+    ...(locking && {
+      lock: { strength: locking.lockStrength ?? 0, isOnRows: kind === 'row', isAdvisory: kind === 'advisory' },
+    }),
     ...(!isRead && conditions.length > 0 && { conditions }),
     ...(verb === 'insert' && { insert: insertsConstants(exchange) ? 'plain' : isUpsert ? 'upsert' : 'query' }),
     ...(isLocal && { isLocal }),

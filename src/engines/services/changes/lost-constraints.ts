@@ -32,12 +32,13 @@ export function lostConstraints(base: Behavior, current: Behavior, canonical: Ca
     }));
 }
 
-/** A constraint goes with its table or column, also in a rename. */
+/** A constraint goes with its table or column. A column beside a new one may only have been renamed. */
 function hasSubject({ data, columns = [] }: SchemaPart, base: Behavior, current: Behavior): boolean {
   const has = ({ columns: all }: Behavior, name: string): boolean =>
     all.some((each) => each.data === data && each.column === name);
+  const hasNewColumn = current.columns.some((each) => each.data === data && !has(base, each.column));
   return (
     current.definitions.some((each) => each.data === data) &&
-    columns.every((name) => has(current, name) || !has(base, name))
+    (hasNewColumn || columns.every((name) => has(current, name) || !has(base, name)))
   );
 }

@@ -70,6 +70,20 @@ test('a lower isolation level and an advisory lock are lost', () => {
   expect(lost(revision(strict), revision(plain))).toEqual(['isolation level sales seats serializable']);
   const locked = plain.replace('begin', 'begin; select pg_advisory_xact_lock(1)');
   expect(lost(revision(locked), revision(plain))).toEqual(['lock advisory locks']);
+  expect(lost(revision(locked), revision(locked.replace('lock(1)', 'lock(2)')))).toEqual(['lock advisory locks']);
+  expect(lost(revision(locked), revision(locked))).toEqual([]);
+});
+
+test.each<[Definition['kind'], string]>([
+  ['unique', 'UNIQUE (code)'],
+  ['not null', 'NOT NULL'],
+])('a renamed column keeps or loses its %s', (kind, text) => {
+  const rename = (each: string) => each.replace('code', 'token');
+  const base = revision(SELL, [{ kind, name: 'old', text, columns: ['code'] }]);
+  expect(lost(base, revision(SELL, [{ kind, name: 'new', text: rename(text), columns: ['token'] }], rename))).toEqual(
+    [],
+  );
+  expect(lost(base, revision(SELL, [], rename))).toEqual([`constraint seats ${kind} old`]);
 });
 
 const ABORT = "BEFORE UPDATE AS begin if new.n < 0 then raise 'empty'; end if; return new; end";

@@ -8,6 +8,7 @@ import type { Access, Behavior } from './behavior.ts';
 import { isFollowedByTick } from './compare-behavior.ts';
 import type { Canonical, LostGuard } from './guard.ts';
 import { lostConstraints } from './lost-constraints.ts';
+import { matcherOf } from './replay-values.ts';
 
 const RENAMED = '?';
 const ERROR_STATUS_MIN = 400;
@@ -71,20 +72,29 @@ function namesIn({ requests, columns, definitions }: Behavior): Set<string> {
 function lostLocks({ before, after, canonical }: Versions): LostGuard[] {
   const locksOf = (accesses: readonly Access[]) =>
     accesses
-      .flatMap(({ lock, reads, writes, source }) => {
+      .flatMap((access) => {
+        const { lock, reads, writes } = access;
         if (lock === undefined) return [];
         const data = writes.length > 0 ? writes : reads;
         // A pipeline does not say which of its keys is the lock.
-        return (lock.isOnRows ? data.map((each) => [each]) : [data]).map((each) => ({ ...lock, data: each, source }));
+        return (lock.isOnRows ? data.map((each) => [each]) : [data]).map((each) => ({ ...lock, data: each, access }));
       })
       .sort((a, b) => b.strength - a.strength);
   const free = new Set(locksOf(after));
-  return locksOf(before).flatMap(({ data, strength, isOnRows, source }) => {
-    const successor = [...free].find((each) => each.strength >= strength && overlaps(each.data, data, canonical));
+  return locksOf(before).flatMap(({ data, strength, isOnRows, access }) => {
+    const successor = [...free].find(
+      (each) => each.strength >= strength && overlaps(each.data, data, canonical) && !hasOtherKey(access, each.access),
+    );
     if (successor !== undefined && free.delete(successor)) return [];
     const isMutex = !isOnRows || before.every(({ kind, writes }) => kind !== 'write' || !overlaps(writes, data));
-    return { kind: 'lock', data, details: [], interventions: ['wait', 'reject'], isMutex, source };
+    return { kind: 'lock', data, details: [], interventions: ['wait', 'reject'], isMutex, source: access.source };
   });
+}
+
+/** All advisory locks have one name as data, so only their values tell them apart. */
+function hasOtherKey({ lock, name, values }: Access, successor: Access): boolean {
+  if (!lock?.isAdvisory || name !== successor.name) return false;
+  return !matcherOf([[values], [successor.values]])(values, successor.values);
 }
 
 /** A write that is gone needs no condition, so a loss needs a new write to the same data. */
@@ -105,9 +115,9 @@ function lostConditions({ before, after, canonical }: Versions, { definitions }:
       .map((successor) => {
         const gained = subtract(successor.conditions ?? [], write.conditions ?? [], keyOf);
         // The new write may select its row by another key.
-        const hasOtherKey = gained.length > 0 || successor.insert === 'upsert';
+        const selectsByOtherKey = gained.length > 0 || successor.insert === 'upsert';
         const lost = subtract(write.conditions ?? [], successor.conditions ?? [], keyOf);
-        return { write, successor, gained, lost: lost.filter((each) => !(hasOtherKey && isKey(each))) };
+        return { write, successor, gained, lost: lost.filter((each) => !(selectsByOtherKey && isKey(each))) };
       });
   });
   const matched = new Set<Access>();
