@@ -117,6 +117,8 @@ function describeUntested(risk: Risk, names: string): string {
       return `The migration fails on generated rows of ${names} (${detail})`;
     case 'empty query':
       return `No row of the test matched ${names}, so the migration's code for such rows did not run${evidenceOf(risk)}`;
+    case 'no violation':
+      return `No generated row of ${names} violated the new check ${detail}, so its effect on production is unknown`;
     case 'too many rules':
       return `The migration has more than ${detail} new rules, so some on ${names} got no violating row`;
   }

@@ -88,6 +88,12 @@ test('a rule that no permitted row violates keeps only its query', async () => {
   expect(openRules(await migrate(widened + REQUIRE))).toEqual(['failed:notes.not_null(color)', 'notes.state']);
 });
 
+test('a new check that no generated row violates is untested, unless it skips the existing rows', async () => {
+  const sql = "alter table notes add check (email !~ '^admin[0-9]{3}@')";
+  expect(await migrate(`${sql};`)).toMatchObject({ verdict: 'unknown', reason_codes: ['upgrade/untested_rows'] });
+  expect(await migrate(`${sql} not valid;`)).toMatchObject({ verdict: 'holds' });
+});
+
 test('two rules that forbid the same rows both fail', async () => {
   const sql = 'alter table notes add unique (team), add unique (team, age);';
   expect(openRules(await migrate(sql))).toEqual(['failed:notes.unique(age,team)', 'failed:notes.unique(team)']);

@@ -8,7 +8,7 @@ import { FailureError } from '../../../kernel/failure.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { APPLY_FILES, type LockTrace } from '../../../kernel/services/migration.ts';
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
-import { bareName, mentions } from '../../../kernel/services/sql/expressions.ts';
+import { bareName, columnsIn, mentions } from '../../../kernel/services/sql/expressions.ts';
 import { parentsOf, resolveTable } from '../model/catalog-identity.ts';
 import {
   type BrokenWrite,
@@ -54,8 +54,8 @@ export interface OpenRule extends Tightening {
 
 export interface UntestedTable {
   readonly table: string;
-  readonly cause: 'excluded' | 'no rows' | 'no values' | 'failure' | 'too many rules';
-  /** The server's error, the columns without values, or the limit. */
+  readonly cause: 'excluded' | 'no rows' | 'no values' | 'failure' | 'no violation' | 'too many rules';
+  /** The server's error, the columns without values, the check, or the limit. */
   readonly detail: string;
 }
 
@@ -280,6 +280,8 @@ export class RowCheck {
       if (passed && isRepaired(rule, passed.effects)) this.rules.delete(rule);
       return;
     }
+    if (isFirstCheck(rule, this.scope.effects))
+      this.untested.push({ table: rule.table, cause: 'no violation', detail: rule.detail });
   }
 
   private async succeeds(request: RowRequest): Promise<boolean> {
@@ -396,6 +398,13 @@ function failureOf(run: RolloutRun | undefined): { readonly error: string; reado
   const lines = output.split('\n');
   const printed = { error: lines.findLast((line) => /error/i.test(line)) ?? lines.at(-1) ?? '', sql: '' };
   return errors.find(({ error }) => output.includes(error.replace('ERROR: ', ''))) ?? errors[0] ?? printed;
+}
+
+/** Production may violate such a check although no generated row does. One that replaces another is often wider. */
+function isFirstCheck({ kind, table, columns, constraint }: Tightening, { oldCatalog }: MigrationEffects): boolean {
+  const { constraints = [], columns: all = [] } = oldCatalog.get(table) ?? {};
+  const checked = constraints.flatMap((each) => (each.kind === 'check' ? columnsIn(each.expressions.join(), all) : []));
+  return kind === 'check' && !constraint?.isUnvalidated && columns.some((name) => !checked.includes(name));
 }
 
 /** A conversion can round a value without failing, so a type counts as repaired only if the rows have changed. */
