@@ -65,6 +65,15 @@ test('a read that only a fresh process sends counts as removed', () => {
   expect(differences(script, script, 'update seats set n = 1')).toEqual(['POST /holds no longer reads seats']);
 });
 
+test('one of two reads is no loss of all', () => {
+  const [once, twice] = [
+    'update seats set n = 1; select n from seats',
+    'select id from seats; update seats set n = 1; select n from seats',
+  ];
+  expect(differences(twice, once)).toEqual(['POST /holds now reads seats less often']);
+  expect(differences(once, twice)).toEqual(['POST /holds now reads seats more often']);
+});
+
 test('a stored replay does not depend on a secret', () => {
   expect(behavior("update seats set key = 'opensesame'")).toEqual(behavior("update seats set key = '***'"));
 });

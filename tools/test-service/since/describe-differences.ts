@@ -123,12 +123,15 @@ function describeDefinition({ before, after }: SchemaDifference): Line['parts'] 
   return kind === 'body' ? [`The schema ${verb}`] : ['The schema of', `${verb} ${title}: ${quote([text])}`];
 }
 
-function lineOfAccess({ kind, before, after }: AccessDifference, request: string): Line {
+function lineOfAccess({ kind, before, after, isOneOfSeveral }: AccessDifference, request: string): Line {
   const access = itemAt([after ?? [], before ?? []].flat(), 0);
   const subject = access.job === undefined ? request : `A job of ${request}`;
   const verb = access.hasLock ? 'writes or locks' : VERBS[access.kind];
   const partsOf = (): Line['parts'] => {
-    if (before === undefined || after === undefined) return [`${subject} ${after ? 'now' : 'no longer'} ${verb}`];
+    if (before === undefined || after === undefined)
+      return isOneOfSeveral
+        ? [`${subject} now ${verb}`, after ? 'more often' : 'less often']
+        : [`${subject} ${after ? 'now' : 'no longer'} ${verb}`];
     if (before.name === after.name && before.script !== after.script)
       return [`${subject} ${verb}`, 'with another script'];
     if (kind === 'statement') return [`${subject} ${verb}`, describeEdit(before.name, after.name)];

@@ -16,6 +16,8 @@ interface Sides<Value> {
 export type AccessDifference = {
   readonly kind: 'statement' | 'transaction' | 'order' | 'values';
   readonly number: number;
+  /** The revision that lacks the statement uses its data in the same way elsewhere. */
+  readonly isOneOfSeveral?: boolean;
 } & Sides<Access>;
 
 export type BehaviorDifference =
@@ -132,11 +134,17 @@ function compareAccesses(
     if (hasMoved || own.followsResponse !== partner.followsResponse) return 'order';
     return matches(partner.values, own.values) ? undefined : 'values';
   };
+  const isAmong = (others: readonly Access[], own: Access): boolean =>
+    others.some((each) => targetOf(each) === targetOf(own) && each.hasLock === own.hasLock);
   return [
-    ...[...unmatched].map((each) => ({ kind: 'statement', before: each }) as const),
+    ...[...unmatched].map(
+      (each) => ({ kind: 'statement', before: each, isOneOfSeveral: isAmong(after, each) }) as const,
+    ),
     ...after.flatMap((each) => {
       const kind = kindOf(each, partners.get(each));
-      return kind === undefined ? [] : { kind, before: partners.get(each), after: each };
+      return kind === undefined
+        ? []
+        : { kind, before: partners.get(each), after: each, isOneOfSeveral: isAmong(before, each) };
     }),
   ];
 }
