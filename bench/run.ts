@@ -10,6 +10,7 @@
  * npm run bench -- services [--rows=ROW,ROW…] [--stress-seconds=SECONDS] [--baseline=OTHER/dist/quorate.mjs]
  * npm run bench -- scan [--cases=CASE…] [--seconds=SECONDS] [--baseline=OTHER/dist/quorate.mjs] [--baseline-seconds=SECONDS]
  * npm run bench -- scan-scaling [--cases=views,workers,ids] [--seconds=SECONDS]
+ * npm run bench -- scan-schedulers [--cases=LIBRARY…]
  * npm run bench -- outages [--set=set1|set2] [--rows=RUN,PRODUCT…] [--jobs=COUNT] [--out=FOLDER]
  * npm run bench -- scan-races [--cases=CASE…]
  * npm run bench -- review [--parts=proofs,verify,calls,changes,warm] [--cases=CASE…] [--changes=CHANGE…]
@@ -41,6 +42,7 @@ import { scan } from './scan.ts';
 import { scanRaces } from './scan-races.ts';
 import { scanRecall } from './scan-recall.ts';
 import { scanScaling } from './scan-scaling.ts';
+import { scanSchedulers } from './scan-schedulers.ts';
 import { services } from './services.ts';
 import { simulation } from './simulation.ts';
 import { specifications } from './specifications.ts';
@@ -67,6 +69,7 @@ const TOPICS: readonly Topic[] = [
   applications,
   scan,
   scanScaling,
+  scanSchedulers,
   scanRaces,
   review,
   scanRecall,

@@ -6,12 +6,14 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { ScanDetails } from '../../tools/test-service/scan/schema.ts';
+import type { Cost } from '../../tools/testing/cost-schema.ts';
 import { CACHE } from '../applications/install.ts';
 
 export interface Answer {
   readonly verdict: string;
   readonly summary: string;
   readonly scan?: ScanDetails;
+  readonly cost?: Cost;
 }
 
 type Scan = (folder: string, ...flags: readonly string[]) => Promise<Answer>;

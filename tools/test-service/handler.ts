@@ -49,7 +49,7 @@ export async function handleTestService(
     return withMailLogin(source, (each) => runScan(each, input, context));
   }
   const test = isInline ? await (await import('./review/inline-test.ts')).inlineTest(source, input, context) : source;
-  const own: readonly string[] = [...INLINE_ARGUMENTS, 'scan', 'only', 'try'];
+  const own: readonly string[] = [...INLINE_ARGUMENTS, 'scan', 'only', 'try', 'max_seconds'];
   const request = testRequestSchema.parse({
     ...Object.fromEntries(Object.entries(input).filter(([name]) => !own.includes(name))),
     file: source.name,

@@ -49,6 +49,7 @@ export const serviceRequestSchema = z.strictObject({
   update_serial: shape.update_serial,
   depth: shape.depth.describe("Default: the file's or quick."),
   seconds: terse(shape.seconds.describe('Search budget.')),
+  max_seconds: terse(shape.seconds.describe('Scan budget that adds no cases.')),
   schedules: shape.schedules,
   faults: shape.faults.describe('E.g. loss, kill; []: races only.'),
   scenario: copied(

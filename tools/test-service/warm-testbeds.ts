@@ -6,7 +6,7 @@
 import { Prestart, type Traced, traceStart } from '../../src/engines/services/execution/deployment/prestart.ts';
 import { Executor } from '../../src/engines/services/execution/executor.ts';
 import { type ServicePlan, uploadsOf } from '../../src/engines/services/model/service-plan.ts';
-import { storeViews } from '../../src/engines/services/model/store-views.ts';
+import { hasBroker } from '../../src/engines/services/model/store-views.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
 import type { Programs, WarmEntry, WarmStore } from '../../src/kernel/programs.ts';
 import type { IsolatedTestbeds, Testbed } from '../../src/kernel/services/testbed.ts';
@@ -144,7 +144,7 @@ class WarmTestbeds implements Lease, WarmEntry {
   private async prepare(testbed: Testbed, isFirst: boolean): Promise<void> {
     const { plan, prestarts, programs } = this;
     // A broker evicts an idle consumer in real time, so only the stores wait.
-    if (storeViews(plan.testbed).some(([, { message }]) => message)) return testbed.recreate();
+    if (hasBroker(plan.testbed)) return testbed.recreate();
     if (!isFirst && prestarts.get(testbed)?.isCurrent()) return;
     prestarts.delete(testbed);
     testbed.traceSources(!isFirst);

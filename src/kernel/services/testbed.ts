@@ -271,8 +271,11 @@ export class Obstructed extends Inconclusive {}
 /** A reset concerns all four parts. */
 export interface Testbed extends TestbedProcesses, TestbedTraffic, TestbedClock, TestbedData {
   readonly topology?: TestbedTopology;
-  /** Kills all actors, and returns the stores to their state after the migration. */
-  recreate(): Promise<void>;
+  /**
+   * Kills all actors, and returns the stores to their state after the migration. With `hasFixedPhase`, the clock starts up
+   * to a minute later, always at the same second.
+   */
+  recreate(hasFixedPhase?: boolean): Promise<void>;
   /** Saves the data and the time of day. */
   snapshot(): Promise<void>;
   /**

@@ -143,10 +143,10 @@ export class ProcessTestbed implements Testbed {
     };
   }
 
-  async recreate(): Promise<void> {
+  async recreate(hasFixedPhase = false): Promise<void> {
     for (const actor of this.spec.actors) this.kill(actor);
     await this.activity.idle();
-    this.time.reset(this.stores.wallMs);
+    this.time.reset(this.stores.wallMs, hasFixedPhase);
     this.isolation.files.store.recreate();
     this.sources.setStarting(true);
     this.stubs.clear();

@@ -88,6 +88,6 @@ test('the debug log explains each run', async ({ onTestFinished }) => {
   await scanIn(new GuardProject(rowOf('redis: a condition in a script')).directory, SCAN);
   const lines = write.mock.calls.flatMap(([line]) => (line.length > 0 ? JSON.parse(String(line)) : []));
   const [preparation, run] = lines.filter(({ purpose }) => purpose === 'schedule');
-  expect(preparation.msg).toBe('reused the processes and a snapshot');
+  expect(preparation.msg).toBe('returned to a snapshot');
   expect(run.msg).toMatch(/^A sends POST \/deposit .*switch of A at "redis EVAL balance"; clock jumps; ended /);
 });

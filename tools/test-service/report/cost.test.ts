@@ -5,7 +5,7 @@ import { increment, lostUpdate } from '../../../src/engines/services/testdata/pr
 import { search } from '../../../src/engines/services/testdata/search-in-memory.ts';
 import { summaryOf } from '../../../src/kernel/render-answer.ts';
 import { violated } from '../../../src/kernel/verdict.ts';
-import { withCost } from './cost.ts';
+import { describeRestarts, withCost } from './cost.ts';
 
 const VERDICT = violated({ outcome: 'Stopped.', basis: 'observed', exercised: { schedules: 1 } });
 
@@ -31,4 +31,19 @@ test('a stopped search names its largest cost, and a remedy', () => {
   );
   expect(summaryOf(withCost(VERDICT, ledger, true))).toMatch(/restarts \(90%\) and schedules \(10%\)\. A faster start/);
   expect(summaryOf(withCost(VERDICT, ledger, false))).toBe('Stopped.');
+});
+
+test('the main cause of restarts is named only if they dominate', () => {
+  const ledger = new Ledger(() => 0);
+  const add = (count: number, type: 'run' | 'preparation', starts: number, restartReason?: string) => {
+    const event = { type, purpose: 'schedule', starts, restartReason, roundTrips: 0, ms: 1 } as const;
+    ledger.events.push(...Array.from({ length: count }, () => event));
+  };
+  add(2, 'preparation', 1);
+  add(3, 'run', 1, 'a fault killed a process');
+  add(6, 'preparation', 2, 'A remembers a time');
+  expect(describeRestarts(ledger, [])).toBe('12 of 17 process starts were needed because A remembers a time.');
+  expect(describeRestarts(ledger, ['A remembers a time'])).toBe('');
+  add(100, 'run', 0);
+  expect(describeRestarts(ledger, [])).toBe('');
 });

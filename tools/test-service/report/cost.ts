@@ -9,6 +9,8 @@ import type { Verdict } from '../../../src/kernel/verdict.ts';
 import type { Cost } from '../../testing/cost-schema.ts';
 
 const LARGEST_MAX = 3;
+/** A start usually costs more than this many runs. */
+const RESTARTS = { runsPerStart: 8, min: 10 };
 const PARALLEL = 'More cores or a larger budget would help.';
 
 /** Each kind of work, and what would reduce it. */
@@ -57,6 +59,18 @@ export function describeTime({ events }: Ledger): string[] {
     `After ${plural(runs, 'run')} and ${plural(starts, 'process start')}, the time had gone to ${shares}.`,
     largest[0].remedy,
   ];
+}
+
+/** A sentence on the main cause of restarts, if there are many for the number of runs and it is not `known`. */
+export function describeRestarts({ events }: Ledger, known: readonly string[]): string {
+  const { runs, starts } = totalsOf(events);
+  const [main] = [...groupBy(events, ({ restartReason }) => restartReason)]
+    .flatMap(([reason, own]) => (reason === undefined ? [] : { reason, count: totalsOf(own).starts }))
+    .sort((a, b) => b.count - a.count);
+  if (main === undefined || main.count < Math.max(RESTARTS.min, runs / RESTARTS.runsPerStart)) return '';
+  return known.includes(main.reason)
+    ? ''
+    : `${main.count} of ${starts} process starts were needed because ${main.reason}.`;
 }
 
 function totalsOf(events: readonly LedgerEvent[]): Omit<Cost, 'purposes'> {

@@ -26,7 +26,7 @@ export function openForReplay(
 ): Promise<Executor> {
   return Executor.open({ ...plan, retry: { attempts: 1, statuses: [] } }, testbeds, {
     ...options,
-    acceptsProvisional: true,
+    isScan: true,
   });
 }
 

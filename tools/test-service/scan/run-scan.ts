@@ -41,6 +41,7 @@ const ARGUMENTS = [
   'file',
   'scan',
   'seconds',
+  'max_seconds',
   'schedules',
   'faults',
   'restart',
@@ -97,7 +98,7 @@ export async function runScan(
   const settings = {
     plan,
     faults,
-    seconds,
+    seconds: request.max_seconds ?? seconds,
     isBrief: (request.seconds ?? file.seconds) === undefined && !request.reference,
     schedules,
     threads,
@@ -113,7 +114,7 @@ export async function runScan(
   const slot = verification ? undefined : context.checkpoints?.slot(key);
   const saved =
     slot && (await SavedSearch.open<ScanProgress<SavedFinding>>(slot, request.restart !== true, inputsWithout));
-  const execution = { ...executorOptions(programs, request.reference), idleDays: { ...saved?.resume?.idleDays } };
+  const execution = executorOptions(programs, request.reference);
   const revision = base && revisionOf(base, { ...settings, request, file }, services, inputsWithout([]).outputs);
   const ignoredFaults = [...(plan.testbed.hasReadReplica ? ['lag'] : []), ...requested.filter(isTopologyFault)];
   const complete = (report: ScanReport): ScanReport =>

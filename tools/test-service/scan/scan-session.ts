@@ -20,7 +20,7 @@ import { createSecretMask, maskDeep } from '../../../src/kernel/services/secret-
 import { Inconclusive, type IsolatedTestbeds, type Testbed } from '../../../src/kernel/services/testbed.ts';
 import { spellText, text } from '../../../src/kernel/text.ts';
 import { requireServers, type TestContext } from '../../testing/context.ts';
-import { describeTime, withCost } from '../report/cost.ts';
+import { describeRestarts, describeTime, withCost } from '../report/cost.ts';
 import { onInterrupt } from '../run-search.ts';
 import type { SavedSearch } from '../saved-search.ts';
 import { ChangeReview } from '../since/change-review.ts';
@@ -165,11 +165,14 @@ export class ScanSession {
     };
     const report = reportScan(masked, settings.accepted, testbeds.escapes());
     const { ledger } = settings.execution;
-    const restarts = (this.memory?.reasons() ?? [])
-      .slice(0, RESTART_REASONS_MAX)
-      .map((reason) => this.mask(`Some runs needed a restart, because ${reason}.`));
+    const reasons = (this.memory?.reasons() ?? []).slice(0, RESTART_REASONS_MAX);
+    const restarts = reasons.map((reason) => this.mask(`Some runs needed a restart, because ${reason}.`));
     return withCost(
-      withRemarks(report, [...restarts, ...(obstacle?.code === 'search/stopped' ? describeTime(ledger) : [])]),
+      withRemarks(report, [
+        ...restarts,
+        this.mask(describeRestarts(ledger, reasons)),
+        ...(obstacle?.code === 'search/stopped' ? describeTime(ledger) : []),
+      ]),
       ledger,
       false,
     );
@@ -369,9 +372,7 @@ export class ScanSession {
     if (progress !== undefined)
       for (const { code, missing, remedy } of escapeRequirements(this.testbeds.escapes()))
         addUndecided(progress, { code, message: this.mask(spellText(text`${missing}: ${remedy}`)) });
-    const { saved, execution } = this.settings;
-    const checkpoint = progress && { ...progress, idleDays: maskDeep(execution.idleDays, this.mask) };
-    return (await saved?.save(checkpoint, this.testbeds.usedFiles())) ?? '';
+    return (await this.settings.saved?.save(progress, this.testbeds.usedFiles())) ?? '';
   }
 }
 

@@ -209,7 +209,7 @@ export class Base {
       testbed.traceSources(tracesSources);
       return testbed;
     };
-    this.executor = await openForReplay({ ...plan, testbed: spec }, { open }, { ...execution, idleDays: {} });
+    this.executor = await openForReplay({ ...plan, testbed: spec }, { open }, execution);
     return this.executor;
   }
 

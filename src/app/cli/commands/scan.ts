@@ -13,6 +13,7 @@ import { repeatOnChange, WATCH } from './watch.ts';
 const FIELDS = {
   file: 'file',
   seconds: 'seconds',
+  maxSeconds: 'max_seconds',
   schedules: 'schedules',
   restart: 'restart',
   strict: 'strict',
@@ -56,6 +57,7 @@ export function addScanCommand(program: Command, cli: CommandContext): void {
     .argument('[recording...]', 'a HAR file, a list of requests or a command; default scan.recording of the test file')
     .option('--file <path>', 'the test file; default ./quorate.yaml')
     .option('--seconds <n>', 'the budget, after which the next scan resumes; default 240')
+    .option('--max-seconds <n>', 'the same, but --since searches no further cases; for a slow machine')
     .option('--schedules <n>', 'stop after this many schedules in total')
     .option('--faults <list>', 'the faults to inject, or none')
     .option('--strict', 'also fail for the notes, which are probably harmless, and for a blocking migration')

@@ -14,10 +14,11 @@ import {
   exchangesOf,
   type ServiceRun,
   type ServiceSchedule,
+  senderOf,
   workOf,
 } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
-import { storeViews } from '../model/store-views.ts';
+import { hasBroker } from '../model/store-views.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
 import { type Deployment, ExecutorContext, type ExecutorOptions, type RunRequest } from './deployment/deployment.ts';
@@ -27,7 +28,7 @@ import { Journal, type LedgerEvent, type Purpose } from './ledger.ts';
 import { ProcessReuse, type Repeated, type ReuseOptions } from './reuse/process-reuse.ts';
 import type { RunOptions } from './scheduling/execution.ts';
 import { pathsOf } from './time/deferred-work.ts';
-import { type Footprint, IdleWork, idleDayOf } from './time/idle-work.ts';
+import { type Footprint, IdleWork } from './time/idle-work.ts';
 import { QUIET_MS_MAX } from './time/progress.ts';
 
 const NO_ACTIONS = { order: [], deviations: [] };
@@ -90,7 +91,8 @@ export class Executor {
     const learnsPaths =
       scope?.restMs !== undefined && [...context.housekeeping.senders].some((each) => !scope.suspended.includes(each));
     const waiting = learnsPaths && { horizonMs: QUIET_MS_MAX, timerlessPaths: new Set(context.timerlessPaths) };
-    const request = { ...options, plan, schedule, isFirstUse, ...waiting };
+    const unrelatedData = context.unrelatedData(options.expectedWork);
+    const request = { ...options, plan, schedule, isFirstUse, unrelatedData, ...waiting };
     const executed = await reuse.run({
       request,
       perform: () => deployment.run(request),
@@ -107,9 +109,12 @@ export class Executor {
   }
 
   /** Sends requests after the setup. `send` may be called more than once. */
-  async play<Result>(send: (start: StartingPoint) => Promise<Result>): Promise<Result> {
+  async play<Result>(send: (start: StartingPoint) => Promise<Result>, isFirstUse = false): Promise<Result> {
     const perform = (): Promise<Result> => send(this.service().startingPoint);
-    return itemAt((await this.reuse.run({ request: this.playRequest(), perform, endOf: () => '' })).all, 0);
+    return itemAt(
+      (await this.reuse.run({ request: { ...this.playRequest(), isFirstUse }, perform, endOf: () => '' })).all,
+      0,
+    );
   }
 
   /** Like `play`, for traffic that cannot be repeated. */
@@ -130,9 +135,8 @@ export class Executor {
   }
 
   /** Whether a run can omit background work. A broker would evict a suspended consumer. */
-  canMerge(): boolean {
-    const hasBroker = storeViews(this.testbed.spec).some(([, { message }]) => message);
-    return this.hasBackgroundWork() && !hasBroker && !this.context.options.isReference;
+  canMerge(expectedWork: Footprint | undefined): boolean {
+    return this.hasBackgroundWork(expectedWork) && !hasBroker(this.testbed.spec) && !this.context.options.isReference;
   }
 
   /**
@@ -145,67 +149,43 @@ export class Executor {
     const readsRun = (actor: string): boolean =>
       !housekeeping.producers.has(actor) &&
       effectsOf(workOf(run)).some((write) =>
-        housekeeping.idle.some((poll) => poll.actor === actor && affects(write, poll)),
+        [...housekeeping.idle, ...housekeeping.scheduled].some((poll) => poll.actor === actor && affects(write, poll)),
       );
+    const actors = [...new Set([...housekeeping.schedulers, ...housekeeping.scheduled.map(senderOf)])].filter((actor) =>
+      this.context.needsJobsOf(actor, [{ work: workOf(run), delta: run.outcome }]),
+    );
     return (
-      options.isReference === true ||
-      [...housekeeping.schedulers].some((actor) => skipsJobs || !workers.includes(actor) || readsRun(actor))
+      options.isReference === true || actors.some((actor) => skipsJobs || !workers.includes(actor) || readsRun(actor))
     );
   }
 
   /** The workers that the footprint cannot affect. Returns undefined if no process at all accesses its data. */
-  async unaffectedBy(footprint: Footprint): Promise<string[] | undefined> {
+  unaffectedBy(footprint: Footprint): string[] | undefined {
     if (!this.hasBackgroundWork()) return undefined;
-    const answerOf = (work: IdleWork): string[] | undefined => {
-      const unaffected = work.unaffectedBy(footprint);
-      const isRead = unaffected.length < plan.workers.length || footprint.some((each) => work.isPolled(each));
-      return isRead ? unaffected : undefined;
-    };
-    const plan = this.service().firstPlan;
-    // A day has all the statements of the idle period, so it is needed only to rule a process out.
-    if (answerOf(this.idlePeriodOf(footprint))?.length === 0) return [];
-    this.context.idleWork ??= this.observeIdleDay();
-    const day = await this.context.idleWork;
-    return day === undefined ? [] : answerOf(day);
+    const { idleWork } = this.context;
+    if (idleWork === undefined) return [];
+    const unaffected = idleWork.unaffectedBy(footprint);
+    const { workers } = this.service().firstPlan;
+    return unaffected.length < workers.length || footprint.some((each) => idleWork.isPolled(each))
+      ? unaffected
+      : undefined;
   }
 
   /** Whether a job follows a run that lasted a day, or a poll could see its writes. */
   mayHaveJobs(run: ServiceRun): boolean {
     const trace = { work: workOf(run), delta: run.outcome };
     const polls = exchangesOf(run.events).filter(({ isSignificant }) => !isSignificant);
-    return backgroundWorkOf(run).length > 0 || this.idlePeriodOf([trace], polls).isPolled(trace);
+    const tables = Object.keys(run.outcome?.serials ?? {});
+    const idle = new IdleWork(this.service().firstPlan, [...this.context.housekeeping.idle, ...polls], tables);
+    return backgroundWorkOf(run).length > 0 || idle.isPolled(trace);
   }
 
-  private idlePeriodOf(footprint: Footprint, polls: readonly Exchange[] = []): IdleWork {
-    const tables = Object.keys(footprint[0]?.delta?.serials ?? {});
-    return new IdleWork(this.service().firstPlan, idleDayOf([...this.context.housekeeping.idle, ...polls], tables));
-  }
-
-  private hasBackgroundWork(): boolean {
-    return this.context.housekeeping.senders.size > 0 || this.service().firstPlan.workers.length > 0;
-  }
-
-  /** Returns undefined if the timers cannot be followed. */
-  private async observeIdleDay(): Promise<IdleWork | undefined> {
-    const plan = this.service().firstPlan;
-    const { idleDays = {} } = this.context.options;
-    if (idleDays.brief === undefined) {
-      const requestCounts = Object.fromEntries(plan.actions.map(({ actor }) => [actor, 0]));
-      const schedule = { ...NO_ACTIONS, requestCounts, isExact: true } as const;
-      const request = {
-        plan,
-        schedule,
-        pace: { kind: 'brief', untilMs: 0 },
-        horizonMs: QUIET_MS_MAX,
-        purpose: 'idle',
-      } as const;
-      await this.reuse.prepare(request);
-      const day = await this.measure('run', 'idle', () => this.deployment.run(request));
-      if (day.pending !== undefined || day.realTimePrograms.length > 0) return undefined;
-      const exchanges = [...this.context.housekeeping.idle, ...exchangesOf(day.events)];
-      idleDays.brief = idleDayOf(exchanges, Object.keys(await this.testbed.changes()));
-    }
-    return new IdleWork(plan, idleDays.brief);
+  /** A stale scheduler that the work does not need stays silent. */
+  private hasBackgroundWork(work?: Footprint): boolean {
+    const { context } = this;
+    const { senders, schedulers } = context.housekeeping;
+    const isActive = (actor: string): boolean => !schedulers.has(actor) || context.needsJobsOf(actor, work);
+    return [...senders].some(isActive) || this.service().firstPlan.workers.length > 0;
   }
 
   private playRequest(): RunRequest & ReuseOptions {

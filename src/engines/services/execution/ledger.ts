@@ -20,6 +20,8 @@ export interface LedgerEvent {
   readonly type: 'preparation' | 'run';
   readonly purpose: Purpose;
   readonly starts: number;
+  /** A clause that explains the starts, unless they are the first ones. */
+  readonly restartReason?: string | undefined;
   readonly roundTrips: number;
   readonly ms: number;
 }
@@ -27,6 +29,7 @@ export interface LedgerEvent {
 /** The activity of one testbed since its current preparation or run began. */
 export class Journal {
   starts = 0;
+  restartReason: string | undefined = undefined;
   exchanges: Exchange[] = [];
   /** Clauses for the debug log. */
   notes: string[] = [];
@@ -56,8 +59,10 @@ export class Ledger {
     } finally {
       const roundTrips = journal.exchanges.filter(({ role }) => role === 'round-trip').length;
       const event = { type, purpose, starts: journal.starts, roundTrips, ms: this.nowMs() - startMs };
-      this.events.push(event);
-      this.log?.({ ...event, ms: Math.round(event.ms) }, journal.notes.filter(Boolean).join('; '));
+      const restartReason = event.starts > 0 ? journal.restartReason : undefined;
+      const notes = [restartReason && `restarted processes, because ${restartReason}`, ...journal.notes];
+      this.events.push({ ...event, restartReason });
+      this.log?.({ ...event, ms: Math.round(event.ms) }, notes.filter(Boolean).join('; '));
     }
   }
 }

@@ -6,6 +6,10 @@ export function storeViews({ stores }: TestbedSpec): [name: string, view: ViewSp
   return Object.values(stores).flatMap(({ views }) => Object.entries(views));
 }
 
+export function hasBroker(spec: TestbedSpec): boolean {
+  return storeViews(spec).some(([, { message }]) => message);
+}
+
 /** The variables with the addresses of the stores and stubs, for messages. */
 export function addressVariables({ stores }: TestbedSpec): string {
   const names = Object.values(stores).flatMap(({ isExposed, urlVariable }) => (isExposed ? urlVariable : []));

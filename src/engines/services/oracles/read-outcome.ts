@@ -1,6 +1,7 @@
 /** Derives the outcome of a run from its events, and from the data before and after it. */
 
 import type { ResponseRow, TestbedData } from '../../../kernel/services/testbed.ts';
+import { unqualified } from '../model/conflicts.ts';
 import { visibleText } from '../model/html.ts';
 import { maskValues } from '../model/masks.ts';
 import { clausesOf } from '../model/meaning.ts';
@@ -15,6 +16,14 @@ import { timeOrdersOf } from './time-order.ts';
 
 export async function readStoredData(testbed: TestbedData): Promise<StoredData> {
   return { tables: await testbed.changes(), entries: await readEntries(testbed) };
+}
+
+/** The `names` are those that statements use. The tables remain, without their changes. */
+export function withoutTables(data: StoredData, names: readonly string[]): StoredData {
+  const omitted = Object.entries(data.tables)
+    .filter(([name]) => names.some((each) => unqualified(each) === unqualified(name)))
+    .map(([name, table]) => [name, { ...table, rows: [], removed: [] }]);
+  return { ...data, tables: { ...data.tables, ...Object.fromEntries(omitted) } };
 }
 
 export function outcomeOf(

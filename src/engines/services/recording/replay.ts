@@ -119,7 +119,7 @@ export class Player {
   /** The request of the step expects the response that it got, so that it can be a part of a setup. */
   async send(number: number, request: ClientRequest): Promise<Sent> {
     const { supervisor } = this;
-    for (const process of supervisor.exits.keys()) await supervisor.restart(process);
+    for (const process of supervisor.exits.keys()) await supervisor.restart(process, 'a process had exited');
     await supervisor.probe();
     this.data ??= await readStoredData(supervisor.testbed);
     const headers = 'method' in request ? Object.values(buildRequest(request, this.session).headers) : [];

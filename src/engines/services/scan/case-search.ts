@@ -227,6 +227,9 @@ export class CaseSearch {
       sharedVariation: executor.context.options.isReference ? undefined : context.sharedVariation,
       ...context.repetition,
       merging: mergingOf(subject),
+      expectedWork: context.steps.filter(
+        ({ number }) => number <= Math.max(subject.first.number, subject.second?.number ?? 0),
+      ),
       skipsEquivalent: [subject.first, subject.second ?? subject.first].every(namesItsChanges),
       isSymmetric: subject.isSymmetric,
       depth: 'quick',

@@ -64,9 +64,7 @@ const counting = (key: string, polls: Record<string, number>): Program =>
 test('a race is searched and confirmed with only the workers that read its data', async () => {
   const polls: Record<string, number> = {};
   const workers = { reader: counting('n', polls), other: counting('other', polls) };
-  const idleDays = {};
-  await (await prepareScan([increment], { workers, idleDays }))();
-  const finish = await prepareScan([increment, () => increment()], { workers, idleDays, only: 'p0 and POST /p1' });
+  const finish = await prepareScan([increment, () => increment()], { workers, only: 'p0 and POST /p1' });
   const [before, starts] = [{ ...polls }, finish.testbed.starts.length];
   expect((await finish()).symptoms).toHaveLength(1);
   expect(polls.reader! - before.reader!).toBeGreaterThan(30);
@@ -88,20 +86,6 @@ test('a confirmation beside a suspended worker keeps what the startup of its fre
   const finish = await prepareScan([handler], { background, workers: { worker: counting('other', {}) } });
   expect(await finish()).toMatchObject({ symptoms: [{ kind: 'race' }], undecided: [] });
   expect(finish.testbed.starts.filter((actor) => actor === 'worker')).toHaveLength(1);
-});
-
-test('a resumed scan takes the idle day from its checkpoint', async () => {
-  const idleDays = {};
-  const workers = { reader: every(HOUR, JOBS['resets the counter']!), other: counting('other', {}) };
-  const first = await prepareScan([increment], { workers, idleDays });
-  const result = await first();
-  const second = await prepareScan([increment], { workers, idleDays: JSON.parse(JSON.stringify(idleDays)) });
-  expect(await second()).toEqual(result);
-  const runsOf = ({ ledger }: typeof first) =>
-    ledger.events.flatMap(({ type, purpose, roundTrips }) => (type === 'run' ? `${purpose} ${roundTrips}` : []));
-  const isIdle = (run: string): boolean => run.startsWith('idle');
-  expect([first, second].map((each) => runsOf(each).filter(isIdle).length)).toEqual([2, 1]);
-  expect(second.testbed.starts).toEqual(first.testbed.starts);
 });
 
 test('two testbeds confirm one violation once', async () => {
@@ -133,20 +117,24 @@ test('a scheduler that only enqueues jobs restarts for the exact clock, but not 
   expect(finish.testbed.starts.slice(starts)).toEqual(['beat']);
 });
 
-test.each([true, false])(
-  'a scheduler restarts only for the runs that wake it, with suspension %s',
-  async (suspends) => {
+test.each([
+  { key: 'n', suspends: true, restarts: false },
+  { key: 'n', suspends: false, restarts: true },
+  { key: 'other', suspends: false, restarts: false },
+])(
+  'a scheduler that reads $key, with suspension $suspends, restarts: $restarts',
+  async ({ key, suspends, restarts }) => {
     let starts = 0;
     const worker: Program = (...args) => {
       starts += 1;
-      return every(2_000, steps(['get', 'other']))(...args);
+      return every(2_000, steps(['get', key]))(...args);
     };
     const pushes = [1, 2, 3].map(() => steps(['push', 'n']));
     const finish = await prepareScan(pushes, { workers: { worker }, suspends, only: ' and POST' });
     finish.housekeeping.schedulers.add('worker');
     const before = starts;
     expect(await finish()).toEqual({ symptoms: [], undecided: [] });
-    expect(starts === before).toBe(suspends);
+    expect(starts > before).toBe(restarts);
   },
 );
 

@@ -4,7 +4,6 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason, ReasonCode } from '../../../kernel/services/reason-codes.ts';
 import type { CaseEvidence } from '../changes/case-evidence.ts';
-import type { IdleDays } from '../execution/deployment/deployment.ts';
 import type { Cause, FindingKind, Symptom } from '../findings/cause.ts';
 import type { DeviationKind } from '../model/schedule.ts';
 import type { Violation } from '../model/violation.ts';
@@ -78,8 +77,6 @@ export interface ScanProgress<Details> {
   existing?: Finding<string>[];
   /** By the index of a case, for the cases of a lost guard. */
   evidence?: Record<number, CaseEvidence>;
-  /** Only a checkpoint has them. */
-  readonly idleDays?: IdleDays | undefined;
 }
 
 export type ScanEvent<Details> = { readonly index: number } & (

@@ -59,6 +59,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   private readonly trips = new Set<RoundTrip>();
   private readonly memories = new Map<string, Data>();
   private readonly leads = new Map<string, number>();
+  private readonly latestDates = new Map<string, number>();
   private waiters: Thread[] = [];
   private nowMs = 0;
   private resetMs = 0;
@@ -90,7 +91,8 @@ export class MemoryTestbed implements Partial<Testbed> {
   }
 
   async restore(_mayBeStale?: readonly string[], ahead: readonly string[] = []): Promise<boolean> {
-    for (const actor of ahead) this.leads.set(actor, (this.leads.get(actor) ?? 0) + this.nowMs - this.resetMs);
+    for (const actor of this.spec.actors) this.latestDates.set(actor, Math.max(this.latestDates.get(actor) ?? 0, this.dateOf(actor)));
+    for (const actor of ahead) this.leads.set(actor, this.latestDates.get(actor) ?? 0);
     return this.reset();
   }
 
@@ -118,6 +120,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   start: Testbed['start'] = (actor, command, onExit) => {
     this.memories.set(actor, {});
     this.leads.delete(actor);
+    this.latestDates.delete(actor);
     this.starts.push(actor);
     this.launch(actor, String(command), (status) => {
       const code = status === 500 ? 1 : status;
@@ -199,8 +202,12 @@ lastStubTimerMs = (): number => -Infinity;
  staleSchedulers = this.log;
   realTimePrograms = this.log;
 
+  private dateOf(actor: string): number {
+    return this.nowMs - this.resetMs + (this.leads.get(actor) ?? 0);
+  }
+
   private launch(actor: string, name: string, onEnd: Thread['onEnd']): void {
-    const routine = this.world.programs[name]?.({ name: actor, memory: this.memories.get(actor) ?? {}, now: this.wallMs, date: () => this.nowMs - this.resetMs + (this.leads.get(actor) ?? 0) });
+    const routine = this.world.programs[name]?.({ name: actor, memory: this.memories.get(actor) ?? {}, now: this.wallMs, date: () => this.dateOf(actor) });
     if (routine !== undefined) this.spawn(actor, routine, onEnd);
   }
 

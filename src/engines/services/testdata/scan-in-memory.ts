@@ -1,5 +1,4 @@
 /** Prepares a scan on a `MemoryTestbed`. */
-import type { IdleDays } from '../execution/deployment/deployment.ts';
 import { Executor } from '../execution/executor.ts';
 import { planCases } from '../plans/cases.ts';
 import { Player } from '../recording/replay.ts';
@@ -13,7 +12,6 @@ interface Options extends Pick<Service, 'workers' | 'background' | 'testbed' | '
   readonly suspends?: boolean;
   readonly isReference?: boolean;
   readonly hasKills?: boolean;
-  readonly idleDays?: IdleDays;
   /** Selects cases by name, as a shard or a resumed scan does. */
   readonly only?: string;
   /** The user of each request. */
@@ -21,11 +19,11 @@ interface Options extends Pick<Service, 'workers' | 'background' | 'testbed' | '
 }
 
 /** Replays one request for each handler, and returns a function that runs the cases. */
-export async function prepareScan(handlers: Program[], { suspends = true, isReference = false, hasKills = false, users = [], only = '', idleDays = {}, ...service }: Options = {}) {
+export async function prepareScan(handlers: Program[], { suspends = true, isReference = false, hasKills = false, users = [], only = '', ...service }: Options = {}) {
   const deployed = deployInMemory({ ...service, actions: [handlers, handlers] });
   // The keys of this store are not tables.
   Object.assign(deployed.plan.testbed.stores.db!, { isSql: false });
-  const executor = await Executor.open(deployed.plan, deployed, { ...executionInMemory(), acceptsProvisional: true, isReference, idleDays });
+  const executor = await Executor.open(deployed.plan, deployed, { ...executionInMemory(), isScan: true, isReference });
   const open = async () => executor.openAnother(await deployed.open());
   const { housekeeping } = executor.context;
   const { steps, failures } = await executor.play((start) => new Player(start).replay(

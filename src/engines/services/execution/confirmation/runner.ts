@@ -51,7 +51,7 @@ export interface AttemptOptions extends Partial<ExecuteOptions>, Omit<Inquiry, '
   readonly isExpected?: (run: ServiceRun) => boolean;
 }
 
-export interface RunnerOptions extends Pick<ExecuteOptions, 'isFirstUse'> {
+export interface RunnerOptions extends Pick<ExecuteOptions, 'isFirstUse' | 'expectedWork'> {
   readonly merging?: Merging | undefined;
   readonly plan: ServicePlan;
   readonly oracle: Oracle;
@@ -97,7 +97,7 @@ export class Runner {
 
   constructor(options: RunnerOptions) {
     this.options = options;
-    this.states = new StateMerging(options.plan, options.merging);
+    this.states = new StateMerging(options.plan, options.merging, options.expectedWork);
     if (options.isFirstUse) this.withdrawn.add('reuse');
   }
 
@@ -138,7 +138,7 @@ export class Runner {
     const run = await this.runAndJudge(executor, schedule, { ...options, scope, isPreliminary: true });
     if (schedule.deviations.length === 0 || run.scope === undefined) return run;
     if (isPassed(run) && !states.hasReorderedJobs(executor, run)) return run;
-    const suspended = run.scope.restMs ? [] : await executor.unaffectedBy(states.footprintOf(run));
+    const suspended = run.scope.restMs ? [] : executor.unaffectedBy(states.footprintOf(run));
     // No process reads the data, so this state is the final one.
     if (suspended === undefined)
       return { ...run, ...(await this.options.oracle.judge(run, this.inquiry(executor, options, run))) };
@@ -289,7 +289,7 @@ export class Runner {
   }
 
   private async execute(executor: Executor, wanted: ServiceSchedule, options: AttemptOptions): Promise<Executed> {
-    const { plan, horizonOf, emit } = this.options;
+    const { plan, horizonOf, emit, expectedWork } = this.options;
     const scope = this.exceeded.has(JSON.stringify(options.scope)) ? undefined : options.scope;
     const isSerial = wanted.deviations.length === 0;
     // The points of an interleaving belong to the clock of its serial order.
@@ -299,6 +299,7 @@ export class Runner {
       horizonMs: omitsFuture(scope) && !plan.isAtomic ? 0 : Math.max(horizonOf(schedule), this.delayMs),
       ...options,
       scope,
+      expectedWork,
       ...(this.withdrawn.has('reuse') && { isFirstUse: true }),
     });
     const { result: run, restartReason = this.withdrawn.has('reuse') && 'a run failed only on used processes' } =
@@ -333,7 +334,7 @@ export class Runner {
   private async removeShortcuts(executor: Executor, suspect: JudgedRun): Promise<Experiment> {
     const { schedule } = suspect;
     const exact = exactScheduleOf(suspect);
-    const mayBeRepaired = await this.mayBeRepaired(executor, suspect);
+    const mayBeRepaired = this.mayBeRepaired(executor, suspect);
     let waitedMs = waitedMsOf(suspect);
     // Jumps on used processes find most repairs, without a restart.
     if (mayBeRepaired && waitedMs < QUIET_MS_MAX) {
@@ -375,12 +376,12 @@ export class Runner {
   }
 
   /** Whether a job could still repair the data of a run without checks. */
-  private async mayBeRepaired(executor: Executor, run: ServiceRun): Promise<boolean> {
+  private mayBeRepaired(executor: Executor, run: ServiceRun): boolean {
     if (differencesOf(run.violation).length === 0 || omitsFuture(run.scope)) return false;
     // A single test waits for a day, which costs no more than to observe an idle one.
     const { options, housekeeping } = executor.context;
-    if (options.isReference || !options.acceptsProvisional) return housekeeping.senders.size > 0;
-    return (await executor.unaffectedBy(this.states.footprintOf(run))) !== undefined;
+    if (options.isReference || !options.isScan) return housekeeping.senders.size > 0;
+    return executor.unaffectedBy(this.states.footprintOf(run)) !== undefined;
   }
 
   /**

@@ -17,7 +17,7 @@ import { BUDGETS, Pacing } from '../time/pacing.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from '../time/progress.ts';
 import { Supervisor } from './supervisor.ts';
 
-const STEPS_MAX = 20_000;
+export const STEPS_MAX = 20_000;
 const STARTUP_MS_MAX = 10 * MINUTE_MS;
 const FIRST_WAIT_MS = 20;
 /** After this quiet period, the exact clock follows few polls of background work. */
@@ -34,6 +34,7 @@ export const TLS_REMEDY =
 export interface BootOptions {
   /** Stops as soon as the replicas listen, so that all background work belongs to the schedules. */
   readonly isLazy: boolean;
+  readonly hasFixedPhase?: boolean | undefined;
   readonly sleep: (ms: number) => Promise<void>;
 }
 
@@ -50,7 +51,7 @@ export async function startFresh(
   options: BootOptions,
   journal?: Journal,
 ): Promise<Started> {
-  await testbed.recreate();
+  await testbed.recreate(options.hasFixedPhase);
   const seeds = await entriesOf(testbed);
   return { seeds, supervisor: await awaitStartup(new Supervisor(plan, testbed, journal), options) };
 }
@@ -124,7 +125,7 @@ async function restartCrashed(supervisor: Supervisor, restarted: Set<string>, no
   const [crashed] = exits.keys();
   if (crashed === undefined || (nowMs < MINUTE_MS && replicas.some((actor) => starting.has(actor)))) return false;
   restarted.add(crashed);
-  await supervisor.restart(crashed);
+  await supervisor.restart(crashed, 'a process crashed at its startup');
   return true;
 }
 
@@ -254,7 +255,7 @@ export async function runBackgroundWork(scheduler: Scheduler, ms: number, isExac
   }
 }
 
-async function advanceExactly(
+export async function advanceExactly(
   scheduler: Scheduler,
   pacing: Pacing,
   ms: number,

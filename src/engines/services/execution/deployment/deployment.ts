@@ -1,14 +1,14 @@
 /** The processes and snapshots of one testbed, as the executor uses them, and the state that all executors of a call share. */
 
 import type { Testbed } from '../../../../kernel/services/testbed.ts';
-import type { ServiceRun, ServiceSchedule } from '../../model/schedule.ts';
+import { effectsOf, type ServiceRun, type ServiceSchedule, senderOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { Turns } from '../confirmation/turns.ts';
 import type { Journal, Ledger } from '../ledger.ts';
 import { ProcessMemory } from '../reuse/process-memory.ts';
 import type { RunOptions } from '../scheduling/execution.ts';
 import { Housekeeping } from '../time/housekeeping.ts';
-import type { IdleDay, IdleWork } from '../time/idle-work.ts';
+import type { Footprint, IdleWork } from '../time/idle-work.ts';
 import type { BootOptions } from './boot.ts';
 import { StartupStatements } from './crash-loop.ts';
 import type { Prestart } from './prestart.ts';
@@ -28,19 +28,15 @@ export interface Deployment {
   run(request: RunRequest): Promise<ServiceRun>;
 }
 
-/** By the budget of the clock, as checkpoints store them. */
-export interface IdleDays {
-  brief?: IdleDay;
-}
-
 export interface ExecutorOptions extends Pick<BootOptions, 'sleep'> {
   readonly ledger: Ledger;
   /** The reference mode takes no shortcut, and a search then prunes nothing. */
   readonly isReference?: boolean | undefined;
-  /** Runs may use stale caches at first, because the caller repeats a search that has a `successor`. */
-  readonly acceptsProvisional?: boolean;
-  /** The idle days of an earlier call with the same inputs. The executor adds those that it observes. */
-  readonly idleDays?: IdleDays;
+  /**
+   * A scan searches many plans without checks. Runs may use stale caches at first, because it repeats a search that has a
+   * `successor`. The clock starts at a fixed phase, and the executor observes the scheduled jobs once.
+   */
+  readonly isScan?: boolean;
   /** Returns, at most once, the processes that have started on the testbed before this call. */
   readonly prestarted?: (testbed: Testbed) => Prestart | undefined;
 }
@@ -56,7 +52,8 @@ export class ExecutorContext {
   /** In an upgrade, false once the locks of the migration have been observed, or it has failed under that observation. */
   observesLocks = true;
   readonly startupStatements = new StartupStatements();
-  idleWork: Promise<IdleWork | undefined> | undefined;
+  /** Present if a scan has observed a day with the exact clock. */
+  idleWork: IdleWork | undefined;
   /** The paths of the requests after which a day has passed without deferred work. */
   readonly timerlessPaths = new Set<string>();
   /** Whether the exact clock has shown statements that jumps skip. Undefined until it has run for a day. */
@@ -64,5 +61,19 @@ export class ExecutorContext {
 
   constructor(options: ExecutorOptions) {
     this.options = options;
+  }
+
+  /** Whether the scheduled jobs of the actor may matter to this work. */
+  needsJobsOf(actor: string, work: Footprint | undefined): boolean {
+    return work === undefined || this.idleWork?.isUnrelated(actor, work) !== true;
+  }
+
+  /** The tables and keys that unrelated schedulers write. Their content depends on the ticks that a run gets. */
+  unrelatedData(work: Footprint | undefined): string[] {
+    const { idle, scheduled, schedulers } = this.housekeeping;
+    const actors = [...schedulers, ...scheduled.map(senderOf)];
+    const unrelated = [...new Set(actors)].filter((actor) => !this.needsJobsOf(actor, work));
+    const writes = effectsOf([...idle, ...scheduled].filter((each) => unrelated.includes(senderOf(each))));
+    return [...new Set(writes.flatMap((each) => each.writes ?? []))];
   }
 }

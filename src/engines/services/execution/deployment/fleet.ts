@@ -82,7 +82,7 @@ export class Fleet {
     const started = [...processes.keys()].filter((name) => !running.includes(name) || exits.has(name));
     this.sent.clear();
     // A process that the plan no longer has stays down.
-    for (const name of [...stopped, ...started]) await supervisor.restart(name);
+    for (const name of [...stopped, ...started]) await supervisor.restart(name, 'the rollout replaces them');
     if (started.length === 0) return [];
     const scheduler = new Scheduler(supervisor);
     try {

@@ -62,7 +62,7 @@ export class Prestart {
       effectsOf(exchanges).some((each) => stale.includes(scheduler.processAt(each)));
     if (stale.length === plan.processes.size || isShared(this.startup)) return undefined;
     const earlier = journal.exchanges.length;
-    for (const actor of stale) await supervisor.restart(actor);
+    for (const actor of stale) await supervisor.restart(actor, 'their code had changed');
     await awaitStartup(supervisor, this.options, scheduler);
     return isShared(journal.exchanges.slice(earlier)) ? undefined : started;
   }

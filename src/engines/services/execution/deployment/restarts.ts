@@ -48,7 +48,7 @@ export class Restarts {
     }
     for (const actor of this.killed.splice(0)) {
       events.push({ kind: 'kill', atMs, actor });
-      await supervisor.restart(actor);
+      await supervisor.restart(actor, 'a fault killed a process');
     }
     for (const [actor, { reason, isSuccess }] of supervisor.exits) {
       const history = this.histories.get(actor) ?? { exits: 0 };
@@ -61,7 +61,7 @@ export class Restarts {
       if (atMs < history.dueMs) continue;
       Object.assign(history, { dueMs: undefined, restartedMs: atMs, isLooping: false });
       events.push({ kind: 'restart', atMs, actor });
-      await supervisor.restart(actor);
+      await supervisor.restart(actor, `a process ended with ${reason}`);
     }
   }
 

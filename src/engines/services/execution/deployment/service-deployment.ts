@@ -4,8 +4,9 @@ import { FailureError, fail } from '../../../../kernel/failure.ts';
 import type { Revert, Testbed } from '../../../../kernel/services/testbed.ts';
 import { isOutage } from '../../model/deviations.ts';
 import type { StoredData } from '../../model/outcome.ts';
-import { type Exchange, exchangesOf, type ServiceRun } from '../../model/schedule.ts';
+import { type Exchange, exchangesOf, type ServiceRun, senderOf } from '../../model/schedule.ts';
 import type { ClientRequest, ServicePlan } from '../../model/service-plan.ts';
+import { hasBroker } from '../../model/store-views.ts';
 import { sampleData } from '../../oracles/data-changes.ts';
 import { readStoredData } from '../../oracles/read-outcome.ts';
 import { findViolation } from '../../oracles/run-checks.ts';
@@ -16,6 +17,8 @@ import { isRateLimited } from '../reuse/process-memory.ts';
 import { Execution } from '../scheduling/execution.ts';
 import { Scheduler } from '../scheduling/scheduler.ts';
 import { HOURLY_JUMPS_MS, Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from '../time/housekeeping.ts';
+import { type Footprint, IdleWork } from '../time/idle-work.ts';
+import { runExactDay } from '../time/scheduled-jobs.ts';
 import {
   awaitStartup,
   type BootOptions,
@@ -28,6 +31,8 @@ import {
 } from './boot.ts';
 import type { Deployment, ExecutorContext, RunRequest } from './deployment.ts';
 import type { Supervisor } from './supervisor.ts';
+
+const SEEDED_JOBS = 'the workers had consumed seeded jobs';
 
 /** A request of the plan's prelude failed. */
 export class PreludeError extends Error {}
@@ -65,6 +70,7 @@ interface RestoreOptions {
   readonly hasJumps?: boolean;
   /** The workers that the next run does not wake. */
   readonly suspended?: readonly string[];
+  readonly expectedWork?: Footprint | undefined;
   /** All other processes restart, and a new snapshot keeps what their startup writes. */
   readonly survivors?: readonly string[] | undefined;
 }
@@ -84,7 +90,7 @@ export class ServiceDeployment implements Deployment {
     this.firstPlan = plan;
     this.testbed = testbed;
     this.context = context;
-    this.options = { isLazy, sleep: context.options.sleep };
+    this.options = { isLazy, hasFixedPhase: context.options.isScan, sleep: context.options.sleep };
   }
 
   /** The processes and the client's session, before the actions. */
@@ -111,6 +117,7 @@ export class ServiceDeployment implements Deployment {
       subtract(seeds, await entriesOf(testbed)).length > 0 ||
       testbed.calls().some(({ method }) => method !== 'GET');
     this.options = { ...this.options, isLazy };
+    if (isLazy) this.journal.restartReason = SEEDED_JOBS;
     await (isLazy ? this.start(plan) : this.setUp(supervisor));
     await validateChecks(plan, testbed);
   }
@@ -132,17 +139,18 @@ export class ServiceDeployment implements Deployment {
 
   async learnHousekeeping(): Promise<void> {
     const { plan, context } = this;
-    const { supervisor } = this.state;
-    const exchanges = await runIdlePeriod(supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
-    context.housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
-    let obstacle = await this.rollBack({ hasJumps: exchanges.length > 0 });
-    for (let isKnown = exchanges.length === 0; !isKnown && obstacle === undefined; ) {
-      const jumpsMs = [...IDLE_JUMPS_MS, ...(context.housekeeping.producers.size > 0 ? HOURLY_JUMPS_MS : [])];
-      isKnown = context.housekeeping.compare(exchanges, await runIdlePeriod(supervisor, jumpsMs));
-      obstacle = await this.rollBack({ hasJumps: true });
-    }
+    const startMs = this.testbed.wallMs();
+    const exchanges = await runIdlePeriod(this.state.supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
+    const housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
+    context.housekeeping = housekeeping;
+    await this.learnScheduledJobs(startMs);
+    // The replay of a scan needs working schedulers, because it reveals whether the requests depend on them.
+    const hasJumps = exchanges.length > 0 && housekeeping.scheduled.length === 0;
+    const obstacle = (await this.findSchedulers()) ?? (await this.rollBack({ hasJumps }));
     // A worker that has processed the seeded jobs may remember them.
-    if (this.options.isLazy || plan.actions.length === 0 || obstacle !== undefined) await this.start();
+    if (!this.options.isLazy && plan.actions.length > 0 && obstacle === undefined) return;
+    this.journal.restartReason = obstacle ?? SEEDED_JOBS;
+    await this.start();
   }
 
   /** Keeps a snapshot after the first plan's setup, so that a later plan can start there on the same processes. */
@@ -180,6 +188,37 @@ export class ServiceDeployment implements Deployment {
       snapshot: state.snapshot,
       ...(request.use === 'samples' && { samples: [before, await sampleData(testbed)] }),
     };
+  }
+
+  /** A broker needs too many steps for a day, and a program with real timers would not notice it. */
+  private async learnScheduledJobs(startMs: number): Promise<void> {
+    const { plan, context, testbed } = this;
+    const { housekeeping, options } = context;
+    if (!options.isScan || options.isReference || hasBroker(testbed.spec) || testbed.realTimePrograms().length > 0)
+      return;
+    const day = await runExactDay(this.state.supervisor, housekeeping, startMs);
+    if (day === undefined) return;
+    housekeeping.learnScheduled(day, plan.workers);
+    const tables = (await testbed.isLocked()) ? [] : Object.keys(await testbed.changes());
+    context.idleWork = new IdleWork(plan, [...housekeeping.idle, ...day], tables);
+  }
+
+  /** Repeats the idle periods after the clock was set back. Returns a clause if the processes cannot continue. */
+  private async findSchedulers(): Promise<string | undefined> {
+    const { housekeeping } = this.context;
+    const { idle, scheduled, schedulers, producers } = housekeeping;
+    const { supervisor } = this.state;
+    const rollBack = (): Promise<string | undefined> => this.rollBack({ hasJumps: true, expectedWork: [] });
+    for (let isKnown = idle.length === 0; !isKnown; ) {
+      const obstacle = await rollBack();
+      if (obstacle !== undefined) return obstacle;
+      const jumpsMs = [...IDLE_JUMPS_MS, ...(producers.size > 0 ? HOURLY_JUMPS_MS : [])];
+      isKnown = housekeeping.compare(idle, await runIdlePeriod(supervisor, jumpsMs));
+    }
+    const obstacle = scheduled.length > 0 ? await rollBack() : undefined;
+    if (obstacle === undefined && scheduled.some((each) => !schedulers.has(senderOf(each))))
+      housekeeping.compareScheduled((await runExactDay(supervisor, housekeeping, this.testbed.wallMs())) ?? []);
+    return obstacle;
   }
 
   private async boot(plan: ServicePlan): Promise<Started> {
@@ -245,7 +284,7 @@ export class ServiceDeployment implements Deployment {
 
   /** Returns to the latest snapshot that the plan continues. */
   private async reset(
-    { plan, schedule, scope }: RunRequest,
+    { plan, schedule, scope, expectedWork }: RunRequest,
     survivors?: readonly string[],
   ): Promise<string | undefined> {
     const { state } = this;
@@ -262,7 +301,7 @@ export class ServiceDeployment implements Deployment {
     const obstacle = this.context.memory.obstacleOf(remembered, plan);
     if (obstacle !== undefined) return obstacle;
     const asleep = wakesWorkers(path.slice(state.snapshot.requests.length)) ? [] : (scope?.suspended ?? []);
-    const options = { hasJumps: !schedule.isExact, suspended: asleep, survivors };
+    const options = { hasJumps: !schedule.isExact, suspended: asleep, expectedWork, survivors };
     if (state.last === undefined) return this.rollBack(options);
     const { run, execution } = state.last;
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
@@ -276,6 +315,7 @@ export class ServiceDeployment implements Deployment {
     broken = [],
     hasJumps = false,
     suspended = [],
+    expectedWork,
     survivors,
   }: RestoreOptions = {}): Promise<string | undefined> {
     const { schedulers, senders, producers } = this.context.housekeeping;
@@ -284,13 +324,19 @@ export class ServiceDeployment implements Deployment {
       const asleep = kept.filter((each) => suspended.includes(each));
       return this.restartWith(subtract([...this.plan.processes.keys()], kept), asleep, [], asleep);
     }
-    for (;;) {
+    for (let work = expectedWork; ; ) {
       const known = [...schedulers];
-      const kept = known.filter((actor) => (senders.has(actor) ? suspended.includes(actor) : hasJumps));
+      const unrelated = known.filter((actor) => !this.context.needsJobsOf(actor, work));
+      const kept = known.filter(
+        (actor) => unrelated.includes(actor) || (senders.has(actor) ? suspended.includes(actor) : hasJumps),
+      );
       const ahead = subtract(known, kept).filter(
         (actor) => hasJumps && producers.has(actor) && this.plan.workers.includes(actor),
       );
-      const obstacle = await this.restoreWith([...subtract(known, [...kept, ...ahead]), ...broken], kept, ahead);
+      const restarted = subtract(known, [...kept, ...ahead]);
+      if (restarted.length > 0)
+        this.journal.restartReason ??= `${restarted[0]} remembers the time of its next scheduled job`;
+      const obstacle = await this.restoreWith([...restarted, ...broken], kept, ahead);
       if (obstacle === undefined) return undefined;
       const stale = this.testbed.staleSchedulers();
       // A broker's client sends heartbeats that are no round trips, so it is not silent.
@@ -298,7 +344,9 @@ export class ServiceDeployment implements Deployment {
       for (const actor of stale) schedulers.add(actor);
       for (const actor of hidden) senders.add(actor);
       const behind = ahead.filter((actor) => stale.includes(actor) && producers.delete(actor));
-      if (schedulers.size === known.length && hidden.length + behind.length === 0) return obstacle;
+      // A process that spins until the time of day has returned cannot keep running.
+      if (unrelated.some((actor) => stale.includes(actor))) work = undefined;
+      else if (schedulers.size === known.length && hidden.length + behind.length === 0) return obstacle;
     }
   }
 
@@ -330,7 +378,7 @@ export class ServiceDeployment implements Deployment {
     if (restarted.length === 0) return undefined;
     // A scheduler that ran its job during the startup would otherwise remember a time after the snapshot, and wait for it.
     if (restarted.some((process) => this.plan.workers.includes(process))) testbed.shiftWallClock(-supervisor.startupMs);
-    for (const process of new Set(restarted)) await supervisor.restart(process);
+    for (const process of new Set(restarted)) await supervisor.restart(process, 'a fault may have broken a connection');
     try {
       await awaitStartup(supervisor, this.options, new Scheduler(supervisor, undefined, undefined, suspended));
     } catch (error) {

@@ -24,7 +24,9 @@ export class Supervisor {
     for (const actor of plan.processes.keys()) this.start(actor);
   }
 
-  async restart(actor: string): Promise<void> {
+  /** `reason` is a clause. The first one of a run or preparation explains all its starts. */
+  async restart(actor: string, reason: string): Promise<void> {
+    this.journal.restartReason ??= reason;
     this.testbed.kill(actor);
     await this.testbed.settle();
     this.exits.delete(actor);

@@ -16,6 +16,8 @@ import type { Blame, Discrepancy, Trace } from './process-memory.ts';
 const RUNS_MAX = 5;
 /** Process memory must show in this many used runs in a row, and be absent from as many fresh ones. */
 const CONTROL_RUNS = 2;
+const CONTROL = 'two runs on used processes differed';
+const REUSED = 'returned to a snapshot';
 
 export interface ReuseOptions {
   readonly purpose: Purpose;
@@ -91,7 +93,7 @@ export class ProcessReuse {
   whyNoReuse(): string | undefined {
     const { options, memory } = this.context;
     if (options.isReference) return 'this is the reference mode';
-    return options.acceptsProvisional ? undefined : memory.staleCache();
+    return options.isScan ? undefined : memory.staleCache();
   }
 
   /** Whether the last run is known to cost a restart. */
@@ -104,6 +106,7 @@ export class ProcessReuse {
     const { plan, purpose, isFirstUse, use, scope } = request;
     const { deployment, unused, undone, discardReason } = this;
     const { memory, options } = this.context;
+    const { journal } = deployment;
     const needsFresh = (isFirstUse || options.isReference === true) && unused !== 'traced';
     const obstacle = unused ? undefined : (this.whyNoReuse() ?? discardReason ?? memory.obstacleOf(undone, plan));
     const unfit = [...suspects, ...memory.unfitAfter(undone, plan)];
@@ -116,17 +119,19 @@ export class ProcessReuse {
     return this.measure('preparation', purpose, async () => {
       try {
         if (needsFresh || obstacle !== undefined || suspects.length > 0) {
+          const reason = purpose === 'repetition' ? CONTROL : `a ${purpose} run needs fresh processes`;
+          journal.restartReason = needsFresh ? reason : (obstacle ?? CONTROL);
           const used = await deployment.deploy(request, kept);
-          const reason = needsFresh ? 'the run needs fresh ones' : (obstacle ?? 'a control needs that');
-          this.note(`restarted processes, because ${reason}`, `reused ${used.join(' ') || 'none'}`);
+          this.note(`reused ${used.join(' ') || 'none'}`);
           const isFresh = used.every((process) => scope?.suspended.includes(process));
           return { isFresh, restartReason: needsFresh ? undefined : obstacle };
         }
         const restartReason = await deployment.restore(request);
-        this.note(
-          restartReason ? `restarted all processes, because ${restartReason}` : 'reused the processes and a snapshot',
-        );
-        if (restartReason !== undefined) await deployment.deploy(request, []);
+        if (restartReason === undefined) this.note(REUSED);
+        else {
+          journal.restartReason = restartReason;
+          await deployment.deploy(request, []);
+        }
         return { isFresh: restartReason !== undefined || unused !== undefined, restartReason };
       } catch (error) {
         if (!(error instanceof PreludeError)) this.discard('a deployment had failed');
@@ -151,7 +156,8 @@ export class ProcessReuse {
       endOf(result) !== undefined && !this.whyNoReuse() && !memory.memoryOf(exchanges, plan);
     for (let last = first; runs.length < RUNS_MAX && isReusable(last); ) {
       if (!this.isCold(last, request) && !memory.hasNewStep(last.exchanges, plan, killed)) break;
-      if (!(await this.restore(request))) break;
+      const expectedWork = request.expectedWork ?? [{ work: last.exchanges.filter((each) => each.isSignificant) }];
+      if (!(await this.restore({ ...request, expectedWork }))) break;
       const hasRestarted = journal.starts > 0;
       const again = await this.observe(work, this.isCold(last, request) ? 'a process was cold' : 'a step was new');
       if (!isFresh && memory.hasReachedLimit(again.exchanges, plan)) {
@@ -207,7 +213,7 @@ export class ProcessReuse {
   private async restore(request: Request): Promise<boolean> {
     this.discardReason = await this.measure('preparation', 'repetition', async () => {
       const obstacle = await this.deployment.restore(request);
-      this.note(obstacle ?? 'reused the processes and a snapshot');
+      this.note(obstacle ?? REUSED);
       return obstacle;
     });
     return this.discardReason === undefined;

@@ -4,10 +4,12 @@ import { fingerprint } from '../../../../kernel/canonical-json.ts';
 import { formatList } from '../../../../kernel/format.ts';
 import { itemAt } from '../../../../kernel/invariant.ts';
 import { intern, memoizeByText } from '../../../../kernel/services/text-cache.ts';
+import { mayAccess } from '../../model/conflicts.ts';
 import type { StoredData } from '../../model/outcome.ts';
 import {
   type Deviation,
   type Exchange,
+  effectsOf,
   exchangesOf,
   isMatch,
   isTopologyFault,
@@ -15,12 +17,13 @@ import {
   type ServiceRun,
   type ServiceSchedule,
   senderOf,
+  workOf,
 } from '../../model/schedule.ts';
 import { isWebhook } from '../../model/service-plan.ts';
 import { readConsumed } from '../../model/store-views.ts';
 import { ChangeRecorder } from '../../oracles/data-changes.ts';
 import { needsWrites } from '../../oracles/jobs/writes.ts';
-import { outcomeOf } from '../../oracles/read-outcome.ts';
+import { outcomeOf, withoutTables } from '../../oracles/read-outcome.ts';
 import type { Session } from '../clients/build-request.ts';
 import { Client } from '../clients/client.ts';
 import { Restarts } from '../deployment/restarts.ts';
@@ -28,6 +31,7 @@ import type { Supervisor } from '../deployment/supervisor.ts';
 import { Completion, type End, QUIET_MS } from '../time/completion.ts';
 import { pathsOf } from '../time/deferred-work.ts';
 import type { Housekeeping } from '../time/housekeeping.ts';
+import type { Footprint } from '../time/idle-work.ts';
 import { BUDGETS, type Budget, Pacing } from '../time/pacing.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from '../time/progress.ts';
 import { Injector } from './injector.ts';
@@ -68,6 +72,10 @@ export interface RunOptions {
   readonly use?: 'report' | 'samples' | 'prefix' | undefined;
   readonly pace?: Pace;
   readonly scope?: Scope | undefined;
+  /** The work of the requests and their setup, if it is known. A stale scheduler without a part in it keeps running. */
+  readonly expectedWork?: Footprint | undefined;
+  /** The outcome omits these tables and keys, unless the work of the run changes them. */
+  readonly unrelatedData?: readonly string[];
   /** The paths through the code that are known to leave no timer. After others, the run waits for one. */
   readonly timerlessPaths?: ReadonlySet<string>;
 }
@@ -137,7 +145,10 @@ export class Execution {
     const requests = exchangesOf(run.events).filter(({ actor }) => !plan.workers.includes(actor));
     // Until the workers have run, their queues are the pending work.
     const internal = scope?.restMs === 0 ? [] : this.housekeeping.consumerKeys(exchangesOf(run.events));
-    const compared = (data: StoredData): StoredData => this.housekeeping.withoutQueues(data, requests, internal);
+    const work = effectsOf(workOf(run)).filter(({ isPoll }) => !isPoll);
+    const omitted = (this.options.unrelatedData ?? []).filter((name) => !work.some((each) => mayAccess(each, name)));
+    const compared = (data: StoredData): StoredData =>
+      this.housekeeping.withoutQueues(withoutTables(data, omitted), requests, [...internal, ...omitted]);
     const outcome =
       initialData && finalData && outcomeOf(plan, run, [compared(initialData), compared(finalData)], startMs);
     return { ...run, scope, startMs, outcome, escapes: testbed.escapes(), consumed: await readConsumed(testbed) };

@@ -1,5 +1,6 @@
 /** The heartbeats and empty polls of the actors, learned from a period in which no action runs. */
 import { groupBy } from '../../../../kernel/group-by.ts';
+import { itemAt } from '../../../../kernel/invariant.ts';
 import { affects, isOpaque, resourcesOf } from '../../model/conflicts.ts';
 import { maskTimesAndTokens, maskValues } from '../../model/masks.ts';
 import type { StoredData } from '../../model/outcome.ts';
@@ -32,6 +33,8 @@ interface Pattern {
 
 export class Housekeeping {
   readonly idle: readonly Exchange[];
+  /** The further statements that the exact clock has shown. */
+  readonly scheduled: Exchange[] = [];
   /** The statements that each actor sends within `POLL_WAIT_MS` after a sleep. */
   readonly polls: ReadonlyMap<string, readonly Message[]>;
   /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
@@ -102,6 +105,33 @@ export class Housekeeping {
     for (const exchange of first) if (!this.isPeriodic(exchange)) this.startupWork.add(statementKeyOf(exchange));
     for (const exchange of second) this.startupWork.delete(statementKeyOf(exchange));
     return !silenced.some((actor) => producers.has(actor));
+  }
+
+  /** Learns from a day with the exact clock. The jobs of a polling worker may be seeded ones, and remain work. */
+  learnScheduled(day: readonly Exchange[], workers: readonly string[]): void {
+    const isConsumer = (actor: string): boolean => workers.includes(actor) && this.senders.has(actor);
+    this.scheduled.push(...day.filter((each) => !this.isPeriodic(each) && !isConsumer(senderOf(each))));
+    for (const [key, exchanges] of groupBy(this.scheduled, statementKeyOf)) {
+      const replyOf = ({ reply = '' }: Exchange): string => maskTimesAndTokens(reply);
+      // A daily job does not recur. Only the write of a poller must, because it may belong to a seeded job.
+      const usual = exchanges.filter((each) => !each.hasEffect || !this.senders.has(senderOf(each)));
+      const shapeOf = ({ reply = '' }: Exchange): string => maskValues(reply);
+      this.patterns.set(key, {
+        replies: new Set([...usual.map(replyOf), ...recurring(exchanges, replyOf)]),
+        shapes: new Set([...effectsOf(usual).map(shapeOf), ...recurring(effectsOf(exchanges), shapeOf)]),
+        cleanups: new Set(),
+        variants: new Set(),
+        alwaysWrites: exchanges.every(({ hasEffect }) => hasEffect),
+      });
+    }
+  }
+
+  /** Learns from a second such day, after the clock was set back. */
+  compareScheduled(day: readonly Exchange[]): void {
+    const again = groupBy(day, statementKeyOf);
+    // A stale scheduler may still run its last tick.
+    for (const [key, first] of groupBy(this.scheduled, statementKeyOf))
+      if (2 * (again.get(key)?.length ?? 0) <= first.length) this.schedulers.add(senderOf(itemAt(first, 0)));
   }
 
   /** Whether a run has a statement, after the startup, that neither the idle period nor `known` has. */

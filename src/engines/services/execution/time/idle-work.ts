@@ -3,10 +3,11 @@
  * statements cannot affect it. That worker may stay suspended, and no confirmation needs to wait for its polls.
  */
 
+import { canonicalJson } from '../../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../../kernel/group-by.ts';
 import { isOpaque, resourcesOf } from '../../model/conflicts.ts';
 import { maskValues } from '../../model/masks.ts';
-import { type Delta, type Outcome, subjectsOf } from '../../model/outcome.ts';
+import { type Delta, subjectsOf } from '../../model/outcome.ts';
 import { type Exchange, effectsOf, labelOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { baseName } from '../../oracles/check-inputs.ts';
@@ -14,47 +15,31 @@ import { baseName } from '../../oracles/check-inputs.ts';
 /** The work of a run. Its `delta` reveals the writes of triggers and cascades. */
 interface Trace {
   readonly work: readonly Exchange[];
-  readonly delta: Outcome | undefined;
+  readonly delta?: Delta | undefined;
 }
 
-/** The work of a run, and of the serial orders from which it differs. */
+/** The work of several runs or requests. */
 export type Footprint = readonly Trace[];
-
-/** The distinct statements of a day without their arguments and replies, as JSON for a checkpoint. */
-export interface IdleDay {
-  readonly exchanges: readonly Exchange[];
-  readonly tables: readonly string[];
-}
-
-export function idleDayOf(exchanges: readonly Exchange[], tables: readonly string[]): IdleDay {
-  const keyOf = (each: Exchange): string =>
-    [each.actor, labelOf(each), each.hasEffect, ...resourcesOf(each).map(nameOf)].join();
-  const distinct = new Map(exchanges.map((each) => [keyOf(each), each]));
-  const blank = { template: '', text: '', reply: '', content: '', position: '' };
-  return { exchanges: [...distinct.values()].map((each) => ({ ...each, ...blank })), tables };
-}
 
 export class IdleWork {
   private readonly plan: ServicePlan;
   private readonly byActor: ReadonlyMap<string, readonly Exchange[]>;
   private readonly tables: ReadonlySet<string>;
 
-  constructor(plan: ServicePlan, { exchanges, tables }: IdleDay) {
+  constructor(plan: ServicePlan, exchanges: readonly Exchange[], tables: readonly string[]) {
+    const keyOf = (each: Exchange): string =>
+      [each.actor, labelOf(each), each.hasEffect, ...resourcesOf(each).map(nameOf)].join();
     this.plan = plan;
-    this.byActor = groupBy(exchanges, ({ actor }) => actor);
+    this.byActor = groupBy([...new Map(exchanges.map((each) => [keyOf(each), each])).values()], ({ actor }) => actor);
     this.tables = new Set(tables.map(nameOf));
   }
 
   /** The workers that the footprint cannot affect, directly or through another worker. */
   unaffectedBy(footprint: Footprint): string[] {
-    const { workers, testbed } = this.plan;
-    // A worker that polls a service may read its memory.
-    const callsService = (worker: string): boolean =>
-      this.workOf(worker).some(({ target }) => Object.hasOwn(testbed.services ?? {}, target));
-    const feeds = (from: string, to: string): boolean =>
-      this.affects({ work: this.workOf(from), delta: undefined }, to);
+    const { workers } = this.plan;
+    const feeds = (from: string, to: string): boolean => this.affects({ work: this.workOf(from) }, to);
     const awake = new Set(
-      workers.filter((each) => callsService(each) || footprint.some((step) => this.affects(step, each))),
+      workers.filter((each) => this.callsService(each) || footprint.some((step) => this.affects(step, each))),
     );
     for (const other of awake)
       for (const worker of workers) if (feeds(worker, other) || feeds(other, worker)) awake.add(worker);
@@ -67,9 +52,32 @@ export class IdleWork {
     return own.some(({ name }) => !this.sends(actor, name)) || this.reads(this.workOf(actor), others, delta);
   }
 
+  /** Whether the actor's idle work is known, has no outside effect, and shares no data with the footprint or another actor. */
+  isUnrelated(actor: string, footprint: Footprint): boolean {
+    const own = this.workOf(actor);
+    const others = [...this.byActor].flatMap(([name, work]) => (this.haveOneProgram(name, actor) ? [] : work));
+    return (
+      own.length > 0 &&
+      !this.callsService(actor) &&
+      !effectsOf(own).some((each) => each.verb === 'call' || isOpaque(each)) &&
+      !this.reads([...others, ...footprint.flatMap(({ work }) => work)], own, undefined) &&
+      footprint.every(({ work, delta }) => !this.reads(own, work, delta))
+    );
+  }
+
   /** Whether any process accesses what the work changed, also one that handles requests. */
   isPolled({ work, delta }: Trace): boolean {
     return this.reads([...this.byActor.values()].flat(), work, delta);
+  }
+
+  /** An actor that polls a service may read its memory. */
+  private callsService(actor: string): boolean {
+    return this.workOf(actor).some(({ target }) => Object.hasOwn(this.plan.testbed.services ?? {}, target));
+  }
+
+  private haveOneProgram(a: string, b: string): boolean {
+    const { processes } = this.plan;
+    return canonicalJson(processes.get(a) ?? a) === canonicalJson(processes.get(b) ?? b);
   }
 
   private workOf(actor: string): readonly Exchange[] {

@@ -37,10 +37,12 @@ export type Merging = 'requests' | 'jobs' | 'day';
 export class StateMerging<Run extends ServiceRun> {
   private readonly plan: ServicePlan;
   private readonly merging: Merging | undefined;
+  private readonly expectedWork: Footprint | undefined;
   private readonly serialRuns = new Map<string, ServiceRun>();
   private readonly futures = new Map<string, Run>();
 
-  constructor(plan: ServicePlan, merging: Merging | undefined) {
+  constructor(plan: ServicePlan, merging: Merging | undefined, expectedWork: Footprint | undefined) {
+    this.expectedWork = expectedWork;
     this.plan = plan;
     this.merging = merging;
   }
@@ -49,7 +51,7 @@ export class StateMerging<Run extends ServiceRun> {
   scopeOf(executor: Executor, schedule: ServiceSchedule, lastsADay: boolean): Scope | undefined {
     const { plan, merging } = this;
     const { deviations, isExact, isSpaced } = schedule;
-    if (merging === undefined || isExact || !executor.canMerge()) return undefined;
+    if (merging === undefined || isExact || !executor.canMerge(this.expectedWork)) return undefined;
     const isRoot = deviations.length === 0 && lastsADay && merging !== 'requests';
     if (isRoot && merging === 'day') return undefined;
     // After a fault, a job may need minutes to recover.

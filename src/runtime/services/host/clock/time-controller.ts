@@ -18,6 +18,11 @@ const RECOVERY = { stepMs: 500, stepsMax: 40 };
 const STORE_TIMEOUTS_MAX = 1_000;
 /** A schedule begins whole hours after the start of the processes, plus an offset at which no usual period ends. */
 const ALIGNMENT = { periodMs: 3_600_000, offsetMs: 237 };
+/**
+ * The start moves only forward, so nothing is dated in the future, and by less than a minute, so tokens stay valid. From
+ * this second, the usual jumps miss the ticks of cron jobs.
+ */
+const FIXED_PHASE = { periodMs: 60_000, offsetMs: 1_000 };
 /** A program that does not follow the virtual clock gets this much real time per jump. */
 const REAL_WAIT_MS_MAX = 200;
 
@@ -52,9 +57,10 @@ export class TimeController {
   }
 
   /** Every deployment starts at the same whole second, so that cron jobs fire at repeatable times. */
-  reset(wallMs: number): void {
+  reset(wallMs: number, hasFixedPhase: boolean): void {
     const { clock } = this.context;
-    clock.setWall(Math.ceil(wallMs / 1_000) * 1_000);
+    const { periodMs, offsetMs } = hasFixedPhase ? FIXED_PHASE : { periodMs: 1_000, offsetMs: 0 };
+    clock.setWall(Math.ceil((wallMs - offsetMs) / periodMs) * periodMs + offsetMs);
     this.startedNs = clock.monotonicNs;
     this.snapshotWallMs = undefined;
     this.history = new WaitHistory();
