@@ -34,6 +34,8 @@ export interface CodeChange {
   readonly files: readonly ChangedFile[];
   /** `FILE:LINE`, in the source of a build if that has a source map. */
   locate(each: ChangedFunction): string;
+  /** Parses the project's files among the `used` paths. Undefined if one of them cannot be parsed. */
+  readNames(used: readonly string[]): Promise<NameGraph | undefined>;
   /** `used` is undefined without a trace. `hasBase` is false if the revision does not run. */
   usageOf(used: readonly string[] | undefined, hasBase: boolean): Promise<FileUsage>;
 }
@@ -67,6 +69,8 @@ export interface FileUsage extends Pick<VersionComparison, 'unbuilt'> {
   readonly used: readonly string[];
   /** The changed code of the service that nothing has loaded. */
   readonly unloaded: readonly string[];
+  /** The unloaded files that the loaded code names, so that a rare branch may import them. */
+  readonly importable: readonly string[];
   /** The other changed files. */
   readonly unread: readonly string[];
   /** The unread files of the service that are neither documentation nor hidden. A retry or a race may still read them. */
@@ -89,6 +93,29 @@ export interface ChangedFunction extends FunctionRange {
   readonly edit: Edit | undefined;
 }
 
+/** A place that uses a function or its name. */
+export interface Site {
+  /** Absent outside all functions. */
+  readonly owner?: NamedFunction | undefined;
+  /** The path with which a call or a decorator registers it. */
+  readonly route?: string | undefined;
+  /** The name under which it is imported, exported or assigned. */
+  readonly alias?: string | undefined;
+}
+
+export interface NamedFunction extends ChangedFunction {
+  /** The uses of the definition itself, such as a callback has. */
+  readonly sites: readonly Site[];
+}
+
+/** The functions of the loaded files, and the names that they use. Equal names are not told apart. */
+export interface NameGraph {
+  /** By file. */
+  readonly functions: ReadonlyMap<string, readonly NamedFunction[]>;
+  mentionsOf(name: string): readonly Site[];
+  find(changed: ChangedFunction): NamedFunction | undefined;
+}
+
 /** The tracers of all testbeds add to one coverage. */
 export class CodeCoverage {
   /** The changed files whose calls a hook reports. */
@@ -102,6 +129,8 @@ export class CodeCoverage {
 export interface ChangeTracer {
   /** Applies to the processes that start afterwards. */
   start(change: CodeChange, coverage: CodeCoverage): void;
+  /** Also follows these functions in the processes that start afterwards, until the next call. */
+  watch(others: NameGraph['functions']): void;
   /** Updates the coverage, and returns the functions that have run since the last call. */
   takeCalls(): Promise<readonly ChangedFunction[]>;
   stop(): Promise<void>;

@@ -80,7 +80,7 @@ export async function planScan(
     ...(unconsumed.length > 0 && { unconsumed_queues: unconsumed }),
   };
   for (const line of [...coverage.writes.map(describeWrite), ...describeGaps(coverage)]) notice(line);
-  const bounded = (await review?.select(cases, { replays, catalog, names })) ?? cases;
+  const bounded = (await review?.select(cases, { replays, catalog, names, executor })) ?? cases;
   for (const line of review?.result ? describeComparison(review.result) : []) notice(line);
   const selected = savedCases ? planSavedCases(savedCases, steps, options) : bounded;
   if (selected === undefined)

@@ -10,9 +10,11 @@ import {
 import { ChangedCode } from '../../../src/engines/services/changes/changed-code.ts';
 import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
 import { findLostGuards } from '../../../src/engines/services/changes/lost-guards.ts';
+import { requestsReaching } from '../../../src/engines/services/changes/reaching-requests.ts';
 import type { Executor } from '../../../src/engines/services/execution/executor.ts';
 import type { ScanCase } from '../../../src/engines/services/plans/cases.ts';
 import type { Recording } from '../../../src/engines/services/recording/recording.ts';
+import { Player } from '../../../src/engines/services/recording/replay.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
 import type { ChangeOracle } from '../../../src/engines/services/scan/scan.ts';
 import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
@@ -41,6 +43,7 @@ interface Context extends BaseContext {
 
 interface Replayed {
   readonly replays: readonly (readonly Step[])[];
+  readonly executor: Executor;
   readonly catalog: Catalog;
   readonly names: ReadonlyMap<Step, string>;
 }
@@ -96,12 +99,17 @@ export class ChangeReview {
     this.baseBehavior = this.base.replay(recording, this.context.mask);
   }
 
-  async select(all: readonly ScanCase[], { replays, catalog, names }: Replayed): Promise<readonly ScanCase[]> {
+  async select(
+    all: readonly ScanCase[],
+    { replays, catalog, names, executor }: Replayed,
+  ): Promise<readonly ScanCase[]> {
     const { coverage, startup } = this;
     const { isBrief, mask, revision, accepted } = this.context;
     const comparison = await this.compare(behaviorOf(replays, catalog, mask));
     const usage = await this.readUsage();
     const code = new ChangedCode({ files: this.change?.files ?? [], coverage, startup, replays }, usage);
+    if (comparison !== undefined && code.sharedFile === undefined && code.unreached.length > 0)
+      code.setReach(await this.traceCallers(code.unreached, replays[0] ?? [], executor));
     const hasAllPairs = !isBrief || comparison === undefined;
     const isUntouched = comparison === undefined && usage.used.length + usage.unloaded.length === 0;
     const bound = boundOfChange(isUntouched ? [] : all, comparison, code, hasAllPairs);
@@ -182,6 +190,25 @@ export class ChangeReview {
       this.result &&= { ...this.result, guards: this.describeGuards() };
     }
     this.isComparingGuards = !options.hasBudget() && this.guards.some(({ state }) => state.kind === 'not-searched');
+  }
+
+  /** Following all functions slows the startup down, so it gets a replay of its own. */
+  private async traceCallers(
+    targets: readonly ChangedFunction[],
+    recorded: readonly Step[],
+    executor: Executor,
+  ): Promise<Set<number> | undefined> {
+    const { changeTracer: tracer } = executor.testbed;
+    const graph = await this.change?.readNames(this.context.testbeds.usedFiles() ?? []);
+    if (graph === undefined || tracer === undefined) return undefined;
+    await tracer.takeCalls();
+    tracer.watch(graph.functions);
+    const replay = await executor.play(async (start) => {
+      const startup = await tracer.takeCalls();
+      return { startup, ...(await new Player(start).replay(recorded)) };
+    }, true);
+    tracer.watch(new Map());
+    return replay.failures.length === 0 ? requestsReaching(targets, { graph, ...replay }) : undefined;
   }
 
   private describeGuards(): ChangeResult['guards'] {

@@ -57,7 +57,8 @@ export function describeBound({ cases, sharedFile, baseProblem }: ChangeResult):
     const { length } = cases.filter(({ tier = 0 }) => tiers.includes(tier));
     return length === 0 ? [] : [`${plural(length, 'case')} ${scope}`];
   };
-  const request = sharedFile === undefined ? 'a request that runs changed code' : 'a request';
+  const verb = cases.some(({ tier }) => tier === TIER.shared) ? 'can reach' : 'runs';
+  const request = sharedFile === undefined ? `a request that ${verb} changed code` : 'a request';
   const parts = [
     ...part([TIER.differing], 'on the data that differs'),
     ...part([TIER.own, TIER.shared], `in which ${request} races with itself or gets a fault`),

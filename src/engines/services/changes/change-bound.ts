@@ -9,7 +9,7 @@ import type { BehaviorDifference } from './compare-behavior.ts';
 /**
  * - `differing`: the requests meet on data whose statements, starting rows or constraints differ.
  * - `own`: a request that runs a changed function races with itself, or gets a fault. Equal statements prove nothing about these.
- * - `shared`: the same for any request, if a change belongs to none.
+ * - `shared`: the same for a request that can reach a changed function, or for any request if a change belongs to none.
  * - `pairs`: the other cases of those requests.
  */
 export const TIER = { differing: 0, own: 1, shared: 2, pairs: 3 };
@@ -20,7 +20,7 @@ export interface Comparison {
   readonly differences: readonly BehaviorDifference[];
 }
 
-type Code = Pick<ChangedCode, 'sharedFile' | 'isRunBy' | 'hasUntakenBranch'>;
+type Code = Pick<ChangedCode, 'sharedFile' | 'isRunBy' | 'isReachedBy' | 'hasUntakenBranch'>;
 type Footprint = Pick<Access, 'reads' | 'writes'>;
 
 export interface ChangeBound {
@@ -43,7 +43,8 @@ export function boundOfChange(
     if (comparison && meetsOnDifference(subject, comparison)) return TIER.differing;
     if (isOwn(subject) && [subject.first, subject.second ?? subject.first].some((step) => code.isRunBy(step)))
       return TIER.own;
-    if (isShared || comparison === undefined) return isOwn(subject) ? TIER.shared : TIER.pairs;
+    if (isShared || comparison === undefined || stepsOf(subject).some((step) => code.isReachedBy(step)))
+      return isOwn(subject) ? TIER.shared : TIER.pairs;
     return stepsOf(subject).some((step) => code.isRunBy(step)) ? TIER.pairs : undefined;
   };
   const candidates = all.flatMap((subject) => {

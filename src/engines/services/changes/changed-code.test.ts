@@ -12,7 +12,7 @@ test.each<[string, string, Partial<ChangedFunction & ChangedFile>, string[]]>([
   ['a callback of a request', 'routes.buy.callback', {}, ['run', 'branch']],
   ['a function of the startup', 'routes', {}, ['shared']],
   ['a new function of the startup', 'routes', { isNew: true }, ['shared']],
-  ['a function that only a race may run', 'routes.refund', {}, ['shared', 'refund']],
+  ['a function that only a race may run', 'routes.refund', {}, ['unreached', 'refund']],
   ['a new handler', 'routes.refund', { isNew: true }, ['refund']],
   ['a function that a process runs once', 'cached', {}, ['shared']],
   ['a migration', 'downgrade', { kind: 'migration', isNew: true }, ['shared']],
@@ -43,10 +43,11 @@ test.each<[string, string, Partial<ChangedFunction & ChangedFile>, string[]]>([
       startup: named('routes'),
       replays: [[cold], [warm]],
     },
-    { used: ['app.js'], unloaded: [], unread: [] },
+    { used: ['app.js'], unloaded: [], importable: [], unread: [] },
   );
   const effects = [
     code.sharedFile && 'shared',
+    code.unreached.length > 0 && 'unreached',
     code.isRunBy(warm) && 'run',
     code.hasUntakenBranch(warm) && 'branch',
     ...code.notRun().map(({ name }) => name),

@@ -1,6 +1,7 @@
 /**
  * Decides which requests run changed code. A change belongs to particular requests only if a hook has seen them run its
- * function on warm processes. A new declaration affects no other request. Any other change may affect all of them.
+ * function on warm processes, or a function that names it. A new declaration affects no other request. Any other change
+ * may affect all of them.
  */
 import type { ChangedFile, ChangedFunction, CodeCoverage, FileUsage } from '../../../kernel/services/code-change.ts';
 import type { Step } from '../recording/step.ts';
@@ -23,17 +24,34 @@ export class ChangedCode {
   private readonly calls: readonly ReadonlySet<ChangedFunction>[];
   private readonly edited: readonly ChangedFunction[];
   /** A file whose change may affect every request. */
-  readonly sharedFile: string | undefined;
+  sharedFile: string | undefined;
+  /** The existing functions that were edited, and that only a race or a fault could run. */
+  readonly unreached: readonly ChangedFunction[];
+  private reaching: ReadonlySet<number> = new Set();
 
-  constructor(observation: CodeObservation, { used, unloaded, dormant = [] }: FileUsage) {
+  constructor(observation: CodeObservation, { used, importable, dormant = [] }: FileUsage) {
     const { files, coverage, replays } = observation;
     this.observation = observation;
     this.calls = replays.map((steps) => new Set(steps.flatMap(({ calls = [] }) => calls)));
     this.edited = files.flatMap(({ syntax }) => syntax?.functions.filter(({ edit }) => edit) ?? []);
     this.sharedFile =
       files.find((file) => coverage.files.has(file.path) && this.isShared(file))?.path ??
-      [...used, ...unloaded].find((path) => !coverage.files.has(path)) ??
+      [...used, ...importable].find((path) => !coverage.files.has(path)) ??
       files.find(({ path, kind }) => kind === 'data' && dormant.includes(path))?.path;
+    this.unreached = files
+      .filter(({ path, kind }) => coverage.files.has(path) && kind !== 'unrelated')
+      .flatMap(({ syntax }) => syntax?.functions ?? [])
+      .filter((each) => each.edit && !each.isNew && !coverage.called.has(each) && this.ownerOf(each) === undefined);
+  }
+
+  /** `numbers` has the requests that can reach the `unreached` functions. Without it, all can. */
+  setReach(numbers: ReadonlySet<number> | undefined): void {
+    if (numbers === undefined) this.sharedFile ??= this.unreached[0]?.file;
+    else this.reaching = numbers;
+  }
+
+  isReachedBy({ number }: Pick<Step, 'number'>): boolean {
+    return this.reaching.has(number);
   }
 
   isRunBy(step: Calls): boolean {
@@ -76,8 +94,7 @@ export class ChangedCode {
     return syntax.functions.some((each) => {
       if (each.edit === undefined || (each.edit.onlyDeclares && coverage.called.has(each))) return false;
       const owner = this.ownerOf(each);
-      // Unchanged code may call an existing function only in a race or after a fault.
-      if (owner === undefined) return coverage.called.has(each) || !(each.isNew || kind === 'unrelated');
+      if (owner === undefined) return coverage.called.has(each);
       // A process may keep the result of a function that it runs only once.
       return startup.includes(owner) || this.calls.length < 2 || this.calls.some((calls) => !calls.has(owner));
     });

@@ -10,6 +10,7 @@ import { PACKAGES } from '../inputs/traced-files.ts';
 import { findUnbuilt } from '../upgrade/compare-versions.ts';
 import { LOCK_FILE, MANIFEST } from '../upgrade/old-version.ts';
 import { INCIDENTAL, VersionPair } from '../upgrade/version-pair.ts';
+import { importableAmong } from './importable-files.ts';
 
 /** The languages whose programs load their sources at run time, and may do so only in a rare branch. */
 const LANGUAGES = [/\.py$/, /\.[cm]?jsx?$/, /\.[cm]?tsx?$/, /\.rb$/, /\.php$/, /\.p[lm]$/, /\.lua$/, /\.sh$/];
@@ -25,11 +26,12 @@ export interface ChangedNames {
   /** The ignored files that differ, such as those of a build. */
   readonly outputs: readonly string[];
   readonly unrelated: ReadonlySet<string>;
+  readonly projectFiles: () => Promise<readonly string[]>;
 }
 
 export async function usageOf(change: ChangedNames, paths: readonly string[] | undefined): Promise<FileUsage> {
   const { root, directory, old, sources, outputs, unrelated } = change;
-  if (paths === undefined) return { used: [...sources, ...outputs], unloaded: [], unread: [] };
+  if (paths === undefined) return { used: [...sources, ...outputs], unloaded: [], importable: [], unread: [] };
   const versions = new VersionPair({ directory, root, newRoot: root, changedFiles: sources });
   const traced = new Set(paths.map((path) => resolve(path) + (path.endsWith('/') ? '/' : '')));
   const files = [...traced]
@@ -58,6 +60,8 @@ export async function usageOf(change: ChangedNames, paths: readonly string[] | u
   const unloaded = unread.filter(
     (name) => isFile(join(root, name)) && isUnloaded(name) && isInUsedProject(join(root, name), directory, traced),
   );
+  const others = unloaded.length === 0 ? [] : [...unloaded, ...(await change.projectFiles()).filter(isCode)];
+  const project = [...loaded].filter((name) => !PACKAGES.test(`/${name}`));
 
   const loads = { oldService: old ? loaded : new Set<string>(), newService: loaded, notServed: unread, unread };
   const shown = (name: string): string => relative(directory, join(root, name));
@@ -69,6 +73,7 @@ export async function usageOf(change: ChangedNames, paths: readonly string[] | u
   return {
     used,
     unloaded,
+    importable: importableAmong(unloaded, root, { loaded: project, others }),
     dormant,
     unread: runsBuild ? [] : unread.filter((name) => !unloaded.includes(name)),
     unbuilt,

@@ -1,6 +1,12 @@
 /** Implements `ChangeTracer`. Each call of `takeCalls` ends one epoch of the function log. */
 import { join, relative } from 'node:path';
-import type { ChangedFunction, ChangeTracer, CodeChange, CodeCoverage } from '../../../kernel/services/code-change.ts';
+import type {
+  ChangedFunction,
+  ChangeTracer,
+  CodeChange,
+  CodeCoverage,
+  NameGraph,
+} from '../../../kernel/services/code-change.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Launcher } from '../host/launcher.ts';
 import { EPOCH_OFF, FunctionLog } from '../host/sources/function-log.ts';
@@ -14,6 +20,7 @@ export class FunctionTracer implements ChangeTracer {
   private readonly launcher: Launcher;
   private readonly signaled = new Set<number>();
   private trace: Trace | undefined;
+  private others: NameGraph['functions'] = new Map();
   private epoch = 0;
 
   constructor(launcher: Launcher) {
@@ -21,10 +28,18 @@ export class FunctionTracer implements ChangeTracer {
   }
 
   start({ root, files }: CodeChange, coverage: CodeCoverage): void {
-    const watched = files.flatMap(({ path, syntax }) =>
+    this.trace = { root, files, coverage, log: new FunctionLog(this.launcher.host, {}) };
+    this.watch(new Map());
+  }
+
+  watch(others: NameGraph['functions']): void {
+    if (this.trace === undefined) return;
+    const { root, files, log } = this.trace;
+    const changed = files.flatMap(({ path, syntax }) =>
       syntax ? [[join(root, path), syntax.functions.flatMap(({ edit }) => edit?.lines ?? [])]] : [],
     );
-    this.trace = { root, files, coverage, log: new FunctionLog(this.launcher.host, Object.fromEntries(watched)) };
+    this.others = others;
+    log.watch(Object.fromEntries([...[...others.keys()].map((name) => [join(root, name), []]), ...changed]));
   }
 
   instrument(spec: ProcessSpec): ProcessSpec {
@@ -61,7 +76,8 @@ export class FunctionTracer implements ChangeTracer {
         continue;
       }
       const file = relative(root, entry.file);
-      const functions = files.find(({ path }) => path === file)?.syntax?.functions ?? [];
+      const changed = files.find(({ path }) => path === file)?.syntax?.functions ?? [];
+      const functions = [...changed, ...(this.others.get(file) ?? [])];
       if ('line' in entry) coverage.lines.add(`${file}:${entry.line}`);
       else if ('call' in entry) calls.push(...functions.filter((each) => each.from === entry.call.from));
       else if ('ranges' in entry)

@@ -11,12 +11,14 @@ import { packageFolders } from '../upgrade/old-version.ts';
 import type { Repository } from '../upgrade/repository.ts';
 import { haveSameContent } from '../upgrade/version-pair.ts';
 import { usageOf } from './file-usage.ts';
+import { nameGraphOf } from './name-graph.ts';
 import { isGoProgram } from './syntax/go-code.ts';
-import { readSyntax } from './syntax/read-syntax.ts';
+import { readReferences, readSyntax } from './syntax/read-syntax.ts';
 
 const CODE = /\.(?:py|[cm]?[jt]sx?|rb|php|p[lm]|lua|sh|go|rs|java|kt|scala|cs|exs?|[jw]ar|class|dll|beam|so|wasm)$/;
 /** A file with a version number in a folder of migrations. Such a file still counts for every request. */
 const MIGRATION = /(?:^|\/)(?:migrations?|migrate|alembic)\/(?:.*\/)?[^/]*\d[^/]*\d[^/]*$/i;
+const TRACEABLE = /\.(?:py|[cm]?[jt]s)$/;
 const SOURCE_MAP = /\.[cm]?[jt]s\.map$/;
 const EXECUTABLE = 0o111;
 
@@ -63,7 +65,7 @@ export async function readChange(request: Request): Promise<CodeChange> {
     edited.length > 0 &&
     rebuilt.every((name) => kindOf(root, name) === 'code' && isGoProgram(join(root, name)));
   const outputs = hasSameCode ? [] : rebuilt;
-  const change = { root, directory, sources, outputs, unrelated };
+  const change = { root, directory, sources, outputs, unrelated, projectFiles: () => repository.currentFiles() };
   const maps = new SourceMaps(directory, (path) => readFileSync(path, 'utf8'));
   return {
     root,
@@ -73,6 +75,15 @@ export async function readChange(request: Request): Promise<CodeChange> {
       kind: unrelated.has(path) ? 'unrelated' : kindOf(root, path),
     })),
     locate: (each) => locate(each, root, maps),
+    readNames: async (used) => {
+      const names = used
+        .filter((path) => TRACEABLE.test(path) && isFile(path))
+        .map((path) => realpathSync.native(path))
+        .filter((path) => isWithin(root, path) && !packages.some((name) => isWithin(join(root, name), path)))
+        .map((path) => relative(root, path));
+      const modules = await readReferences(root, [...new Set(names.filter(isRelevant))], [...interpreters, 'python3']);
+      return modules && nameGraphOf(modules);
+    },
     usageOf: (used, hasBase) => usageOf({ ...change, old: hasBase ? old : undefined }, used),
   };
 }

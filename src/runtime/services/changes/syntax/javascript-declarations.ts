@@ -1,5 +1,6 @@
 /** Recognizes the statements of JavaScript that only declare an import, a function, a class or a private constant. */
 import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
+import type { FunctionRange } from '../../../../kernel/services/code-change.ts';
 import { childrenOf } from '../../../sandboxes/javascript/loader/syntax-tree.ts';
 
 const EFFECT = /^(?:Call|New|Await|Assignment|Update|TaggedTemplate|Import|Yield)Expression$/;
@@ -8,6 +9,16 @@ const LOADERS = ['require', '__importDefault', '__importStar'];
 
 export function isFunction(node: AnyNode): node is AnyNode & FunctionNode {
   return /^(?:Arrow)?Function(?:Declaration|Expression)$/.test(node.type);
+}
+
+/** The range of a method includes its key. */
+export function rangeOf(node: AnyNode & FunctionNode, parent: AnyNode | undefined): Omit<FunctionRange, 'name'> {
+  const head = parent !== undefined && 'key' in parent ? parent : node;
+  return {
+    from: head.loc?.start.line ?? 0,
+    to: node.loc?.end.line ?? 0,
+    offsets: { start: head.start, body: node.body.start, end: node.end },
+  };
 }
 
 export class Declarations {
@@ -117,7 +128,7 @@ function isExport(target: AnyNode): boolean {
   return target.type === 'MemberExpression' && [target, target.object].some((each) => nameOf(each) === 'exports');
 }
 
-function isLoad(node: AnyNode): boolean {
+export function isLoad(node: AnyNode): boolean {
   return node.type === 'CallExpression' && node.callee.type === 'Identifier' && LOADERS.includes(node.callee.name);
 }
 

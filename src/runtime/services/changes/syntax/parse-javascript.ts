@@ -1,8 +1,17 @@
 /** Reads JavaScript and TypeScript into a `ModuleSyntax`. */
 import { type AnyNode, type Function as FunctionNode, type Program, parse } from 'acorn';
 import { transform } from 'sucrase';
-import { Declarations, exportsObject, isFunction, nameOf, routeOf, splitBindings } from './javascript-declarations.ts';
-import type { FunctionSyntax, ModuleSyntax, StatementSyntax } from './syntax.ts';
+import {
+  Declarations,
+  exportsObject,
+  isFunction,
+  nameOf,
+  rangeOf,
+  routeOf,
+  splitBindings,
+} from './javascript-declarations.ts';
+import { referencesOf } from './javascript-references.ts';
+import type { FunctionSyntax, ModuleReferences, ModuleSyntax, StatementSyntax } from './syntax.ts';
 
 const FORMATTING = ['start', 'end', 'loc', 'raw', 'shorthand', 'directive'];
 /** The fields that hold statements or members. */
@@ -25,12 +34,20 @@ interface Parts {
 
 /** Undefined for syntax that acorn lacks. That includes decorators, whose metadata depends on the types. */
 export function parseJavaScript(name: string, source: string): ModuleSyntax | undefined {
+  return readProgram(name, source, (program) => new Reader(program).read());
+}
+
+export function parseReferences(name: string, source: string): ModuleReferences | undefined {
+  return readProgram(name, source, (program) => referencesOf(name, program));
+}
+
+function readProgram<Result>(name: string, source: string, read: (program: Program) => Result): Result | undefined {
   const isTyped = /\.[cm]?ts$/.test(name);
   if (isTyped && NAMESPACE.test(source)) return undefined;
   for (const sourceType of ['module', 'commonjs'] as const)
     try {
       const code = isTyped ? transform(source, { transforms: ['typescript'], disableESTransforms: true }).code : source;
-      return new Reader(parse(code, { ecmaVersion: 'latest', sourceType, locations: true })).read();
+      return read(parse(code, { ecmaVersion: 'latest', sourceType, locations: true }));
     } catch (error) {
       if (!isTyped && !(error instanceof SyntaxError || error instanceof RangeError)) throw error;
     }
@@ -94,8 +111,6 @@ class Reader {
   }
 
   private functionOf(node: AnyNode & FunctionNode, parent: AnyNode | undefined): FunctionSyntax {
-    const isMember = parent !== undefined && 'key' in parent;
-    const head = isMember ? parent : node;
     // The parameters may have functions and objects of their own, like the elements of an array.
     const signature = {
       type: 'ArrayPattern',
@@ -107,9 +122,7 @@ class Reader {
     } as const;
     return {
       name: nameOf(node) || (parent ? (routeOf(parent)[0] ?? nameOf(parent)) : ''),
-      from: head.loc?.start.line ?? 0,
-      to: node.loc?.end.line ?? 0,
-      offsets: { start: head.start, body: node.body.start, end: node.end },
+      ...rangeOf(node, parent),
       statements: [
         ...this.statementsOf([signature]).map((each) => ({ ...each, lines: [] })),
         ...this.statementsOf(blockOf(node.body)),

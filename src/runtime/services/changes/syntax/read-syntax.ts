@@ -9,10 +9,10 @@ import { isFile } from '../../../files/find-program.ts';
 import { HOOK_SOURCES } from '../../host/sources/hook-sources.generated.ts';
 import { compareSyntax } from './compare-syntax.ts';
 import { goCode } from './go-code.ts';
-import type { ModuleSyntax } from './syntax.ts';
+import type { ModuleReferences, ModuleSyntax } from './syntax.ts';
 
 const PARSED = /\.(?:py|go|[cm]?[jt]s)$/;
-const BYTES_MAX = { file: 1024 ** 2, total: 8 * 1024 ** 2, output: 256 * 1024 ** 2 };
+const BYTES_MAX = { file: 1024 ** 2, total: 8 * 1024 ** 2, references: 16 * 1024 ** 2, output: 256 * 1024 ** 2 };
 const TIMEOUT_MS = 120_000;
 const EMPTY: ModuleSyntax = { names: [], statements: [] };
 const UNCHANGED: SyntaxChange = { edit: undefined, functions: [] };
@@ -36,7 +36,7 @@ export async function readSyntax(
   const pathsOf = (name: string): string[] => [root, newRoot].map((folder) => join(folder, name));
   const python = selected.flatMap(pathsOf).filter((path) => path.endsWith('.py') && isFile(path));
   const [modules, { parseJavaScript }] = await Promise.all([
-    parsePython(python, interpreters),
+    parsePython<ModuleSyntax>('quorate_syntax.py', python, interpreters),
     import('./parse-javascript.ts'),
   ]);
   const parse = (path: string): ModuleSyntax | null | undefined =>
@@ -50,18 +50,41 @@ export async function readSyntax(
   );
 }
 
+/** Returns undefined if a file cannot be parsed, or all are too large. */
+export async function readReferences(
+  root: string,
+  names: readonly string[],
+  interpreters: readonly string[],
+): Promise<Map<string, ModuleReferences> | undefined> {
+  if (names.reduce((sum, name) => sum + statSync(join(root, name)).size, 0) > BYTES_MAX.references) return undefined;
+  const python = names.filter((name) => name.endsWith('.py'));
+  const paths = python.map((name) => join(root, name));
+  const parsed = await parsePython<ModuleReferences>('quorate_references.py', paths, interpreters);
+  const { parseReferences } = await import('./parse-javascript.ts');
+  const modules = new Map<string, ModuleReferences>();
+  for (const name of names) {
+    const module = name.endsWith('.py')
+      ? parsed[python.indexOf(name)]
+      : parseReferences(name, readFileSync(join(root, name), 'utf8'));
+    if (!module) return undefined;
+    modules.set(name, module);
+  }
+  return modules;
+}
+
 function hasSameGoCode(paths: readonly string[]): boolean {
   const [before, after] = paths.map((path) => isFile(path) && goCode(readFileSync(path, 'utf8')));
   return before === after;
 }
 
 /** The options keep the interpreter from loading any code of the project. */
-function parsePython(
+function parsePython<Module>(
+  script: string,
   paths: readonly string[],
   [interpreter, ...others]: readonly string[],
-): Promise<readonly (ModuleSyntax | null)[]> {
+): Promise<readonly (Module | null)[]> {
   if (interpreter === undefined || paths.length === 0) return Promise.resolve([]);
-  const args = ['-I', '-S', '-c', HOOK_SOURCES['quorate_syntax.py'] ?? ''];
+  const args = ['-I', '-S', '-c', HOOK_SOURCES[script] ?? ''];
   return new Promise((resolve) => {
     const { stdin } = execFile(
       interpreter,
@@ -69,7 +92,7 @@ function parsePython(
       { maxBuffer: BYTES_MAX.output, timeout: TIMEOUT_MS },
       (error, output) => {
         const modules: unknown = error ?? jsonOrText(output);
-        resolve(Array.isArray(modules) ? modules : parsePython(paths, others));
+        resolve(Array.isArray(modules) ? modules : parsePython<Module>(script, paths, others));
       },
     );
     stdin?.on('error', () => {}).end(JSON.stringify(paths));

@@ -1,5 +1,5 @@
 /** The syntax tree of a file in a form that all languages share. It has no comments, formatting or erased types. */
-import type { FunctionRange } from '../../../../kernel/services/code-change.ts';
+import type { FunctionRange, Site } from '../../../../kernel/services/code-change.ts';
 
 export interface ModuleSyntax {
   /** Every identifier of the file. */
@@ -20,4 +20,12 @@ export interface StatementSyntax {
   readonly functions: readonly FunctionSyntax[];
   /** The name of an import, a function or a class, and those of the declarations around it. */
   readonly declares: readonly string[];
+}
+
+/** A `Site`, with the index of its owner. */
+export type SiteSyntax = Omit<Site, 'owner'> & { readonly owner?: number | undefined };
+
+export interface ModuleReferences {
+  readonly functions: readonly (FunctionRange & { readonly sites: readonly SiteSyntax[] })[];
+  readonly mentions: readonly (SiteSyntax & { readonly name: string })[];
 }

@@ -27,6 +27,7 @@ const ENTRY = z.union([
 ]);
 export const EPOCH_OFF = 255;
 
+type WatchedLines = Readonly<Record<string, readonly number[]>>;
 export type LoggedFunction = z.infer<typeof RANGE>;
 
 export class FunctionLog {
@@ -35,12 +36,17 @@ export class FunctionLog {
   private bytesRead = 0;
 
   /** `lines` has the watched lines of each file. Without it, the log watches all Python files outside the installed packages. */
-  constructor(host: Host, lines?: Readonly<Record<string, readonly number[]>>) {
+  constructor(host: Host, lines?: WatchedLines) {
     this.folder = writeHooks(host);
     this.nodeHook = lines && 'function-hook.cjs';
-    writeFileSync(join(this.folder, 'watched.json'), JSON.stringify(lines ?? null));
+    this.watch(lines);
     writeFileSync(join(this.folder, 'epoch'), Buffer.of(0));
     writeFileSync(join(this.folder, 'functions.log'), '');
+  }
+
+  /** Applies to the processes that start afterwards. */
+  watch(lines: WatchedLines | undefined): void {
+    writeFileSync(join(this.folder, 'watched.json'), JSON.stringify(lines ?? null));
   }
 
   instrument(spec: ProcessSpec): ProcessSpec {

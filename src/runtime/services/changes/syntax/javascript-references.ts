@@ -1,0 +1,90 @@
+/** Lists the functions of a JavaScript file, and the names that each one uses. */
+import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
+import { childrenOf } from '../../../sandboxes/javascript/loader/syntax-tree.ts';
+import { moduleNameOf } from '../importable-files.ts';
+import { isFunction, isLoad, nameOf, rangeOf } from './javascript-declarations.ts';
+import type { ModuleReferences, SiteSyntax } from './syntax.ts';
+
+const IDENTIFIER = /^[\w$]+$/;
+
+export function referencesOf(path: string, program: Program): ModuleReferences {
+  const reader = new Reader(moduleNameOf(path));
+  reader.visit(program, {});
+  return { functions: reader.functions, mentions: reader.mentions };
+}
+
+class Reader {
+  readonly functions: ModuleReferences['functions'][number][] = [];
+  readonly mentions: ModuleReferences['mentions'][number][] = [];
+  /** An importer gives a default export any name, so the name of the module stands for it. */
+  private readonly moduleName: string;
+
+  constructor(moduleName: string) {
+    this.moduleName = moduleName;
+  }
+
+  visit(node: AnyNode, site: SiteSyntax, parent?: AnyNode): void {
+    const { owner } = site;
+    if (isFunction(node)) this.visitFunction(node, site, parent);
+    else if (isLoad(node)) this.mention(moduleNameOf(textOf(childrenOf(node).at(-1))), site.alias ? site : undefined);
+    else if (node.type === 'Identifier' || node.type === 'PrivateIdentifier') this.mention(node.name, site);
+    else if (node.type === 'Literal') this.mention(IDENTIFIER.exec(textOf(node))?.[0] ?? '', site);
+    else if (node.type === 'ImportDeclaration')
+      for (const each of node.specifiers) {
+        const name = each.type === 'ImportSpecifier' ? nameOf(each.imported) : moduleNameOf(textOf(node.source));
+        this.mention(name, { alias: each.local.name });
+      }
+    else if (node.type === 'CallExpression' && textOf(node.arguments[0]).startsWith('/')) {
+      this.visit(node.callee, site, node);
+      for (const each of node.arguments) this.visit(each, { owner, route: textOf(node.arguments[0]) }, node);
+    }
+    // An override calls the method of its base class only if something else calls the override.
+    else if (node.type !== 'MemberExpression' || node.object.type !== 'Super') {
+      const [value, alias] = this.bindingOf(node, site, parent) ?? [];
+      if (!alias) for (const child of childrenOf(node)) this.visit(child, site, node);
+      else if (value) this.visit(value, { owner, alias }, node);
+    }
+  }
+
+  private visitFunction(node: AnyNode & FunctionNode, site: SiteSyntax, parent: AnyNode | undefined): void {
+    const isDeclaration = node.type === 'FunctionDeclaration' && site.alias === undefined;
+    const owner = this.functions.length;
+    this.functions.push({ name: nameOf(node), ...rangeOf(node, parent), sites: isDeclaration ? [] : [site] });
+    for (const child of [...node.params, node.body]) this.visit(child, { owner }, node);
+  }
+
+  /** The value to which the node gives a name, and that name. */
+  private bindingOf(
+    node: AnyNode,
+    site: SiteSyntax,
+    parent: AnyNode | undefined,
+  ): readonly [AnyNode | null | undefined, string] | undefined {
+    switch (node.type) {
+      case 'VariableDeclarator':
+        return node.id.type === 'Identifier' ? [node.init, node.id.name] : undefined;
+      case 'AssignmentExpression':
+        return [node.right, nameOf(node) === 'exports' ? this.moduleName : nameOf(node)];
+      case 'ExportDefaultDeclaration':
+        return [node.declaration, this.moduleName];
+      case 'ExportSpecifier':
+        return [node.local, nameOf(node)];
+      case 'MethodDefinition':
+      case 'PropertyDefinition':
+        return [node.value, nameOf(node)];
+      case 'Property':
+        if (parent?.type === 'ObjectPattern') return [node.key, nameOf(node.value)];
+        // A function that receives an object may call any of its members.
+        return site.alias === undefined ? undefined : [node.value, nameOf(node)];
+      default:
+        return undefined;
+    }
+  }
+
+  private mention(name: string, site: SiteSyntax | undefined): void {
+    if (name !== '' && site !== undefined) this.mentions.push({ ...site, name });
+  }
+}
+
+function textOf(node: AnyNode | undefined): string {
+  return node?.type === 'Literal' && typeof node.value === 'string' ? node.value : '';
+}
