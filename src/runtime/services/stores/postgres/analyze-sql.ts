@@ -32,7 +32,7 @@ const WRITING_FUNCTIONS = [
 ] as const;
 const MODIFICATION = /^(?:Insert|Update|Delete|Merge)Stmt$/;
 const UNCOUNTED = /^(?:Listen|Notify|Lock|Truncate)Stmt$/;
-const HARMLESS = /^(?:Select|Transaction|VariableSet|VariableShow|Unlisten|ClosePortal)Stmt$/;
+const HARMLESS = /^(?:Select|Transaction|VariableSet|VariableShow|Unlisten|ClosePortal|Discard)Stmt$/;
 
 export interface RawStatement {
   readonly stmt: { readonly TransactionStmt?: { readonly kind: string; readonly chain?: boolean } };
@@ -53,6 +53,8 @@ interface Node {
   readonly intoClause?: unknown;
   /** The id of a prepared transaction. */
   readonly gid?: string;
+  /** What a DISCARD drops. */
+  readonly target?: string;
 }
 
 /** One command of a query. */
@@ -113,6 +115,10 @@ function analyze(tree: unknown, pureFunctions: ReadonlySet<string>): Analysis {
       found.unknown = true;
     // The reply does not count the rows that a CTE modifies.
     if (type === 'ctequery' && !('SelectStmt' in node)) found.uncounted = true;
+    if (type === 'DiscardStmt' && node.target === 'DISCARD_ALL') {
+      found.uncounted = true;
+      writes.add(ADVISORY_LOCKS);
+    }
     if (type === 'DoStmt') routines.push('a DO block');
     if (node.lockingClause) for (const table of tablesIn(node.fromClause)) writes.add(table);
     const name = node.funcname

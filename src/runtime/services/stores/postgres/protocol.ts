@@ -146,7 +146,9 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     if (status === 'E' || status === 'I') this.hasWritten = false;
     if (status === 'I') this.isolation.onTransactionEnd();
     this.isInTransaction = status ? status !== 'I' : type !== 'E' && this.reply.results.at(-1) !== 'COMMIT';
-    return { length, result: this.endReply(request) };
+    const result = this.endReply(request);
+    this.classifier.onReply(request, result);
+    return { length, result };
   }
 
   /** The extended protocol commits at `Sync`, so it needs no BEGIN, which would also drop the unnamed statement. */
