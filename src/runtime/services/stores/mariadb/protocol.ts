@@ -1,15 +1,20 @@
-/** MySQL's wire protocol. A round trip is a `COM_QUERY` or a `COM_STMT_EXECUTE`. */
+/** MySQL's wire protocol. A round trip is a `COM_QUERY` or a `COM_STMT_EXECUTE`, or a reset that releases something. */
 
 import type { DeferredCommit, Protocol, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { Isolation, MYSQL_ISOLATION } from '../isolation.ts';
 import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier, type SqlRequest } from '../sql-statement.ts';
 import { LIST_BUILT_IN_FUNCTIONS, loadAnalyzer } from './analyze-sql.ts';
+import { MysqlSession } from './session.ts';
 import { MYSQL_STANDBY } from './standby.ts';
 import { PacketReader } from './values.ts';
 
 const HEADER_BYTES = 4;
 const SEQUENCE_OFFSET = 3;
-const COM = { quit: 1, query: 3, prepare: 22, execute: 23, sendLongData: 24, close: 25, fetch: 28, reset: 31 };
+const COM = { quit: 1, query: 3, prepare: 22, execute: 23, sendLongData: 24, close: 25, fetch: 28 };
+const RESETS = new Map([
+  [17, 'COM_CHANGE_USER'],
+  [31, 'COM_RESET_CONNECTION'],
+]);
 const UNANSWERED = [COM.quit, COM.sendLongData, COM.close];
 const PACKET = { ok: 0, fileRequest: 0xfb, eof: 0xfe, error: 0xff };
 const STATUS = { inTransaction: 1, autocommit: 2, moreResults: 8, cursorExists: 64 };
@@ -49,6 +54,7 @@ class MysqlProtocol implements Protocol<SqlRequest> {
   hasTableLocks = false;
   private readonly shared: Shared;
   private readonly isolation = new Isolation(MYSQL_ISOLATION, () => 'repeatable read');
+  private readonly session = new MysqlSession(this);
   private status = STATUS.autocommit;
   private hasGreeted = false;
   /** Present while a reply is arriving. */
@@ -56,6 +62,8 @@ class MysqlProtocol implements Protocol<SqlRequest> {
   private hasRows = false;
   /** The server awaits the file of a `LOAD DATA LOCAL`, which ends with an empty packet. */
   private isUploading = false;
+  /** The server awaits the client's part of the authentication in a `COM_CHANGE_USER`. */
+  private isAuthenticating = false;
   private readonly prepared = new Map<number, { readonly sql: string; types: readonly number[] }>();
 
   constructor(shared: Shared) {
@@ -64,6 +72,10 @@ class MysqlProtocol implements Protocol<SqlRequest> {
 
   get isInTransaction(): boolean {
     return (this.status & STATUS.inTransaction) !== 0;
+  }
+
+  get isAutocommit(): boolean {
+    return (this.status & STATUS.autocommit) !== 0;
   }
 
   readRequest(bytes: Buffer): SqlRequest | undefined {
@@ -78,8 +90,13 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     // Only a command has the sequence number 0. Other packets belong to the authentication.
     if (bytes[SEQUENCE_OFFSET] !== 0 || UNANSWERED.includes(command)) return { bytes: own, expectsReply: false };
     const requestOf = (executions: readonly Execution[]): SqlRequest =>
-      this.shared.classifier.request(own, executions, true, this.isolation.follow(executions));
-    if (command === COM.reset) this.isolation.onReset();
+      this.session.query(this.shared.classifier.request(own, executions, true, this.isolation.follow(executions)));
+    const reset = RESETS.get(command);
+    if (reset !== undefined) {
+      this.isolation.onReset();
+      this.isolation.onTransactionEnd();
+      return this.session.reset(own, reset);
+    }
     if (command === COM.execute) return requestOf(this.readExecution(packet.subarray(1)));
     if (command !== COM.query && command !== COM.prepare) return { bytes: own, expectsReply: true };
     const sql = packet.toString('utf8', 1);
@@ -102,22 +119,25 @@ class MysqlProtocol implements Protocol<SqlRequest> {
       this.reader.next();
     }
     const text = isError ? `ERROR: ${packet.toString('utf8', 9)}` : this.reader.next(packet).value;
-    if (text === undefined) return { length, isPrompt: this.isUploading };
+    if (text === undefined) return { length, isPrompt: this.isUploading || this.isAuthenticating };
     if (isError) this.shared.onError?.(text);
     this.isUploading = false;
+    this.isAuthenticating = false;
     this.reader = undefined;
     const isDeadlock = isError && packet.readUInt16LE(1) === DEADLOCK;
     // A deadlock rolls the transaction back, and an error packet has no status flags.
     if (isDeadlock) this.status &= ~STATUS.inTransaction;
     // SET TRANSACTION precedes its transaction, so only a held statement ends its effect.
     if (request.statement && !this.isInTransaction) this.isolation.onTransactionEnd();
-    const result = { text, isError, isDeadlock, isEmpty: !this.hasRows };
-    return { length, result: { ...result, hasEffect: hasEffect(request, this.hasRows, isError) } };
+    const { hasRows } = this;
+    const result = { text, isError, isDeadlock, isEmpty: !hasRows, hasEffect: hasEffect(request, hasRows, isError) };
+    this.session.onReply(request, result, request === FAILING);
+    return { length, result };
   }
 
   /** Each command of a script commits separately, and starting a transaction would release table locks. */
   deferCommit(request: SqlRequest): DeferredCommit<SqlRequest> | undefined {
-    const isAutocommit = (this.status & STATUS.autocommit) !== 0 && !this.isInTransaction;
+    const isAutocommit = this.isAutocommit && !this.isInTransaction;
     const isEquivalent = request.dmlCommands === 1 && !this.hasTableLocks && !this.shared.usesRowCount;
     if (!request.mayModifyRows || !isAutocommit || !isEquivalent) return undefined;
     return { begin: BEGIN, execute: request, commit: COMMIT, merge: mergeReplies };
@@ -139,6 +159,7 @@ class MysqlProtocol implements Protocol<SqlRequest> {
 
   private *readReply(command: number, body: Buffer): ReplyReader {
     if (command === COM.prepare) return yield* this.readPrepared(body.toString());
+    if (RESETS.has(command)) return yield* this.readReset();
     if (command === COM.fetch) return `${(yield* this.readUntilEof()).length} rows`;
     if (command !== COM.query && command !== COM.execute) {
       const packet = yield;
@@ -151,6 +172,18 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     const locking = /^\s*(un)?lock tables?\b/i.exec(body.toString('latin1', 0, 100));
     if (locking !== null) this.hasTableLocks = locking[1] === undefined;
     return results.join('; ');
+  }
+
+  /** Only the last packet of an authentication is an OK packet. */
+  private *readReset(): ReplyReader {
+    let packet = yield;
+    while (packet[0] !== PACKET.ok) {
+      this.isAuthenticating = true;
+      packet = yield;
+    }
+    this.status = statusField(packet).readUInt16LE();
+    this.hasTableLocks = false;
+    return 'OK';
   }
 
   private *readPrepared(sql: string): ReplyReader {
