@@ -40,7 +40,14 @@ const CONNECT = {
       'error',
       () => {},
     );
-    return { socket, query: (sql, values) => (values ? client.execute(sql, values) : client.query(sql)) };
+    const commands = new Map([
+      ['COM_RESET_CONNECTION', () => client.reset()],
+      ['COM_CHANGE_USER', () => client.changeUser({})],
+    ]);
+    return {
+      socket,
+      query: (sql, values) => commands.get(sql)?.() ?? (values ? client.execute(sql, values) : client.query(sql)),
+    };
   },
 };
 
@@ -363,6 +370,95 @@ describe('MariaDB', () => {
     expect(await rows()).toContain(`SELECT ${count} `);
   });
 });
+
+describe('the reset of a pooled connection to PostgreSQL', () => {
+  useStore('postgres', 'create table t (id int primary key, n int)');
+  const [lock, unlock] = ['select pg_advisory_lock(1)', 'select pg_advisory_unlock(1)'];
+
+  // The first reset is that of asyncpg 0.32.0, and the second is the default of PgBouncer 1.18.0.
+  describe.each(['SELECT pg_advisory_unlock_all();\nCLOSE ALL;\nUNLISTEN *;\nRESET ALL;', 'DISCARD ALL'])('%j', (sql) =>
+    testLockRelease(sql, { lock, unlock, tryLock: 'select pg_try_advisory_lock(1)', acquired: 'SELECT 1 (t)' }),
+  );
+});
+
+describe('the reset of a pooled connection to MariaDB', () => {
+  useStore('mysql', 'create table t (id int primary key, n int)');
+  const [lock, unlock] = ["select get_lock('a', 0)", "select release_lock('a')"];
+
+  describe.each(['COM_RESET_CONNECTION', 'COM_CHANGE_USER'])('%s', (command) => {
+    testLockRelease(command, { lock, unlock, tryLock: lock, acquired: 'SELECT 1 (1)' });
+
+    test('rolls back an open transaction', async () => {
+      await reset();
+      for (const sql of ['begin', 'delete from t']) await run(a, sql);
+      const step = await stepOf(a, command);
+      expect(step).toMatchObject({ verb: 'rollback', writes: ['t'], canFail: false });
+      expect(step?.reply).toMatchObject({ isError: false, hasEffect: false, isInTransaction: false });
+      expect(await rows()).toBe('SELECT 2 (1) (2)');
+    });
+
+    test('releases table locks', async () => {
+      await run(a, 'lock tables t write');
+      expect((await stepOf(a, command))?.reply).toMatchObject({ hasEffect: true });
+      expect((await stepOf(a, 'delete from t'))?.canDeferCommit).toBe(true);
+    });
+
+    test('restores the isolation level', async () => {
+      await run(a, 'set session transaction isolation level read committed');
+      await run(a, command);
+      expect((await stepOf(a, 'delete from t'))?.isolation).toBe('repeatable read');
+    });
+  });
+
+  // SQLAlchemy 2.1.10 with PyMySQL 1.2.4 sends a ROLLBACK after each COMMIT.
+  test.each([
+    [['delete from t', 'COMMIT'], false],
+    [['delete from t'], true],
+    [['select id from t'], true],
+    [['insert into t values (1, 0)'], true],
+  ])('the ROLLBACK after %j is held: %s', async (commands, isHeld) => {
+    await reset();
+    for (const sql of ['set autocommit = 0', ...commands]) await run(a, sql);
+    const { steps } = await run(a, 'ROLLBACK');
+    await run(a, 'set autocommit = 1');
+    expect(steps.length > 0).toBe(isHeld);
+  });
+});
+
+/** `acquired` is the reply to a `tryLock` that succeeds. */
+function testLockRelease(command: string, sql: Record<'lock' | 'unlock' | 'tryLock' | 'acquired', string>): void {
+  const { lock, unlock, tryLock, acquired } = sql;
+
+  test.each([
+    [['delete from t'], false],
+    [['create temporary table if not exists scratch (n int)'], false],
+    [[lock], true],
+    [[lock, unlock], false],
+    [[lock, lock, unlock], true],
+    [[unlock, lock], true],
+    [[`${lock} from t`, unlock], true],
+  ])('after %j, it releases a lock: %s', async (commands, releases) => {
+    await reset();
+    for (const each of commands) await run(a, each);
+    const isFree = async (): Promise<boolean> => {
+      const step = await stepOf(b, tryLock);
+      await run(b, unlock);
+      return step?.reply?.text === acquired;
+    };
+    expect(await isFree()).toBe(!releases);
+    const release = { writes: ['advisory locks'], reply: { isError: false, hasEffect: true } };
+    expect((await run(a, command)).steps).toMatchObject(releases ? [release] : []);
+    expect(await isFree()).toBe(true);
+    expect((await run(a, command)).steps).toEqual([]);
+  });
+
+  test('is not held after a failed attempt to lock', async () => {
+    await run(b, lock);
+    await run(a, tryLock);
+    await run(b, unlock);
+    expect((await run(a, command)).steps).toEqual([]);
+  });
+}
 
 describe('the foreign keys of PostgreSQL', () => {
   useStore(
