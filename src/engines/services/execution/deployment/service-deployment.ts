@@ -117,6 +117,7 @@ export class ServiceDeployment implements Deployment {
       subtract(seeds, await entriesOf(testbed)).length > 0 ||
       testbed.calls().some(({ method }) => method !== 'GET');
     this.options = { ...this.options, isLazy };
+    if (!isLazy) this.context.memory.learnStartup(this.journal.exchanges);
     if (isLazy) this.journal.restartReason = SEEDED_JOBS;
     await (isLazy ? this.start(plan) : this.setUp(supervisor));
     await validateChecks(plan, testbed);

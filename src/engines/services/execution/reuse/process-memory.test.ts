@@ -86,3 +86,22 @@ test.each([
   memory.compare(withRead, without, plan, false);
   expect(memory.staleCache() !== undefined).toBe(isCache);
 });
+
+test('a known first use of a worker needs no further control', () => {
+  const [plan, memory] = [planWith({}), new ProcessMemory(() => new Housekeeping())];
+  const [cold, warm] = [[{ ...READ, reads: ['settings'] }, INSERT], [INSERT]].map((exchanges) => ({
+    exchanges,
+    end: '',
+  }));
+  expect(memory.discrepancyOf(cold!, warm!, plan)).toBeDefined();
+  memory.compare(cold!, warm!, plan, true, 'sender');
+  expect(memory.discrepancyOf(cold!, warm!, plan)).toBeUndefined();
+});
+
+test('the startup of a restarted process is no reason for another restart', () => {
+  const [plan, memory] = [planWith({}), new ProcessMemory(() => new Housekeeping())];
+  expect(memory.obstacleOf([WRITE], plan)).toContain('may remember');
+  memory.learnStartup([WRITE]);
+  expect(memory.obstacleOf([WRITE], plan)).toBeUndefined();
+  expect(memory.obstacleOf([REQUEST, WRITE], plan)).toContain('may remember');
+});

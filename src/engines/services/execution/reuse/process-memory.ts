@@ -90,10 +90,16 @@ export class ProcessMemory {
   private readonly writes = new Map<string, Exchange>();
   /** For a request and its replies so far: the status that first followed them, or undefined for a round trip. */
   private readonly continuations = new Map<string, Exchange['status']>();
+  /** The labels of the statements of the first startup. */
+  private readonly startup = new Set<string>();
   private readonly housekeeping: () => Housekeeping;
 
   constructor(housekeeping: () => Housekeeping) {
     this.housekeeping = housekeeping;
+  }
+
+  learnStartup(exchanges: readonly Exchange[]): void {
+    for (const exchange of exchanges) this.startup.add(labelOf(exchange));
   }
 
   /** A repetition would kill the `killed` processes again, so it cannot show what they remember. */
@@ -144,7 +150,7 @@ export class ProcessMemory {
   /** The first difference of a repetition that timing could explain too, and that would cost restarts. */
   discrepancyOf(first: Trace, second: Trace, plan: ServicePlan): Discrepancy | undefined {
     const { alignment, before, lacking, skipped, added } = this.differenceOf(first, second, plan);
-    const step = skipped ?? added ?? lacking.find(({ route }) => route === '');
+    const step = skipped ?? added ?? lacking.find(({ route, id }) => route === '' && !this.firstUse.has(id));
     if (step === undefined)
       return first.end === second.end
         ? undefined
@@ -247,7 +253,10 @@ export class ProcessMemory {
 
   private unexaminedWritesOf(work: readonly Exchange[], plan: ServicePlan): Step[] {
     const steps = this.stepsOf(work, plan);
-    return steps.filter((step) => step.isWrite && !this.examined.has(step.id) && isEssential(step, steps, plan));
+    // A process that a fault has restarted repeats the writes of every startup.
+    const isKnown = ({ id, route, exchange }: Step): boolean =>
+      this.examined.has(id) || (route === '' && this.startup.has(labelOf(exchange)));
+    return steps.filter((step) => step.isWrite && !isKnown(step) && isEssential(step, steps, plan));
   }
 
   private differenceOf(first: Trace, second: Trace, plan: ServicePlan): Difference {
