@@ -54,7 +54,8 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
   protected readonly options: Options;
   protected equivalence: Equivalence | undefined;
   protected started = 0;
-  private readonly replacements = new Set<string>();
+  /** The path of each order that is searched again. */
+  private readonly replacements = new Map<string, string>();
 
   constructor(plan: ServicePlan, createOracle: (emit: Emit) => Judge, options: Options) {
     this.plan = plan;
@@ -119,6 +120,7 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
     const index = this.started++;
     const decided = await runner.decide(executor, schedule, {
       purpose: 'schedule',
+      isReplaceable: ![...this.replacements.values()].some((path) => candidate.path.startsWith(path)),
       ...(schedule.deviations.length === 0 && A_DAY),
     });
     const run = await this.screen(decided, false);
@@ -182,9 +184,11 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
   }
 
   private replace({ stage, path }: Candidate, order: ServiceSchedule): void {
-    const known = this.replacements.size;
+    const key = JSON.stringify([scheduleKey(order), order.isExact]);
     if (stage === STAGE.beyond) this.record.frontier.isTruncated = true;
-    else if (this.replacements.add(scheduleKey(order)).size > known)
+    else if (!this.replacements.has(key)) {
+      this.replacements.set(key, path);
       this.record.frontier.add({ schedule: order, cost: 0, stage, rank: 0, path });
+    }
   }
 }

@@ -49,6 +49,8 @@ export type RunnerEvent =
 export interface AttemptOptions extends Partial<ExecuteOptions>, Omit<Inquiry, 'run'> {
   /** A run that the caller did not expect is no pass. */
   readonly isExpected?: (run: ServiceRun) => boolean;
+  /** The caller can search the serial order again, if the schedule's point was a result of earlier runs. */
+  readonly isReplaceable?: boolean;
 }
 
 export interface RunnerOptions extends Pick<ExecuteOptions, 'isFirstUse' | 'expectedWork'> {
@@ -66,7 +68,7 @@ export interface JudgedRun extends ServiceRun {
   readonly stoppedBy?: string | undefined;
   /** The events on processes that had not handled these requests, if they may differ. */
   readonly coldEvents?: ServiceRun['events'];
-  /** The schedule failed under jumps, and its points do not exist under the exact clock. This order must be searched instead. */
+  /** The points of the schedule exist only under jumps, or at another phase of a scheduler. This order must be searched instead. */
   readonly replacement?: ServiceSchedule;
 }
 
@@ -122,6 +124,8 @@ export class Runner {
     if (isUndecided(run) && run.pending === undefined) run = await this.attempt(executor, schedule, again);
     if (isUndecided(run) && !run.isFresh && !(this.hasUndecidedRun && run.pending))
       run = await this.attempt(executor, schedule, { ...again, isFirstUse: true });
+    if (options.isReplaceable && isUndecided(run) && run.pending === undefined && hasMissedTick(run, this.options.plan))
+      return { ...run, replacement: { ...schedule, deviations: [] } };
     // After one run without a result, the plan cannot hold, and the exact clock is not worth its thousands of polls.
     if (!isUndecided(run) || !hasJumped(run) || this.hasUndecidedRun) return run;
     const exact = await this.attempt(executor, { ...schedule, isExact: true }, again);
@@ -421,6 +425,14 @@ function mayHaveTimedOut(run: ServiceRun): boolean {
   // A test ends before any confirmation if no request of its first order succeeds.
   if (attempts.some(({ ok }) => !ok)) return sleptMs > 0 && (isPassed(run) || (isSerial && run.pending === undefined));
   return sleptMs > SHORT_SLEEP_MS && isSerial && isPassed(run);
+}
+
+/** A reused scheduler keeps its phase, so the parent of a schedule may have had a tick at a point where others have none. */
+function hasMissedTick({ schedule: { deviations }, missed }: ServiceRun, { workers }: ServicePlan): boolean {
+  return (
+    deviations.length === 1 &&
+    missed.some((each) => (each.expectsWork || workers.includes(each.actor)) && !isFault(each))
+  );
 }
 
 /** The responses, and the writes behind them. */

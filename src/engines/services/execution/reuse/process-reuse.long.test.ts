@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Program } from '../../testdata/memory-testbed.ts';
 import { every, steps } from '../../testdata/programs.ts';
+import { prepareScan } from '../../testdata/scan-in-memory.ts';
 import { search } from '../../testdata/search-in-memory.ts';
 
 async function restartsOf(sends: (process: Parameters<Program>[0]) => boolean) {
@@ -31,4 +32,19 @@ test('a difference that does not repeat restarts nothing', async () => {
 test('a difference that fresh processes show too is no memory', async () => {
   let jobs = 0;
   expect((await restartsOf(() => ++jobs === 1)).reasons).toEqual([]);
+});
+
+test.each([3, 6])('a tick that only the first %i runs have leaves no case undecided', async (count) => {
+  let runs = 0;
+  const enqueue: Program = function* () {
+    runs += 1;
+    yield ['set', 'jobs', 1];
+  };
+  const worker = every(1_000, function* () {
+    if (runs <= count) yield ['get', 'jobs'];
+    if (yield ['take', 'jobs']) yield ['push', 'n'];
+  });
+  const scan = await prepareScan([enqueue, steps(['push', 'n'])], { workers: { worker }, only: 'the job of' });
+  expect(await scan()).toEqual({ symptoms: [], undecided: [] });
+  expect(scan.events.map(({ type }) => type)).toContain('schedule');
 });
