@@ -99,6 +99,8 @@ export interface Site {
   readonly owner?: NamedFunction | undefined;
   /** The path with which a call or a decorator registers it. */
   readonly route?: string | undefined;
+  /** The HTTP method for which a hand-written router takes its branch. */
+  readonly method?: string | undefined;
   /** The name under which it is imported, exported or assigned. */
   readonly alias?: string | undefined;
 }

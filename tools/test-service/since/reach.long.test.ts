@@ -8,9 +8,10 @@ const JAVASCRIPT = {
 function format() { return 'PREVIEW'; }
 exports.preview = () => format();
 exports.onError = () => 'ERROR';
+exports.show = () => 'SHOW';
 exports.unused = () => 'UNUSED';
 `,
-  'app.cjs': `const { onConflict: recover, onError, preview } = require('./helpers.cjs');
+  'app.cjs': `const { onConflict: recover, onError, preview, show } = require('./helpers.cjs');
 const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });
 const routes = new Map();
 routes.set('/sell', async () => {
@@ -24,7 +25,10 @@ routes.set('/like', async () => {
 });
 routes.set('/preview', preview);
 process.on('uncaughtException', onError);
-require('node:http').createServer(async ({ url }, response) => response.end(await routes.get(url)())).listen(process.env.PORT);
+require('node:http').createServer(async ({ method, url }, response) => {
+  if (method === 'GET') return response.end(show());
+  response.end(await routes.get(url)());
+}).listen(process.env.PORT);
 `,
   'lazy.cjs': "module.exports = 'LAZY';\n",
   'app.test.cjs': "require('./helpers.cjs').unused('TEST');\n",
@@ -35,11 +39,12 @@ const PYTHON = {
 def format(): return "PREVIEW"
 def preview(db): return format()
 def on_error(*args): return "ERROR"
+def show(): return "SHOW"
 def unused(): return "UNUSED"
 `,
   'app.py': `import os, sqlite3, sys
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from helpers import on_conflict as recover, on_error, preview
+from helpers import on_conflict as recover, on_error, preview, show
 routes = {}
 def route(path): return lambda view: routes.setdefault(path, view)
 @route("/sell")
@@ -53,9 +58,14 @@ def like(db):
         import lazy
 routes.setdefault("/preview", preview)
 sys.addaudithook(on_error) if "AUDIT" in os.environ else None
+def dispatch(request):
+    if request.method == "GET":
+        return show()
+    routes[request.path](sqlite3.connect("app.db", isolation_level=None))
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
-        routes[self.path](sqlite3.connect("app.db", isolation_level=None))
+        self.method = self.command
+        dispatch(self)
         self.send_response(200)
         self.end_headers()
 ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
@@ -89,6 +99,7 @@ describe.each([
 
   test.each([
     ['a function of a route that the recording lacks', 'PREVIEW'],
+    ['a function for another method', 'SHOW'],
     ['a test', 'TEST'],
   ])('%s plans no case, and is reported', async (_, word) => {
     expect(await review(word)).toMatchObject({

@@ -32,7 +32,7 @@ export function requestsReaching(
       const callers = steps.filter(({ request, calls }) =>
         runsAtStartup(site) ? mayMatch(route ?? '', request) : owner && calls?.includes(owner),
       );
-      for (const { number } of callers) numbers.add(number);
+      for (const { number, request } of callers) if (mayHaveMethod(request, site.method)) numbers.add(number);
       if (callers.length === 0 && !runsAtStartup(site)) pending.add(owner);
     }
   }
@@ -45,6 +45,12 @@ function usesOf(subject: NamedFunction, graph: NameGraph, runsAtStartup: (site: 
   const isAlias = (site: Site): boolean => site.alias !== undefined && runsAtStartup(site);
   for (const site of sites) if (isAlias(site)) for (const each of graph.mentionsOf(site.alias ?? '')) sites.add(each);
   return [...sites].filter((site) => !isAlias(site) && site.owner !== subject);
+}
+
+/** A form can override POST with another method that writes. */
+function mayHaveMethod(request: Step['request'], method: string | undefined): boolean {
+  if (method === undefined || !('method' in request)) return true;
+  return request.method === method || (request.method === 'POST' && method !== 'GET');
 }
 
 /** A router may be mounted under any prefix, so only the fixed segments can rule a request out. */

@@ -6,6 +6,7 @@ import { isFunction, isLoad, nameOf, rangeOf } from './javascript-declarations.t
 import type { ModuleReferences, SiteSyntax } from './syntax.ts';
 
 const IDENTIFIER = /^[\w$]+$/;
+const HTTP_METHOD = /^(?:GET|PUT|POST|PATCH|DELETE)$/;
 
 export function referencesOf(path: string, program: Program): ModuleReferences {
   const reader = new Reader(moduleNameOf(path));
@@ -42,7 +43,7 @@ class Reader {
     else if (node.type !== 'MemberExpression' || node.object.type !== 'Super') {
       const [value, alias] = this.bindingOf(node, site, parent) ?? [];
       if (!alias) for (const child of childrenOf(node)) this.visit(child, site, node);
-      else if (value) this.visit(value, { owner, alias }, node);
+      else if (value) this.visit(value, { owner, method: site.method, alias }, node);
     }
   }
 
@@ -50,7 +51,15 @@ class Reader {
     const isDeclaration = node.type === 'FunctionDeclaration' && site.alias === undefined;
     const owner = this.functions.length;
     this.functions.push({ name: nameOf(node), ...rangeOf(node, parent), sites: isDeclaration ? [] : [site] });
-    for (const child of [...node.params, node.body]) this.visit(child, { owner }, node);
+    for (const child of node.params) this.visit(child, { owner }, node);
+    let isDispatching = true;
+    for (const child of node.body.type === 'BlockStatement' ? node.body.body : [node.body]) {
+      const method =
+        isDispatching && child.type === 'IfStatement' && !child.alternate ? methodOf(child.test) : undefined;
+      this.visit(child, { owner, method }, node);
+      // After a call has been answered, the method may be that of the call.
+      isDispatching &&= method !== undefined || !hasAwait(child);
+    }
   }
 
   /** The value to which the node gives a name, and that name. */
@@ -83,6 +92,17 @@ class Reader {
   private mention(name: string, site: SiteSyntax | undefined): void {
     if (name !== '' && site !== undefined) this.mentions.push({ ...site, name });
   }
+}
+
+/** The HTTP method that a condition requires. */
+function methodOf(test: AnyNode): string | undefined {
+  if (test.type === 'LogicalExpression' && test.operator === '&&') return methodOf(test.left) ?? methodOf(test.right);
+  const isMethod = test.type === 'BinaryExpression' && test.operator.startsWith('==') && nameOf(test.left) === 'method';
+  return isMethod ? HTTP_METHOD.exec(textOf(test.right))?.[0] : undefined;
+}
+
+function hasAwait(node: AnyNode): boolean {
+  return node.type === 'AwaitExpression' || childrenOf(node).some(hasAwait);
 }
 
 function textOf(node: AnyNode | undefined): string {

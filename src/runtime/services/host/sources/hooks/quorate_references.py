@@ -17,7 +17,7 @@ class Reader:
             return self.function(node, site)
         if isinstance(node, (ast.Assign, ast.AnnAssign, ast.AugAssign)):
             target = node.targets[0] if isinstance(node, ast.Assign) else node.target
-            return node.value and self.visit(node.value, site_of(site.get("owner"), alias=name_of(target)))
+            return node.value and self.visit(node.value, site_of(site.get("owner"), method=site.get("method"), alias=name_of(target)))
         if isinstance(node, ast.alias):
             return node.asname and self.mention(node.name, site_of(None, alias=node.asname))
         if isinstance(node, ast.Constant) and isinstance(node.value, str) and DOTTED_NAME.fullmatch(node.value):
@@ -38,7 +38,7 @@ class Reader:
         inner = site_of(len(self.functions))
         self.functions.append({"name": node.name, "from": first, "to": node.end_lineno, "sites": sites})
         for child in [*node.decorator_list, node.args, *node.body]:
-            self.visit(child, inner)
+            self.visit(child, site_of(inner["owner"], method=method_of(child, node.args)))
 
     def mention(self, name, site):
         if name:
@@ -57,6 +57,16 @@ def route_of(node):
     first = node.args[0] if isinstance(node, ast.Call) and node.args else None
     is_path = isinstance(first, ast.Constant) and isinstance(first.value, str) and "/" in first.value
     return first.value if is_path and not re.search(r"\s|://|\.\w+$", first.value) else None
+
+
+def method_of(node, arguments):
+    """Returns the method in a statement such as `if request.method == "GET":`, if the request is a parameter."""
+    test = node.test if isinstance(node, ast.If) and not node.orelse else None
+    if not (isinstance(test, ast.Compare) and isinstance(test.ops[0], ast.Eq) and isinstance(test.left, ast.Attribute)):
+        return None
+    is_request = test.left.attr == "method" and name_of(test.left.value) in {each.arg for each in arguments.args} - {"self"}
+    method = getattr(test.comparators[0], "value", None)
+    return method if is_request and method in ("GET", "PUT", "POST", "PATCH", "DELETE") else None
 
 
 def read(path):
