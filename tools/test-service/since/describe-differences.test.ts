@@ -33,7 +33,7 @@ test.each([
     'begin isolation level repeatable read',
     'now uses seats at the isolation level repeatable read instead of read committed',
   ],
-  ['n = 2', 'n = 2; commit; begin', 'now commits seats'],
+  ['n = 2', 'n = 2; commit; begin', 'now commits seats more often'],
   ['n = 2', 'n = n + 2', 'writes seats with `n +`'],
   ['n = 2', 'm = 2', 'writes seats with `update seats set m = ?` instead of `update seats set n = ?`'],
   ['n = 2', 'n = 4', 'writes seats with other values'],
