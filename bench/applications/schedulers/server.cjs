@@ -8,8 +8,5 @@ if (process.env.SCHEDULER)
   );
 
 require('node:http')
-  .createServer(async ({ url }, response) => {
-    await pool.query(STATEMENTS[url]);
-    response.end();
-  })
+  .createServer(({ url }, response) => pool.query(STATEMENTS[url], () => response.end()))
   .listen(process.env.PORT, '127.0.0.1');

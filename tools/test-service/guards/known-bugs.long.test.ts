@@ -29,10 +29,12 @@ test('an accepted race hides no new race on the same column, and the new id acce
   const known = idsOf(await scanIn(project.directory, SCAN));
   project.accept(known);
   project.setGuard(false);
-  const added = idsOf(await scanIn(project.directory, SINCE));
+  const change = await scanIn(project.directory, SINCE);
+  const added = idsOf(change);
   expect(new Set([...known, ...added]).size).toBe(2);
   project.setGuard(true);
-  project.accept(added);
+  // The lost lock may protect more than this race, so it needs its own acceptance.
+  project.accept([...added, ...change.scan.since!.lost_guards!.map(({ id }) => id)]);
   project.setGuard(false);
   expect((await scanIn(project.directory, SINCE)).verdict).toBe('holds');
 });

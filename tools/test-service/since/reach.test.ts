@@ -20,7 +20,7 @@ function reach(library: string, app: string): number[] | 'all' {
     { number: 2, request: { method: 'GET', path: '/api/users/7', headers: {}, save: {} }, calls: named('user') },
   ];
   const numbers = requestsReaching([target], { graph, steps, startup: named('main') });
-  return numbers === undefined ? 'all' : [...numbers].sort();
+  return numbers === undefined ? 'all' : [...numbers].sort((a, b) => a - b);
 }
 
 const NAMED = 'export function f() { EDIT }';
