@@ -54,7 +54,7 @@ class Reader {
     for (const child of node.params) this.visit(child, { owner }, node);
     let isDispatching = true;
     for (const child of node.body.type === 'BlockStatement' ? node.body.body : [node.body]) {
-      const method =
+      const method: string | undefined =
         isDispatching && child.type === 'IfStatement' && !child.alternate ? methodOf(child.test) : undefined;
       this.visit(child, { owner, method }, node);
       // After a call has been answered, the method may be that of the call.
