@@ -124,7 +124,8 @@ export class Runner {
     if (isUndecided(run) && run.pending === undefined) run = await this.attempt(executor, schedule, again);
     if (isUndecided(run) && !run.isFresh && !(this.hasUndecidedRun && run.pending))
       run = await this.attempt(executor, schedule, { ...again, isFirstUse: true });
-    if (options.isReplaceable && isUndecided(run) && run.pending === undefined && hasMissedTick(run, this.options.plan))
+    const isReplaceable = options.isReplaceable && !executor.context.options.isReference;
+    if (isReplaceable && isUndecided(run) && run.pending === undefined && hasMissedTick(run, this.options.plan))
       return { ...run, replacement: { ...schedule, deviations: [] } };
     // After one run without a result, the plan cannot hold, and the exact clock is not worth its thousands of polls.
     if (!isUndecided(run) || !hasJumped(run) || this.hasUndecidedRun) return run;

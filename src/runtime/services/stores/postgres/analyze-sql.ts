@@ -53,7 +53,7 @@ interface Node {
   readonly intoClause?: unknown;
   /** The id of a prepared transaction. */
   readonly gid?: string;
-  /** What a DISCARD drops. */
+  /** The kind of session state that a DISCARD drops. */
   readonly target?: string;
 }
 
