@@ -3,10 +3,11 @@ import { registry } from '../../../tools/index.ts';
 import { shellCommand } from './advice/shell-command.ts';
 import { createProgram } from './command-line.ts';
 import { outlinesOf } from './command-outline.ts';
-import { program } from './commands/testdata/parsed-program.ts';
+import { createTestProgram } from './commands/testdata/parsed-program.ts';
 import type { CliContext } from './context.ts';
 import { bindingOf } from './tool-binding.ts';
 
+const program = await createTestProgram();
 const output = { write: () => {}, isTerminal: false, columns: 100 };
 const cli = {
   version: '1.2.3',

@@ -1,8 +1,10 @@
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { program } from './commands/testdata/parsed-program.ts';
+import { createTestProgram } from './commands/testdata/parsed-program.ts';
 import { addSynonymFlags } from './synonym-flags.ts';
 import { hasOption } from './tool-binding.ts';
+
+const program = await createTestProgram();
 
 test('a synonym sets the declared flag, as if the user had typed that', () => {
   const command = new Command().option('-t, --threads <count>');

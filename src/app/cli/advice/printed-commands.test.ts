@@ -6,11 +6,12 @@ import { expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
 import { arg, spellText } from '../../../kernel/text.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
-import { program } from '../commands/testdata/parsed-program.ts';
+import { createTestProgram } from '../commands/testdata/parsed-program.ts';
 import { withoutMarks } from '../render/wrap.ts';
 import { commandOf } from './shell-command.ts';
 import { shellSpelling } from './shell-spelling.ts';
 
+const program = await createTestProgram();
 const NAMES = program.commands.map((command) => command.name()).join('|');
 /** A command ends with its string, its clause or its pipe. */
 const COMMAND = new RegExp(

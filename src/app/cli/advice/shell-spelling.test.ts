@@ -2,13 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
 import { arg, args, call, command, quote, spellText, type Text, text } from '../../../kernel/text.ts';
-import { parsedCommand, program } from '../commands/testdata/parsed-program.ts';
+import { createTestProgram, parsedCommand } from '../commands/testdata/parsed-program.ts';
 import { examplesOf } from '../help.ts';
 import { withoutMarks, wrapText } from '../render/wrap.ts';
 import { shellCommand } from './shell-command.ts';
 import { shellSpelling, withCallsAsSteps } from './shell-spelling.ts';
 
-const spell = (line: string, advice: Text) => spellText(advice, shellSpelling(parsedCommand(line)));
+const program = await createTestProgram();
+const spell = (line: string, advice: Text) => spellText(advice, shellSpelling(parsedCommand(program, line)));
 
 test.each([
   ['simulate', args({ nodes: 1, settings: { service: 'single' } }), '--nodes 1 --set service=single'],
@@ -39,7 +40,7 @@ test.each([
   ['test', 'test_implementation', { program: ['java', '-jar', 'a b'] }, "quorate test -- java -jar 'a b'"],
 ])('%s: a suggested call of %s becomes a command', (line, tool, input, expected) => {
   const result = { next_calls: [{ purpose: 'Try', tool, arguments: input }] };
-  const { next_steps } = withCallsAsSteps(result, parsedCommand(line));
+  const { next_steps } = withCallsAsSteps(result, parsedCommand(program, line));
   expect((next_steps as string[]).map(withoutMarks)).toEqual([`Try: ${expected}`]);
 });
 

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
-import { program } from '../commands/testdata/parsed-program.ts';
+import { createTestProgram } from '../commands/testdata/parsed-program.ts';
 import { complete } from './candidates.ts';
+
+const program = await createTestProgram();
 
 test.each<[string, string[]]>([
   ['check', ['check-model', 'check']],
