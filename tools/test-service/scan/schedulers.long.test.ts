@@ -21,6 +21,7 @@ const SCHEDULERS = {
   },
 };
 SCHEDULERS[process.env.SCHEDULER]();
+if (process.env.TIMER) setInterval(() => pool.query(process.env.TIMER), 900_000);
 require('node:http').createServer(async ({ url }, response) => {
   const { rows: [{ n }] } = await pool.query('select n from counters where id = 1');
   await pool.query(url === '/racy' ? \`update counters set n = \${n + 1} where id = 1\` : 'update counters set n = n + 1 where id = 1');
@@ -53,6 +54,12 @@ test.each(['cron', 'interval'])('the %s job runs if it uses the data of the case
   const { verdict, cost } = await scan({ SCHEDULER, SECOND: 0, JOB: 'select n from counters where n > 1' });
   expect(verdict).toBe('holds');
   expect(cost!.purposes.find(({ purpose }) => purpose === 'serial')!.starts).toBeGreaterThan(0);
+});
+
+test.each(['cron', 'interval'])('a plain timer beside the %s job adds no start', async (SCHEDULER) => {
+  const env = { SCHEDULER, SECOND: 0, JOB: 'select n from counters where n > 1' };
+  const [alone, { verdict, cost }] = [await scan(env), await scan({ ...env, TIMER: 'select n from counters' })];
+  expect([verdict, cost!.starts]).toEqual(['holds', alone.cost!.starts]);
 });
 
 test('the rows of an unrelated job are no part of a finding', async () => {

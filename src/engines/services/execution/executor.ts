@@ -183,8 +183,9 @@ export class Executor {
   /** A stale scheduler that the work does not need stays silent. */
   private hasBackgroundWork(work?: Footprint): boolean {
     const { context } = this;
-    const { senders, schedulers } = context.housekeeping;
-    const isActive = (actor: string): boolean => !schedulers.has(actor) || context.needsJobsOf(actor, work);
+    const { senders, schedulers, exactSchedulers } = context.housekeeping;
+    const isActive = (actor: string): boolean =>
+      !schedulers.has(actor) || exactSchedulers.has(actor) || context.needsJobsOf(actor, work);
     return [...senders].some(isActive) || this.service().firstPlan.workers.length > 0;
   }
 

@@ -1,7 +1,7 @@
 /** The processes and snapshots of one testbed, as the executor uses them, and the state that all executors of a call share. */
 
 import type { Testbed } from '../../../../kernel/services/testbed.ts';
-import { effectsOf, type ServiceRun, type ServiceSchedule, senderOf } from '../../model/schedule.ts';
+import { type Exchange, effectsOf, type ServiceRun, type ServiceSchedule, senderOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import { Turns } from '../confirmation/turns.ts';
 import type { Journal, Ledger } from '../ledger.ts';
@@ -65,15 +65,21 @@ export class ExecutorContext {
 
   /** Whether the scheduled jobs of the actor may matter to this work. */
   needsJobsOf(actor: string, work: Footprint | undefined): boolean {
-    return work === undefined || this.idleWork?.isUnrelated(actor, work) !== true;
+    return work === undefined || this.idleWork?.isUnrelated(actor, work, this.jobsOf(actor)) !== true;
   }
 
   /** The tables and keys that unrelated schedulers write. Their content depends on the ticks that a run gets. */
   unrelatedData(work: Footprint | undefined): string[] {
-    const { idle, scheduled, schedulers } = this.housekeeping;
+    const { scheduled, schedulers } = this.housekeeping;
     const actors = [...schedulers, ...scheduled.map(senderOf)];
     const unrelated = [...new Set(actors)].filter((actor) => !this.needsJobsOf(actor, work));
-    const writes = effectsOf([...idle, ...scheduled].filter((each) => unrelated.includes(senderOf(each))));
+    const writes = effectsOf(unrelated.flatMap((actor) => this.jobsOf(actor)));
     return [...new Set(writes.flatMap((each) => each.writes ?? []))];
+  }
+
+  /** The statements that a stale scheduler may omit. */
+  private jobsOf(actor: string): Exchange[] {
+    const { idle, scheduled, exactSchedulers } = this.housekeeping;
+    return [...(exactSchedulers.has(actor) ? [] : idle), ...scheduled].filter((each) => senderOf(each) === actor);
   }
 }

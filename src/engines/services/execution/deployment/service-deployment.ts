@@ -68,6 +68,8 @@ interface RestoreOptions {
   readonly broken?: readonly string[];
   /** A run with jumps restarts no producer, and no scheduler that was silent while idle, such as a timer for connections. */
   readonly hasJumps?: boolean;
+  /** The next run ends at its responses. */
+  readonly omitsJobs?: boolean;
   /** The workers that the next run does not wake. */
   readonly suspended?: readonly string[];
   readonly expectedWork?: Footprint | undefined;
@@ -207,13 +209,14 @@ export class ServiceDeployment implements Deployment {
   /** Repeats the idle periods after the clock was set back. Returns a clause if the processes cannot continue. */
   private async findSchedulers(): Promise<string | undefined> {
     const { housekeeping } = this.context;
-    const { idle, scheduled, schedulers, producers } = housekeeping;
+    const { idle, scheduled, schedulers, exactSchedulers, producers } = housekeeping;
     const { supervisor } = this.state;
     const rollBack = (): Promise<string | undefined> => this.rollBack({ hasJumps: true, expectedWork: [] });
     for (let isKnown = idle.length === 0; !isKnown; ) {
       const obstacle = await rollBack();
       if (obstacle !== undefined) return obstacle;
-      const jumpsMs = [...IDLE_JUMPS_MS, ...(producers.size > 0 ? HOURLY_JUMPS_MS : [])];
+      const longJumpsMs = exactSchedulers.size > 0 ? LONG_IDLE_JUMPS_MS : producers.size > 0 ? HOURLY_JUMPS_MS : [];
+      const jumpsMs = [...IDLE_JUMPS_MS, ...longJumpsMs];
       isKnown = housekeeping.compare(idle, await runIdlePeriod(supervisor, jumpsMs));
     }
     const obstacle = scheduled.length > 0 ? await rollBack() : undefined;
@@ -302,7 +305,8 @@ export class ServiceDeployment implements Deployment {
     const obstacle = this.context.memory.obstacleOf(remembered, plan);
     if (obstacle !== undefined) return obstacle;
     const asleep = wakesWorkers(path.slice(state.snapshot.requests.length)) ? [] : (scope?.suspended ?? []);
-    const options = { hasJumps: !schedule.isExact, suspended: asleep, expectedWork, survivors };
+    const omitsJobs = scope?.restMs === 0;
+    const options = { hasJumps: !schedule.isExact, omitsJobs, suspended: asleep, expectedWork, survivors };
     if (state.last === undefined) return this.rollBack(options);
     const { run, execution } = state.last;
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
@@ -315,11 +319,12 @@ export class ServiceDeployment implements Deployment {
   private async rollBack({
     broken = [],
     hasJumps = false,
+    omitsJobs = false,
     suspended = [],
     expectedWork,
     survivors,
   }: RestoreOptions = {}): Promise<string | undefined> {
-    const { schedulers, senders, producers } = this.context.housekeeping;
+    const { schedulers, exactSchedulers, senders, producers } = this.context.housekeeping;
     if (survivors !== undefined) {
       const kept = subtract(survivors, broken);
       const asleep = kept.filter((each) => suspended.includes(each));
@@ -327,7 +332,8 @@ export class ServiceDeployment implements Deployment {
     }
     for (let work = expectedWork; ; ) {
       const known = [...schedulers];
-      const unrelated = known.filter((actor) => !this.context.needsJobsOf(actor, work));
+      const missesTicks = (actor: string): boolean => exactSchedulers.has(actor) && (hasJumps || omitsJobs);
+      const unrelated = known.filter((actor) => missesTicks(actor) || !this.context.needsJobsOf(actor, work));
       const kept = known.filter(
         (actor) => unrelated.includes(actor) || (senders.has(actor) ? suspended.includes(actor) : hasJumps),
       );
@@ -346,7 +352,9 @@ export class ServiceDeployment implements Deployment {
       for (const actor of hidden) senders.add(actor);
       const behind = ahead.filter((actor) => stale.includes(actor) && producers.delete(actor));
       // A process that spins until the time of day has returned cannot keep running.
-      if (unrelated.some((actor) => stale.includes(actor))) work = undefined;
+      const spinning = unrelated.filter((actor) => stale.includes(actor));
+      for (const actor of spinning) exactSchedulers.delete(actor);
+      if (spinning.length > 0) work = undefined;
       else if (schedulers.size === known.length && hidden.length + behind.length === 0) return obstacle;
     }
   }

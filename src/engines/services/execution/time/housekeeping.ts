@@ -39,6 +39,8 @@ export class Housekeeping {
   readonly polls: ReadonlyMap<string, readonly Message[]>;
   /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
   readonly schedulers = new Set<string>();
+  /** The actors whose jobs run only under the exact clock. Their other idle work continues after the clock is set back. */
+  readonly exactSchedulers = new Set<string>();
   /** The actors that sent anything in the idle period. */
   readonly senders: Set<string>;
   /** The actors whose periodic statements only enqueue jobs for others. Their clock may stay ahead, which saves a restart. */
@@ -93,7 +95,10 @@ export class Housekeeping {
 
   /** Learns from a second idle period, after the data and the clock were set back. Returns false if it needs another. */
   compare(first: readonly Exchange[], second: readonly Exchange[]): boolean {
-    const { producers, schedulers } = this;
+    const { producers, schedulers, exactSchedulers } = this;
+    const repeated = new Set(second.map(statementKeyOf));
+    const lost = first.filter((each) => each.atMs > STARTUP_MS && !repeated.has(statementKeyOf(each)));
+    if (lost.filter((each) => exactSchedulers.delete(senderOf(each))).length > 0) return false;
     const silenced = silencedActors(first, second);
     const jobs = second.filter((each) => !producers.has(senderOf(each)) && !this.isBookkeeping(each));
     // A job may take its delay or its arguments from the clock of its producer.
@@ -111,6 +116,7 @@ export class Housekeeping {
   learnScheduled(day: readonly Exchange[], workers: readonly string[]): void {
     const isConsumer = (actor: string): boolean => workers.includes(actor) && this.senders.has(actor);
     this.scheduled.push(...day.filter((each) => !this.isPeriodic(each) && !isConsumer(senderOf(each))));
+    for (const exchange of this.scheduled) this.exactSchedulers.add(senderOf(exchange));
     for (const [key, exchanges] of groupBy(this.scheduled, statementKeyOf)) {
       const replyOf = ({ reply = '' }: Exchange): string => maskTimesAndTokens(reply);
       // A daily job does not recur. Only the write of a poller must, because it may belong to a seeded job.

@@ -52,9 +52,8 @@ export class IdleWork {
     return own.some(({ name }) => !this.sends(actor, name)) || this.reads(this.workOf(actor), others, delta);
   }
 
-  /** Whether the actor's idle work is known, has no outside effect, and shares no data with the footprint or another actor. */
-  isUnrelated(actor: string, footprint: Footprint): boolean {
-    const own = this.workOf(actor);
+  /** Whether the actor's `own` work is known, has no outside effect, and shares no data with the footprint or another actor. */
+  isUnrelated(actor: string, footprint: Footprint, own = this.workOf(actor)): boolean {
     const others = [...this.byActor].flatMap(([name, work]) => (this.haveOneProgram(name, actor) ? [] : work));
     return (
       own.length > 0 &&
