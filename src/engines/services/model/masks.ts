@@ -7,6 +7,8 @@ const TIME = /\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|\b\d{9,}(?:\.\d+)?/g;
 const BASE64 = /[A-Za-z\d+/]{20,}/g;
 /** Queue libraries append a counter to the random token of a worker. */
 const TOKEN = /[\w-]{16,}(?::\d+)?/g;
+/** A short random id, such as a Nano ID. Unlike a numbered name, it has a letter after a digit. */
+const SHORT_ID = /\b(?=[a-z\d]*\d[a-z])[a-z\d]{10,15}\b/gi;
 
 /** Masks numbers and identifiers, but not short words such as `v1`. */
 export const maskValues = memoizeByText((text): string =>
@@ -33,9 +35,12 @@ export function maskTimes(text: string): string {
   return text.replace(TIME, '?');
 }
 
-export const maskTimesAndTokens = memoizeByText((text): string =>
-  maskTimes(text.replace(TOKEN, (word) => (/\d/.test(word) || isRandom(word) ? '?' : word))),
-);
+export const maskTimesAndTokens = memoizeByText((text): string => maskTimesAndLongTokens(text).replace(SHORT_ID, '?'));
+
+/** Saved serial results depend on this rule, so it must not change. */
+export function maskTimesAndLongTokens(text: string): string {
+  return maskTimes(text.replace(TOKEN, (word) => (/\d/.test(word) || isRandom(word) ? '?' : word)));
+}
 
 /** The first token of a row is usually its id, and a later one may be a lease. */
 export function maskAfterFirstToken(text: string): string {

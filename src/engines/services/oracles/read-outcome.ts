@@ -115,7 +115,8 @@ function answersOf(
         row: { status, body: typeof body === 'string' ? visibleText(body) : body },
         actor,
         isOk: ok,
-        writes: effectsOf(own).map(labelOf),
+        // A timer's statement may precede those of the request on their connection.
+        writes: effectsOf(own.filter(({ isRoutine }) => !isRoutine)).map(labelOf),
         reads: own.flatMap((each) =>
           each.isRead || clausesOf(each).some(({ hasReturning }) => hasReturning) ? (each.reads ?? []) : [],
         ),

@@ -5,7 +5,7 @@
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { variableText } from '../../../kernel/services/expand-variables.ts';
-import { maskTimesAndTokens } from '../model/masks.ts';
+import { maskTimesAndLongTokens } from '../model/masks.ts';
 import { type Outcome, RESPONSES, subjectOf } from '../model/outcome.ts';
 import type { ServiceRun, ServiceSchedule } from '../model/schedule.ts';
 import type { SerialResult, ServicePlan } from '../model/service-plan.ts';
@@ -89,7 +89,7 @@ function lastingForm(text: string, old = ''): string {
   if (!Number.isNaN(movedMs)) return `${movedMs < 0 ? '' : '+'}${movedMs / 1_000}`;
   const isLasting =
     text.length <= TEXT_LENGTH_MAX &&
-    maskTimesAndTokens(text) === text &&
+    maskTimesAndLongTokens(text) === text &&
     !text.includes(MASKED) &&
     !isRelativeTime(text);
   return isLasting ? text : MASKED;

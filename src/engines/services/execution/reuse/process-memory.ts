@@ -7,6 +7,7 @@
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
 import { affects, isOpaque } from '../../model/conflicts.ts';
 import { Counter } from '../../model/counter.ts';
+import { localResultOf } from '../../model/local-results.ts';
 import { maskValues } from '../../model/masks.ts';
 import { onlyEndsTransaction } from '../../model/meaning.ts';
 import { laterRounds } from '../../model/recurring-jobs.ts';
@@ -116,13 +117,13 @@ export class ProcessMemory {
   contradictsEarlierRuns(work: readonly Exchange[], plan: ServicePlan): boolean {
     const histories = new Map<string, string>();
     const suspects = work.filter((exchange) => {
-      const { actor, role, text, status, reply = '', digest = reply } = exchange;
+      const { actor, role, text, status, isLocal, reply = '', digest = reply } = exchange;
       if (role === 'request') histories.set(actor, fingerprint([text, exchange.headers ?? '']));
       const history = histories.get(actor);
       if (role === 'request' || history === undefined || !this.isWork(exchange)) return false;
       if (!this.continuations.has(history)) this.continuations.set(history, status);
       if (role === 'response') histories.delete(actor);
-      else histories.set(actor, fingerprint([history, digest]));
+      else histories.set(actor, fingerprint([history, isLocal ? localResultOf(exchange, work) : digest]));
       return role === 'response' && this.continuations.get(history) !== status;
     });
     return this.stepsOf(work, plan).some(

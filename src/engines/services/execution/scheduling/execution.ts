@@ -257,7 +257,11 @@ export class Execution {
     const { awaited, pauseEndMs } = injector;
     const [current = ''] = order;
     // A request that repeats a statement is waiting for another actor, and yields.
-    const keepsTurn = clients.get(current)?.state === 'waiting' && progress.repetitions(current) === 0;
+    const isWaiting = clients.get(current)?.state === 'waiting' && progress.repetitions(current) === 0;
+    // A poll from before the run may hold the connection that the request needs.
+    const isOwnPoll = ({ point }: Offer<Arrival>): boolean =>
+      scheduler.processAt(point) === scheduler.currentProcess(current) && progress.isPoll(point, point.task);
+    const keepsTurn = isWaiting && (nowMs > 0 || !offers.some(isOwnPoll));
     if (nowMs < pauseEndMs) {
       if (this.schedule.isExact && offers.length > 0) return false;
       await this.advance(pauseEndMs - nowMs);
@@ -316,7 +320,11 @@ export class Execution {
     if (!injector.isActive && this.endsAtRest()) return this.completion.whyUnfinished(undefined) ?? {};
     const isWorking = injector.remainingMs < Infinity || this.isAnyoneWorking();
     this.running = undefined;
-    await this.advance(Math.min(this.scheduler.jumpMs(isWorking ? 'working' : 'idle'), injector.remainingMs));
+    const { quietMs } = this.scheduler.progress;
+    // After its rest, a run only looks for a timer. One jump fires that, and each further one would repeat all polls.
+    const skipsHours = this.atRest !== undefined && quietMs >= QUIET_MS.withFault.end && quietMs < QUIET_MS_MAX;
+    const ms = skipsHours ? QUIET_MS_MAX - quietMs : this.scheduler.jumpMs(isWorking ? 'working' : 'idle');
+    await this.advance(Math.min(ms, injector.remainingMs));
     return undefined;
   }
 

@@ -2,7 +2,7 @@
 
 import { fingerprint } from '../../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../../kernel/group-by.ts';
-import { affects, isDurable } from '../../model/conflicts.ts';
+import { localResultOf } from '../../model/local-results.ts';
 import { maskTimesAndTokens } from '../../model/masks.ts';
 import { type Exchange, labelOf } from '../../model/schedule.ts';
 
@@ -22,13 +22,8 @@ export function deferredWorkOf(exchanges: readonly Exchange[], workers: readonly
 /** Identifies the paths through the code: each task by its statements and their results, and each response by its status. */
 export function pathsOf(exchanges: readonly Exchange[], workers: readonly string[]): string[] {
   const work = exchanges.filter(({ isSignificant, isRoutine }) => isSignificant && !isRoutine);
-  // An embedded store shows no results, but they follow from the commits that precede them.
-  const commitsBefore = (read: Exchange): Exchange[] =>
-    work.slice(0, work.indexOf(read)).filter((each) => isDurable(each) && affects(each, read));
   const resultOf = (each: Exchange): string =>
-    maskTimesAndTokens(
-      (each.isLocal ? commitsBefore(each) : [each]).map(({ content, reply }) => content ?? reply).join(),
-    );
+    each.isLocal ? localResultOf(each, work) : maskTimesAndTokens(each.content ?? each.reply ?? '');
   // The jobs of a worker interleave, so each of its statements counts alone.
   const paths = groupBy(work, (each) => (workers.includes(each.actor) ? each : each.task));
   return [...paths.values()].map((own) =>
