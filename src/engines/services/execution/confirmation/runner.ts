@@ -94,7 +94,8 @@ export class Runner {
   private readonly serialWrites = new Set<string>();
   /** The serial orders from which the schedules descend. */
   private readonly roots: ServiceSchedule[] = [];
-  private hasClockArtifact = false;
+  /** The causes of the suspicions that a confirmation has refuted. A later one tries these first. */
+  private readonly artifacts = new Set<Experiment['cause']>();
   private hasUndecidedRun = false;
 
   constructor(options: RunnerOptions) {
@@ -213,7 +214,7 @@ export class Runner {
     if (cause !== 'chance') emit({ type: 'decided', run: suspect, artifact: cause });
     // A scan's faults may have broken a connection, which the restart of this confirmation has repaired.
     if (cause === 'reuse' && !this.options.plan.countsEffects) this.withdrawn.add(cause);
-    this.hasClockArtifact ||= cause === 'clock';
+    this.artifacts.add(cause);
     return cause === 'clock' ? this.preferExact(run) : run;
   }
 
@@ -364,7 +365,11 @@ export class Runner {
       };
     };
 
-    if (this.hasClockArtifact && hasJumped(suspect)) {
+    if (this.artifacts.has('reuse') && !suspect.isFresh) {
+      const run = await this.attempt(executor, schedule, { ...options, isFirstUse: true });
+      if (isPassed(run)) return { run, cause: 'reuse' };
+    }
+    if (this.artifacts.has('clock') && hasJumped(suspect)) {
       const run = await this.attempt(executor, exact, options);
       if (isPassed(run)) return { run, cause: 'clock' };
     }
