@@ -60,7 +60,7 @@ export interface Edit {
   /** The lines of the added statements. */
   readonly lines: readonly number[];
   readonly hasShrunk: boolean;
-  /** It only adds imports, functions, classes or constants, under new names. */
+  /** It only adds declarations under new names, or moves or removes those that have no effect by themselves. */
   readonly onlyDeclares: boolean;
 }
 
@@ -97,10 +97,12 @@ export interface ChangedFunction extends FunctionRange {
 export interface Site {
   /** Absent outside all functions. */
   readonly owner?: NamedFunction | undefined;
-  /** The path with which a call or a decorator registers it. */
-  readonly route?: string | undefined;
+  /** The path with which a call or a decorator registers it, and the name of that function, such as `get` or `use`. */
+  readonly route?: { readonly path: string; readonly registrar: string } | undefined;
   /** The HTTP method for which a hand-written router takes its branch. */
   readonly method?: string | undefined;
+  /** It is a call in the top-level code, outside all loops and error handlers, which only the startup can make. */
+  readonly isStartupCall?: boolean | undefined;
   /** The name under which it is imported, exported or assigned. */
   readonly alias?: string | undefined;
 }

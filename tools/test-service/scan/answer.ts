@@ -132,8 +132,7 @@ export function verdictOf(
   };
   const hasCase: CodedRequirement = {
     // A change may affect no case that applies.
-    isMet:
-      !needsCase || writes === 0 || exercised.cases > 0 || (change !== undefined && change.sharedFile === undefined),
+    isMet: !needsCase || writes === 0 || exercised.cases > 0 || (change !== undefined && change.shared === undefined),
     code: 'scan/no_case',
     missing: 'No case applied',
     remedy: shard === undefined ? 'record an HTTP request that changes data' : 'use fewer shards',

@@ -7,7 +7,7 @@ import {
   hasUntakenBranch,
   TIER,
 } from '../../../src/engines/services/changes/change-bound.ts';
-import { ChangedCode } from '../../../src/engines/services/changes/changed-code.ts';
+import { ChangedCode, type SharedChange } from '../../../src/engines/services/changes/changed-code.ts';
 import { compareBehavior } from '../../../src/engines/services/changes/compare-behavior.ts';
 import { findLostGuards } from '../../../src/engines/services/changes/lost-guards.ts';
 import { requestsReaching } from '../../../src/engines/services/changes/reaching-requests.ts';
@@ -18,7 +18,7 @@ import { Player } from '../../../src/engines/services/recording/replay.ts';
 import type { Step } from '../../../src/engines/services/recording/step.ts';
 import type { ChangeOracle } from '../../../src/engines/services/scan/scan.ts';
 import type { ScanProgress } from '../../../src/engines/services/scan/scan-record.ts';
-import { invariant } from '../../../src/kernel/invariant.ts';
+import { invariant, itemAt } from '../../../src/kernel/invariant.ts';
 import {
   type ChangedFunction,
   type CodeChange,
@@ -108,7 +108,7 @@ export class ChangeReview {
     const comparison = await this.compare(behaviorOf(replays, catalog, mask));
     const usage = await this.readUsage();
     const code = new ChangedCode({ files: this.change?.files ?? [], coverage, startup, replays }, usage);
-    if (comparison !== undefined && code.sharedFile === undefined && code.unreached.length > 0)
+    if (comparison !== undefined && code.shared === undefined && code.unreached.length > 0)
       code.setReach(await this.traceCallers(code.unreached, replays[0] ?? [], executor));
     const hasAllPairs = !isBrief || comparison === undefined;
     const isUntouched = comparison === undefined && usage.used.length + usage.unloaded.length === 0;
@@ -122,7 +122,7 @@ export class ChangeReview {
     this.result = {
       ...bound,
       ...usage,
-      sharedFile: code.sharedFile,
+      shared: code.shared,
       ...this.untested(usage),
       allowsUntested: revision.allowsUntested,
       differences: describeDifferences(comparison?.differences ?? [], names, revision.name),
@@ -197,10 +197,11 @@ export class ChangeReview {
     targets: readonly ChangedFunction[],
     recorded: readonly Step[],
     executor: Executor,
-  ): Promise<Set<number> | undefined> {
+  ): Promise<Set<number> | SharedChange> {
+    const unknown = { path: itemAt(targets, 0).file, reason: 'its callers could not be traced' };
     const { changeTracer: tracer } = executor.testbed;
     const graph = await this.change?.readNames(this.context.testbeds.usedFiles() ?? []);
-    if (graph === undefined || tracer === undefined) return undefined;
+    if (graph === undefined || tracer === undefined) return unknown;
     await tracer.takeCalls();
     tracer.watch(graph.functions);
     const replay = await executor.play(async (start) => {
@@ -208,7 +209,7 @@ export class ChangeReview {
       return { startup, ...(await new Player(start).replay(recorded)) };
     }, true);
     tracer.watch(new Map());
-    return replay.failures.length === 0 ? requestsReaching(targets, { graph, ...replay }) : undefined;
+    return replay.failures.length === 0 ? requestsReaching(targets, { graph, ...replay }) : unknown;
   }
 
   private describeGuards(): ChangeResult['guards'] {

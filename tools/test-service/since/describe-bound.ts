@@ -1,6 +1,7 @@
 /** States what a scan of a change has covered, and what withholds `holds`. */
 
 import { type ChangeBound, TIER } from '../../../src/engines/services/changes/change-bound.ts';
+import type { SharedChange } from '../../../src/engines/services/changes/changed-code.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import type { FileUsage } from '../../../src/kernel/services/code-change.ts';
 import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
@@ -13,8 +14,7 @@ import { guardRequirements } from './lost-guards.ts';
 export interface ChangeResult extends ChangeBound, FileUsage {
   readonly differences: readonly ScanDifference[];
   readonly guards: readonly ScanGuard[];
-  /** A file whose change may affect every request. */
-  readonly sharedFile: string | undefined;
+  readonly shared: SharedChange | undefined;
   /** The changed functions that nothing has run, as `NAME (FILE:LINE)`. */
   readonly notRun: readonly string[];
   /** The changed code whose functions no hook follows. */
@@ -51,14 +51,14 @@ export function describeComparison(change: ChangeResult): string[] {
   ];
 }
 
-export function describeBound({ cases, sharedFile, baseProblem }: ChangeResult): string {
+export function describeBound({ cases, shared, baseProblem }: ChangeResult): string {
   if (baseProblem !== undefined) return 'It covered all cases.';
   const part = (tiers: readonly number[], scope: string): string[] => {
     const { length } = cases.filter(({ tier = 0 }) => tiers.includes(tier));
     return length === 0 ? [] : [`${plural(length, 'case')} ${scope}`];
   };
   const verb = cases.some(({ tier }) => tier === TIER.shared) ? 'can reach' : 'runs';
-  const request = sharedFile === undefined ? `a request that ${verb} changed code` : 'a request';
+  const request = shared === undefined ? `a request that ${verb} changed code` : 'a request';
   const parts = [
     ...part([TIER.differing], 'on the data that differs'),
     ...part([TIER.own, TIER.shared], `in which ${request} races with itself or gets a fault`),
@@ -68,12 +68,12 @@ export function describeBound({ cases, sharedFile, baseProblem }: ChangeResult):
 }
 
 export function changeRemarks(change: ChangeResult, revision: string): string[] {
-  const { differences, baseProblem, sharedFile, omitted, unread, used } = change;
+  const { differences, baseProblem, shared, omitted, unread, used } = change;
   const isEqual = baseProblem === undefined && differences.length === 0 && used.length > 0;
   return [
     isEqual ? `The replay equals that of ${revision} in its statements, calls, data and constraints.` : '',
     baseProblem === undefined ? '' : `All cases count, because ${revision} could not be replayed: ${baseProblem}`,
-    sharedFile === undefined ? '' : `Any request may depend on the change to ${sharedFile}.`,
+    shared === undefined ? '' : `Any request may depend on the change to ${shared.path}, because ${shared.reason}.`,
     omitted === 0 ? '' : `With seconds, the scan adds ${plural(omitted, 'case')} with other pairs of requests.`,
     unread.length === 0 ? '' : `No process read the changed ${shortList(unread)}.`,
   ];

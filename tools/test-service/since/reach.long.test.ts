@@ -1,5 +1,8 @@
 /** An edit of code that the replay does not run counts only for the requests that can reach it. */
+import { chmodSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { createProject } from '../../../src/runtime/sweeps/testdata/project.ts';
 import { callerIn } from '../testdata/project.ts';
 import { createShop, TOKEN } from '../testdata/shop.ts';
 
@@ -57,6 +60,8 @@ def like(db):
     if db.execute("insert into likes values (0)").rowcount == 0:
         import lazy
 routes.setdefault("/preview", preview)
+if "CLI" in os.environ:
+    sys.exit(preview(None))
 sys.addaudithook(on_error) if "AUDIT" in os.environ else None
 def dispatch(request):
     if request.method == "GET":
@@ -110,12 +115,25 @@ describe.each([
   });
 
   test.each([
-    ['a handler that the startup registers', 'ERROR'],
-    ['a function that only a framework could call', 'UNUSED'],
-    ['a file that a branch imports', 'LAZY'],
-  ])('%s counts for every request', async (_, word) => {
-    expect((await review(word, { schedules: 1 })).scan.remarks.join()).toContain('Any request may depend');
+    ['a handler that the startup registers', 'ERROR', 'a framework may call'],
+    ['a function that only a framework could call', 'UNUSED', 'a framework may call'],
+    ['a file that a branch imports', 'LAZY', 'a rare branch may import it'],
+  ])('%s counts for every request', async (_, word, reason) => {
+    expect((await review(word, { schedules: 1 })).scan.remarks.join()).toMatch(
+      RegExp(`Any request .*because ${reason}`),
+    );
   });
+});
+
+test('the interpreter of the service parses its code, also from outside the project', async () => {
+  const python = '#!/bin/sh\n[ "$1" = -I ] && touch "$0.parsed"\nexec python3 "$@"\n';
+  const program = join(createProject({ 'bin/python': python }), 'bin/python');
+  chmodSync(program, 0o755);
+  const files = { ...PYTHON, 'requests.yaml': '[{ post: /like }]' };
+  const { root, edit } = createShop(files, { service: `${program} app.py`, ...SQLITE });
+  edit('helpers.py', 'PREVIEW', 'DRAFT');
+  await callerIn(root, false, 'test_service').resultOf({ scan: 'requests.yaml', since: 'HEAD', threads: 1 });
+  expect(existsSync(`${program}.parsed`)).toBe(true);
 });
 
 test('max_seconds adds no case, and seconds does', async () => {

@@ -20,7 +20,7 @@ export interface Comparison {
   readonly differences: readonly BehaviorDifference[];
 }
 
-type Code = Pick<ChangedCode, 'sharedFile' | 'isRunBy' | 'isReachedBy' | 'hasUntakenBranch'>;
+type Code = Pick<ChangedCode, 'shared' | 'isRunBy' | 'isReachedBy' | 'hasUntakenBranch'>;
 type Footprint = Pick<Access, 'reads' | 'writes'>;
 
 export interface ChangeBound {
@@ -38,7 +38,7 @@ export function boundOfChange(
   code: Code,
   hasAllPairs: boolean,
 ): ChangeBound {
-  const isShared = code.sharedFile !== undefined;
+  const isShared = code.shared !== undefined;
   const tierOf = (subject: ScanCase): number | undefined => {
     if (comparison && meetsOnDifference(subject, comparison)) return TIER.differing;
     if (isOwn(subject) && [subject.first, subject.second ?? subject.first].some((step) => code.isRunBy(step)))

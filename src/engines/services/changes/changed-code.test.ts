@@ -46,7 +46,7 @@ test.each<[string, string, Partial<ChangedFunction & ChangedFile>, string[]]>([
     { used: ['app.js'], unloaded: [], importable: [], unread: [] },
   );
   const effects = [
-    code.sharedFile && 'shared',
+    code.shared && 'shared',
     code.unreached.length > 0 && 'unreached',
     code.isRunBy(warm) && 'run',
     code.hasUntakenBranch(warm) && 'branch',

@@ -8,6 +8,8 @@ import type { Step } from '../recording/step.ts';
 
 type Calls = Pick<Step, 'calls'>;
 
+const UNFOLLOWED = 'quorate cannot see which requests use it';
+
 export interface CodeObservation {
   readonly files: readonly ChangedFile[];
   /** It keeps growing during the search. */
@@ -18,13 +20,19 @@ export interface CodeObservation {
   readonly replays: readonly (readonly Calls[])[];
 }
 
+/** A change that may affect every request. */
+export interface SharedChange {
+  readonly path: string;
+  /** A clause. */
+  readonly reason: string;
+}
+
 export class ChangedCode {
   private readonly observation: CodeObservation;
   /** The functions that the requests ran in each replay. */
   private readonly calls: readonly ReadonlySet<ChangedFunction>[];
   private readonly edited: readonly ChangedFunction[];
-  /** A file whose change may affect every request. */
-  sharedFile: string | undefined;
+  shared: SharedChange | undefined;
   /** The existing functions that were edited, and that only a race or a fault could run. */
   readonly unreached: readonly ChangedFunction[];
   private reaching: ReadonlySet<number> = new Set();
@@ -34,20 +42,28 @@ export class ChangedCode {
     this.observation = observation;
     this.calls = replays.map((steps) => new Set(steps.flatMap(({ calls = [] }) => calls)));
     this.edited = files.flatMap(({ syntax }) => syntax?.functions.filter(({ edit }) => edit) ?? []);
-    this.sharedFile =
-      files.find((file) => coverage.files.has(file.path) && this.isShared(file))?.path ??
-      [...used, ...importable].find((path) => !coverage.files.has(path)) ??
-      files.find(({ path, kind }) => kind === 'data' && dormant.includes(path))?.path;
+    const unfollowed = (paths: readonly string[], reason: string): SharedChange[] =>
+      paths.flatMap((path) => (coverage.files.has(path) ? [] : { path, reason }));
+    const data = files.flatMap(({ path, kind }) => (kind === 'data' && dormant.includes(path) ? path : []));
+    [this.shared] = [
+      ...files.flatMap((file) => {
+        const reason = coverage.files.has(file.path) && this.whyShared(file);
+        return reason ? { path: file.path, reason } : [];
+      }),
+      ...unfollowed(used, UNFOLLOWED),
+      ...unfollowed(importable, 'a rare branch may import it'),
+      ...unfollowed(data, 'a rare branch may read it'),
+    ];
     this.unreached = files
       .filter(({ path, kind }) => coverage.files.has(path) && kind !== 'unrelated')
       .flatMap(({ syntax }) => syntax?.functions ?? [])
       .filter((each) => each.edit && !each.isNew && !coverage.called.has(each) && this.ownerOf(each) === undefined);
   }
 
-  /** `numbers` has the requests that can reach the `unreached` functions. Without it, all can. */
-  setReach(numbers: ReadonlySet<number> | undefined): void {
-    if (numbers === undefined) this.sharedFile ??= this.unreached[0]?.file;
-    else this.reaching = numbers;
+  /** Takes the numbers of the requests that can reach the `unreached` functions, or the reason why all can. */
+  setReach(reach: ReadonlySet<number> | SharedChange): void {
+    if ('reason' in reach) this.shared ??= reach;
+    else this.reaching = reach;
   }
 
   isReachedBy({ number }: Pick<Step, 'number'>): boolean {
@@ -88,16 +104,18 @@ export class ChangedCode {
     );
   }
 
-  private isShared({ kind, syntax }: ChangedFile): boolean {
-    if (syntax === undefined || kind === 'migration' || syntax.edit?.onlyDeclares === false) return true;
+  private whyShared({ kind, syntax }: ChangedFile): string | undefined {
+    if (syntax === undefined || kind === 'migration') return UNFOLLOWED;
+    if (syntax.edit?.onlyDeclares === false) return 'it edits code outside a function';
     const { startup, coverage } = this.observation;
-    return syntax.functions.some((each) => {
+    const once = syntax.functions.find((each) => {
       if (each.edit === undefined || (each.edit.onlyDeclares && coverage.called.has(each))) return false;
       const owner = this.ownerOf(each);
       if (owner === undefined) return coverage.called.has(each);
       // A process may keep the result of a function that it runs only once.
       return startup.includes(owner) || this.calls.length < 2 || this.calls.some((calls) => !calls.has(owner));
     });
+    return once && `${once.name || 'a function'} runs at startup, in the background or only once`;
   }
 
   private editedIn({ calls = [] }: Calls): ChangedFunction[] {

@@ -1,9 +1,11 @@
 /** Finds the requests that could run a function in a race or after a fault, through the functions that name it. */
 import type { ChangedFunction, NamedFunction, NameGraph, Site } from '../../../kernel/services/code-change.ts';
 import type { Step } from '../recording/step.ts';
+import type { SharedChange } from './changed-code.ts';
 
-/** The parameters of a route follow its fixed segments. A pattern may make the rest of it optional. */
-const PATTERN = /[^/]*[(|?[*].*/s;
+/** The parameters of a route follow its fixed segments. A pattern may make the rest of it optional, or span segments. */
+const PATTERN = /[^/]*(?:[(|?[*+]|:path|path:|\{\/).*/s;
+const HTTP_METHOD = /^(?:GET|PUT|POST|PATCH|DELETE)$/;
 const FIXED_SEGMENT = /^[\w-]+$/;
 
 export interface TracedReplay {
@@ -13,27 +15,29 @@ export interface TracedReplay {
   readonly steps: readonly Pick<Step, 'number' | 'request' | 'calls'>[];
 }
 
-/** Returns the numbers of the requests, or undefined if a framework could call one of the functions for any request. */
+/** Returns the numbers of the requests, unless a framework could call one of the functions for any request. */
 export function requestsReaching(
   targets: readonly ChangedFunction[],
   { graph, startup, steps }: TracedReplay,
-): Set<number> | undefined {
+): Set<number> | SharedChange {
   const started = new Set(startup);
   const runsAtStartup = ({ owner }: Site): boolean => owner === undefined || started.has(owner);
-  const pending = new Set<NamedFunction | undefined>(targets.map((target) => graph.find(target)));
+  const pending = new Map(targets.map((target) => [graph.find(target), target]));
   const numbers = new Set<number>();
-  for (const each of pending) {
+  for (const [each, target] of pending) {
+    const { name, file, from } = each ?? target;
+    const shared = { path: target.file, reason: `a framework may call ${name || 'the function'} (${file}:${from})` };
     const sites = each && usesOf(each, graph, runsAtStartup);
-    if (!sites?.length) return undefined;
-    for (const site of sites) {
+    if (!sites?.length) return shared;
+    for (const site of sites.filter(({ isStartupCall }) => !isStartupCall)) {
       const { owner, route } = site;
       // The startup may have registered the function as a handler.
-      if (runsAtStartup(site) && route === undefined) return undefined;
+      if (runsAtStartup(site) && route === undefined) return shared;
       const callers = steps.filter(({ request, calls }) =>
-        runsAtStartup(site) ? mayMatch(route ?? '', request) : owner && calls?.includes(owner),
+        route && runsAtStartup(site) ? mayMatch(route, request) : owner && calls?.includes(owner),
       );
       for (const { number, request } of callers) if (mayHaveMethod(request, site.method)) numbers.add(number);
-      if (callers.length === 0 && !runsAtStartup(site)) pending.add(owner);
+      if (callers.length === 0 && !runsAtStartup(site)) pending.set(owner, target);
     }
   }
   return numbers;
@@ -53,11 +57,23 @@ function mayHaveMethod(request: Step['request'], method: string | undefined): bo
   return request.method === method || (request.method === 'POST' && method !== 'GET');
 }
 
-/** A router may be mounted under any prefix, so only the fixed segments can rule a request out. */
-function mayMatch(route: string, request: Step['request']): boolean {
+/** A router may be mounted under any prefix. A route for one method must also match the end of the path. */
+function mayMatch({ path: route, registrar }: NonNullable<Site['route']>, request: Step['request']): boolean {
   if (!('path' in request)) return true;
-  const segments = route.replace(PATTERN, '').toLowerCase().split('/');
-  const path = request.path.toLowerCase();
+  const method = HTTP_METHOD.exec(registrar.toUpperCase())?.[0];
+  if (!mayHaveMethod(request, method)) return false;
   // A saved value may be a whole path.
-  return /^\/?\$/.test(path) || segments.every((each) => !FIXED_SEGMENT.test(each) || path.includes(each));
+  if (/^\/?\$/.test(request.path)) return true;
+  const [wanted, given] = [segmentsOf(route.replace(PATTERN, '')), segmentsOf(request.path.replace(/\?.*/s, ''))];
+  const offset = given.length - wanted.length;
+  const isExact = method !== undefined && !PATTERN.test(route);
+  const candidatesAt = (index: number): string[] => (isExact ? [given[offset + index] ?? ''] : given);
+  const isMatch = (fixed: string, own: string): boolean => own.includes(fixed) || (isExact && own.includes('$'));
+  return wanted.every(
+    (each, index) => !FIXED_SEGMENT.test(each) || candidatesAt(index).some((own) => isMatch(each, own)),
+  );
+}
+
+function segmentsOf(path: string): string[] {
+  return path.toLowerCase().split('/').filter(Boolean);
 }

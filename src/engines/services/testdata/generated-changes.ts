@@ -66,7 +66,7 @@ export async function judgeChange({ before, after, number }: ReturnType<typeof g
   const added = (await symptomsOf(current, all, current.options.steps)).filter(({ symptom }) => known.every((each) => each.symptom !== symptom));
 
   const [base, own] = [old, current].map(({ options }) => behaviorOf([options.steps], new Map(), (text) => text));
-  const code = { sharedFile: undefined, isRunBy: (step: Step) => step.number === number, isReachedBy: () => false, hasUntakenBranch: () => false };
+  const code = { shared: undefined, isRunBy: (step: Step) => step.number === number, isReachedBy: () => false, hasUntakenBranch: () => false };
   const { cases } = boundOfChange(all, { base: base!, current: own!, differences: compareBehavior(base!, own!) }, code, false);
   const scan = new Scan({
     ...current.options,

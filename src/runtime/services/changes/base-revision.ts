@@ -49,7 +49,8 @@ export async function findBase(spec: TestbedSpec, revision: string): Promise<Bas
       const earlier = parseDocument(earlierText);
       return [earlier.errors.length > 0 ? null : earlier.toJS(), parseDocument(readFileSync(path, 'utf8')).toJS()];
     },
-    readChange: (request) => readChange({ ...request, repository, commit, directory, changed }),
+    readChange: (request) =>
+      readChange({ ...request, repository, commit, directory, changed, commands: spec.commands }),
     cacheEntry: (key, old) => cacheEntry(JSON.stringify([packageJson.version, old.directory, key]), old, spec),
   };
 }

@@ -3,6 +3,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { extname, join, relative, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { ChangedFile, ChangedFunction, ChangeRequest, CodeChange } from '../../../kernel/services/code-change.ts';
+import type { ServiceCommand } from '../../../kernel/services/testbed.ts';
 import { isFile } from '../../files/find-program.ts';
 import { isWithin } from '../host/files/entries.ts';
 import { SourceMaps } from '../host/sources/source-maps.ts';
@@ -26,6 +27,7 @@ interface Request extends ChangeRequest {
   readonly repository: Repository;
   readonly commit: string;
   readonly directory: string;
+  readonly commands: readonly ServiceCommand[];
   /** The sources that git reports as changed or untracked. */
   readonly changed: readonly string[];
 }
@@ -47,11 +49,12 @@ export async function readChange(request: Request): Promise<CodeChange> {
   const built = (await repository.ignoredFiles(packages))
     .filter(isRelevant)
     .filter((name) => old === undefined || !haveSameContent(join(old.root, name), join(root, name)));
-  // A virtual environment may have a newer syntax than the system's interpreter.
-  const interpreters = packages
-    .map((name) => join(root, name, 'bin/python'))
-    .filter((path) => isWithin(directory, path) && isFile(path));
-  const syntax = old && (await readSyntax(old, [...edited, ...built], [...interpreters, 'python3']));
+  const programs = request.commands.map((each) => (typeof each === 'string' ? each.split(' ') : each)[0] ?? '');
+  const interpreters = interpretersOf([
+    ...programs.flatMap((name) => (name.includes('/') ? resolve(directory, name, '../..') : [])),
+    ...packages.map((name) => join(root, name)).filter((path) => isWithin(directory, path)),
+  ]);
+  const syntax = old && (await readSyntax(old, [...edited, ...built], interpreters));
   const differs = (name: string): boolean => {
     const change = syntax?.get(name);
     // An empty new file may hide another module.
@@ -81,11 +84,16 @@ export async function readChange(request: Request): Promise<CodeChange> {
         .map((path) => realpathSync.native(path))
         .filter((path) => isWithin(root, path) && !packages.some((name) => isWithin(join(root, name), path)))
         .map((path) => relative(root, path));
-      const modules = await readReferences(root, [...new Set(names.filter(isRelevant))], [...interpreters, 'python3']);
+      const modules = await readReferences(root, [...new Set(names.filter(isRelevant))], interpreters);
       return modules && nameGraphOf(modules);
     },
     usageOf: (used, hasBase) => usageOf({ ...change, old: hasBase ? old : undefined }, used),
   };
+}
+
+/** A virtual environment may have a newer syntax than the system's interpreter. */
+function interpretersOf(environments: readonly string[]): string[] {
+  return [...new Set(environments.map((path) => join(path, 'bin/python')).filter(isFile)), 'python3'];
 }
 
 function kindOf(root: string, name: string): ChangedFile['kind'] {

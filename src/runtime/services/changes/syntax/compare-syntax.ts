@@ -9,22 +9,22 @@ type FunctionPair = readonly [current: FunctionSyntax, old: FunctionSyntax | und
 const keys = new WeakMap<StatementSyntax, string>();
 
 export function compareSyntax(file: string, before: ModuleSyntax, after: ModuleSyntax): SyntaxChange {
-  const known = new Set(before.names);
+  const names = { before: new Set(before.names), after: new Set(after.names) };
   const functionsOf = (pairs: readonly FunctionPair[], parent?: ChangedFunction): ChangedFunction[] =>
     pairs.flatMap(([{ statements, ...range }, old]) => {
       if (old !== undefined && keyOfAll(old.statements) === keyOfAll(statements)) return [];
-      const { edit, inner } = compareScopes(old?.statements ?? [], statements, known);
+      const { edit, inner } = compareScopes(old?.statements ?? [], statements, names);
       const own = { ...range, file, parent, isNew: old === undefined, edit };
       return [own, ...functionsOf(inner, own)];
     });
-  const { edit, inner } = compareScopes(before.statements, after.statements, known);
+  const { edit, inner } = compareScopes(before.statements, after.statements, names);
   return { edit, functions: functionsOf(inner) };
 }
 
 function compareScopes(
   before: Statements,
   after: Statements,
-  known: ReadonlySet<string>,
+  names: Readonly<Record<'before' | 'after', ReadonlySet<string>>>,
 ): { readonly edit: Edit | undefined; readonly inner: FunctionPair[] } {
   const partners = alignSequences(before, after, compareStatements);
   const kept = new Set(partners.values());
@@ -39,11 +39,16 @@ function compareScopes(
     ),
   );
   if (removed.length + added.length === 0) return { edit: undefined, inner };
+  // A name that both versions have may now refer to something else, unless its declaration has only moved.
+  const isHarmless = (statement: StatementSyntax, others: Statements, otherNames: ReadonlySet<string>): boolean =>
+    statement.declares.some((name) => !otherNames.has(name)) ||
+    (statement.isPassive && others.some(({ text }) => text === statement.text));
   const edit = {
     lines: [...new Set(added.flatMap(({ lines }) => lines))],
     hasShrunk: removed.length > added.length,
-    // A name that the file already had may now refer to something else.
-    onlyDeclares: removed.length === 0 && added.every(({ declares }) => declares.some((name) => !known.has(name))),
+    onlyDeclares:
+      added.every((each) => isHarmless(each, removed, names.before)) &&
+      removed.every((each) => each.isPassive && isHarmless(each, added, names.after)),
   };
   return { edit, inner };
 }

@@ -4,6 +4,7 @@ import type { FunctionRange } from '../../../../kernel/services/code-change.ts';
 import { childrenOf } from '../../../sandboxes/javascript/loader/syntax-tree.ts';
 
 const EFFECT = /^(?:Call|New|Await|Assignment|Update|TaggedTemplate|Import|Yield)Expression$/;
+const ROUTE_METHODS = ['get', 'post', 'put', 'patch', 'delete'];
 /** The other two are helpers in the output of tsc. */
 const LOADERS = ['require', '__importDefault', '__importStar'];
 
@@ -26,7 +27,9 @@ export class Declarations {
 
   constructor({ body }: Program) {
     const all = body.flatMap((node): AnyNode[] => (node.type === 'VariableDeclaration' ? node.declarations : [node]));
-    this.functions = new Set(all.filter((node) => [node, ...childrenOf(node)].some(isFunction)).map(nameOf));
+    const isCallable = (node: AnyNode): boolean =>
+      node.type === 'ClassDeclaration' || [node, ...childrenOf(node)].some(isFunction);
+    this.functions = new Set(all.filter(isCallable).map(nameOf));
   }
 
   /** A framework may read any other export as a setting, and any other object as its options. */
@@ -41,7 +44,7 @@ export class Declarations {
       case 'ImportDeclaration':
         return node.specifiers.map(({ local }) => local.name);
       case 'VariableDeclaration':
-        return node.declarations.flatMap((each) => nameIf(!hasEffect(each), each));
+        return node.declarations.flatMap((each) => nameIf(parent?.type === 'Program' || !hasEffect(each), each));
       case 'ExportNamedDeclaration':
       case 'ExportDefaultDeclaration':
         return childrenOf(node).flatMap((each) => nameIf(this.isCallable(each), each));
@@ -49,6 +52,7 @@ export class Declarations {
         return nameIf(parent !== undefined && exportsObject(parent) && this.isCallable(node.value));
       case 'ExpressionStatement': {
         const { expression } = node;
+        if (node.directive !== undefined) return [node.directive];
         if (expression.type !== 'AssignmentExpression') return routeOf(expression);
         return nameIf(
           isExport(expression.left) && (exportsObject(node) || this.isCallable(expression.right)),
@@ -67,6 +71,11 @@ export class Declarations {
       ? this.functions.has(node.name)
       : isFunction(node) || node.type === 'ClassDeclaration';
   }
+}
+
+/** An import or a private function or constant, which has no effect unless code names it. */
+export function isPassive(node: AnyNode): boolean {
+  return /^(?:Import|Function|Variable)Declaration$/.test(node.type) && !hasEffect(node);
 }
 
 /** Splits a statement that binds several names into one for each, so that a further name is an addition. */
@@ -116,12 +125,14 @@ export function nameOf(node: AnyNode): string {
   }
 }
 
-/** A call with a path and a function registers that function, as a decorator does in Python. */
+/** A call with a path and a handler registers that handler, as a decorator does in Python. */
 export function routeOf(node: AnyNode): string[] {
   if (node.type !== 'CallExpression') return [];
   const [path, handler] = [node.arguments[0], node.arguments.at(-1)];
   const text = path?.type === 'Literal' ? String(path.value) : '';
-  return text.startsWith('/') && handler && isFunction(handler) ? [`${nameOf(node.callee)} ${text}`] : [];
+  const method = nameOf(node.callee);
+  const hasHandler = handler && (isFunction(handler) || (handler !== path && ROUTE_METHODS.includes(method)));
+  return text.startsWith('/') && hasHandler ? [`${method} ${text}`] : [];
 }
 
 function isExport(target: AnyNode): boolean {

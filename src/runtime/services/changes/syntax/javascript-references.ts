@@ -7,9 +7,10 @@ import type { ModuleReferences, SiteSyntax } from './syntax.ts';
 
 const IDENTIFIER = /^[\w$]+$/;
 const HTTP_METHOD = /^(?:GET|PUT|POST|PATCH|DELETE)$/;
+const SEQUENCE = /^(?:(?:If|Block|Expression|Return)Statement|(?:Member|Await)Expression)$/;
 
 export function referencesOf(path: string, program: Program): ModuleReferences {
-  const reader = new Reader(moduleNameOf(path));
+  const reader = new Reader(defaultExportOf(path), new Set(program.body.flatMap(calleesOf)));
   reader.visit(program, {});
   return { functions: reader.functions, mentions: reader.mentions };
 }
@@ -17,27 +18,31 @@ export function referencesOf(path: string, program: Program): ModuleReferences {
 class Reader {
   readonly functions: ModuleReferences['functions'][number][] = [];
   readonly mentions: ModuleReferences['mentions'][number][] = [];
-  /** An importer gives a default export any name, so the name of the module stands for it. */
-  private readonly moduleName: string;
+  private readonly defaultExport: string;
+  private readonly startupCallees: ReadonlySet<AnyNode>;
 
-  constructor(moduleName: string) {
-    this.moduleName = moduleName;
+  constructor(defaultExport: string, startupCallees: ReadonlySet<AnyNode>) {
+    this.defaultExport = defaultExport;
+    this.startupCallees = startupCallees;
   }
 
   visit(node: AnyNode, site: SiteSyntax, parent?: AnyNode): void {
     const { owner } = site;
     if (isFunction(node)) this.visitFunction(node, site, parent);
-    else if (isLoad(node)) this.mention(moduleNameOf(textOf(childrenOf(node).at(-1))), site.alias ? site : undefined);
+    else if (this.startupCallees.has(node)) this.mention(nameOf(node), { isStartupCall: true });
+    else if (isLoad(node))
+      this.mention(defaultExportOf(textOf(childrenOf(node).at(-1))), site.alias ? site : undefined);
     else if (node.type === 'Identifier' || node.type === 'PrivateIdentifier') this.mention(node.name, site);
     else if (node.type === 'Literal') this.mention(IDENTIFIER.exec(textOf(node))?.[0] ?? '', site);
     else if (node.type === 'ImportDeclaration')
       for (const each of node.specifiers) {
-        const name = each.type === 'ImportSpecifier' ? nameOf(each.imported) : moduleNameOf(textOf(node.source));
+        const name = each.type === 'ImportSpecifier' ? nameOf(each.imported) : defaultExportOf(textOf(node.source));
         this.mention(name, { alias: each.local.name });
       }
     else if (node.type === 'CallExpression' && textOf(node.arguments[0]).startsWith('/')) {
       this.visit(node.callee, site, node);
-      for (const each of node.arguments) this.visit(each, { owner, route: textOf(node.arguments[0]) }, node);
+      const route = { path: textOf(node.arguments[0]), registrar: nameOf(node.callee) };
+      for (const each of node.arguments) this.visit(each, { owner, route }, node);
     }
     // An override calls the method of its base class only if something else calls the override.
     else if (node.type !== 'MemberExpression' || node.object.type !== 'Super') {
@@ -72,9 +77,9 @@ class Reader {
       case 'VariableDeclarator':
         return node.id.type === 'Identifier' ? [node.init, node.id.name] : undefined;
       case 'AssignmentExpression':
-        return [node.right, nameOf(node) === 'exports' ? this.moduleName : nameOf(node)];
+        return [node.right, nameOf(node) === 'exports' ? this.defaultExport : nameOf(node)];
       case 'ExportDefaultDeclaration':
-        return [node.declaration, this.moduleName];
+        return [node.declaration, this.defaultExport];
       case 'ExportSpecifier':
         return [node.local, nameOf(node)];
       case 'MethodDefinition':
@@ -92,6 +97,20 @@ class Reader {
   private mention(name: string, site: SiteSyntax | undefined): void {
     if (name !== '' && site !== undefined) this.mentions.push({ ...site, name });
   }
+}
+
+/** An importer gives a default export any name, so the name of the module stands for it. No variable has this name. */
+function defaultExportOf(path: string): string {
+  return `./${moduleNameOf(path)}`;
+}
+
+/** The names that a statement calls in sequence, as in `if (require.main === module) connect().then(() => main())`. */
+function calleesOf(node: AnyNode): AnyNode[] {
+  if (node.type !== 'CallExpression') return SEQUENCE.test(node.type) ? childrenOf(node).flatMap(calleesOf) : [];
+  const { callee } = node;
+  const next = nameOf(callee) === 'then' ? node.arguments[0] : callee;
+  const continuation = next && isFunction(next) ? calleesOf(next.body) : [];
+  return [...(callee.type === 'Identifier' ? [callee] : calleesOf(callee)), ...continuation];
 }
 
 /** The HTTP method that a condition requires. */

@@ -5,6 +5,7 @@ import {
   Declarations,
   exportsObject,
   isFunction,
+  isPassive,
   nameOf,
   rangeOf,
   routeOf,
@@ -24,6 +25,7 @@ interface Place {
   readonly path: string;
   readonly declares: readonly string[];
   readonly parent?: AnyNode;
+  readonly isPassive?: boolean;
 }
 
 interface Parts {
@@ -65,7 +67,7 @@ class Reader {
   }
 
   read(): ModuleSyntax {
-    const statements = this.statementsOf(this.program.body);
+    const statements = this.statementsOf(this.program.body, { path: '', declares: [], parent: this.program });
     return { names: [...this.names], statements };
   }
 
@@ -77,9 +79,10 @@ class Reader {
       const own = this.declarations.declaredBy(node, place.parent);
       for (const name of own) this.names.add(name);
       const declares = [...own, ...place.declares];
-      const inner = { parent: node, declares: exportsObject(node) ? [] : declares };
+      const passivity = { isPassive: place.isPassive ?? (place.parent === this.program && isPassive(node)) };
+      const inner = { parent: node, declares: exportsObject(node) ? [] : declares, ...passivity };
       return [
-        { text, lines: parts.lines, functions: parts.functions, declares },
+        { text, lines: parts.lines, functions: parts.functions, declares, ...passivity },
         ...parts.blocks.flatMap((each, index) =>
           this.statementsOf(each, { ...inner, path: `${place.path}/${own.join()}:${index}` }),
         ),

@@ -26,6 +26,7 @@ func sell() int {
 }
 `,
   py: `from locks import lock
+import signals
 ATOMIC = True
 class Seat:
     @atomic
@@ -54,7 +55,17 @@ test.each<[keyof typeof SOURCES, string | RegExp, string, string]>([
   ['js', './locks', './no-locks', 'module'],
   ['js', /^/, "require('./patch');", 'module'],
   ['js', /^/, 'const connect = require("other");', 'module'],
-  ['js', /$/, 'const done = pool.resize(9);', 'module'],
+  ['js', /$/, "const kinds = new Set(['a']);", 'declarations'],
+  ['js', /$/, 'pool.resize(9);', 'module'],
+  ['js', /^/, "'use strict';", 'declarations'],
+  ['js', /$/, "app.put('/seats/:id', sell);", 'declarations'],
+  ['js', /$/, "app.post('/sell', sell);", 'module'],
+  ['js', /$/, "app.use('/seats', sell);", 'module'],
+  ['js', /^(.*)\n(.*)/, '$2\n$1', 'declarations'],
+  ['js', /^.*|if \(id\).*/g, '', 'declarations, sell'],
+  ['js', /^.*/, '', 'module'],
+  ['js', /const pool.*|return pool.*/g, '', 'module, sell'],
+  ['js', /app.post.*/, '', 'module'],
   ['js', 'size: 1', 'size: 1, retry() {}', 'module, new retry'],
   ['js', 'save() {}', '', 'module'],
   ['js', 'save() {}', '$& } class Other {', 'module'],
@@ -76,6 +87,10 @@ test.each<[keyof typeof SOURCES, string | RegExp, string, string]>([
   ['py', 'self, id', 'self, id: int', 'Seat.sell'],
   ['py', 'import lock', 'import lock, unlock', 'declarations'],
   ['py', /$/, 'FEE = 1\n@route\ndef refund():\n    return FEE', 'declarations, new refund'],
+  ['py', /$/, 'log = getLogger()\ndef refund():\n    log.info(1)', 'declarations, new refund'],
+  ['py', /from.*?\n(.*)with lock/s, '$1with self', 'declarations, Seat.sell'],
+  ['py', 'import signals\n', '', 'module'],
+  ['py', /from.*/, '', 'module'],
   ['py', /$/, 'ACKS_LATE = False', 'module'],
   ['py', /$/, 'from dummy import lock', 'module'],
   ['py', /$/, 'from local import *', 'module'],

@@ -9,12 +9,15 @@ DOTTED_NAME = re.compile(r"[\w.:]+")
 
 
 class Reader:
-    def __init__(self):
+    def __init__(self, tree):
         self.functions, self.mentions = [], []
+        self.startup_callees = set(callees_of(tree))
 
     def visit(self, node, site):
         if isinstance(node, FUNCTIONS):
             return self.function(node, site)
+        if node in self.startup_callees:
+            return self.mention(node.id, {"isStartupCall": True})
         if isinstance(node, (ast.Assign, ast.AnnAssign, ast.AugAssign)):
             target = node.targets[0] if isinstance(node, ast.Assign) else node.target
             return node.value and self.visit(node.value, site_of(site.get("owner"), method=site.get("method"), alias=name_of(target)))
@@ -53,10 +56,18 @@ def name_of(node):
     return node.id if isinstance(node, ast.Name) else node.attr if isinstance(node, ast.Attribute) else None
 
 
+def callees_of(node):
+    """Returns the names that a statement calls, as in `if __name__ == "__main__": sys.exit(main())`."""
+    own = [node.func] if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) else []
+    children = ast.iter_child_nodes(node) if isinstance(node, (ast.Module, ast.If, ast.Expr, ast.Call)) else []
+    return own + [callee for child in children for callee in callees_of(child)]
+
+
 def route_of(node):
     first = node.args[0] if isinstance(node, ast.Call) and node.args else None
     is_path = isinstance(first, ast.Constant) and isinstance(first.value, str) and "/" in first.value
-    return first.value if is_path and not re.search(r"\s|://|\.\w+$", first.value) else None
+    is_route = is_path and not re.search(r"\s|://|\.\w+$", first.value)
+    return {"path": first.value, "registrar": name_of(node.func) or ""} if is_route else None
 
 
 def method_of(node, arguments):
@@ -71,10 +82,11 @@ def method_of(node, arguments):
 
 def read(path):
     try:
-        reader = Reader()
         with open(path, "rb") as file:
-            reader.visit(ast.parse(file.read()), {})
-        return vars(reader)
+            tree = ast.parse(file.read())
+        reader = Reader(tree)
+        reader.visit(tree, {})
+        return {"functions": reader.functions, "mentions": reader.mentions}
     except (OSError, SyntaxError, ValueError, RecursionError):
         return None
 

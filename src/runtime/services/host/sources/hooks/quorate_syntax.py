@@ -17,14 +17,16 @@ class Reader:
 
     def statements(self, block, prefix="", path="", outer=()):
         for node in (part for each in block if not is_docstring(each) for part in split_import(each)):
-            own = self.declared_by(node, path)
+            own = self.declared_by(node, path, prefix)
             self.names.update(own)
             declares = [*own, *outer]
+            # A name that no function of the file uses may be there for its effect, or for a framework.
+            is_passive = not (path or prefix) and bool(own) and set(own) <= self.used and not has_effect(node)
             if isinstance(node, FUNCTIONS):
                 # A decorator may register the function, so it belongs to the enclosing scope.
-                yield statement(path + " def " + node.name, node.decorator_list, declares, [self.function(node, prefix)])
+                yield statement(path + " def " + node.name, node.decorator_list, declares, is_passive, [self.function(node, prefix)])
                 continue
-            yield statement(path, [without(node, BLOCKS)], declares)
+            yield statement(path, [without(node, BLOCKS)], declares, is_passive)
             inner = prefix + node.name + "." if isinstance(node, ast.ClassDef) else prefix
             for field in BLOCKS:
                 yield from self.statements(getattr(node, field, ()), inner, "%s/%s%s" % (path, own, field), declares)
@@ -38,7 +40,7 @@ class Reader:
             "statements": [signature, *self.statements(node.body, prefix + node.name + ".")],
         }
 
-    def declared_by(self, node, path):
+    def declared_by(self, node, path, prefix):
         if isinstance(node, (ast.ClassDef, *FUNCTIONS)):
             return [node.name]
         if isinstance(node, IMPORTS) and getattr(node, "module", None) != "__future__":
@@ -47,14 +49,20 @@ class Reader:
             return []
         # A constant that no function of the file uses may be a setting for a framework.
         target, *others = node.targets if isinstance(node, ast.Assign) else [node.target]
-        is_constant = not others and not any(isinstance(each, ast.Call) for each in ast.walk(node))
+        is_constant = not others and not (prefix and has_effect(node))
         return [target.id] if is_constant and getattr(target, "id", None) in self.used else []
 
 
-def statement(path, nodes, declares=(), functions=()):
+def statement(path, nodes, declares=(), is_passive=False, functions=()):
     lines = {each.lineno for node in nodes for each in ast.walk(node) if hasattr(each, "lineno")}
     text = " ".join([path, *map(ast.dump, nodes)])
-    return {"text": text, "lines": sorted(lines), "functions": functions, "declares": declares}
+    return {"text": text, "lines": sorted(lines), "functions": functions, "declares": declares, "isPassive": is_passive}
+
+
+def has_effect(node):
+    if isinstance(node, FUNCTIONS):
+        return bool(node.decorator_list)
+    return any(isinstance(each, (ast.Call, ast.ClassDef)) for each in ast.walk(node))
 
 
 def is_docstring(node):
