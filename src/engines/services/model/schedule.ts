@@ -142,6 +142,8 @@ export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
   changes?: readonly RowChanges[];
   /** How a read of a failing run compares with the serial order in which its actor is last. */
   inSerial?: 'same' | 'different' | 'present' | 'absent';
+  /** Its result equals the serial one apart from times and random tokens, which each setup creates anew. */
+  resemblesSerial?: boolean;
   /** The idle period had the same statement and reply. */
   isRoutine?: boolean;
   /** False for polling that found nothing new. */

@@ -1,7 +1,7 @@
 /** Compares the reads of a failing run with a serial run, so that the report can blame the one that made the difference. */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import { maskValues } from '../model/masks.ts';
+import { maskTimesAndTokens, maskValues } from '../model/masks.ts';
 import { isQuery } from '../model/meaning.ts';
 import { subjectOf } from '../model/outcome.ts';
 import { type Exchange, exchangesOf, labelOf, type ServiceRun } from '../model/schedule.ts';
@@ -30,11 +30,14 @@ export function markReads(run: ServiceRun, serialRuns: readonly ServiceRun[], pl
     const counterparts = groupBy(readsOf(serial, serial.schedule.order.at(-1)), labelOf);
     for (const read of readsOf(run, actor)) {
       const other = counterparts.get(labelOf(read))?.shift();
+      // An embedded store does not show the result of a read, and a long value is cut.
+      const isComplete = !read.isLocal && (read.reply?.length ?? 0) < CUT_LENGTH_MIN;
+      const [own, usual] = [read, other].map((each) => each && maskTimesAndTokens(each.reply ?? ''));
+      read.resemblesSerial = isComplete && own === usual;
       if (read.reads?.every((name) => unrelated.includes(maskValues(name)))) read.inSerial = 'same';
       else if (other === undefined) read.inSerial = 'absent';
       else if (other.reply !== read.reply) read.inSerial = 'different';
-      // An embedded store does not show the result of a read, and a long value is cut.
-      else read.inSerial = read.isLocal || (read.reply?.length ?? 0) >= CUT_LENGTH_MIN ? 'present' : 'same';
+      else read.inSerial = isComplete ? 'same' : 'present';
     }
   }
   markJobReads(run, serialRuns, plan.workers);

@@ -30,7 +30,7 @@ export interface Race {
 export function raceOf(run: ServiceRun): Race {
   const differences = differencesOf(run.violation);
   const stale = (differences.length === 0 ? [] : stalePairs(run, checkedResources(run, []))).filter(
-    ({ read, write }) => read.inSerial !== 'same' && write.hasEffect,
+    ({ read, write }) => read.inSerial !== 'same' && !read.resemblesSerial && write.hasEffect,
   );
   const isHarmful = (write: Exchange): boolean =>
     differences.some(({ fields }) => fields.length === 0 || fields.some(({ name }) => mentions(write, name)));
