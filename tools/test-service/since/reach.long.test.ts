@@ -125,6 +125,35 @@ describe.each([
   });
 });
 
+test('TypeScript that tsx compiles counts only for the requests that run it', async () => {
+  const app = `import { createServer } from 'node:http';
+import pg from 'pg';
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
+class Shop {
+  private async add(amount: number): Promise<void> {
+    await pool.query('update counters set n = n + $1', [amount + 0]);
+  }
+  public sell = (): Promise<void> => this.add(1);
+  public like = async <Row>(): Promise<Row[]> => (await pool.query('insert into likes values (0)')).rows;
+  public preview(): string { return 'PREVIEW'; }
+}
+const shop = new Shop();
+const routes = new Map<string, () => unknown>([['/sell', shop.sell], ['/like', shop.like]]);
+routes.set('/preview', shop.preview);
+createServer(async ({ url = '' }, response) => response.end(void (await routes.get(url)?.()))).listen(process.env.PORT);
+`;
+  const files = { 'app.mts': app, 'requests.yaml': '[{ post: /sell }, { post: /like }]' };
+  const { root, edit } = createShop(files, { service: 'node --import tsx app.mts', scan: { untested: 'report' } });
+  edit('app.mts', 'amount + 0', 'amount');
+  edit('app.mts', 'PREVIEW', 'DRAFT');
+  // biome-ignore lint/suspicious/noExplicitAny: the tool has several kinds of results.
+  const { resultOf } = callerIn<any>(root, false, 'test_service');
+  const { summary, scan } = await resultOf({ scan: 'requests.yaml', since: 'HEAD', response_format: 'detailed' });
+  expect(summary).toContain('a request that runs changed code');
+  expect(scan.remarks.join()).not.toContain('Any request');
+  expect(scan.since.not_run).toEqual(['preview (app.mts:10)']);
+});
+
 test('the interpreter of the service parses its code, also from outside the project', async () => {
   const python = '#!/bin/sh\n[ "$1" = -I ] && touch "$0.parsed"\nexec python3 "$@"\n';
   const program = join(createProject({ 'bin/python': python }), 'bin/python');

@@ -82,6 +82,8 @@ export class FunctionTracer implements ChangeTracer {
       else if ('call' in entry) calls.push(...functions.filter((each) => each.from === entry.call.from));
       else if ('ranges' in entry)
         calls.push(...functions.filter((each) => entry.ranges.some((range) => isAt(each, range))));
+      else if ('starts' in entry)
+        calls.push(...functions.filter((each) => entry.starts.some((start) => startsAt(each, start))));
       coverage.files.add(file);
     }
     for (const call of calls) coverage.called.add(call);
@@ -89,7 +91,11 @@ export class FunctionTracer implements ChangeTracer {
   }
 }
 
+function isAt(each: ChangedFunction, [start, end]: readonly [number, number]): boolean {
+  return end === each.offsets?.end && startsAt(each, start);
+}
+
 /** V8 and acorn disagree on whether a method begins at its modifiers, its name or its parameters. */
-function isAt({ offsets }: ChangedFunction, [start, end]: readonly [number, number]): boolean {
-  return end === offsets?.end && offsets.start <= start && start < offsets.body;
+function startsAt({ offsets }: ChangedFunction, start: number): boolean {
+  return offsets !== undefined && offsets.start <= start && start < offsets.body;
 }

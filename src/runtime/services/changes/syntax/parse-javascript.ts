@@ -1,6 +1,5 @@
 /** Reads JavaScript and TypeScript into a `ModuleSyntax`. */
 import { type AnyNode, type Function as FunctionNode, type Program, parse } from 'acorn';
-import { transform } from 'sucrase';
 import {
   Declarations,
   exportsObject,
@@ -12,6 +11,7 @@ import {
   splitBindings,
 } from './javascript-declarations.ts';
 import { referencesOf } from './javascript-references.ts';
+import { parseTypeScript } from './parse-typescript.ts';
 import type { FunctionSyntax, ModuleReferences, ModuleSyntax, StatementSyntax } from './syntax.ts';
 
 const FORMATTING = ['start', 'end', 'loc', 'raw', 'shorthand', 'directive'];
@@ -48,8 +48,8 @@ function readProgram<Result>(name: string, source: string, read: (program: Progr
   if (isTyped && NAMESPACE.test(source)) return undefined;
   for (const sourceType of ['module', 'commonjs'] as const)
     try {
-      const code = isTyped ? transform(source, { transforms: ['typescript'], disableESTransforms: true }).code : source;
-      return read(parse(code, { ecmaVersion: 'latest', sourceType, locations: true }));
+      const parseCode = (code: string): Program => parse(code, { ecmaVersion: 'latest', sourceType, locations: true });
+      return read(isTyped ? parseTypeScript(source, parseCode) : parseCode(source));
     } catch (error) {
       if (!isTyped && !(error instanceof SyntaxError || error instanceof RangeError)) throw error;
     }

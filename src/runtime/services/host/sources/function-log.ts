@@ -24,6 +24,8 @@ const ENTRY = z.union([
   z.object({ file: z.string(), call: RANGE }),
   // Node.js logs the offsets of the functions that have run.
   z.object({ file: z.string(), ranges: z.array(z.tuple([z.number(), z.number()])) }),
+  // In a file that a loader has compiled, it knows only where they start.
+  z.object({ file: z.string(), starts: z.array(z.number()) }),
 ]);
 export const EPOCH_OFF = 255;
 
