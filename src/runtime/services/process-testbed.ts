@@ -182,7 +182,7 @@ export class ProcessTestbed implements Testbed {
       (store) => this.hasTransaction(store),
       async () => {
         if (!(await this.time.restore(mayBeStale, ahead)))
-          return `${this.time.schedulers[0]} remembers the time of its next scheduled job`;
+          return `process ${this.time.schedulers[0]} remembers the time of its next scheduled job`;
         this.lines = [];
         return this.isolation.files.store.restore() ?? this.stubs.restore();
       },

@@ -342,7 +342,7 @@ export class ServiceDeployment implements Deployment {
       );
       const restarted = subtract(known, [...kept, ...ahead]);
       if (restarted.length > 0)
-        this.journal.restartReason ??= `${restarted[0]} remembers the time of its next scheduled job`;
+        this.journal.restartReason ??= `process ${restarted[0]} remembers the time of its next scheduled job`;
       const obstacle = await this.restoreWith([...restarted, ...broken], kept, ahead);
       if (obstacle === undefined) return undefined;
       const stale = this.testbed.staleSchedulers();

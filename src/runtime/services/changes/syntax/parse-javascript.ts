@@ -25,7 +25,6 @@ interface Place {
   readonly path: string;
   readonly declares: readonly string[];
   readonly parent?: AnyNode;
-  readonly isPassive?: boolean;
 }
 
 interface Parts {
@@ -79,10 +78,10 @@ class Reader {
       const own = this.declarations.declaredBy(node, place.parent);
       for (const name of own) this.names.add(name);
       const declares = [...own, ...place.declares];
-      const passivity = { isPassive: place.isPassive ?? (place.parent === this.program && isPassive(node)) };
-      const inner = { parent: node, declares: exportsObject(node) ? [] : declares, ...passivity };
+      const inner = { parent: node, declares: exportsObject(node) ? [] : declares };
+      const { lines, functions } = parts;
       return [
-        { text, lines: parts.lines, functions: parts.functions, declares, ...passivity },
+        { text, lines, functions, declares, isPassive: place.parent === this.program && isPassive(node) },
         ...parts.blocks.flatMap((each, index) =>
           this.statementsOf(each, { ...inner, path: `${place.path}/${own.join()}:${index}` }),
         ),

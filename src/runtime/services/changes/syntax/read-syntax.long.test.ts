@@ -109,6 +109,14 @@ test.each<[keyof typeof SOURCES, string | RegExp, string, string]>([
   expect(parts?.filter(Boolean).join(', ') ?? 'not parsed').toBe(expected);
 });
 
+test('an option that moves to another object is an edit', async () => {
+  const [root, newRoot] = ['{ a: { retries: 0 }, b: {} }', '{ a: {}, b: { retries: 0 } }'].map((options) =>
+    createProject({ 'a.js': `const options = ${options};` }),
+  );
+  const change = (await readSyntax({ root: root!, newRoot: newRoot! }, ['a.js'], [])).get('a.js');
+  expect(change?.edit?.onlyDeclares).toBe(false);
+});
+
 test('a comment of a cgo file is code', async () => {
   const withLimit = (limit: number) => createProject({ 'a.go': `package a\n// #define LIMIT ${limit}\nimport "C"\n` });
   expect(await readSyntax({ root: withLimit(1), newRoot: withLimit(2) }, ['a.go'], [])).toEqual(new Map());

@@ -20,7 +20,7 @@ export interface StatementSyntax {
   readonly functions: readonly FunctionSyntax[];
   /** The name of an import, a function or a class, and those of the declarations around it. */
   readonly declares: readonly string[];
-  /** It is, or belongs to, a top-level import, function or constant that has no effect unless code names it. */
+  /** It is a top-level import, function or constant that has no effect unless code names it. */
   readonly isPassive: boolean;
 }
 
