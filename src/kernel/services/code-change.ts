@@ -107,6 +107,10 @@ export interface Site {
   readonly alias?: string | undefined;
 }
 
+export function asHttpMethod(text: string): string | undefined {
+  return ['GET', 'PUT', 'POST', 'PATCH', 'DELETE'].find((method) => method === text);
+}
+
 export interface NamedFunction extends ChangedFunction {
   /** The uses of the definition itself, such as a callback has. */
   readonly sites: readonly Site[];

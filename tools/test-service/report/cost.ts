@@ -17,7 +17,10 @@ const PARALLEL = 'More cores or a larger budget would help.';
 const WORK: Readonly<Record<Purpose | 'restart', readonly [name: string, remedy: string]>> = {
   startup: ['the startup', 'Each call repeats the startup, so one longer call would help.'],
   restart: ['restarts', 'A faster start command, or turning off in-memory caches and schedulers, would help.'],
-  idle: ['observing the idle processes', 'Turning off the workers and scheduled jobs that the requests do not need would help.'],
+  idle: [
+    'observing the idle processes',
+    'Turning off the workers and scheduled jobs that the requests do not need would help.',
+  ],
   replay: ['the replay', 'A shorter recording would help.'],
   serial: ['serial runs', 'Fewer requests or a larger budget would help.'],
   schedule: ['schedules', PARALLEL],

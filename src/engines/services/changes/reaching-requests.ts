@@ -1,11 +1,16 @@
 /** Finds the requests that could run a function in a race or after a fault, through the functions that name it. */
-import type { ChangedFunction, NamedFunction, NameGraph, Site } from '../../../kernel/services/code-change.ts';
+import {
+  asHttpMethod,
+  type ChangedFunction,
+  type NamedFunction,
+  type NameGraph,
+  type Site,
+} from '../../../kernel/services/code-change.ts';
 import type { Step } from '../recording/step.ts';
 import type { SharedChange } from './changed-code.ts';
 
 /** The parameters of a route follow its fixed segments. A pattern may make the rest of it optional, or span segments. */
 const PATTERN = /[^/]*(?:[(|?[*+]|:path|path:|\{\/).*/s;
-const HTTP_METHOD = /^(?:GET|PUT|POST|PATCH|DELETE)$/;
 const FIXED_SEGMENT = /^[\w-]+$/;
 
 export interface TracedReplay {
@@ -60,7 +65,7 @@ function mayHaveMethod(request: Step['request'], method: string | undefined): bo
 /** A router may be mounted under any prefix. A route for one method must also match the end of the path. */
 function mayMatch({ path: route, registrar }: NonNullable<Site['route']>, request: Step['request']): boolean {
   if (!('path' in request)) return true;
-  const method = HTTP_METHOD.exec(registrar.toUpperCase())?.[0];
+  const method = asHttpMethod(registrar.toUpperCase());
   if (!mayHaveMethod(request, method)) return false;
   // A saved value may be a whole path.
   if (/^\/?\$/.test(request.path)) return true;

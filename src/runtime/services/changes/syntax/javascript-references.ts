@@ -1,12 +1,12 @@
 /** Lists the functions of a JavaScript file, and the names that each one uses. */
 import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
+import { asHttpMethod } from '../../../../kernel/services/code-change.ts';
 import { childrenOf } from '../../../sandboxes/javascript/loader/syntax-tree.ts';
 import { moduleNameOf } from '../importable-files.ts';
 import { isFunction, isLoad, nameOf, rangeOf } from './javascript-declarations.ts';
 import type { ModuleReferences, SiteSyntax } from './syntax.ts';
 
 const IDENTIFIER = /^[\w$]+$/;
-const HTTP_METHOD = /^(?:GET|PUT|POST|PATCH|DELETE)$/;
 const SEQUENCE = /^(?:(?:If|Block|Expression|Return)Statement|(?:Member|Await)Expression)$/;
 
 export function referencesOf(path: string, program: Program): ModuleReferences {
@@ -117,7 +117,7 @@ function calleesOf(node: AnyNode): AnyNode[] {
 function methodOf(test: AnyNode): string | undefined {
   if (test.type === 'LogicalExpression' && test.operator === '&&') return methodOf(test.left) ?? methodOf(test.right);
   const isMethod = test.type === 'BinaryExpression' && test.operator.startsWith('==') && nameOf(test.left) === 'method';
-  return isMethod ? HTTP_METHOD.exec(textOf(test.right))?.[0] : undefined;
+  return isMethod ? asHttpMethod(textOf(test.right)) : undefined;
 }
 
 function hasAwait(node: AnyNode): boolean {
