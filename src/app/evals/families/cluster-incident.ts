@@ -53,8 +53,9 @@ function generate(size: number, rng: Prng): Instance {
         finds: {
           slow_disk: 'findings[mode=disk_stall].nodes[0]',
           elections: 'assumptions | match /logs show (\\d+) elections/',
-          last_leader: 'summary | match /(\\S+) leads at the end/',
-          last_term: 'summary | match /at the end, in term (\\d+)/',
+          // A long summary moves this sentence to the assumptions.
+          last_leader: '. | match /([\\w-]+) leads at the end/',
+          last_term: '. | match /at the end, in term (\\d+)/',
         },
       },
     ],

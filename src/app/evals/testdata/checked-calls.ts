@@ -46,6 +46,7 @@ type Outcomes = Readonly<Record<'brief' | 'concise', Result<ToolResult>>>;
 const CALL_SECONDS = 600;
 /** The results of these tools are compared before and after the server has cached their work. */
 const CACHING_TOOLS = ['interpret_logs', 'test_implementation', 'test_service'];
+const FORMAT_DEPENDENT_TOOLS = ['interpret_logs'];
 
 const ajv = new Ajv2020({ code: { optimize: false } });
 
@@ -95,7 +96,7 @@ async function addPublishedSchemas(client: ContractClient): Promise<void> {
   }
 }
 
-/** A tool gets the same input for the concise and the brief format, so they share one run. Calls must not overlap. */
+/** The concise and the brief format share one run, unless the tool's work depends on the format. Calls must not overlap. */
 function inProcessCaller(
   options: Omit<InProcessExecutorOptions, 'registry'>,
 ): (tool: string, input: object) => Promise<Outcomes> {
@@ -105,6 +106,7 @@ function inProcessCaller(
   return async (tool, input) => {
     computed = undefined;
     const callWith = async (format: ResponseFormat): Promise<Result<ToolResult>> => {
+      if (FORMAT_DEPENDENT_TOOLS.includes(tool)) computed = undefined;
       const outcome = await executor.call(tool, { ...input, response_format: format });
       if (outcome.ok) expectValid(tool, format, JSON.parse(JSON.stringify(outcome.value)));
       return outcome;
