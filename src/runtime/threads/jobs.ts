@@ -210,15 +210,26 @@ export class Jobs {
 function requestOf(toolName: string, args: unknown, { client = '', fileRoots, showPage }: CallOptions): JobRequest {
   const wantsPage = showPage !== undefined;
   try {
-    const argsText: string | undefined = JSON.stringify(args);
+    const argsText = serialize(args);
     const identity = canonicalJson({ client, toolName, fileRoots, wantsPage, args: argsText && JSON.parse(argsText) });
     const key = createHash('sha256').update(identity).digest('base64');
     return { key, client, toolName, argsText, fileRoots, wantsPage, timeLimitMs: requestedTimeLimitMs(args) };
   } catch (error) {
     return fail('input/too_large', {
       message: `the arguments cannot be serialized as JSON: ${reasonOf(error)}`,
-      expected: `at most ${INPUT_DEPTH_MAX} levels of nesting`,
-      nextStep: 'Follow the input schema; no argument needs nesting this deep.',
+      expected: 'JSON values without cycles',
+      nextStep: 'Follow the input schema.',
     });
   }
+}
+
+/** Empties the first level that is too deep. The stack then cannot overflow, and the input check still rejects it. */
+function serialize(args: unknown): string | undefined {
+  const depths = new Map<unknown, number>();
+  return JSON.stringify(args, function (this: unknown, _key, value: unknown) {
+    if (typeof value !== 'object' || value === null) return value;
+    const depth = (depths.get(this) ?? 0) + 1;
+    depths.set(value, depth);
+    return depth > INPUT_DEPTH_MAX ? [] : value;
+  });
 }
