@@ -14,6 +14,16 @@ function remedyIn(summary: string): Record<string, string> | undefined {
   return assignments && Object.fromEntries([...assignments].map(([, name, quoted, word]) => [name, quoted ?? word]));
 }
 
+const durationIn = (summary: string): number => Number(/set duration_ms=(\d+)/.exec(summary)?.[1]);
+
+/** The safe settings may fail over later, so the answer may first ask for a longer run. */
+async function resultWith(call: { readonly settings?: object }, remedy: object): Promise<Rendered<SimulationReport>> {
+  const remedied = { ...call, settings: { ...call.settings, ...remedy } };
+  const result = await resultOf(remedied);
+  const durationMs = durationIn(result.summary);
+  return durationMs ? resultOf({ ...remedied, duration_ms: durationMs }) : result;
+}
+
 const LOSSY = DEPLOYMENTS.filter(
   ({ system = '', settings = {} }) =>
     'acks' in settings ||
@@ -26,8 +36,10 @@ test('the remedy for lost writes gives holds', async () => {
   for (const call of sampleCalls(2, caseCount(60), LOSSY)) {
     const remedy = remedyIn((await resultOf(call)).summary);
     if (remedy === undefined) continue;
-    const { verdict, summary } = await resultOf({ ...call, settings: { ...call.settings, ...remedy } });
-    expect.soft(verdict, `${JSON.stringify([call, remedy])}: ${summary}`).toBe('holds');
+    const { verdict, summary } = await resultWith(call, remedy);
+    // PostgreSQL needs an operator after a crash, and its model is calibrated only for a single one.
+    const isUnmodeled = call.system === 'postgresql' && call.scenario === 'coordinator-crash';
+    expect.soft(verdict, `${JSON.stringify([call, remedy])}: ${summary}`).toBe(isUnmodeled ? 'unknown' : 'holds');
     remedied.add(call.system);
   }
   expect(remedied).toEqual(new Set(['kafka', 'mongodb', 'patroni', 'postgresql', 'redpanda']));
@@ -78,7 +90,7 @@ test('the remedy for an asynchronous primary gives holds', async () => {
   for (const call of sampleCalls(4, caseCount(30), lossy)) {
     const remedy = /To prevent the loss, use settings=(\{.*?\})/.exec((await resultOf(call)).summary)?.[1];
     if (remedy === undefined) continue;
-    const { verdict, summary } = await resultOf({ ...call, settings: { ...call.settings, ...JSON.parse(remedy) } });
+    const { verdict, summary } = await resultWith(call, JSON.parse(remedy));
     expect.soft(verdict, `${JSON.stringify(call)}: ${summary}`).toBe('holds');
     remedied += 1;
   }
@@ -89,9 +101,9 @@ test('the duration that a short run asks for gives holds', async () => {
   const durable = DEPLOYMENTS.filter(({ protocol, settings = {} }) => protocol && Object.keys(settings).length === 0);
   let remedied = 0;
   for (const call of sampleCalls(3, caseCount(60), durable)) {
-    const durationMs = /set duration_ms=(\d+)/.exec((await resultOf({ ...call, duration_ms: 1000 })).summary)?.[1];
-    if (durationMs === undefined) continue;
-    const { verdict, summary } = await resultOf({ ...call, duration_ms: Number(durationMs) });
+    const durationMs = durationIn((await resultOf({ ...call, duration_ms: 1000 })).summary);
+    if (!durationMs) continue;
+    const { verdict, summary } = await resultOf({ ...call, duration_ms: durationMs });
     expect.soft(verdict, `${JSON.stringify(call)}: ${summary}`).toBe('holds');
     remedied += 1;
   }
