@@ -4,6 +4,7 @@
  */
 import { Duplex } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
+import { Inconclusive } from '../../../../kernel/services/testbed.ts';
 import { splitFrames } from './bytes.ts';
 import { ERRORS, type KafkaClient } from './client.ts';
 import { type Codec, errorsOf, type Header, type Struct, structsOf } from './codec.ts';
@@ -186,7 +187,12 @@ export class Connection extends Duplex {
   }
 
   private async awaitGroup(header: Header, body: Struct): Promise<Struct> {
-    await this.broker.groups.removeAbandoned(this, body);
+    const isUnexpected = await this.broker.groups.removeAbandoned(this, body);
+    if (isUnexpected && this.broker.topics.hasUncommitted(this.actor, [body.GroupId]))
+      throw new Inconclusive(
+        'search/diverged',
+        `A jump of the clock made ${this.actor} rejoin its Kafka group, which repeats a record: run the test again.`,
+      );
     const state = { isAnswered: false };
     const response = this.upstream
       .send(header, { ...body, SessionTimeoutMs: ENDLESS_MS, RebalanceTimeoutMs: ENDLESS_MS })

@@ -22,6 +22,8 @@ interface Member {
   readonly isLeader: boolean;
   peer: Peer;
   silentMs: number;
+  /** Unlike `silentMs`, this includes all jumps of the clock. */
+  sinceHeartbeatMs: number;
   /** The longest jump of the clock since the member joined. */
   jumpMs: number;
   /** The longest jump before its last heartbeat. */
@@ -84,8 +86,10 @@ export class Groups {
     const member = this.members.get(request.MemberId);
     if (member?.peer === peer) member.awaits = undefined;
     if (member !== undefined && api === 'Heartbeat') member.toleratedMs = member.jumpMs;
-    if (member !== undefined && (api === 'Heartbeat' || api === 'SyncGroup'))
+    if (member !== undefined && (api === 'Heartbeat' || api === 'SyncGroup')) {
+      member.sinceHeartbeatMs = 0;
       this.earliestWallMs.set(peer.actor, this.wallMs() - member.timeoutMs / 2);
+    }
     if (api === 'LeaveGroup') for (const each of request.Members ?? [request]) this.members.delete(each.MemberId);
     if (api === 'JoinGroup' && MemberId && (ErrorCode === 0 || request.MemberId === '')) {
       const { GroupId: group, SessionTimeoutMs: timeoutMs } = request;
@@ -95,6 +99,7 @@ export class Groups {
         isLeader: Leader === MemberId,
         peer,
         silentMs: 0,
+        sinceHeartbeatMs: 0,
         jumpMs: 0,
         toleratedMs: 0,
       });
@@ -119,6 +124,7 @@ export class Groups {
     this.lastJumpWallMs = this.wallMs();
     for (const [id, member] of this.members) {
       const { peer, timeoutMs, awaits, toleratedMs } = member;
+      member.sinceHeartbeatMs += ms;
       if (awaits) continue;
       this.toleratedJumpsMs.set(peer.actor, Math.max(toleratedMs, this.toleratedJumpsMs.get(peer.actor) ?? 0));
       if (!suspended.includes(peer.actor)) member.jumpMs = Math.max(noticedMs, member.jumpMs);
@@ -129,10 +135,16 @@ export class Groups {
     for (const [actor, remainingMs] of this.pauses) this.pauses.set(actor, Math.max(0, remainingMs - ms));
   }
 
-  /** librdkafka takes a long jump for an expired session, and joins as a new member without leaving. */
-  async removeAbandoned(peer: Peer, { GroupId, MemberId }: Struct): Promise<void> {
-    for (const [id, member] of this.members)
-      if (MemberId === '' && member.peer === peer && member.group === GroupId) await this.remove(id, member);
+  /**
+   * librdkafka takes a long jump for an expired session, and joins as a new member without leaving. Returns whether it
+   * did so after a jump that it should have tolerated.
+   */
+  async removeAbandoned(peer: Peer, { GroupId, MemberId }: Struct): Promise<boolean> {
+    const abandoned = [...this.members].filter(
+      ([, member]) => MemberId === '' && member.peer === peer && member.group === GroupId,
+    );
+    for (const [id, member] of abandoned) await this.remove(id, member);
+    return abandoned.some(([, { sinceHeartbeatMs: ms, timeoutMs }]) => timeoutMs / 3 < ms && ms < timeoutMs);
   }
 
   async removeAll(): Promise<void> {

@@ -5,16 +5,17 @@
 import type { Groups } from './groups.ts';
 import type { Topics } from './topics.ts';
 
-/** Every client tolerates this share of its session timeout. */
-const SAFE_SHARE = 2 / 3;
+/** Two jumps must fit into a session timeout, because librdkafka sometimes misses the heartbeat between them. */
+const SAFE_SHARE = 0.45;
 /** Up to this many short jumps cost less than a rebalance. */
-const CHEAP_JUMPS_MAX = 4;
+const CHEAP_JUMPS_MAX = 6;
 
 /** A rebalance is harmless once a client has committed all that it has received. */
 export function limitJump(ms: number, groups: Groups, topics: Topics): number {
   const members = [...groups.members.values()].filter(({ peer }) => !peer.destroyed);
   const limitsMs = members.flatMap(({ peer: { actor }, timeoutMs }) => {
-    const limitMs = Math.max(Math.ceil(timeoutMs * SAFE_SHARE), groups.toleratedJumpsMs.get(actor) ?? 0);
+    const toleratedMs = groups.toleratedJumpsMs.get(actor) ?? 0;
+    const limitMs = toleratedMs > timeoutMs ? toleratedMs : Math.ceil(timeoutMs * SAFE_SHARE);
     const names = members.flatMap(({ peer, group }) => (peer.actor === actor ? group : []));
     const isCheap = limitMs < timeoutMs && ms <= CHEAP_JUMPS_MAX * limitMs;
     return isCheap || topics.hasUncommitted(actor, names) ? limitMs : [];
