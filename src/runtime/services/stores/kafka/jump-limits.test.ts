@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
+import type { Struct } from './codec.ts';
 import { Groups } from './groups.ts';
 import { limitJump } from './jump-limits.ts';
 
 const SESSION_MS = 45_000;
 const HOUR_MS = 3_600_000;
-const JOIN = { GroupId: 'g', MemberId: '', SessionTimeoutMs: SESSION_MS };
+const JOIN = { GroupId: 'g', MemberId: '', SessionTimeoutMs: SESSION_MS } as Struct;
+const MEMBER = { MemberId: 'm', ErrorCode: 0 } as Struct;
 const UNCOMMITTED = { hasUncommitted: () => true } as never;
 const peer = { actor: 'consumer', destroyed: false };
 
@@ -15,7 +17,7 @@ function joinedGroup() {
     () => nowMs,
     () => {},
   );
-  groups.onResponse(peer, 'JoinGroup', JOIN, { MemberId: 'm', ErrorCode: 0 });
+  groups.onResponse(peer, 'JoinGroup', JOIN, MEMBER);
   const jump = (ms: number) => {
     nowMs += ms;
     return groups.advance(ms, []);
@@ -27,7 +29,7 @@ async function limitAfter(toleratedMs: number): Promise<number> {
   const { groups, jump } = joinedGroup();
   await jump(0);
   await jump(toleratedMs);
-  groups.onResponse(peer, 'Heartbeat', { MemberId: 'm' }, {});
+  groups.onResponse(peer, 'Heartbeat', MEMBER, MEMBER);
   await jump(1);
   return limitJump(HOUR_MS, groups, UNCOMMITTED);
 }
