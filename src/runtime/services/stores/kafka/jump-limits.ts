@@ -5,7 +5,7 @@
 import type { Groups } from './groups.ts';
 import type { Topics } from './topics.ts';
 
-/** Two jumps must fit into a session timeout, because librdkafka sometimes misses the heartbeat between them. */
+/** Two jumps must fit into a session: librdkafka skips a heartbeat while one is in transit (`rd_kafka_cgrp_heartbeat`). */
 const SAFE_SHARE = 0.45;
 /** Up to this many short jumps cost less than a rebalance. */
 const CHEAP_JUMPS_MAX = 6;
