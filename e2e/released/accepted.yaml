@@ -113,3 +113,4 @@ e0db70a4:
   - change: 'fields generate_retry_config *"kafka-producer"* .warnings[].*: is gone'
     because: the list is empty. Its warning described 5 attempts and advised a retry budget, which the producer does not have.
 e3d15a8f: []
+21a2c735: []

@@ -13,6 +13,7 @@ export const RELEASES = [
   'a7655a1c',
   'e0db70a4',
   'e3d15a8f',
+  '21a2c735',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 

@@ -73,8 +73,32 @@ testRelease(
   addUntestedFile,
 );
 
-function addUntestedFile(cwd: string): void {
+testRelease('21a2c735', [
+  ['migration/failed', 'test', 3],
+  ['migration/accepted', 'test accepted.yaml', 0],
+]);
+
+testRelease(
+  '21a2c735',
+  [
+    ['guard/lost', 'scan requests.yaml --since HEAD --threads 1', 3],
+    ['guard/accepted', 'scan requests.yaml --file accepted.yaml --since HEAD --threads 1', 0],
+  ],
+  removeGuard,
+);
+
+function commitAll(cwd: string): void {
   execSync('git init -q && git add . && git -c user.name=test -c user.email=test@example.com commit -qm base', { cwd });
+}
+
+function removeGuard(cwd: string): void {
+  commitAll(cwd);
+  const path = join(cwd, 'server.py');
+  writeFileSync(path, readFileSync(path, 'utf8').replace(' and stock > 0', ''));
+}
+
+function addUntestedFile(cwd: string): void {
+  commitAll(cwd);
   writeFileSync(join(cwd, 'export.py'), 'def export():\n    return []\n');
 }
 

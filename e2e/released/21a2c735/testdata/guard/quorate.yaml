@@ -1,0 +1,3 @@
+service: python3 server.py
+sqlite: { path: app.db, schema: schema.sql }
+faults: []

@@ -1,0 +1,1 @@
+alter table users alter plan set not null;

@@ -1,0 +1,2 @@
+postgres: { schema: db/ }
+upgrade: { from: deployed }
