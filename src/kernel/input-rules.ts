@@ -1,6 +1,6 @@
 /**
- * Input rules adjust a valid request that has one reading, but which an engine cannot take as it is: a product without
- * a model, an informal node name, a redundant argument. Each rule adds what it assumed or omitted to the answer.
+ * Input rules adjust a valid request that an engine cannot take as it is: a product without a model, an informal node
+ * name, a redundant argument. Each rule adds what it assumed or omitted to the answer.
  */
 import { type Additions, type Answer, mergeAdditions, present } from './answer.ts';
 import { listText, type Text, text } from './text.ts';
@@ -10,6 +10,15 @@ export interface Adjustment<Input> extends Additions {
   readonly change: Partial<Input>;
   /** Present if the request lacks something that decides the verdict, which then becomes `unknown`. */
   readonly undecided?: Undecided | undefined;
+  /** The meanings that the rule did not choose. Each becomes an entry of `next_calls`. */
+  readonly otherReadings?: readonly Reading[] | undefined;
+}
+
+export interface Reading {
+  /** Follows "For", e.g. "unlimited attempts". */
+  readonly meaning: string;
+  /** Replaces the caller's arguments of the same names. */
+  readonly change: Readonly<Record<string, unknown>>;
 }
 
 export interface Undecided {
@@ -26,6 +35,7 @@ export interface AdjustedInput<Input> {
   readonly input: Input;
   readonly additions: Additions;
   readonly undecided: readonly Undecided[];
+  readonly otherReadings: readonly Reading[];
 }
 
 /** Each rule sees the changes of the rules before it. */
@@ -39,7 +49,8 @@ export function applyInputRules<Input>(given: Input, rules: readonly InputRule<I
     adjustments.push(adjustment);
   }
   const undecided = present(adjustments.map((each) => each.undecided));
-  return { input, additions: mergeAdditions(...adjustments), undecided };
+  const otherReadings = adjustments.flatMap((each) => each.otherReadings ?? []);
+  return { input, additions: mergeAdditions(...adjustments), undecided, otherReadings };
 }
 
 /** The tool's answer to the adjusted input, as an answer to the given one. */

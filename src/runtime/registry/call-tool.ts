@@ -12,7 +12,9 @@ import { unusedArguments } from '../../kernel/ignored-arguments.ts';
 import { adjustedAnswer } from '../../kernel/input-rules.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { renderAnswer } from '../../kernel/render-answer.ts';
+import type { SuggestedCall } from '../../kernel/suggested-call.ts';
 import { type Exercised, isAnythingExercised } from '../../kernel/verdict.ts';
+import { nextCallsField } from '../schemas/common-fields.ts';
 import { isBrief, toBriefResult } from './brief-result.ts';
 import { reproduceCommand } from './call-command.ts';
 import type { ToolContext, ToolResult } from './define-tool.ts';
@@ -102,9 +104,22 @@ function completeReport(
   // A schema with `evidence` has all the common fields. Other tools return a list only if it has items.
   const hasLists = 'evidence' in tool.output.shape;
   const rendered = Object.entries(renderAnswer(answer)).filter(([, value]) => hasLists || value.length > 0);
-  const result = tool.output.parse({ ...fields, ...verdict, ...Object.fromEntries(rendered), reproduce }) as ToolResult;
+  const calls = [...callsForOtherReadings(tool, read), ...((body.next_calls ?? []) as readonly unknown[])];
+  const added = { ...verdict, ...Object.fromEntries(rendered), ...(calls.length > 0 && { next_calls: calls }) };
+  const result = tool.output.parse({ ...fields, ...added, reproduce }) as ToolResult;
   assertEvidence(result);
   return { ...result, answer };
+}
+
+/** Omits a call whose arguments are nested more deeply than `next_calls` allows; the answer still names the reading. */
+function callsForOtherReadings({ name }: AnyTool, { args, otherReadings }: ReadArguments): SuggestedCall[] {
+  return otherReadings
+    .map(({ meaning, change }) => ({
+      purpose: `For ${meaning}`,
+      tool: name,
+      arguments: defined({ ...(args as object), ...change }),
+    }))
+    .filter((each) => nextCallsField.safeParse([each]).success);
 }
 
 /** The type of `run` also enforces this, but a cast or a result from another thread can bypass the type. */
