@@ -1,7 +1,7 @@
 /** Advice on duplicates, unretried errors and the limits of the generated settings. */
 
 import { httpMethodOf, isIdempotentMethod } from '../../src/engines/retry/operation-name.ts';
-import { mayHaveTakenEffect, type RetryableError } from '../../src/engines/retry/policy.ts';
+import { mayHaveTakenEffect, type RetryableError, SAFE_ERRORS } from '../../src/engines/retry/policy.ts';
 import { type RetryScope, unrestrictedScope } from '../../src/engines/retry/targets/scope.ts';
 import { present } from '../../src/kernel/answer.ts';
 import { formatList } from '../../src/kernel/format.ts';
@@ -47,11 +47,10 @@ export function redeliveryFindings({ configs }: Analysis): Finding[] {
 }
 
 /** A caller who lists the errors or sets a hedge may be describing existing settings, so the finding is about those. */
-export function duplicateFindings({ policy, configs, operation, request, isRepeatable }: Analysis): Finding[] {
+export function duplicateFindings({ policy, configs, operation, request, isRepeatable, hasKey }: Analysis): Finding[] {
   const hasTargets = configs.length > 0;
-  const hasKey = !hasTargets && request.dedup_window_seconds !== undefined;
   if (isRepeatable || hasKey || operation.isIdempotencyUnknown || policy.maxAttempts === 1) return [];
-  const ambiguous = hasTargets && request.retry_on === undefined ? [] : policy.retryOn.filter(mayHaveTakenEffect);
+  const ambiguous = policy.retryOn.filter(mayHaveTakenEffect);
   const isHedged = policy.hedgeAfterMs !== undefined;
   const causes = [
     ...(ambiguous.length === 0 ? [] : [`after ${listErrors(ambiguous)}`]),
@@ -59,17 +58,19 @@ export function duplicateFindings({ policy, configs, operation, request, isRepea
   ];
   if (causes.length === 0) return [];
   const attempts = policy.isUnlimited ? 'unlimited' : `up to ${request.max_attempts}`;
+  const count = policy.hasDefaultAttempts ? '' : ` (${attempts} attempts)`;
   const alternative = `${isHedged ? 'do not hedge and ' : ''}retry only connection failures and rate limiting`;
   const omission = hasTargets ? '; the returned settings omit the unsafe retries' : '';
   return [
     {
       harm: 'are unsafe',
-      outcome: `they resend this non-idempotent operation ${causes.join(' and ')} (${attempts} attempts), which can apply it twice`,
+      isRequested: true,
+      outcome: `they resend this non-idempotent operation ${causes.join(' and ')}${count}, which can apply it twice`,
       remedy: text`Send an idempotency key that the server checks (then set ${arg('idempotent', true)}), or ${alternative}${omission}`,
       problem: 'duplicates',
       suggestions: [
         { idempotent: true },
-        { retry_on: ['connect_failure', 'rate_limited'], ...(isHedged && { hedge_after_ms: undefined }) },
+        { retry_on: [...SAFE_ERRORS], ...(isHedged && { hedge_after_ms: undefined }) },
       ],
     },
   ];
@@ -114,7 +115,7 @@ export function optionalActions(analysis: Analysis, hasProblem: boolean): Text[]
   return [
     ...specific,
     ...lintRemedies(analysis, POLICY_REMEDIES),
-    ...(configs.length === 0 && request.dedup_window_seconds === undefined ? lintRemedies(analysis, KEY_REMEDIES) : []),
+    ...(configs.length === 0 ? lintRemedies(analysis, KEY_REMEDIES) : []),
     ...lintRemedies(analysis, limitRemedies(analysis)),
     ...deadlineRemedies(analysis),
   ];
@@ -122,8 +123,10 @@ export function optionalActions(analysis: Analysis, hasProblem: boolean): Text[]
 
 /** Says how to get the retries that were omitted as unsafe, or how to omit them. After a problem, `limitNotes` warns. */
 function idempotencyNotes({ policy, configs, operation }: Analysis, hasProblem: boolean): Text[] {
-  if (operation.isIdempotent || policy.maxAttempts === 1 || !policy.retryOn.some(mayHaveTakenEffect)) return [];
-  const isRestricted = configs.some(({ retriedErrors }) => !retriedErrors.some(mayHaveTakenEffect));
+  const wantsMore = policy.hasDefaultErrors || policy.retryOn.some(mayHaveTakenEffect);
+  if (operation.isIdempotent || policy.maxAttempts === 1 || !wantsMore) return [];
+  const retried = configs.length === 0 ? [policy.retryOn] : configs.map(({ retriedErrors }) => retriedErrors);
+  const isRestricted = retried.some((errors) => !errors.some(mayHaveTakenEffect));
   const duplicating = configs.filter(({ canDuplicate }) => canDuplicate);
   const subject = duplicating.length === configs.length ? 'these retries' : nameTargets(duplicating);
   return present([
@@ -147,19 +150,30 @@ function finalTimeoutNotes({ request, behavior }: Analysis): Text[] {
 
 /** Reports a timeout of the target that ends a single attempt sooner than the caller asked. */
 function singleAttemptNotes({ policy, behavior: { target } }: Analysis): readonly string[] {
-  if (target?.hasSingleAttemptCaveats) return target.caveats;
-  if (target === undefined || target.longestMs >= (policy.attemptTimeoutMs ?? policy.deadlineMs ?? Infinity)) return [];
-  return [`With the returned settings for ${target.title}, an attempt times out after ${target.longestMs} ms.`];
+  if (target === undefined) return [];
+  const endsSooner = target.longestMs < (policy.attemptTimeoutMs ?? policy.deadlineMs ?? Infinity);
+  return present([
+    ...(target.hasSingleAttemptCaveats ? target.caveats : []),
+    endsSooner
+      ? `With the returned settings for ${target.title}, an attempt times out after ${target.longestMs} ms.`
+      : undefined,
+  ]);
 }
 
 /** Names the errors that a caller is likely to expect a retry for, although `retry_on` omits them. */
-function omittedErrorNotes({ policy: { retryOn, attemptTimeoutMs }, configs }: Analysis): Text[] {
+function omittedErrorNotes({ policy, configs, isRepeatable, operation }: Analysis): Text[] {
+  const { retryOn, attemptTimeoutMs, hasDefaultErrors } = policy;
   const isOmitted = (error: RetryableError): boolean =>
     !retryOn.includes(error) && !configs.some(({ retriedErrors }) => retriedErrors.includes(error));
+  // The retry of a timeout would be unsafe, or `idempotencyNotes` says how to get it.
+  const mayAdd = !hasDefaultErrors && (isRepeatable || operation.isIdempotencyUnknown);
+  const remedy = mayAdd
+    ? text`raise ${arg('attempt_timeout_ms')}, or add timeout to ${arg('retry_on')}`
+    : text`keep ${arg('attempt_timeout_ms')} above its longest duration`;
   return [
     attemptTimeoutMs !== undefined &&
       isOmitted('timeout') &&
-      text`An attempt that takes over ${formatTime(attemptTimeoutMs)}, even the first, fails without a retry: raise ${arg('attempt_timeout_ms')}, or add timeout to ${arg('retry_on')}.`,
+      text`An attempt that takes over ${formatTime(attemptTimeoutMs)}, even the first, fails without a retry: ${remedy}.`,
     retryOn.includes('server_error') &&
       isOmitted('unavailable') &&
       text`server_error excludes HTTP 503 and gRPC UNAVAILABLE: add unavailable to ${arg('retry_on')} to retry them.`,

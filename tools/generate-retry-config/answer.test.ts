@@ -68,9 +68,9 @@ test('the layers multiply the given attempts, although the returned settings omi
   expect(generate({ ...given, targets: ['istio'] }).summary).toContain('3 × 3 = 9 attempts');
 });
 
-test('the conclusion depends on max_fails, and Retry-After stays in a long summary', () => {
+test('the conclusion depends on the backup servers, and Retry-After stays in a long summary', () => {
   const { summary } = generate({ ...GET, targets: ['nginx'], retry_on: ['unavailable'] });
-  expect(summary).toMatch(/^[^.]*safe only with max_fails=0.* Add max_fails=0.*cannot follow Retry-After/);
+  expect(summary).toMatch(/^[^.]*safe only with backup servers.* as a backup.*cannot follow Retry-After/);
 });
 
 test('an attempt that would start exactly at the deadline does not count', () => {

@@ -1,5 +1,5 @@
 /**
- * Assembles the answer. The outcome is the main problem of the requested settings, or else says how far the settings are
+ * Assembles the answer. The outcome is the main problem of the settings, or else says how far the settings are
  * safe and what they do. A correction of ours comes only after the problem, in the remedy.
  */
 
@@ -18,6 +18,7 @@ import { unusedDeadlineFindings } from './default-notes.ts';
 import type { Analysis, Finding } from './finding.ts';
 import { hedgingFindings, herdFindings, layerFindings, overloadFindings, successFindings } from './load-findings.ts';
 import { describeFailingCall, describeSafety, describeSingleAttempt, nameSettings } from './overview.ts';
+import { POLICY_ARGUMENTS } from './request.ts';
 import { deadlineFindings, dedupWindowFindings, isSentOnce, slowAttemptFindings } from './timing-findings.ts';
 
 /** In the order of their severity. */
@@ -83,10 +84,16 @@ function answerWithProblem(
   // The returned settings omit unsafe retries, so their description must not follow that of the requested ones.
   const isRewritten = problem.problem === 'duplicates';
   return {
-    outcome: text`The requested settings ${problem.harm ?? ''}: ${problem.outcome}.`,
+    outcome: text`${subjectOf(analysis, problem)} ${problem.harm ?? ''}: ${problem.outcome}.`,
     facts: [...results.map((result) => text`With these settings, ${result}.`), ...(isRewritten ? [] : description)],
     details: isRewritten ? description : [],
   };
+}
+
+/** Never attributes a default to the caller. */
+function subjectOf({ isOmitted }: Analysis, { isRequested }: Finding): string {
+  if (isRequested) return 'The requested settings';
+  return POLICY_ARGUMENTS.every(isOmitted) ? 'quorate’s default settings' : 'The settings';
 }
 
 /** `results` are the figures that the caller asked for, so they take the place of the description. */

@@ -5,7 +5,7 @@
 
 import { type LintContext, lintPolicy, type PolicyWarning } from '../../src/engines/retry/lint-policy.ts';
 import { successInTime } from '../../src/engines/retry/load.ts';
-import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
+import { DEFAULT_POLICY, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { type Schedule, scheduleOf } from '../../src/engines/retry/schedule.ts';
 import { isCloseWait } from '../../src/engines/retry/targets/differences.ts';
 import { policyWait } from '../../src/engines/retry/wait-range.ts';
@@ -71,11 +71,13 @@ function policyOf(
   requested: RetryPolicy,
 ): RetryPolicy {
   const { attemptTimeoutMs, ...policy } = { ...requested, ...timeouts };
+  // Some clients keep their own retries, which go beyond the default errors of the operation.
+  const errors = new Set([...requested.retryOn, ...(requested.hasDefaultErrors ? DEFAULT_POLICY.retryOn : [])]);
   return {
     ...policy,
     maxAttempts: attempts,
     isUnlimited,
-    retryOn: requested.retryOn.filter((error) => retriedErrors.includes(error)),
+    retryOn: [...errors].filter((error) => retriedErrors.includes(error)),
     ...defined({ attemptTimeoutMs: attemptTimeoutMs === Infinity ? undefined : attemptTimeoutMs }),
   };
 }

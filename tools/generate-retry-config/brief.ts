@@ -2,7 +2,7 @@
 
 import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { roundSignificantDeep } from '../../src/kernel/rounding.ts';
-import { BACKOFF_ARGUMENTS } from './request.ts';
+import { BACKOFF_ARGUMENTS, defaultErrors } from './request.ts';
 import { type RetryReport, type RetryRequest, retryRequestSchema } from './schema.ts';
 
 type Fields = Omit<RetryReport, 'summary' | 'assumptions' | 'next_steps'>;
@@ -19,10 +19,12 @@ export function briefReport(report: Fields, request: RetryRequest): BriefResult<
   const showsSchedule = showsPolicy && WAIT_ARGUMENTS.some((name) => request[name] !== DEFAULTS[name]);
   const { showsHerd, showsBudget, showsOutage } = briefSections(request);
   const { required } = report.idempotency;
+  // A key would allow the retries that the default errors omit.
+  const couldRetryMore = request.retry_on === undefined && !defaultErrors(request).includes('timeout');
   return {
     ...(showsPolicy ? { policy: report.policy } : { configs: report.configs }),
     warnings: report.warnings,
-    idempotency: required ? report.idempotency : { required },
+    idempotency: required || couldRetryMore ? report.idempotency : { required },
     success_probability: roundSignificantDeep(report.success_probability),
     amplification: report.amplification,
     longest_call_ms: report.longest_call_ms,
@@ -33,6 +35,7 @@ export function briefReport(report: Fields, request: RetryRequest): BriefResult<
     ...(showsHerd && { herd: report.herd }),
     hedging: report.hedging,
     charts: report.charts,
+    next_calls: report.next_calls,
     references: [],
   };
 }

@@ -66,10 +66,13 @@ export const ASSUMED_TIMEOUT_MS = 1000;
 
 export function recoveries(policy: RetryPolicy, utilization: number, rng: Prng): readonly Recovery[] {
   const { retryBudget = DEFAULT_BUDGET, attemptTimeoutMs = ASSUMED_TIMEOUT_MS, ...unlimited } = policy;
+  const once = { ...unlimited, maxAttempts: 1 };
+  // Every failure in the simulation is a timeout.
+  const retrying = policy.retryOn.includes('timeout') ? unlimited : once;
   const variants = [
-    ['none', { ...unlimited, maxAttempts: 1 }],
-    ['without_budget', unlimited],
-    ['with_budget', { ...unlimited, retryBudget }],
+    ['none', once],
+    ['without_budget', retrying],
+    ['with_budget', { ...retrying, retryBudget }],
   ] as const;
   const callsPerSecond = CAPACITY_PER_SECOND * utilization;
   const overload = { capacityPerSecond: CAPACITY_PER_SECOND, callsPerSecond, outageMs: OUTAGE_MS, attemptTimeoutMs };

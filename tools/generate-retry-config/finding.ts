@@ -14,7 +14,11 @@ export interface PolicyAnalysis extends ParsedRequest {
   readonly configs: readonly TargetConfig[];
   /** The operation is idempotent, or every target discards duplicates. */
   readonly isRepeatable: boolean;
+  /** The server checks an idempotency key. Generated settings send none, so this is false with a target. */
+  readonly hasKey: boolean;
   readonly behavior: Behavior;
+  /** The default number of attempts was lowered to those that can start before the deadline. */
+  readonly hasFittedAttempts?: true;
   readonly warnings: RetryReport['warnings'];
 }
 
@@ -34,6 +38,8 @@ export interface Finding {
   readonly outcome: Text;
   /** The conclusion, as a predicate of "the settings". Absent, like the remedy, if the outcome is not a problem. */
   readonly harm?: string;
+  /** The caller's own values cause the problem, whatever the defaults are. */
+  readonly isRequested?: boolean;
   readonly remedy?: Text;
   /** Set if other arguments can solve the problem. */
   readonly problem?: Problem;

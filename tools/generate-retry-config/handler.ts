@@ -15,7 +15,7 @@ import { createPrng } from '../../src/kernel/prng.ts';
 import { arg, call, spellText, type Text, text } from '../../src/kernel/text.ts';
 import type { Answered } from '../../src/kernel/verdict.ts';
 import { targetConditions } from './advice.ts';
-import { refuseAmbiguousInput } from './ambiguous-input.ts';
+import { refuseAmbiguousOperation } from './ambiguous-operation.ts';
 import { answerOf, findingsOf } from './answer.ts';
 import { successOf } from './behavior.ts';
 import { briefSections } from './brief.ts';
@@ -45,9 +45,10 @@ export function handleGenerateRetryConfig(
   request: RetryRequest,
   providedArguments?: readonly string[],
 ): Answered<RetryReport> {
-  refuseAmbiguousInput(request, providedArguments);
+  refuseAmbiguousOperation(request, providedArguments);
   const analysis = analyze(request, providedArguments);
-  const { policy, behavior, isRepeatable, warnings, failureRate, success, throttles, herd, recovery } = analysis;
+  const { policy, configs, behavior, isRepeatable, warnings, failureRate, success, throttles, herd, recovery } =
+    analysis;
   const { fewest, most, schedule, longestMs } = behavior;
   const { layers, clients = CLIENTS_DEFAULT, utilization = UTILIZATION_DEFAULT } = request;
   const renderCharts = (): RetryReport['charts'] => [
@@ -55,11 +56,16 @@ export function handleGenerateRetryConfig(
     { name: 'herd', svg: herdChart(herd, clients) },
     { name: 'overload', svg: overloadChart(recovery, utilization) },
   ];
-  const { rows, findings } = correct(analysis, findingsOf(analysis));
-  const idempotency = idempotencyRow(policy, isRepeatable, schedule);
+  const { rows, findings, policy: returned } = correct(analysis, findingsOf(analysis));
+  // Without a choice of errors, a client that keeps its own retries needs a key, although the policy does not.
+  const retryOn = [
+    ...policy.retryOn,
+    ...(policy.hasDefaultErrors ? configs.flatMap((each) => each.retriedErrors) : []),
+  ];
+  const idempotency = idempotencyRow({ ...policy, retryOn }, isRepeatable, schedule);
   const report = {
     answer: answerOf(analysis, findings),
-    policy: policyRow(policy),
+    policy: policyRow(returned),
     warnings,
     configs: withoutStatedWarnings(rows, analysis),
     idempotency,
@@ -110,7 +116,7 @@ export function analyze(request: RetryRequest, providedArguments?: readonly stri
     ...analysis,
     failureRate,
     herd: herds(policy, clients, rng.fork('herd')),
-    recovery: recoveries(policy, utilization, rng.fork('overload')),
+    recovery: recoveries({ ...policy, retryOn: behavior.most.policy.retryOn }, utilization, rng.fork('overload')),
     throttles: throttledLoads(behavior.fewest.policy, failureRate, rng.fork('throttles')),
     success: successOf(policy, behavior.fewest, failureRate, timeoutRate),
     hedging: hedgingRow(policy, latency),

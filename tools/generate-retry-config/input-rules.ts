@@ -1,23 +1,25 @@
 /** Adjusts requests with a library that has no generator, or with settings under which the policy cannot work. */
 
-import { ATTEMPTS_MAX } from '../../src/engines/retry/policy.ts';
+import { ATTEMPTS_MAX, DEFAULT_POLICY } from '../../src/engines/retry/policy.ts';
+import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalog.ts';
 import { isMisspelling } from '../../src/kernel/closest-name.ts';
 import { formatList, formatNumber, formatPercent } from '../../src/kernel/format.ts';
 import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
 import { ALL_NAMES, findName, lookUp } from '../../src/kernel/names.ts';
 import { slugify } from '../../src/kernel/slugify.ts';
 import { arg, text } from '../../src/kernel/text.ts';
-import { AMBIGUOUS_TARGETS, jitterFraction } from './ambiguous-input.ts';
 import type { RetryRequest } from './schema.ts';
 import { targetNames } from './target-configs.ts';
 
 type Adjusted = Adjustment<RetryRequest> | undefined;
 
 export const RETRY_INPUT_RULES: readonly InputRule<RetryRequest>[] = [
-  limitAttempts,
-  convertJitterFromMs,
   listTargets,
+  chooseAmongTargets,
   resolveTargets,
+  limitAttempts,
+  readZeroAttempts,
+  convertJitterFromMs,
   noteTimeoutAboveDeadline,
 ];
 
@@ -43,6 +45,14 @@ const TARGET_ALIASES: Readonly<Record<string, string>> = {
   'temporal-typescript': 'temporal',
 };
 
+/** Names that several targets share. The first target is the one that such a name returns. */
+const SHARED_NAMES: Readonly<Record<string, readonly string[]>> = {
+  spring: ['spring-retry', 'spring-framework', 'resilience4j'],
+  'spring-boot': ['spring-retry', 'spring-framework', 'resilience4j'],
+  kubernetes: ['kubernetes-job', 'gateway-api'],
+  k8s: ['kubernetes-job', 'gateway-api'],
+};
+
 /** Libraries to suggest if a target names a language. */
 const LANGUAGE_TARGETS: ReadonlyMap<string, string> = new Map([
   ['python', 'tenacity'],
@@ -57,6 +67,24 @@ const LANGUAGE_TARGETS: ReadonlyMap<string, string> = new Map([
 ]);
 
 const INT32_MAX = 2 ** 31 - 1;
+const UNLIMITED = { meaning: 'unlimited attempts', change: { max_attempts: -1 } };
+const NO_RETRIES = { meaning: 'no retries', change: { max_attempts: 1 } };
+
+/** Temporal reads 0 as unlimited, and Istio as no retries. Elsewhere, a caller who gives waits expects retries. */
+function readZeroAttempts(request: RetryRequest): Adjusted {
+  if (request.max_attempts !== 0) return undefined;
+  const targets = RETRY_TARGETS.filter(({ name, zeroAttempts }) => zeroAttempts && request.targets.includes(name));
+  const meanings = new Set(targets.map(({ zeroAttempts }) => zeroAttempts));
+  const hasWaits = request.initial_delay_ms !== DEFAULT_POLICY.initialDelayMs || request.max_delay_ms !== undefined;
+  const isUnlimited = meanings.size === 0 ? hasWaits : !meanings.has('no retries');
+  const [chosen, other] = isUnlimited ? [UNLIMITED, NO_RETRIES] : [NO_RETRIES, UNLIMITED];
+  const source = meanings.size === 1 ? `, as in ${targets[0]?.title}` : '';
+  return {
+    change: chosen.change,
+    conditions: [text`${arg('max_attempts', 0)} is read as ${chosen.meaning}${source}.`],
+    otherReadings: [other],
+  };
+}
 
 /** Libraries write unlimited attempts as -1 or the largest integer. */
 function limitAttempts({ max_attempts: attempts }: RetryRequest): Adjusted {
@@ -74,17 +102,18 @@ function limitAttempts({ max_attempts: attempts }: RetryRequest): Adjusted {
   };
 }
 
-/** Up to 100, the value may also be a percentage, so it is converted only if the unit makes no difference. */
+/** Up to 100, the value may also be a percentage. */
 function convertJitterFromMs({ jitter, jitter_mode: mode, initial_delay_ms: delayMs }: RetryRequest): Adjusted {
   if (jitter <= 1) return undefined;
-  const fraction = jitterFraction(jitter, delayMs);
+  const fraction = Math.min(1, Number((jitter / delayMs).toPrecision(2)));
   if (mode !== 'proportional') return { change: { jitter: fraction } };
-  if (jitter <= 100 && fraction !== jitter / 100) return undefined;
+  const mayBePercent = jitter <= 100 && fraction !== jitter / 100;
   return {
     change: { jitter: fraction },
     conditions: [
       text`${arg('jitter')} is a fraction, so ${formatNumber(jitter)} is read as milliseconds of the first wait: the policy uses ±${formatPercent(fraction)} of each wait, not a fixed time.`,
     ],
+    otherReadings: mayBePercent ? [{ meaning: `±${jitter}% of each wait`, change: { jitter: jitter / 100 } }] : [],
   };
 }
 
@@ -96,12 +125,25 @@ function listTargets({ targets }: RetryRequest): Adjusted {
   };
 }
 
+function chooseAmongTargets({ targets }: RetryRequest): Adjusted {
+  const readings = targets.map((target) => lookUp(target, SHARED_NAMES) ?? [target]);
+  const chosen = readings.map(([first = '']) => first);
+  return {
+    change: { targets: chosen },
+    conditions: readings.map(([first, ...others], index) =>
+      others.length === 0 ? undefined : `Assumed: ${targets[index]} means ${first}, not ${formatList(others, 'or')}.`,
+    ),
+    otherReadings: readings.flatMap(([, ...others], index) =>
+      others.map((name) => ({ meaning: name, change: { targets: chosen.with(index, name) } })),
+    ),
+  };
+}
+
 function resolveTargets({ targets }: RetryRequest): Adjusted {
   const known = targetNames();
   const names = targets.map((target) => lookUp(target, TARGET_ALIASES) ?? findName(target, known) ?? target);
   // The handler refuses these names, and shows the valid ones.
-  const isRefused = (name: string): boolean =>
-    !/[a-z]/i.test(name) || name === 'list' || lookUp(name, AMBIGUOUS_TARGETS) !== undefined;
+  const isRefused = (name: string): boolean => !/[a-z]/i.test(name) || name === 'list';
   const unsupported = names.filter(
     (name) => LANGUAGE_TARGETS.has(slugify(name)) || !(isRefused(name) || isMisspelling(name, known)),
   );

@@ -37,19 +37,20 @@ const LOAD_GAPS: Readonly<Record<string, string>> = {
 export function describeSafety(analysis: Analysis): string {
   const gaps = analysis.warnings.flatMap(({ rule }) => LOAD_GAPS[rule] ?? []);
   const prerequisites = formatList(analysis.configs.flatMap(({ prerequisite }) => prerequisite ?? []));
-  const isConditional = prerequisites !== '' || (!analysis.operation.isIdempotent && canRepeatEffect(analysis));
-  const lack = gaps.length === 0 ? '' : `, ${isConditional ? 'and' : 'but'} lack ${formatList(gaps)}`;
-  return `The ${nameSettings(analysis)} are ${safetyOf(analysis, prerequisites)}${lack}`;
+  const needs = [...(prerequisites === '' ? [] : [`with ${prerequisites}`]), ...duplicateConditions(analysis)];
+  const unconditional = analysis.operation.isIdempotent ? 'safe for this idempotent operation' : 'safe from duplicates';
+  const safety = needs.length === 0 ? unconditional : `safe only ${formatList(needs)}`;
+  const lack = gaps.length === 0 ? '' : `, ${needs.length > 0 ? 'and' : 'but'} lack ${formatList(gaps)}`;
+  return `The ${nameSettings(analysis)} are ${safety}${lack}`;
 }
 
-function safetyOf(analysis: Analysis, prerequisites: string): string {
-  const needs = prerequisites === '' ? [] : [`with ${prerequisites}`];
-  if (!analysis.operation.isIdempotent && canRepeatEffect(analysis)) {
-    const hasKey = analysis.request.dedup_window_seconds !== undefined;
-    needs.push(hasKey ? 'if every attempt has the same idempotency key' : 'if the operation is idempotent');
-  }
-  if (needs.length > 0) return `safe only ${formatList(needs)}`;
-  return analysis.operation.isIdempotent ? 'safe for this idempotent operation' : 'safe from duplicates';
+function duplicateConditions(analysis: Analysis): string[] {
+  const { operation, configs, request } = analysis;
+  if (operation.isIdempotent) return [];
+  if (!canRepeatEffect(analysis))
+    return [...new Set(configs.flatMap(({ safeOnlyIf }) => safeOnlyIf ?? []))].map((clause) => `if ${clause}`);
+  const hasKey = request.dedup_window_seconds !== undefined;
+  return [hasKey ? 'if every attempt has the same idempotency key' : 'if the operation is idempotent'];
 }
 
 function canRepeatEffect({ configs, policy }: Analysis): boolean {
@@ -107,7 +108,7 @@ function countAttempts(analysis: Analysis): string {
 }
 
 function attemptsOf(
-  { request, policy }: Analysis,
+  { request, policy, hasFittedAttempts }: Analysis,
   {
     attempts,
     isUnlimited,
@@ -116,9 +117,10 @@ function attemptsOf(
   }: Pick<TargetConfig, 'attempts' | 'isUnlimited' | 'hedges' | 'triesEachServer'>,
 ): string {
   if (attempts === 1) return '1 attempt';
-  if (triesEachServer) return `up to one attempt per server (the figures assume ${attempts} servers)`;
+  if (triesEachServer) return `up to one attempt per server line (the figures assume ${attempts})`;
   const count = isUnlimited ? 'unlimited attempts' : `up to ${attempts} attempts`;
   if (hedges) return `${count} (hedged after ${policy.hedgeAfterMs} ms)`;
+  if (hasFittedAttempts) return `${count} (as many as the deadline allows)`;
   if (policy.hasDefaultAttempts)
     return `${count} (${attempts === request.max_attempts ? 'quorate’s' : 'the target’s'} default)`;
   if (isUnlimited || attempts === request.max_attempts) return count;
@@ -127,10 +129,10 @@ function attemptsOf(
 }
 
 /** Empty if the targets retry different errors, which their warnings then list. */
-function retriedErrorList({ configs, request }: Analysis): string {
+function retriedErrorList({ configs, policy }: Analysis): string {
   const lists =
     configs.length === 0
-      ? [listErrors(request.retry_on ?? [])]
+      ? [listErrors(policy.retryOn)]
       : configs.map(({ retriedErrors, errorLabels }) => listErrors(retriedErrors, errorLabels));
   return new Set(lists).size > 1 ? '' : (lists[0] ?? '');
 }

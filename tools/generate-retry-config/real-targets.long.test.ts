@@ -2,12 +2,12 @@
 import { type Dispatcher, fetch } from 'undici';
 import { describe, expect, test } from 'vitest';
 import { hasProgram } from '../../scripts/testdata/has-program.ts';
-import { compile, hasPythonClients } from '../../src/engines/retry/targets/testdata/run-snippet.ts';
+import { compile, hasPythonClients, runPython } from '../../src/engines/retry/targets/testdata/run-snippet.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { RetryReport } from './schema.ts';
 import { targetNames } from './target-configs.ts';
 import type { Call, HttpClient } from './testdata/beside-defaults.ts';
-import { failingGrpcServer, failingHttpServer } from './testdata/failing-servers.ts';
+import { countingGrpcServer, failingGrpcServer, failingHttpServer, GRPC_PATH } from './testdata/failing-servers.ts';
 import {
   callGrpcio,
   callGrpcJs,
@@ -126,6 +126,33 @@ describe.each([
     expect(paths.map((path) => arrivals[path])).toEqual(counts);
     expect(UNRESTRICTED.test(summary)).toBe(warns);
   });
+});
+
+test('a response above the size limit repeats a gRPC handler, and the summary states that condition', async () => {
+  const { summary, settings } = await generate('grpc', { operation: GRPC_PATH, idempotent: false });
+  const { address, counts } = await countingGrpcServer(() => Buffer.alloc(99), { 'grpc.max_send_message_length': 9 });
+  await callGrpcJs(settings, address, [GRPC_PATH]);
+  expect(counts.runs).toBe(3);
+  expect(summary).toMatch(/safe only if RESOURCE_EXHAUSTED .* size limit/);
+});
+
+test.runIf(hasPython)('boto3 with its longest waits after throttling stays within the stated time', async () => {
+  const input = { operation: 'GET /items', max_attempts: 4, attempt_timeout_ms: 500, targets: ['boto3'] };
+  const { longest_call_ms: longestMs = 0, configs } = await resultOf(input);
+  const output = await runPython(`import random, time
+random.random = lambda: 1.0
+${configs[0]?.content}
+import boto3, contextlib
+from botocore.awsrequest import AWSResponse
+class Body:
+    def stream(self): yield b'{"__type": "ThrottlingException"}'
+waits = []
+time.sleep = waits.append
+client = boto3.client("sqs", "eu-west-1", config=CONFIG, aws_access_key_id="a", aws_secret_access_key="b")
+client.meta.events.register("before-send", lambda request, **_: AWSResponse(request.url, 429, {}, Body()))
+with contextlib.suppress(client.exceptions.ClientError): client.list_queues()
+print(1000 * sum(waits))`);
+  expect(Number(output) + 4 * 500).toBe(longestMs);
 });
 
 test('the summary names the options that raise the limit of five gRPC attempts', async () => {

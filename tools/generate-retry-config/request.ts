@@ -3,12 +3,21 @@
 import { checkPolicy } from '../../src/engines/retry/check-policy.ts';
 import { type Latency, slowerThan } from '../../src/engines/retry/hedging.ts';
 import { hasHttpMethod, isIdempotentByName } from '../../src/engines/retry/idempotency.ts';
-import { ATTEMPTS_MAX, DEFAULT_POLICY, type RetryBudget, type RetryPolicy } from '../../src/engines/retry/policy.ts';
+import {
+  ATTEMPTS_MAX,
+  DEFAULT_POLICY,
+  mayHaveTakenEffect,
+  type RetryableError,
+  type RetryBudget,
+  type RetryPolicy,
+  SAFE_ERRORS,
+} from '../../src/engines/retry/policy.ts';
 import { DAY_MS } from '../../src/engines/retry/targets/durations.ts';
 import type { TargetOperation } from '../../src/engines/retry/targets/scope.ts';
 import { withClientDefaults } from '../../src/engines/retry/targets/target.ts';
+import { policyWait } from '../../src/engines/retry/wait-range.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import type { RetryRequest } from './schema.ts';
+import { type RetryRequest, UNNAMED_OPERATION } from './schema.ts';
 import { findTarget } from './target-configs.ts';
 
 export interface ParsedRequest {
@@ -24,51 +33,84 @@ export interface ParsedRequest {
 export const DEFAULT_BUDGET: RetryBudget = { ratio: 0.1, burst: 10 };
 
 export const BACKOFF_ARGUMENTS = ['initial_delay_ms', 'max_delay_ms', 'multiplier', 'jitter_mode', 'jitter'] as const;
+export const POLICY_ARGUMENTS = [
+  ...BACKOFF_ARGUMENTS,
+  ...(['max_attempts', 'attempt_timeout_ms', 'deadline_ms', 'retry_budget', 'hedge_after_ms', 'retry_on'] as const),
+];
 
 /** Without `providedArguments`, no value counts as a default. */
 export function readRequest(request: RetryRequest, providedArguments?: readonly string[]): ParsedRequest {
-  const { retry_budget: ratio, retry_on: retryOn = DEFAULT_POLICY.retryOn, attempt_timeout_ms: timeoutMs } = request;
+  const { retry_budget: ratio, attempt_timeout_ms: timeoutMs } = request;
+  const operation = readOperation(request);
   const isOmitted = (name: string): boolean => providedArguments?.includes(name) === false;
   const isUnlimited = request.max_attempts < 1;
   const maxAttempts = isUnlimited ? ATTEMPTS_MAX : Math.min(ATTEMPTS_MAX, request.max_attempts);
-  const requested: RetryPolicy = {
+  const requested = withWaitsInDeadline({
     maxAttempts,
     isUnlimited,
     hasDefaultAttempts: isOmitted('max_attempts'),
     hasDefaultBackoff: BACKOFF_ARGUMENTS.every(isOmitted),
     hasDefaultErrors: request.retry_on === undefined,
     initialDelayMs: request.initial_delay_ms,
-    maxDelayMs: request.max_delay_ms ?? defaultMaxDelayMs({ ...request, max_attempts: maxAttempts }, providedArguments),
+    maxDelayMs: request.max_delay_ms ?? defaultMaxDelayMs(request, providedArguments),
     multiplier: request.multiplier,
     jitterMode: request.jitter_mode,
     jitter: request.jitter,
-    retryOn,
+    retryOn: request.retry_on ?? defaultErrors(request, operation),
     ...defined({
       attemptTimeoutMs: timeoutMs && Math.min(timeoutMs, request.deadline_ms ?? Infinity),
       deadlineMs: request.deadline_ms,
       hedgeAfterMs: request.hedge_after_ms,
       retryBudget: ratio === undefined ? undefined : { ...DEFAULT_BUDGET, ratio },
     }),
-  };
+  });
   const [target, ...others] = new Set(request.targets.map(findTarget));
   const policy = target === undefined || others.length > 0 ? requested : withClientDefaults(requested, target);
   const latencies = readLatency(request, policy);
   checkPolicy(policy, latencies.latency);
-  return { policy, operation: readOperation(request), ...latencies };
+  return { policy, operation, ...latencies };
 }
 
-/** Most targets need a cap. If the caller gave the delays, it is the longest of them, so that it shortens none. */
+/**
+ * Ambiguous errors are retried by default only if the operation is idempotent. A policy without a target also retries
+ * them if the server checks a key, or if the request describes no operation; its answer states that condition.
+ */
+export function defaultErrors(request: RetryRequest, operation = readOperation(request)): readonly RetryableError[] {
+  const isAbstract = request.operation === UNNAMED_OPERATION && operation.isIdempotencyUnknown === true;
+  const isConditional = request.targets.length === 0 && (isAbstract || request.dedup_window_seconds !== undefined);
+  return operation.isIdempotent || isConditional ? DEFAULT_POLICY.retryOn : SAFE_ERRORS;
+}
+
+/** Shortens the default waits if they alone keep the requested attempts, or any retry, from starting in time. */
+function withWaitsInDeadline(policy: RetryPolicy): RetryPolicy {
+  const { deadlineMs = Infinity, attemptTimeoutMs = 0, maxAttempts, initialDelayMs } = policy;
+  const retries = policy.hasDefaultAttempts || policy.isUnlimited ? 1 : maxAttempts - 1;
+  const spareMs = deadlineMs - retries * attemptTimeoutMs;
+  const waitsMs = Array.from({ length: retries }, (_, index) => policyWait(policy, index + 1).minMs);
+  if (!policy.hasDefaultBackoff || retries === 0 || waitsMs.reduce((sum, ms) => sum + ms) < spareMs) return policy;
+  // The other half is left to the last attempt.
+  const maxDelayMs = Math.floor(spareMs / 2 / retries);
+  return maxDelayMs < 1 ? policy : { ...policy, maxDelayMs, initialDelayMs: Math.min(initialDelayMs, maxDelayMs) };
+}
+
+/**
+ * Most targets need a cap. If the caller gave the delays, it is the longest of them, so that it shortens none. Unlimited
+ * attempts have no longest delay, and get Temporal's default.
+ */
 function defaultMaxDelayMs(request: RetryRequest, providedArguments: readonly string[] = []): number {
-  const { initial_delay_ms: firstMs, multiplier, max_attempts: attempts, jitter, jitter_mode: mode } = request;
+  const { initial_delay_ms: firstMs, multiplier, jitter, jitter_mode: mode } = request;
+  const attempts = Math.min(ATTEMPTS_MAX, request.max_attempts);
   const hasDelays = providedArguments.some((name) => name === 'initial_delay_ms' || name === 'multiplier');
-  const growth =
+  const lastGrowth =
     mode === 'decorrelated' ? DECORRELATED_GROWTH ** (attempts - 1) : multiplier ** Math.max(0, attempts - 2);
+  const growth = attempts < 1 ? Math.min(UNLIMITED_GROWTH, multiplier ** ATTEMPTS_MAX) : lastGrowth;
   const longestMs = hasDelays ? Math.ceil(firstMs * growth * (mode === 'proportional' ? 1 + jitter : 1)) : firstMs;
   return Math.min(DAY_MS, Math.max(DEFAULT_POLICY.maxDelayMs, longestMs || 0));
 }
 
 /** With decorrelated jitter, a wait is at most three times the previous one. */
 const DECORRELATED_GROWTH = 3;
+const UNLIMITED_GROWTH = 100;
 
 function readOperation(request: RetryRequest): TargetOperation {
   const { operation: name, idempotent, retry_on: retryOn, hedge_after_ms: hedgeAfterMs } = request;
@@ -77,7 +119,8 @@ function readOperation(request: RetryRequest): TargetOperation {
     name,
     isIdempotent: idempotent ?? isIdempotentByName(name),
     isIdempotencyUnknown,
-    keepsRequestedRetries: isIdempotencyUnknown && (retryOn !== undefined || hedgeAfterMs !== undefined),
+    keepsRequestedRetries:
+      isIdempotencyUnknown && (retryOn?.some(mayHaveTakenEffect) === true || hedgeAfterMs !== undefined),
   };
 }
 

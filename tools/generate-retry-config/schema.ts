@@ -5,6 +5,7 @@ import { DAY_MS } from '../../src/engines/retry/targets/durations.ts';
 import { CLIENTS_DEFAULT, UTILIZATION_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { chartRequestFields, chartResultFields } from '../../src/runtime/schemas/chart-fields.ts';
 import {
+  nextCallsField,
   responseFormatField,
   seedField,
   summaryField,
@@ -12,6 +13,7 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { terse } from '../../src/runtime/schemas/unlisted.ts';
 
+export const UNNAMED_OPERATION = 'operation';
 export const FAILURE_RATE_DEFAULT = 0.1;
 /** Covers webhook schedules, and stays below the 2³¹ ms at which timers overflow. */
 const DEADLINE_MS_MAX = 21 * DAY_MS;
@@ -26,7 +28,7 @@ const positiveMs = z.number().min(0.001).max(DAY_MS);
 const fraction = z.number().min(0).max(1);
 
 export const retryRequestSchema = z.strictObject({
-  operation: z.string().max(200).default('operation').describe('E.g. POST /payments.'),
+  operation: z.string().max(200).default(UNNAMED_OPERATION).describe('E.g. POST /payments.'),
   idempotent: terse(z.boolean().optional().describe('Safe to repeat.')),
   dedup_window_seconds: terse(
     z.number().positive().optional().describe('How long the server keeps an idempotency key.'),
@@ -108,7 +110,7 @@ export const retryReportSchema = z.object({
       hedge_after_ms: z.number().optional().describe('Delay before a second attempt is sent.'),
       retry_on: z.array(z.enum(ALL_ERRORS)).describe('Errors that are retried.'),
     })
-    .describe('The policy that was analyzed.'),
+    .describe('The policy that was analyzed, with any limit that the summary adds to it.'),
   warnings: z
     .array(
       z.object({
@@ -226,6 +228,7 @@ export const retryReportSchema = z.object({
     .optional()
     .describe('Charts of load by failure rate, finished clients over time, and success rate around the outage.'),
   ...chartResultFields,
+  next_calls: nextCallsField,
   ...trailingFields,
 });
 

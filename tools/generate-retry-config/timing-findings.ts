@@ -2,12 +2,12 @@
 
 import { latencyPercentileMs, slowerThan } from '../../src/engines/retry/hedging.ts';
 import { deduplicationWindow } from '../../src/engines/retry/idempotency.ts';
-import { DEFAULT_POLICY } from '../../src/engines/retry/policy.ts';
+import { ATTEMPTS_MAX, DEFAULT_POLICY } from '../../src/engines/retry/policy.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatPercent } from '../../src/kernel/format.ts';
 import { arg, listText, type Text, text } from '../../src/kernel/text.ts';
 import type { Finding, Fix, PolicyAnalysis } from './finding.ts';
-import { solves, withFix } from './policy-analysis.ts';
+import { retriedTimeoutMs, solves, startedAttempts, withFix } from './policy-analysis.ts';
 import { LATE_MS } from './report-rows.ts';
 import { formatTime, unless } from './time-format.ts';
 
@@ -33,7 +33,7 @@ export function slowAttemptFindings(analysis: PolicyAnalysis): Finding[] {
   const changed = withFix(analysis, raised);
   const longerMs = changed && deadlineFindings(changed)[0]?.fix?.deadline_ms;
   const fix = { ...raised, ...defined({ deadline_ms: longerMs }) };
-  const found = { harm: 'time out too early', outcome, problem: 'slow_attempts' } as const;
+  const found = { harm: 'time out too early', isRequested: true, outcome, problem: 'slow_attempts' } as const;
   if (!solves(analysis, fix, (each) => falseTimeoutRate(each) !== undefined))
     return [{ ...found, remedy: 'Make the operation faster, or run it asynchronously' }];
   const changes = Object.entries(fix).map(([name, ms]) => text`${arg(name)} to ${String(ms)}`);
@@ -59,15 +59,12 @@ export function deadlineFindings(analysis: PolicyAnalysis): Finding[] {
 }
 
 export function isDeadlineShort(analysis: PolicyAnalysis): boolean {
-  const { policy, behavior } = analysis;
+  const { request, policy, behavior } = analysis;
   const started = startedAttempts(analysis);
-  const isCountChosen = !(policy.hasDefaultAttempts || policy.isUnlimited);
-  return started < behavior.most.policy.maxAttempts && (started === 1 || isCountChosen);
-}
-
-function startedAttempts(analysis: PolicyAnalysis): number {
-  const failures = retriedTimeoutMs(analysis) > 0 ? 'timeouts' : 'fastFailures';
-  return analysis.behavior.most.schedule.attempts.filter(({ inTime }) => inTime[failures] > 0).length;
+  const { maxAttempts, retryOn } = behavior.most.policy;
+  const isCutByTarget = request.deadline_ms === undefined && retryOn.includes('timeout');
+  const needsAll = policy.maxAttempts < ATTEMPTS_MAX && (!policy.hasDefaultAttempts || isCutByTarget);
+  return started < maxAttempts && (started === 1 || needsAll);
 }
 
 /** Whether a change of the timeout or the deadline leaves a timing problem, or causes one. */
@@ -80,7 +77,7 @@ function shortDeadlineFinding(analysis: PolicyAnalysis, deadlineMs: number): Fin
   const { policy, schedule } = behavior.most;
   const started = startedAttempts(analysis);
   const timeoutMs = retriedTimeoutMs(analysis);
-  const wanted = Math.min(policy.maxAttempts, behavior.isUnlimited ? DEFAULT_POLICY.maxAttempts : Infinity);
+  const wanted = policy.maxAttempts < ATTEMPTS_MAX ? policy.maxAttempts : DEFAULT_POLICY.maxAttempts;
   const waitedMs = schedule.attempts[wanted - 1]?.waitedMs.max ?? 0;
   // Without an attempt timeout, the attempts themselves keep the time that they had.
   const neededMs = roundUp(waitedMs + (wanted * timeoutMs || deadlineMs));
@@ -88,6 +85,11 @@ function shortDeadlineFinding(analysis: PolicyAnalysis, deadlineMs: number): Fin
   const checked = (fix: Fix): Fix | undefined => (solves(analysis, fix, hasTimingProblem(analysis)) ? fix : undefined);
   const raise = checked({ deadline_ms: neededMs });
   const lower = timeoutMs > 0 ? checked({ attempt_timeout_ms: shorterMs }) : undefined;
+  const maxDelayMs = Math.floor(deadlineMs / 2 / wanted);
+  const waits = { initial_delay_ms: Math.min(policy.initialDelayMs, maxDelayMs), max_delay_ms: maxDelayMs };
+  // The caller chose the deadline and not the waits, so those of the library give way.
+  const hasOwnWaits = !policy.hasDefaultBackoff || request.deadline_ms === undefined;
+  const shorten = hasOwnWaits || timeoutMs > 0 ? undefined : checked(waits);
   const fallback = timeoutMs > 0 && shorterMs > 0 ? 'make the operation faster' : 'shorten the waits';
   const options = [
     ...(raise === undefined ? [] : [text`raise ${arg('deadline_ms')} to ${neededMs}`]),
@@ -110,25 +112,20 @@ function shortDeadlineFinding(analysis: PolicyAnalysis, deadlineMs: number): Fin
       : `at most ${started} of the ${wanted} attempts can start ${cause}`;
   return {
     harm: BROKEN_RETRIES,
+    isRequested: request.deadline_ms !== undefined && shorten === undefined,
     outcome: text`${deadlineSubject(analysis, deadlineMs)} covers all attempts and waits, so ${effect}`,
     remedy: text`To allow ${wanted} attempts, ${listText(options, 'or')}${condition}`,
     problem: 'short_deadline',
     suggestions: [raise, lower].filter((each) => each !== undefined),
-    ...defined({ fix: isBroken ? fix : undefined }),
+    ...defined({ fix: shorten ?? (isBroken ? fix : undefined) }),
   };
-}
-
-/** The caller's attempt timeout, or 0 unless the settings have one and the caller expects it to be retried. */
-function retriedTimeoutMs({ request, policy, operation, behavior }: PolicyAnalysis): number {
-  const { retryOn } = operation.isIdempotencyUnknown ? policy : behavior.most.policy;
-  const isRetried = behavior.most.policy.attemptTimeoutMs !== undefined && retryOn.includes('timeout');
-  return isRetried ? (request.attempt_timeout_ms ?? 0) : 0;
 }
 
 function missingTimeoutFindings(analysis: PolicyAnalysis, deadlineMs: number): Finding[] {
   if (!lacksExpectedTimeout(analysis)) return [];
+  const isRequested = analysis.request.deadline_ms !== undefined;
   const outcome = text`${deadlineSubject(analysis, deadlineMs)} covers all attempts and waits, so a hanging attempt uses it up and is never retried`;
-  const found = { harm: BROKEN_RETRIES, outcome, problem: 'missing_timeout' } as const;
+  const found = { harm: BROKEN_RETRIES, isRequested, outcome, problem: 'missing_timeout' } as const;
   const { target, most } = analysis.behavior;
   if (target?.timeouts.attemptTimeoutMs === Infinity) {
     const remedy = `Apply the attempt timeout and its retry in your own code, because the settings for ${target.title} have no timeout per attempt`;
@@ -152,7 +149,9 @@ function missingTimeoutFindings(analysis: PolicyAnalysis, deadlineMs: number): F
 /** The caller expects a timeout to be retried, but only the deadline ends a hanging attempt. */
 function lacksExpectedTimeout({ request, behavior }: PolicyAnalysis): boolean {
   const { attemptTimeoutMs = Infinity, deadlineMs = Infinity, retryOn } = behavior.most.policy;
-  const isExpected = request.retry_on !== undefined || request.attempt_timeout_ms !== undefined;
+  // A list with all the default errors, as a returned policy has it, does not single out timeouts.
+  const hasOwnErrors = DEFAULT_POLICY.retryOn.some((error) => request.retry_on?.includes(error) === false);
+  const isExpected = hasOwnErrors || request.attempt_timeout_ms !== undefined;
   return isExpected && retryOn.includes('timeout') && attemptTimeoutMs >= deadlineMs;
 }
 
@@ -197,7 +196,7 @@ export function dedupWindowFindings(analysis: PolicyAnalysis): Finding[] {
 }
 
 /** Not every target enforces a deadline, so the remedy names `deadline_ms` only if that is enough. */
-function dedupRemedy(analysis: PolicyAnalysis, windowMs: number): Pick<Finding, 'remedy' | 'suggestions'> {
+function dedupRemedy(analysis: PolicyAnalysis, windowMs: number): Pick<Finding, 'remedy' | 'suggestions' | 'fix'> {
   const limitMs = Math.floor(windowMs - LATE_MS);
   const keptSeconds = Math.ceil((analysis.behavior.longestMs + LATE_MS) / 1000);
   const keepsLonger = keptSeconds !== Infinity;
@@ -216,6 +215,7 @@ function dedupRemedy(analysis: PolicyAnalysis, windowMs: number): Pick<Finding, 
     return {
       remedy: text`${keepsLonger ? `${keep}, or set` : 'Set'} ${arg('deadline_ms')} to ${limitMs}`,
       suggestions,
+      ...(analysis.request.deadline_ms === undefined && { fix: { deadline_ms: limitMs } }),
     };
   const remedy = keepsLonger ? keep : 'End the whole call in your own code, and keep the keys for longer than that';
   return { remedy, suggestions };

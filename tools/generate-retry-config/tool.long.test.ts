@@ -73,7 +73,7 @@ test('a payout is retried only if it was not sent or was rate-limited', () => {
   expect(configs[2]?.content).toContain('retries=4');
   expect(steps[0]).toMatch(/not idempotent: to retry more errors, set idempotent=true/);
   expect(generate({ ...payout, idempotent: true, targets: ['istio'] }).configs[0]?.content).toContain(',429,503"');
-  expect(generate(payout).summary).toContain('can apply it twice');
+  expect(generate(payout).policy.retry_on).toEqual(['connect_failure', 'rate_limited']);
 });
 
 test('if idempotency is unknown, a target that has no safe retry keeps its attempts and the summary warns', () => {
@@ -213,7 +213,8 @@ test.each<[object, RegExp]>([
   [{ targets: ['temporal'] }, /retries after any error/],
   [{ targets: ['nginx'], max_attempts: 20, initial_delay_ms: 1000 }, /^(?!.*default cap)/],
   [{ targets: ['boto3'] }, /^(?!.*waits assume).*5 attempts \(quorate’s default\)/],
-  [{ targets: ['envoy'], attempt_timeout_ms: 10_000 }, /as far as the deadline allows.* at most 15 s/],
+  [{ operation: 'GET /x', deadline_ms: 500 }, /up to 4 attempts \(as many as the deadline allows\)/],
+  [{ targets: ['envoy'], attempt_timeout_ms: 10_000 }, /at most 2 of the 5 attempts.* corrected/],
   [{ targets: ['kubernetes-job'], max_attempts: 7, deadline_ms: 100_000 }, /at most 4 of the 7/],
   [{ targets: ['grpc'], deadline_ms: 5000, attempt_timeout_ms: 1000 }, /is never retried\. Apply the attempt timeout/],
   [{ targets: ['temporal'], attempt_timeout_ms: 10_000 }, /^(?!.*no effect)/],
@@ -243,12 +244,12 @@ test.each<[object, RegExp]>([
   ],
   [{ targets: ['p-retry'] }, /isRetryable accepts only/],
   [{ targets: ['grpc'], retry_on: ['conflict'] }, /^(?!.*waitForReady)/],
-  [{ targets: ['nginx'], retry_on: ['server_error'] }, /server that is down is no longer retried/],
+  [{ targets: ['nginx'], retry_on: ['server_error'] }, /While a server is down, one request fails/],
   [{ targets: ['nginx'] }, /^(?!.*no longer retried)/],
   [{ targets: ['dotnet-http-resilience'], retry_on: ['rate_limited'] }, /header can extend a wait/],
   [{ retry_on: ['rate_limited'] }, /Follow Retry-After/],
   [{ targets: ['grpc'] }, /as of grpc-go 1.69, grpc-java 1.80.* between 0 and the backoff .grpc-java 1.71/],
-  [{ targets: ['nginx'] }, /one attempt per server.*unless .*there are more than 5 servers/],
+  [{ targets: ['nginx'] }, /one attempt per server.*unless .*more than 5 server lines/],
   [{ max_attempts: 100, failure_rate: 0.1 }, /over 99.99%/],
   [{}, /quorate’s default backoff.* assume initial_delay_ms 50, multiplier 2 and jitter/],
   [{ max_attempts: 3, initial_delay_ms: 100, multiplier: 2, jitter: 0.1, retry_on: ['timeout'] }, /^(?!.*quorate)/],

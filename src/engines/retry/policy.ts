@@ -69,7 +69,7 @@ export const ALL_ERRORS = Object.keys(RETRYABLE_ERRORS) as RetryableError[];
 export const ATTEMPTS_MAX = 100;
 export const UNLIMITED_ATTEMPTS = { maxAttempts: ATTEMPTS_MAX, isUnlimited: true } as const;
 
-/** 5 attempts, with backoff doubling from 50 ms up to 5 s and ±20% jitter. */
+/** For an idempotent operation: 5 attempts, with backoff doubling from 50 ms up to 5 s and ±20% jitter. */
 export const DEFAULT_POLICY: RetryPolicy = {
   maxAttempts: 5,
   initialDelayMs: 50,
@@ -79,6 +79,9 @@ export const DEFAULT_POLICY: RetryPolicy = {
   jitter: 0.2,
   retryOn: ['unavailable', 'timeout', 'connection_reset', 'rate_limited'],
 };
+
+/** The default for an operation that may not be idempotent: the server has not acted on such a request. */
+export const SAFE_ERRORS: readonly RetryableError[] = ['connect_failure', 'rate_limited'];
 
 /**
  * Whether the error is ambiguous: the operation may or may not have been applied. This includes `unavailable`, because

@@ -28,9 +28,9 @@ const FAULTS = [...LIMITED, 'limited-invalid', 'unavailable', 'reset', 'slow', '
 
 const { resultOf } = toolCaller<RetryReport>('generate_retry_config');
 
-export async function generateSettings(target: string, input: object): Promise<{ summary: string; settings: string }> {
+export async function generateSettings(target: string, input: object): Promise<{ summary: string; settings: string; warnings: readonly string[] }> {
   const { summary, configs } = await resultOf({ ...input, targets: [target], response_format: 'brief' });
-  return { summary, settings: configs[0]?.content ?? '' };
+  return { summary, settings: configs[0]?.content ?? '', warnings: [summary, ...(configs[0]?.warnings ?? [])] };
 }
 
 export async function regressionsOf(subject: ClientUnderTest): Promise<string[]> {
@@ -40,19 +40,20 @@ export async function regressionsOf(subject: ClientUnderTest): Promise<string[]>
   const writes = callsOf('POST', [...LIMITED, 'slow', 'healthy']);
   const baseline = observe(client, defaults, [...reads, ...others.slice(reads.length), ...writes]);
   const compare = async (input: object, calls: readonly Call[], once: readonly Call[] = []): Promise<string[]> => {
-    const { settings } = await generateSettings(target, input);
+    const { settings, summary } = await generateSettings(target, input);
     const [before, after] = await Promise.all([baseline, observe(client, settings, [...calls, ...once])]);
     const problems = [...calls, ...once].flatMap((call) => {
       const key = call.join(' ');
       const { arrivals = 0, isCompleted = false, isEarly = false } = after.get(key) ?? {};
       const isRequired = before.get(key)?.isCompleted || /limited-(?:seconds|date)|hang|healthy/.test(key);
+      if (key.includes('redirect') && summary.includes('safe only if the client follows no redirect')) return [];
       if (once.includes(call)) return arrivals === 1 ? [] : [`${key} arrived ${arrivals} times`];
       if (isEarly) return [`${key} was retried before its Retry-After`];
       return isRequired && !isCompleted ? [`${key} failed`] : [];
     });
     return problems.map((problem) => `${target} with ${JSON.stringify(input)}: ${problem}`);
   };
-  const unsafe = callsOf('POST', ['unavailable', 'reset']);
+  const unsafe = callsOf('POST', ['unavailable', 'reset', 'redirect-limited', 'redirect-refused']);
   const results = await Promise.all([
     baseline.then((before) => (before.get('GET /healthy')?.isCompleted ? [] : [`${target}: the defaults did not run`])),
     compare({ operation: 'GET /stock' }, hasBuiltInRetries ? others : reads),

@@ -3,7 +3,11 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createServer as createHttp2Server } from 'node:http2';
 import type { AddressInfo, Server, Socket } from 'node:net';
+import { promisify } from 'node:util';
+import { Server as GrpcServer, type handleUnaryCall, ServerCredentials, type ServerOptions } from '@grpc/grpc-js';
 import { onTestFinished } from 'vitest';
+
+export const GRPC_PATH = '/shop.Orders/Place';
 
 export interface FailingServer {
   /** `host:port` */
@@ -36,6 +40,22 @@ export async function failingGrpcServer(): Promise<FailingServer> {
     stream.respond({ 'content-type': 'application/grpc', 'grpc-status': '14' }, { endStream: true });
   });
   return { address: await listen(server), arrivals };
+}
+
+/** A gRPC server that counts the runs of its handler. `respond` returns the message, or undefined to hang. */
+export async function countingGrpcServer(respond: () => Buffer | undefined, options: ServerOptions = {}) {
+  const server = new GrpcServer(options);
+  const asIs = (bytes: Buffer): Buffer => bytes;
+  const counts = { runs: 0 };
+  const handle: handleUnaryCall<Buffer, Buffer> = (_, done) => {
+    counts.runs++;
+    const message = respond();
+    if (message !== undefined) done(null, message);
+  };
+  server.register(GRPC_PATH, handle, asIs, asIs, 'unary');
+  onTestFinished(() => server.forceShutdown());
+  const port = await promisify(server.bindAsync.bind(server))('127.0.0.1:0', ServerCredentials.createInsecure());
+  return { address: `127.0.0.1:${port}`, counts };
 }
 
 async function listen(server: Server): Promise<string> {

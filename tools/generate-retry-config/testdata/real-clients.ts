@@ -4,12 +4,12 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ChannelOptions, Client, credentials } from '@grpc/grpc-js';
 import axios, { type AxiosInstance } from 'axios';
 import type { IPolicy } from 'cockatiel';
 import type { Got } from 'got';
 import { type Dispatcher, request } from 'undici';
-import { expect } from 'vitest';
 import { compile, runPython } from '../../../src/engines/retry/targets/testdata/run-snippet.ts';
 import type { Call, HttpClient } from './beside-defaults.ts';
 
@@ -73,9 +73,13 @@ for thread in threads: thread.join()
 export const callThroughNginx: HttpClient = (settings, address, calls) =>
   callUpstream(settings, Array.from({ length: 9 }, () => address), calls);
 
-/** Makes the calls in order. The servers keep their defaults, unless the settings tell the user to change them. */
-export async function callUpstream(settings: string, addresses: readonly string[], calls: readonly Call[]): Promise<void> {
-  const parameter = /^# Required: add (\S+) to every server/m.exec(settings)?.[1] ?? '';
+/**
+ * Makes the calls in order. The upstream keeps its defaults, unless the settings tell the user to change it.
+ * `inherited` has directives of the enclosing server.
+ */
+export async function callUpstream(settings: string, addresses: readonly string[], calls: readonly Call[], inherited = ''): Promise<void> {
+  const copy = /^# Required: .* add a copy: (.*)/m.exec(settings)?.[1] ?? '';
+  const servers = [...addresses.map((address) => `server ${address};`), ...addresses.map((address) => copy.replace('ADDRESS', address))];
   const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
   const socketPath = join(folder, 'listen');
   writeFileSync(
@@ -84,15 +88,15 @@ export async function callUpstream(settings: string, addresses: readonly string[
 http {
   access_log off;
   ${['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${name};`).join(' ')}
-  upstream failing { ${addresses.map((address) => `server ${address} ${parameter};`).join(' ')} }
-  server { listen unix:${socketPath}; location / { proxy_pass http://failing;\n${settings} } }
+  upstream failing { ${servers.join(' ')} }
+  server { listen unix:${socketPath}; ${inherited} location / { proxy_pass http://failing;\n${settings} } }
 }`,
   );
   const nginx = spawn('nginx', ['-p', folder, '-e', 'error.log', '-c', 'nginx.conf'], { stdio: 'inherit' });
   const exit = once(nginx, 'close');
   try {
     // NGINX writes its process id after it starts to listen.
-    await expect.poll(() => nginx.exitCode !== null || existsSync(join(folder, 'nginx.pid'))).toBe(true);
+    while (nginx.exitCode === null && !existsSync(join(folder, 'nginx.pid'))) await sleep(20);
     for (const [method, path] of calls)
       await axios({ method, url: `http://localhost${path}`, socketPath, validateStatus: null });
   } finally {
@@ -102,10 +106,10 @@ http {
   }
 }
 
-export async function callGrpcJs(settings: string, address: string, paths: readonly string[], options: ChannelOptions = {}): Promise<void> {
+export async function callGrpcJs(settings: string, address: string, paths: readonly string[], options: ChannelOptions = {}, timeoutMs = Infinity): Promise<void> {
   const client = new Client(address, credentials.createInsecure(), { 'grpc.service_config': settings, ...options });
   const asIs = (bytes: Buffer): Buffer => bytes;
-  for (const path of paths) await new Promise((done) => void client.makeUnaryRequest(path, asIs, asIs, Buffer.of(), done));
+  for (const path of paths) await new Promise((done) => void client.makeUnaryRequest(path, asIs, asIs, Buffer.of(), { deadline: Date.now() + timeoutMs }, done));
   client.close();
 }
 

@@ -45,6 +45,10 @@ const FAULTS: Readonly<Record<string, (state: State, response: ServerResponse) =
   slow: (state, response) => setTimeout(() => complete(state, response), SLOW_MS),
   hang: ({ arrivals }) => arrivals === 1,
   stuck: () => true,
+  // The server has executed the request, and then the target of its redirect fails.
+  'redirect-limited': (_, response) => response.writeHead(303, { location: '/always-limited' }).end(),
+  'redirect-refused': (_, response) => response.writeHead(303, { location: `http://${refusingAddress(response.req.headers.host ?? '')}/` }).end(),
+  'always-limited': (_, response) => response.writeHead(429).end(),
 };
 
 export async function startRecoveringServers(count: number): Promise<RecoveringServers> {
@@ -69,6 +73,18 @@ export async function startRecoveringServers(count: number): Promise<RecoveringS
       for (const server of servers) server.close().closeAllConnections();
     },
   };
+}
+
+/** Refuses connections: the running server at `address` holds the port, but listens on another loopback address. */
+export function refusingAddress(address: string): string {
+  return address.replace('127.0.0.1', '127.0.0.2');
+}
+
+/** Accepts requests, and never answers. */
+export async function startHangingServer(): Promise<{ readonly address: string; readonly stop: () => void }> {
+  const server = createServer(() => undefined).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  return { address: `127.0.0.1:${(server.address() as AddressInfo).port}`, stop: () => server.close().closeAllConnections() };
 }
 
 function limitUntil(untilMs: number, retryAfter: string, state: State, response: ServerResponse): boolean {

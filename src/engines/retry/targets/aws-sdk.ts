@@ -32,9 +32,14 @@ function isThrottlingOnly(retryOn: readonly RetryableError[]): boolean {
 
 /** The SDKs' built-in behavior. The waits are those after throttling if the policy retries nothing else. */
 function standardMode(retryOn: readonly RetryableError[]): Omit<DeclaredBehavior, 'content' | 'scope'> {
-  const baseMs = isThrottlingOnly(retryOn) ? THROTTLED_BASE_MS : BASE_MS;
+  const waitFrom = (baseMs: number) => (retry: number) => ({
+    minMs: 0,
+    maxMs: Math.min(CAP_MS, baseMs * 2 ** (retry - 1)),
+  });
   return {
-    wait: (retry) => ({ minMs: 0, maxMs: Math.min(CAP_MS, baseMs * 2 ** (retry - 1)) }),
+    wait: waitFrom(isThrottlingOnly(retryOn) ? THROTTLED_BASE_MS : BASE_MS),
+    throttledWait: waitFrom(THROTTLED_BASE_MS),
+    notes: [`After throttling, the backoff starts at ${THROTTLED_BASE_MS} ms instead of ${BASE_MS}.`],
     waitRule: 'uses the waits of standard mode, with full jitter',
     delayHeader: 'x-amz-retry-after',
     retryAfter: { kind: 'ignored' },

@@ -4,7 +4,7 @@
  */
 
 import { clientScope } from './built-in-retries.ts';
-import { formatList, isRetryableFunction } from './http-errors.ts';
+import { formatList, isRetryableFunction, NO_REDIRECT } from './http-errors.ts';
 import { defineTarget } from './target.ts';
 import { andBeforeDeadline, waitFunction } from './wait-function.ts';
 
@@ -44,6 +44,7 @@ axiosRetry(client, {
 });
 `,
       scope,
+      safeOnlyIf: NO_REDIRECT,
       advice,
       retryAfter: { kind: 'followed' },
       hasIdleTimeout: true,

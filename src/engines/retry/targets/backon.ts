@@ -2,6 +2,7 @@
  * backon 1: jitter adds up to 100% of the backoff, even beyond the maximum delay. The minimum and maximum delays are
  * scaled so that the mean matches the policy.
  */
+import { NO_REDIRECT } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { rustBeforeDeadline, rustFloat, rustPredicate, rustRetryAfter } from './rust-snippets.ts';
 import { WRAPPER_SCOPE } from './scope.ts';
@@ -54,6 +55,7 @@ pub async fn get(client: &reqwest::Client, url: &str) -> reqwest::Result<reqwest
 }
 `,
       scope: WRAPPER_SCOPE,
+      safeOnlyIf: NO_REDIRECT,
       retryAfter: { kind: 'followed' },
       wait: (retry) => {
         const backoffMs = Math.min(capUs, firstUs * multiplier ** (retry - 1)) / 1000;

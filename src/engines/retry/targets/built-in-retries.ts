@@ -21,13 +21,13 @@ const MAX_DELAY_MS = 30_000;
 export function withBuiltInRetries(policy: RetryPolicy, builtIn: BuiltInRetries): RetryPolicy {
   const { attempts, firstWaitMs, retriesServerErrors } = builtIn;
   const extendsWaits = policy.hasDefaultBackoff && policy.deadlineMs === undefined && firstWaitMs !== undefined;
-  const addsErrors = policy.hasDefaultErrors && retriesServerErrors && !policy.retryOn.includes('server_error');
+  const addsErrors = policy.hasDefaultErrors && retriesServerErrors && policy.retryOn.includes('unavailable');
   return {
     ...policy,
     ...(policy.hasDefaultAttempts && { maxAttempts: Math.max(policy.maxAttempts, attempts) }),
     // The shortest wait with jitter equals the built-in wait.
     ...(extendsWaits && { initialDelayMs: Math.round(firstWaitMs / (1 - policy.jitter)), maxDelayMs: MAX_DELAY_MS }),
-    ...(addsErrors && { retryOn: [...policy.retryOn, 'server_error'] }),
+    ...(addsErrors && { retryOn: [...new Set([...policy.retryOn, 'server_error' as const])] }),
   };
 }
 

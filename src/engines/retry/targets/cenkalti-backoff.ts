@@ -25,6 +25,7 @@ export const CENKALTI_BACKOFF = defineTarget(
     name: 'cenkalti-backoff',
     title: 'cenkalti/backoff',
     format: 'go',
+    zeroAttempts: 'unlimited',
     waitsRelease: 'cenkalti/backoff 5',
     validatedBy: 'backoff 5.0, run against a failing server',
   },
@@ -37,12 +38,16 @@ export const CENKALTI_BACKOFF = defineTarget(
     const capMs = maxDelayMs * mean;
     const intervalMs = (retry: number): number => Math.min(capMs, firstMs * multiplier ** (retry - 1));
     const errors = goErrorFunction(retryOn, scope);
+    const clientFields = [
+      ...(attemptTimeoutMs === undefined ? [] : [`Timeout: ${goDuration(attemptTimeoutMs)}`]),
+      ...(errors.guardsRedirects ? ['Transport: redirectGuard{http.DefaultTransport}'] : []),
+    ];
     return {
       content: `package resilience
 
 ${goImports(['context', 'fmt', 'net/http', 'strconv', 'time', ...errors.imports], 'github.com/cenkalti/backoff/v5')}
 
-var client = &http.Client{${attemptTimeoutMs === undefined ? '' : `Timeout: ${goDuration(attemptTimeoutMs)}`}}
+var client = &http.Client{${clientFields.join(', ')}}
 
 // Do sends a request with retries. It calls newRequest for each attempt, because a body can be read only once.
 func Do(ctx context.Context, newRequest func(context.Context) (*http.Request, error)) (*http.Response, error) {

@@ -2,7 +2,7 @@
  * cockatiel 3 and 4: `maxAttempts` counts retries, and its backoffs ignore `exponent`. Timeouts are separate policies
  * outside and inside the retry policy. In version 3.2, `isTaskCancelledError` does not recognize a timeout.
  */
-import { IS_RETRYABLE_CAVEAT, isRetryableFunction } from './http-errors.ts';
+import { IS_RETRYABLE_CAVEAT, isRetryableFunction, NO_REDIRECT } from './http-errors.ts';
 import { WRAPPER_SCOPE } from './scope.ts';
 import { defineTarget } from './target.ts';
 import { andBeforeDeadline, RETRY_AFTER_FUNCTION, waitFunction } from './wait-function.ts';
@@ -55,6 +55,7 @@ export const resilience = wrap(
 // await resilience.execute(({ signal }) => fetch(url, { signal }));
 `,
       scope: WRAPPER_SCOPE,
+      safeOnlyIf: NO_REDIRECT,
       retryAfter: { kind: 'followed' },
       attemptConditions:
         deadlineMs === undefined

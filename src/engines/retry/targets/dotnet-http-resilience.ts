@@ -16,7 +16,7 @@ import {
   csharpTimeout,
   csharpWait,
 } from './csharp-snippets.ts';
-import { httpErrors } from './http-errors.ts';
+import { httpErrors, NO_REDIRECT } from './http-errors.ts';
 import type { MethodScope } from './scope.ts';
 import { defineTarget } from './target.ts';
 import { computedWaits } from './wait-function.ts';
@@ -70,6 +70,7 @@ public static class Resilience
 ${csharpWait(policy)}}
 `,
       scope,
+      safeOnlyIf: NO_REDIRECT,
       retryAfter: { kind: 'followed' },
       ...computedWaits(policy),
       defaultMaxDelayMs: Infinity,

@@ -8,7 +8,7 @@ import type { RetryPolicy } from '../policy.ts';
 import { seconds } from './durations.ts';
 import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
-import { PROXY_CONDITIONS, proxyBudget } from './proxy-retry-on.ts';
+import { PROXY_CONDITIONS, proxyBudget, proxySafety } from './proxy-retry-on.ts';
 import { type RouteMatch, routeScope, unrestrictedScope } from './scope.ts';
 import { defineTarget } from './target.ts';
 
@@ -67,6 +67,7 @@ circuit_breakers:
       timeouts: { deadlineMs: routeTimeoutMs(policy) },
       hasDefaultBudget: true,
       limits: ['attemptTimeoutMs', 'deadlineMs', 'retryBudget', 'hedgeAfterMs'],
+      safeOnlyIf: proxySafety(policy, name),
       retriedErrors: effectiveErrors(PROXY_CONDITIONS, retryOn),
       notes: notes(policy),
     };

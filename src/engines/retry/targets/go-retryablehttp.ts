@@ -42,7 +42,7 @@ func NewClient() *retryablehttp.Client {
 	client.RetryWaitMin = ${goDuration(initialDelayMs)}
 	client.RetryWaitMax = ${goDuration(maxDelayMs)}
 	client.Backoff = wait
-${attemptTimeoutMs === undefined ? '' : `	client.HTTPClient.Timeout = ${goDuration(attemptTimeoutMs)} // per attempt\n`}	client.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
+${errors.guardsRedirects ? '	client.HTTPClient.Transport = redirectGuard{client.HTTPClient.Transport}\n' : ''}${attemptTimeoutMs === undefined ? '' : `	client.HTTPClient.Timeout = ${goDuration(attemptTimeoutMs)} // per attempt\n`}	client.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
 		if ctx.Err() != nil {
 			return false, ctx.Err()
 		}

@@ -1,5 +1,5 @@
 /** Go snippets shared by the Go targets: the retry predicate, imports and durations. */
-import type { RetryableError } from '../policy.ts';
+import { mayHaveTakenEffect, type RetryableError } from '../policy.ts';
 import { type ErrorNames, namesOf } from './error-names.ts';
 import { quotedItems, statusCodes } from './http-errors.ts';
 import type { MethodScope } from './scope.ts';
@@ -10,12 +10,26 @@ const CONDITIONS: ErrorNames = {
   connection_reset: ['errors.Is(err, syscall.ECONNRESET) || errors.Is(err, io.EOF)'],
 };
 
+const REDIRECT_GUARD = `// redirectGuard keeps isRetryable from matching an error after a redirect, because the first request may have taken effect.
+type redirectGuard struct{ http.RoundTripper }
+
+func (guard redirectGuard) RoundTrip(request *http.Request) (*http.Response, error) {
+	response, err := guard.RoundTripper.RoundTrip(request)
+	if err != nil && request.Response != nil {
+		return nil, fmt.Errorf("after a redirect: %v", err)
+	}
+	return response, err
+}`;
+
+/** If `guardsRedirects`, the client must wrap its transport in `redirectGuard`. */
 export function goErrorFunction(
   errors: readonly RetryableError[],
   { methods }: MethodScope,
-): { source: string; imports: string[] } {
+): { source: string; imports: string[]; guardsRedirects: boolean } {
   const conditions = namesOf(CONDITIONS, errors);
   const statuses = statusCodes(errors);
+  const guardsRedirects = errors.length > 0 && !errors.some(mayHaveTakenEffect);
+  const onStatus = guardsRedirects ? 'response.Request.Response == nil // not after a redirect' : 'true';
   const source = `func isRetryable(method string, response *http.Response, err error) bool {
 	if !slices.Contains([]string{${quotedItems(methods)}}, method) {
 		return false
@@ -23,10 +37,10 @@ export function goErrorFunction(
 	if err != nil {
 		return ${conditions.join(' ||\n\t\t\t') || 'false'}
 	}
-	${statuses.length === 0 ? 'return false' : `switch response.StatusCode {\n\tcase ${statuses.join(', ')}:\n\t\treturn true\n\t}\n\treturn false`}
-}`;
-  const imports = ['context', 'errors', 'io', 'os', 'slices', 'syscall'].filter((name) => source.includes(`${name}.`));
-  return { source, imports };
+	${statuses.length === 0 ? 'return false' : `switch response.StatusCode {\n\tcase ${statuses.join(', ')}:\n\t\treturn ${onStatus}\n\t}\n\treturn false`}
+}${guardsRedirects ? `\n\n${REDIRECT_GUARD}` : ''}`;
+  const packages = ['context', 'errors', 'fmt', 'io', 'os', 'slices', 'syscall'];
+  return { source, imports: packages.filter((name) => source.includes(`${name}.`)), guardsRedirects };
 }
 
 export function goImports(standardPackages: readonly string[], module: string): string {

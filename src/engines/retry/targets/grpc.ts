@@ -31,6 +31,10 @@ const STATUS: ErrorNames = {
   conflict: ['ABORTED'],
 };
 
+/** https://grpc.github.io/grpc/core/md_doc_statuscodes.html lists the cases in which the libraries return it. */
+export const EXHAUSTED_BEFORE_EFFECT =
+  'RESOURCE_EXHAUSTED never follows the effect, as it does for a response above the size limit';
+
 export const GRPC = defineTarget(
   {
     name: 'grpc',
@@ -58,6 +62,7 @@ export const GRPC = defineTarget(
       content: formatJson(config),
       attempts: retries ? Math.min(attemptsMax, policy.maxAttempts) : 1,
       scope: scopeOf(name),
+      safeOnlyIf: policy.retryOn.includes('rate_limited') ? EXHAUSTED_BEFORE_EFFECT : undefined,
       delayHeader: 'grpc-retry-pushback-ms',
       ...waits(policy),
       timeouts: { attemptTimeoutMs: Infinity },

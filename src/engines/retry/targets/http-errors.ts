@@ -60,3 +60,6 @@ export function quotedItems(items: readonly string[]): string {
 export function formatList(items: readonly (string | number)[]): string {
   return `[${items.map((item) => (typeof item === 'string' ? `'${item}'` : item)).join(', ')}]`;
 }
+
+/** For retries around a client that follows redirects, if the generated code cannot see that it did. */
+export const NO_REDIRECT = 'the client follows no redirect, which can fail after the request took effect';

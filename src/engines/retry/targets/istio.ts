@@ -11,7 +11,7 @@ import type { RetryBudget } from '../policy.ts';
 import { seconds } from './durations.ts';
 import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
-import { PROXY_CONDITIONS, proxyBudget } from './proxy-retry-on.ts';
+import { PROXY_CONDITIONS, proxyBudget, proxySafety } from './proxy-retry-on.ts';
 import { HOST, nameOrPlaceholder, resourceName } from './resource-name.ts';
 import { routeScope } from './scope.ts';
 import { defineTarget } from './target.ts';
@@ -24,6 +24,7 @@ export const ISTIO = defineTarget(
     name: 'istio',
     title: 'Istio',
     format: 'yaml',
+    zeroAttempts: 'no retries',
     waitsRelease: 'Istio 1.31',
     validatedBy: "Istio 1.31's protobuf definitions",
     requiresIntegerMs: true,
@@ -66,7 +67,14 @@ ${
       waitRule: 'always uses full jitter over a backoff that doubles up to 10 times the initial delay',
       retryAfter: { kind: 'ignored' },
       limits: ['attemptTimeoutMs', 'deadlineMs', 'retryBudget'],
+      safeOnlyIf: proxySafety(policy, name),
       retriedErrors: effectiveErrors(PROXY_CONDITIONS, retryOn),
+      caveats:
+        maxAttempts === 1 || retryOn.includes('connect_failure')
+          ? []
+          : [
+              'These conditions replace those of the mesh: add connect_failure to retry_on to keep its retry of a refused connection.',
+            ],
       notes: [
         ...hostNotes,
         'retryBudget requires Istio 1.27 and backoff requires 1.26: omit them on older versions.',

@@ -1,9 +1,11 @@
 /**
- * NGINX location block: the next upstream server is tried immediately, and each server at most once. A POST that has
- * reached a server is resent only with `non_idempotent`.
+ * NGINX location block: the next upstream server is tried immediately, and each server line at most once. A POST that
+ * has reached a server is resent only with `non_idempotent`.
  *
  * Every timeout and every retried status counts against the server's `max_fails`, which defaults to 1 and cannot be set
- * in a location: https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_next_upstream.
+ * in a location: https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_next_upstream. A few bad requests can
+ * thus disable all servers. Turning that count off would keep a dead server in rotation, so each server is listed again
+ * as a backup, which NGINX uses only while all the others are disabled.
  */
 import { isIdempotentByName } from '../idempotency.ts';
 import { IDEMPOTENT_METHODS, isIdempotentMethod } from '../operation-name.ts';
@@ -25,8 +27,13 @@ const CONDITIONS: ErrorNames = {
 const DEFAULT_CONDITIONS = ['error', 'timeout'];
 const PHASES = ['connect', 'send', 'read'];
 
-const MAX_FAILS_ADVICE =
-  'Add max_fails=0 to every upstream server: otherwise a few failing requests make all others fail with 502 for 10 s.';
+const BACKUP_PARAMETERS = 'backup max_fails=0';
+const BACKUP_ADVICE =
+  'Repeat each server line of the upstream as a backup, as the settings show: otherwise a few failing requests can disable all servers for 10 s.';
+const BACKUP_NOTE =
+  'NGINX allows no backup with hash, ip_hash or random. There, raise max_fails instead: a dead server then fails that many attempts before NGINX skips it.';
+const SERVER_DOWN_CAVEAT =
+  'While a server is down, one request fails every 10 s, which the default retries would complete';
 const STATUS_NOTE =
   'A status is retried only if retry_on lists it, because it then counts against max_fails and can disable healthy servers.';
 
@@ -38,6 +45,8 @@ export const NGINX = defineTarget(
     name: 'nginx',
     title: 'NGINX',
     format: 'nginx',
+    zeroAttempts: 'unlimited',
+    hasSingleAttemptCaveats: true,
     validatedBy: 'NGINX 1.22, run against failing servers',
     requiresIntegerMs: true,
   },
@@ -58,7 +67,9 @@ export const NGINX = defineTarget(
     ];
     const lines = [
       '# Add next to proxy_pass; requires an upstream with several servers',
-      ...(addsFailures ? ['# Required: add max_fails=0 to every server line of that upstream'] : []),
+      ...(addsFailures
+        ? [`# Required: keep each server line of that upstream, and add a copy: server ADDRESS ${BACKUP_PARAMETERS};`]
+        : []),
       ...(maxAttempts === 1 ? ['proxy_next_upstream off;'] : retries),
       ...(attemptTimeoutMs === undefined ? [] : PHASES.map((phase) => `proxy_${phase}_timeout ${attemptTimeoutMs}ms;`)),
     ];
@@ -75,21 +86,25 @@ export const NGINX = defineTarget(
       triesEachServer: hasDefaultAttempts && maxAttempts > 1,
       attemptConditions: hasDefaultAttempts
         ? []
-        : [`NGINX needs ${maxAttempts} upstream servers for ${maxAttempts} attempts.`],
-      ...(addsFailures && { advice: MAX_FAILS_ADVICE, prerequisite: 'max_fails=0' }),
-      caveats:
-        maxAttempts === 1 || conditions.includes('error')
-          ? []
-          : [
-              'These conditions replace the default, error timeout, so a request to a server that is down is no longer retried: add connect_failure to retry_on.',
-            ],
-      notes: hasDefaultErrors && keepsConditions && maxAttempts > 1 ? [STATUS_NOTE] : [],
+        : [`NGINX needs ${maxAttempts} server lines for ${maxAttempts} attempts.`],
+      ...(addsFailures && { advice: BACKUP_ADVICE, prerequisite: 'backup servers' }),
+      caveats: serverDownCaveats(maxAttempts, conditions),
+      notes: [
+        ...(hasDefaultErrors && keepsConditions && maxAttempts > 1 ? [STATUS_NOTE] : []),
+        ...(addsFailures ? [BACKUP_NOTE] : []),
+      ],
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       deadlineLetsAttemptsHang: true,
       retriedErrors: keepsConditions ? effectiveErrors(CONDITIONS, retryOn) : nonIdempotentRetries(name, retryOn),
     };
   },
 );
+
+/** The default conditions pass on a request that a server refuses. */
+function serverDownCaveats(attempts: number, conditions: readonly string[]): string[] {
+  if (attempts === 1) return [`${SERVER_DOWN_CAVEAT}.`];
+  return conditions.includes('error') ? [] : [`${SERVER_DOWN_CAVEAT}: add connect_failure to retry_on.`];
+}
 
 function isStatus(error: RetryableError): boolean {
   return statusCodes([error]).length > 0;

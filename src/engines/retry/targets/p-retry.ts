@@ -2,7 +2,7 @@
  * p-retry 7: a wait is 1 to 2 times the backoff, then capped at `maxTimeout`. `minTimeout` is scaled so that the mean
  * matches the policy.
  */
-import { IS_RETRYABLE_CAVEAT, isRetryableFunction } from './http-errors.ts';
+import { IS_RETRYABLE_CAVEAT, isRetryableFunction, NO_REDIRECT } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { WRAPPER_SCOPE } from './scope.ts';
 import { defineTarget } from './target.ts';
@@ -53,6 +53,7 @@ ${deadlineMs === undefined ? '' : deadlineCheck}  return pRetry(attempt, {
 }
 `,
       scope: WRAPPER_SCOPE,
+      safeOnlyIf: NO_REDIRECT,
       retryAfter: { kind: 'followed' },
       wait: (retry) => {
         const backoffMs = minTimeout * multiplier ** (retry - 1);

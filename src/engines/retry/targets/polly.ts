@@ -11,7 +11,7 @@ import {
   csharpTimeout,
   csharpWait,
 } from './csharp-snippets.ts';
-import { httpErrors } from './http-errors.ts';
+import { httpErrors, NO_REDIRECT } from './http-errors.ts';
 import { WRAPPER_SCOPE } from './scope.ts';
 import { defineTarget } from './target.ts';
 import { computedWaits } from './wait-function.ts';
@@ -46,6 +46,7 @@ ${deadlineMs === undefined ? '' : `        .AddTimeout(${csharpTimeout(deadlineM
 ${csharpWait(policy)}}
 `,
       scope: WRAPPER_SCOPE,
+      safeOnlyIf: NO_REDIRECT,
       ...computedWaits(policy),
       defaultMaxDelayMs: Infinity,
       retryAfter: { kind: 'followed' },

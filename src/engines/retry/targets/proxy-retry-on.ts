@@ -1,6 +1,8 @@
 /** Settings shared by Envoy and Istio: the `retry_on` conditions for each kind of error, and the retry budget. */
+import { grpcPathOf, httpMethodOf } from '../operation-name.ts';
 import type { RetryPolicy } from '../policy.ts';
 import type { ErrorNames } from './error-names.ts';
+import { EXHAUSTED_BEFORE_EFFECT } from './grpc.ts';
 
 /** `reset` covers any attempt without a response, so connection resets and timeouts are indistinguishable. */
 export const PROXY_CONDITIONS: ErrorNames = {
@@ -11,6 +13,12 @@ export const PROXY_CONDITIONS: ErrorNames = {
   rate_limited: ['resource-exhausted'],
   server_error: ['internal'],
 };
+
+/** `resource-exhausted` matches only gRPC responses, which a plain HTTP operation does not get. */
+export function proxySafety({ retryOn }: RetryPolicy, operation: string): string | undefined {
+  const mayBeGrpc = grpcPathOf(operation) !== undefined || httpMethodOf(operation) === undefined;
+  return mayBeGrpc && retryOn.includes('rate_limited') ? EXHAUSTED_BEFORE_EFFECT : undefined;
+}
 
 /** The share of active requests that may be retries. Without a budget, a cluster allows only 3 concurrent retries. */
 export function proxyBudget(budget: RetryPolicy['retryBudget']): {

@@ -2,7 +2,7 @@
  * Python snippets for the requests library: its exceptions for each kind of error, the retry predicate and the wait
  * function.
  */
-import type { RetryableError, RetryPolicy } from '../policy.ts';
+import { mayHaveTakenEffect, type RetryableError, type RetryPolicy } from '../policy.ts';
 import { type ErrorNames, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
@@ -27,11 +27,14 @@ export const PYTHON_PREDICATE_CAVEAT =
   'is_retryable expects the exceptions of requests, and a call to raise_for_status(): for other code, list the exceptions that it raises.';
 
 export function pythonPredicate(errors: readonly RetryableError[]): string {
+  const redirectCheck = errors.some(mayHaveTakenEffect)
+    ? ''
+    : ' and not response.history  # a redirect can follow a request that took effect';
   return `def is_retryable(error: BaseException) -> bool:
     """Expects the call to use response.raise_for_status()."""
     response = getattr(error, "response", None)
     if response is not None:
-        return response.status_code in [${statusCodes(errors).join(', ')}]
+        return response.status_code in [${statusCodes(errors).join(', ')}]${redirectCheck}
     return isinstance(error, ${pythonTuple(namesOf(PYTHON_EXCEPTIONS, errors))})`;
 }
 

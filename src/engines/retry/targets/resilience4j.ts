@@ -4,6 +4,7 @@
  */
 
 import { effectiveErrors, namesOf } from './error-names.ts';
+import { NO_REDIRECT } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { resourceName } from './resource-name.ts';
 import { WRAPPER_SCOPE } from './scope.ts';
@@ -43,6 +44,7 @@ ${namesOf(SPRING_EXCEPTIONS, retryOn)
   .map((exception) => `          - ${exception}\n`)
   .join('')}`,
       scope: WRAPPER_SCOPE,
+      safeOnlyIf: NO_REDIRECT,
       retryAfter: { kind: 'ignored' },
       wait: (retry) => {
         const backoffMs = firstMs * multiplier ** (retry - 1);

@@ -12,7 +12,7 @@ export interface TargetOperation {
   readonly isIdempotent: boolean;
   /** Neither the caller nor an HTTP method says whether the operation is idempotent, so `isIdempotent` is false. */
   readonly isIdempotencyUnknown?: boolean;
-  /** Idempotency is unknown and the caller chose the errors or a hedge, so the policy applies as requested. */
+  /** Idempotency is unknown and the caller chose an ambiguous error or a hedge, so the policy applies as requested. */
   readonly keepsRequestedRetries?: boolean;
 }
 

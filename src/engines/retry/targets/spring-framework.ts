@@ -3,6 +3,7 @@
  * no wait is shorter than the initial delay. An empty `includes` matches every exception.
  */
 import { effectiveErrors, namesOf } from './error-names.ts';
+import { NO_REDIRECT } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { WRAPPER_SCOPE } from './scope.ts';
 import { SPRING_CAVEATS, SPRING_EXCEPTIONS } from './spring-exceptions.ts';
@@ -55,6 +56,7 @@ ${deadlineMs === undefined ? '' : `      .timeout(Duration.ofMillis(${deadlineMs
 }
 `,
       scope: WRAPPER_SCOPE,
+      safeOnlyIf: NO_REDIRECT,
       retryAfter: { kind: 'ignored' },
       wait: (retry) => {
         const backoffMs = Math.min(capMs, delayMs * multiplier ** (retry - 1));

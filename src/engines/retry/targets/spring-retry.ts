@@ -3,6 +3,7 @@
  * multiplier. An empty `retryFor` matches every exception.
  */
 import { effectiveErrors, namesOf } from './error-names.ts';
+import { NO_REDIRECT } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { WRAPPER_SCOPE } from './scope.ts';
 import { SPRING_CAVEATS, SPRING_EXCEPTIONS } from './spring-exceptions.ts';
@@ -42,6 +43,7 @@ import org.springframework.retry.annotation.Retryable;
 public @interface WithRetries {}
 `,
       scope: WRAPPER_SCOPE,
+      safeOnlyIf: NO_REDIRECT,
       retryAfter: { kind: 'ignored' },
       wait: (retry) => {
         const backoffMs = Math.min(maxDelayMs, delayMs * multiplier ** (retry - 1));

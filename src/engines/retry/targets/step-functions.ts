@@ -32,6 +32,7 @@ export const STEP_FUNCTIONS = defineTarget(
     name: 'step-functions',
     title: 'Step Functions',
     format: 'json',
+    zeroAttempts: 'no retries',
     validatedBy: 'asl-validator 4.0, plus checks for the rules that it omits',
   },
   (policy, { name }) => {

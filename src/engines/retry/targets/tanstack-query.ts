@@ -1,5 +1,5 @@
 /** TanStack Query 5: `retry` and `retryDelay` receive the number of earlier failures, so the first retry is 0. */
-import { IS_RETRYABLE_CAVEAT, isRetryableFunction } from './http-errors.ts';
+import { IS_RETRYABLE_CAVEAT, isRetryableFunction, NO_REDIRECT } from './http-errors.ts';
 import { unrestrictedScope } from './scope.ts';
 import { defineTarget } from './target.ts';
 import { andBeforeDeadline, RETRY_AFTER_FUNCTION, waitFunction } from './wait-function.ts';
@@ -29,6 +29,7 @@ export const RETRIES = {
 };
 `,
       scope: unrestrictedScope('every query or mutation that has them'),
+      safeOnlyIf: NO_REDIRECT,
       ...waits,
       retryAfter: { kind: 'followed' },
       defaultMaxDelayMs: 30_000,

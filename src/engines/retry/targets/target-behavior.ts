@@ -10,7 +10,7 @@ export interface TargetBehavior {
   readonly attempts: number;
   /** `content` sets no attempt limit. */
   readonly isUnlimited?: boolean;
-  /** The number of servers limits the attempts, and `attempts` assumes as many servers. */
+  /** The server lines of the upstream limit the attempts, and `attempts` assumes as many lines. */
   readonly triesEachServer?: boolean;
   /** A source of repeated executions that `attempts` does not limit. */
   readonly redelivery?: Redelivery | undefined;
@@ -18,11 +18,15 @@ export interface TargetBehavior {
   readonly advice?: Text | undefined;
   /** The setting, named in `advice`, without which `content` harms other requests. */
   readonly prerequisite?: string | undefined;
+  /** A clause. Unless it is true, an error that counts as unambiguous can follow the effect of the operation. */
+  readonly safeOnlyIf?: string | undefined;
   /** The longest total wait of a call that starts during an outage, if reconnection makes it exceed the backoff. */
   readonly outageWaitMs?: number;
   /** The conditions under which the target makes another number of attempts. The summary states them. */
   readonly attemptConditions?: readonly string[];
   readonly wait: (retry: number) => WaitRange;
+  /** The longer wait after rate limiting, if the target has one. It bounds the call. */
+  readonly throttledWait?: (retry: number) => WaitRange;
   /**
    * Describes the target's backoff, as a predicate that follows its name. Reported if the waits differ from the policy.
    */

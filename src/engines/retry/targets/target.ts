@@ -6,7 +6,13 @@
 
 import { defined } from '../../../kernel/defined.ts';
 import { spellText } from '../../../kernel/text.ts';
-import { mayHaveTakenEffect, type RetryableError, type RetryPolicy, withImpliedErrors } from '../policy.ts';
+import {
+  DEFAULT_POLICY,
+  mayHaveTakenEffect,
+  type RetryableError,
+  type RetryPolicy,
+  withImpliedErrors,
+} from '../policy.ts';
 import type { WaitRange } from '../wait-range.ts';
 import { type BuiltInRetries, withBuiltInRetries } from './built-in-retries.ts';
 import { retryDifferences, timingDifferences } from './differences.ts';
@@ -48,12 +54,14 @@ export interface TargetDescription {
   readonly defaultAttempts?: Pick<RetryPolicy, 'maxAttempts' | 'isUnlimited'>;
   readonly defaultBackoff?: Partial<Pick<RetryPolicy, 'initialDelayMs' | 'maxDelayMs' | 'jitterMode'>>;
   readonly builtInRetries?: BuiltInRetries;
+  /** The meaning of 0 in the target's own setting for the attempts. */
+  readonly zeroAttempts?: 'unlimited' | 'no retries';
 }
 
 export interface EmittedConfig
   extends Pick<
     TargetBehavior,
-    'redelivery' | 'advice' | 'prerequisite' | 'outageWaitMs' | 'retryAfter' | 'triesEachServer'
+    'redelivery' | 'advice' | 'prerequisite' | 'safeOnlyIf' | 'outageWaitMs' | 'retryAfter' | 'triesEachServer'
   > {
   readonly content: string;
   readonly scope: RetryScope;
@@ -96,17 +104,22 @@ export function defineTarget(
   return {
     ...description,
     emit: (requested, operation) => {
-      const policy = withClientDefaults(requested, description);
+      const keepsRetries =
+        operation.isIdempotent ||
+        description.deduplicatesRetries === true ||
+        (operation.isIdempotencyUnknown === true && description.defaultAttempts !== undefined);
+      // A client that keeps its own retries does not narrow them to the default errors of this operation.
+      const widens = keepsRetries && !operation.isIdempotent && requested.hasDefaultErrors;
+      const policy = withClientDefaults(
+        widens ? { ...requested, retryOn: DEFAULT_POLICY.retryOn } : requested,
+        description,
+      );
       const behaviorFor = (each: RetryPolicy): TargetBehavior => {
         const retryOn = withImpliedErrors(each.retryOn);
         const isUnlimited = each.isUnlimited === true && each.maxAttempts > 1;
         const defaults = { attempts: each.maxAttempts, limits: [], retriedErrors: httpErrors(retryOn), notes: [] };
         return { ...defaults, ...configure({ ...each, retryOn, isUnlimited }, operation) };
       };
-      const keepsRetries =
-        operation.isIdempotent ||
-        description.deduplicatesRetries === true ||
-        (operation.isIdempotencyUnknown === true && description.defaultAttempts !== undefined);
       const exact = keepsRetries ? policy : withoutAmbiguousRetries(policy, operation, behaviorFor);
       const safe = description.requiresIntegerMs ? roundToIntegerMs(exact) : exact;
       const behavior = withRetriedHeaders(safe, behaviorOf(safe, behaviorFor));
@@ -122,12 +135,15 @@ export function defineTarget(
         retryAfter,
         triesEachServer,
       } = behavior;
+      const isRestricted = !keepsRetries && attempts > 1 && !retriedErrors.some(mayHaveTakenEffect);
+      const safeOnlyIf = isRestricted ? behavior.safeOnlyIf : undefined;
       const warnings = [
         ...describeOmissions(description.title, policy, safe, retriedErrors),
         ...retryDifferences(description.title, safe, behavior),
         ...(policy.hedgeAfterMs === safe.hedgeAfterMs ? [] : [`Omitted: hedging, ${NOT_IDEMPOTENT}`]),
         ...timingDifferences(description.title, safe, behavior),
         ...attemptConditions,
+        ...(safeOnlyIf === undefined ? [] : [`These retries are safe only if ${safeOnlyIf}.`]),
         ...waitNotes(description, behavior),
         ...(advice === undefined ? [] : [spellText(advice)]),
         ...caveats,
@@ -149,7 +165,7 @@ export function defineTarget(
         hasDeadline: limits.includes('deadlineMs'),
         hedges: safe.hedgeAfterMs !== undefined && limits.includes('hedgeAfterMs'),
         caveats,
-        ...defined({ redelivery, advice, prerequisite, outageWaitMs, retryAfter, triesEachServer }),
+        ...defined({ redelivery, advice, prerequisite, safeOnlyIf, outageWaitMs, retryAfter, triesEachServer }),
         warnings,
       };
     },
@@ -183,7 +199,8 @@ function waitNotes({ waitsRelease }: TargetDescription, { attempts, delayHeader 
 
 /** Only the limits that the target enforces bound a call. */
 function longestCall(policy: RetryPolicy, behavior: TargetBehavior): Pick<EmittedConfig, 'longestMs' | 'overruns'> {
-  const { attempts, wait, limits, timeouts, deadlineLetsAttemptsHang, delayHeader, hasIdleTimeout } = behavior;
+  const { attempts, limits, timeouts, deadlineLetsAttemptsHang, delayHeader, hasIdleTimeout } = behavior;
+  const { throttledWait: wait = behavior.wait } = behavior;
   const enforced = (limit: 'attemptTimeoutMs' | 'deadlineMs'): number =>
     timeouts?.[limit] ?? (limits.includes(limit) ? policy[limit] : undefined) ?? Infinity;
   const attemptMs = enforced('attemptTimeoutMs');
@@ -194,7 +211,7 @@ function longestCall(policy: RetryPolicy, behavior: TargetBehavior): Pick<Emitte
   const overruns = [
     ...(delayHeader === undefined ? [] : [`the ${delayHeader} header extends a wait`]),
     ...(hasIdleTimeout ? ['a response keeps streaming'] : []),
-    ...(behavior.triesEachServer ? [`there are more than ${attempts} servers`] : []),
+    ...(behavior.triesEachServer ? [`the upstream has more than ${attempts} server lines`] : []),
   ];
   return { longestMs, overruns };
 }
@@ -230,7 +247,8 @@ function withoutAmbiguousRetries(
   );
   const retriesSomething = retryOn.some((error) => behaviorFor({ ...unhedged, retryOn }).retriedErrors.includes(error));
   if (retriesSomething) return { ...unhedged, retryOn };
-  const fallback = policy.retryOn.filter((error) => error === 'unavailable' || !mayHaveTakenEffect(error));
+  const wanted = policy.hasDefaultErrors ? DEFAULT_POLICY.retryOn : policy.retryOn;
+  const fallback = wanted.filter((error) => error === 'unavailable' || !mayHaveTakenEffect(error));
   return isIdempotencyUnknown === true && fallback.length > 0
     ? { ...unhedged, retryOn: fallback }
     : { ...unhedged, retryOn: [], maxAttempts: 1 };

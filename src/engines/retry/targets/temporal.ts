@@ -13,6 +13,7 @@ const ATTEMPT_TIMEOUT_MS = 600_000;
 const SERVER_DEFAULTS = {
   waitsRelease: 'Temporal 1.31',
   defaultAttempts: UNLIMITED_ATTEMPTS,
+  zeroAttempts: 'unlimited',
   defaultBackoff: { initialDelayMs: 1000, maxDelayMs: 100_000, jitterMode: 'none' },
 } as const;
 const READ_AHEAD_MS = 1000;

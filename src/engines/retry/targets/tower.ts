@@ -4,7 +4,7 @@
  */
 import type { RetryPolicy } from '../policy.ts';
 import { type ErrorNames, namesOf } from './error-names.ts';
-import { httpErrors, quotedItems, statusCodes } from './http-errors.ts';
+import { httpErrors, NO_REDIRECT, quotedItems, statusCodes } from './http-errors.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { rustBeforeDeadline, rustFloat, rustRetryAfter } from './rust-snippets.ts';
 import { type MethodScope, methodScope } from './scope.ts';
@@ -63,6 +63,7 @@ ${rustRetryAfter('http::HeaderMap')}
 
 ${policyImplementation(policy, scope)}`,
       scope,
+      safeOnlyIf: NO_REDIRECT,
       retryAfter: { kind: 'followed' },
       wait: (retry) => {
         const backoffMs = (firstUs * 2 ** (retry - 1)) / 1000;

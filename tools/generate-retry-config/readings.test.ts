@@ -5,18 +5,6 @@ import type { RetryReport } from './schema.ts';
 const { resultOf, failureOf } = toolCaller<RetryReport>('generate_retry_config');
 
 test.each<[object, string, unknown[]]>([
-  [{ max_attempts: 0 }, 'max_attempts', [1, -1]],
-  [{ max_attempts: 0, max_delay_ms: 60_000 }, 'max_attempts', [1, -1]],
-  [{ jitter: 25, initial_delay_ms: 500 }, 'jitter', [0.25, 0.05]],
-  [{ targets: ['Spring Boot'] }, 'targets', [['spring-retry'], ['spring-framework'], ['resilience4j']]],
-  [
-    { targets: ['got', 'k8s'] },
-    'targets',
-    [
-      ['got', 'kubernetes-job'],
-      ['got', 'gateway-api'],
-    ],
-  ],
   [{ operation: 'GET/POST /orders' }, 'operation', ['GET /orders', 'POST /orders']],
   [{ operation: 'GET /stock, POST /orders', targets: ['got'] }, 'operation', ['GET /stock', 'POST /orders']],
   [{ operation: 'shop.Stock.Get', targets: ['grpc-go'] }, 'operation', ['shop.Stock/Get', 'shop.Stock.Get/']],
@@ -30,12 +18,48 @@ test.each<[object, string, unknown[]]>([
   }
 });
 
+test.each<[object, object, string, unknown[]]>([
+  [{ max_attempts: 0 }, { policy: { max_attempts: 1 } }, 'max_attempts', [-1]],
+  [{ max_attempts: 0, max_delay_ms: 60_000 }, { policy: { max_attempts: 100 } }, 'max_attempts', [1]],
+  [{ max_attempts: 0, targets: ['temporal'] }, { policy: { max_attempts: 100 } }, 'max_attempts', [1]],
+  [
+    { max_attempts: 0, initial_delay_ms: 25, targets: ['istio'] },
+    { policy: { max_attempts: 1 } },
+    'max_attempts',
+    [-1],
+  ],
+  [{ jitter: 25, initial_delay_ms: 500 }, { policy: { jitter: 0.05 } }, 'jitter', [0.25]],
+  [
+    { targets: ['Spring Boot'] },
+    { configs: [{ target: 'spring-retry' }] },
+    'targets',
+    [['spring-framework'], ['resilience4j']],
+  ],
+  [{ targets: ['got', 'k8s'] }, { configs: [{}, { target: 'kubernetes-job' }] }, 'targets', [['got', 'gateway-api']]],
+])('%j gets one reading as a condition, and a working call for each other', async (input, fields, argument, values) => {
+  const result = await resultOf(input);
+  expect(result).toMatchObject({ ...fields, summary: expect.stringMatching(/is read as|Assumed: /) });
+  const calls = result.next_calls?.map((call) => call.arguments) ?? [];
+  expect(calls).toEqual(values.map((value) => ({ ...input, [argument]: value })));
+  for (const call of calls) expect((await resultOf(call)).next_calls).toBeUndefined();
+});
+
+test('unlimited attempts do not let the waits grow without a useful limit', async () => {
+  const { policy } = await resultOf({
+    max_attempts: 0,
+    initial_delay_ms: 1000,
+    jitter_mode: 'none',
+    targets: ['temporal'],
+  });
+  expect(policy.max_delay_ms).toBe(100_000);
+});
+
 test.each<[object, object]>([
   [{ jitter: 250, initial_delay_ms: 500 }, { policy: { jitter: 0.5 } }],
   [{ jitter: 25, initial_delay_ms: 100 }, { policy: { jitter: 0.25 } }],
   [{ jitter: 25, jitter_mode: 'full' }, { policy: { jitter_mode: 'full' } }],
   [{ operation: 'GET /methods/POST' }, { idempotency: { required: false } }],
-  [{ operation: 'GET-AND-INCREMENT' }, { idempotency: { required: true } }],
+  [{ operation: 'GET-AND-INCREMENT' }, { policy: { retry_on: ['connect_failure', 'rate_limited'] } }],
   [{ operation: 'GET, PUT /a', idempotent: true }, { idempotency: { required: false } }],
   [{ operation: 'Shop.Stock/Get', targets: ['grpc'] }, { configs: [{ content: expect.stringContaining('"Get"') }] }],
 ])('%j has one reading', async (input, result) => {
