@@ -35,15 +35,9 @@ import type { Evidence, NextCall } from '../../src/runtime/schemas/common-fields
 import { answerOf, diskNotes, NEGLIGIBLE_PER_DAY, otherCauseNotes } from './answer.ts';
 import { failoverChart, falseElectionChart } from './charts.ts';
 import { timeFailover, WRITE_P99_MS_ASSUMED } from './failover.ts';
-import { type CheckedTimeout, judgeRecommendation, judgeTimeout } from './judge-timeout.ts';
+import { type CheckedTimeout, isRejected, judgeRecommendation, judgeTimeout } from './judge-timeout.ts';
 import { interpretPause } from './pause.ts';
-import {
-  belowDefaultNotes,
-  type Recommendation,
-  recommendationFor,
-  recommendationFromInput,
-  UNMEASURED_NOTE,
-} from './recommendation.ts';
+import { belowDefaultNotes, type Recommendation, recommendationFor, UNMEASURED_NOTE } from './recommendation.ts';
 import type { TimeoutReport, TimeoutRequest, UnmodeledReport } from './schema.ts';
 import { findModel, findRelatedModel, isUnmodeled, otherTimeoutCalls } from './scope.ts';
 import { settingValuesOf } from './settings.ts';
@@ -226,9 +220,6 @@ function judgmentOf(
   const { election_timeout_min_ms: minMs, nodes } = request;
   const hasSettings = request.settings !== undefined;
   const settingMs = hasSettings ? configuredTimeoutMs(system, tuned.settings) : request.setting_ms;
-  if (request.node_timeouts_ms !== undefined) {
-    return { judgment: judgeDifference(request, tuned), recommendation: recommendationFromInput(tuned) };
-  }
   if (!hasTimeout(request)) {
     const outcome = judgeRecommendation(fitted);
     return {
@@ -245,7 +236,15 @@ function judgmentOf(
     hasSettings,
     recommended: recommended.ok ? recommended.value : tuned,
   };
-  return { judgment: judgeTimeout(checked), recommendation: recommendationFor(checked) };
+  const difference = judgeDifference(request, tuned);
+  const rejection = isRejected(checked) ? [judgeTimeout(checked).outcome] : [];
+  return {
+    judgment:
+      difference === undefined
+        ? judgeTimeout(checked)
+        : { ...difference, conditions: [...(difference.conditions ?? []), ...rejection] },
+    recommendation: recommendationFor(checked, nodes),
+  };
 }
 
 function hasTimeout(request: TimeoutRequest): boolean {

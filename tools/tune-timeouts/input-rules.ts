@@ -8,8 +8,7 @@ import { configuredTimeoutMs } from '../../src/engines/elections/tune.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { formatNumber } from '../../src/kernel/format.ts';
 import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
-import { suggestCall } from '../../src/kernel/suggested-call.ts';
-import { arg, joinText, text } from '../../src/kernel/text.ts';
+import { arg, text } from '../../src/kernel/text.ts';
 import type { TimeoutRequest } from './schema.ts';
 import { findModel, findNamedSetting, isTextbookRaft, scopeNotes } from './scope.ts';
 import { omitUnmodeledSettings } from './settings.ts';
@@ -65,7 +64,7 @@ const SHORTEST_TIMEOUT_MS = 100;
 
 /**
  * Callers copy a value such as `ttl: 30` or `phi_convict_threshold: 12` from their configuration. The product cannot
- * take so few milliseconds, which leaves one reading, unless the number could also be seconds.
+ * take so few milliseconds, but a number of ticks could also be seconds.
  */
 function convertSettingUnit({ system, setting_ms: value = 0 }: TimeoutRequest): Adjusted {
   const named = findNamedSetting(system);
@@ -75,27 +74,18 @@ function convertSettingUnit({ system, setting_ms: value = 0 }: TimeoutRequest): 
   const isTick = typeof unit === 'string';
   const unitMs = isTick ? defaultSettings(model).duration({ [unit]: 1 }) : (unit ?? 1);
   if (unitMs <= SHORTEST_TIMEOUT_MS || value > max) return undefined;
-  if (value === SHORTEST_TIMEOUT_MS) failOnUnit(system, name, value, 'ms', { election_timeout_min_ms: value });
-  if (isTick && unitMs !== 1000 && named === undefined)
-    failOnUnit(system, name, value, 's', { setting_ms: value * 1000 });
+  const asMs = { meaning: `${value} ms`, change: { setting_ms: undefined, election_timeout_min_ms: value } };
+  const asSeconds = { meaning: `${value} s`, change: { setting_ms: value * 1000 } };
   return {
     change: { setting_ms: value * unitMs },
     conditions: [
       text`Assumed: ${arg('setting_ms')} means ${name}=${value}, which is ${formatNumber(Math.round(value * unitMs))} ms${isTick ? ` with the default ${unit}` : ''}.`,
     ],
+    otherReadings: [
+      ...(value === SHORTEST_TIMEOUT_MS ? [asMs] : []),
+      ...(isTick && unitMs !== 1000 && named === undefined ? [asSeconds] : []),
+    ],
   };
-}
-
-function failOnUnit(system: string, name: string, value: number, unit: string, asDuration: object): never {
-  const asSetting = suggestCall(`For ${name}=${value}`, 'tune_timeouts', { system, settings: { [name]: value } });
-  const other = suggestCall(`For ${value} ${unit}`, 'tune_timeouts', { system, ...asDuration });
-  return fail('input/invalid', {
-    message: `the number can mean ${value} ${unit} or ${name}=${value}`,
-    path: 'setting_ms',
-    received: String(value),
-    expected: 'milliseconds, or the value of the setting in settings',
-    nextStep: joinText([asSetting.nextStep, other.nextStep]),
-  });
 }
 
 /** For most products, the timeout setting is the minimum time without a heartbeat. */

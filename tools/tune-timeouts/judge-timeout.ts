@@ -1,6 +1,6 @@
 /** Judges the caller's election timeout against the product's limits, the vendor's guidance and the network. */
 
-import { type ElectionSystem, timeoutSettingOf } from '../../src/engines/elections/election-system.ts';
+import { type ElectionSystem, type Setting, timeoutSettingOf } from '../../src/engines/elections/election-system.ts';
 import { defaultSettings, type FittedSettings, fitSettings } from '../../src/engines/elections/fitted-settings.ts';
 import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
 import { diskSuspicionsPerDay, type Stalls, toleratedStallMs } from '../../src/engines/elections/stalls.ts';
@@ -71,25 +71,25 @@ function describeVerdict(checked: CheckedTimeout): Answer {
   return { ...verdict, conditions: checked.hasSettings ? [] : effectsOfSingleChange(system, tuned) };
 }
 
-/** Blames the leader's own deadline, if a stall exceeds it but not the timeout of the other nodes. */
-function describeStepDown({ system, tuned, stalls, hasSettings }: CheckedTimeout): Answer | undefined {
+/** The setting of the leader's own deadline, if a stall exceeds that deadline but not the timeout of the other nodes. */
+export function stepDownSetting({ system, tuned, stalls, hasSettings }: CheckedTimeout): Setting | undefined {
   const stallMs = longestStallMs(system, stalls);
-  const setting = system.settings.find(
+  const isCause = stallMs > toleratedStallMs(tuned) && stallMs <= tuned.timeoutMinMs - tuned.heartbeatMs;
+  if (!isCause || !hasSettings) return undefined;
+  return system.settings.find(
     ({ name }) => name in (system.stepsDownAfter ?? {}) && !(name in system.heartbeat || name in system.timeout),
   );
-  const isCause = stallMs > toleratedStallMs(tuned) && stallMs <= tuned.timeoutMinMs - tuned.heartbeatMs;
-  if (setting === undefined || !isCause || !hasSettings) return undefined;
-  const { name, unit = 1 } = setting;
-  const { values } = tuned.settings;
-  const value = Number(values.get(name));
-  const needed = Math.floor(value + (stallMs - toleratedStallMs(tuned)) / Number(unit)) + 1;
-  const { violatedRules } = fitSettings(system, 1, { ...Object.fromEntries(values), [name]: needed });
-  const remedy = [`Raise ${name} to at least ${needed}`, ...violatedRules.map((rule) => ruleText(system, rule))];
+}
+
+function describeStepDown(checked: CheckedTimeout): Answer | undefined {
+  const { system, tuned, stalls } = checked;
+  const { name } = stepDownSetting(checked) ?? {};
+  if (name === undefined) return undefined;
+  const stallMs = longestStallMs(system, stalls);
   const peer = system.hasExternalCoordinator ? 'its coordinator' : 'a majority';
-  return {
-    outcome: `${name}=${value} is too short: the leader demotes itself if ${peer} does not answer for ${formatNumber(stallMs)} ms.`,
-    remedy: `${remedy.join('; ')}.`,
-  };
+  const event =
+    stallMs === 0 ? `between two contacts with ${peer}` : `if ${peer} does not answer for ${formatNumber(stallMs)} ms`;
+  return { outcome: `${name}=${tuned.settings.values.get(name)} is too short: the leader demotes itself ${event}.` };
 }
 
 /** Busy or virtualized hosts commonly stall for this long. */
@@ -173,8 +173,9 @@ export function judgeRecommendation(fitted: Omit<FittedTimeout, 'requestedMs' | 
   return reasons.length === 0 ? undefined : `Even the recommended timeout is too short: ${formatList(reasons)}.`;
 }
 
-export function isTooShort(checked: CheckedTimeout): boolean {
-  return reasonsTooShort(checked).length > 0;
+/** True if the judgment calls the timeout too short, or its range too narrow. */
+export function isRejected(checked: CheckedTimeout): boolean {
+  return reasonsTooShort(checked).length > 0 || checked.splitRate > SPLIT_RATE_MAX;
 }
 
 function reasonsTooShort(fitted: FittedTimeout): string[] {

@@ -65,7 +65,7 @@ test('a stall that demotes a Patroni primary is blamed on retry_timeout, not on 
   const call = { system: 'patroni', rtt_ms: 1, pause_ms: 20_000 };
   const summaryOf = async (retry_timeout: number): Promise<string> =>
     (await resultOf({ ...call, settings: { ttl: 300, loop_wait: 5, retry_timeout } })).summary;
-  expect(await summaryOf(3)).toMatch(/^retry_timeout=3 is too short.*at least 21\./);
+  expect(await summaryOf(3)).toMatch(/^retry_timeout=3 is too short.*keep the timeout.*retry_timeout=21\b/);
   expect(await summaryOf(21)).not.toContain('too short');
 });
 

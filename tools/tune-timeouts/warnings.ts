@@ -37,9 +37,9 @@ export function timeoutWarnings({
   const neededMs = Math.ceil(timeoutMinMs + 10 * trips.medianMs);
   return [
     ...networkWarnings(system, trips),
-    ...(pauseMs > toleratedStallMs(tuned)
+    ...(pauseMs > Math.max(0, toleratedStallMs(tuned))
       ? [
-          `A pause of ${formatNumber(pauseMs)} ms can trigger a failover: these settings tolerate only ${formatNumber(toleratedStallMs(tuned))} ms. Shorten the pauses or increase the timeout.`,
+          `A pause of ${formatNumber(pauseMs)} ms can trigger a failover: these settings tolerate only ${formatNumber(Math.max(0, toleratedStallMs(tuned)))} ms. Shorten the pauses or increase the timeout.`,
         ]
       : []),
     ...settings.clamped.map((setting) => describeLimit(system, setting)),

@@ -78,6 +78,8 @@ export interface ElectionSettings {
   readonly silentOutageMs?: (timeoutMs: number) => number;
   /** A leader steps down this long after its last contact with a majority or its coordinator. */
   readonly stepsDownAfter?: DurationFormula;
+  /** Replication renews that contact at least this often, however rare the heartbeats are. */
+  readonly contactIntervalMaxMs?: number;
   /** The setting that users call the timeout, if it is only one term of `timeout` or another setting. */
   readonly mainSetting?: string;
   /** The system whose timeout users mean if they give milliseconds with the bare product name. */

@@ -20,6 +20,8 @@ export interface DetectorTiming {
   readonly timesOutResponses?: boolean;
   /** The silence after which the leader itself steps down. */
   readonly stepDownMs?: Milliseconds;
+  /** The longest interval between the contacts that `stepDownMs` counts from; defaults to the heartbeat interval. */
+  readonly contactMs?: Milliseconds;
 }
 
 const TIMEOUTS_SAMPLED = 64;

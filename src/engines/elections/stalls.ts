@@ -27,8 +27,9 @@ export function toleratedStallMs({
   timeoutMinMs,
   timesOutResponses = false,
   stepDownMs = Infinity,
+  contactMs = heartbeatMs,
 }: DetectorTiming): Milliseconds {
-  return timesOutResponses ? timeoutMinMs : Math.min(timeoutMinMs, stepDownMs) - heartbeatMs;
+  return timesOutResponses ? timeoutMinMs : Math.min(timeoutMinMs - heartbeatMs, stepDownMs - contactMs);
 }
 
 /**

@@ -166,6 +166,7 @@ export function timingOf(system: ElectionSystem, settings: FittedSettings): Dete
     timeoutMinMs,
     timeoutMaxMs: system.timeoutMax === undefined ? timeoutMinMs : settings.duration(system.timeoutMax),
     ...(system.stepsDownAfter && { stepDownMs: settings.duration(system.stepsDownAfter) }),
+    ...(system.contactIntervalMaxMs && { contactMs: Math.min(intervalMs, system.contactIntervalMaxMs) }),
   };
 }
 

@@ -46,6 +46,8 @@ export const multiplierElections = (name: string, defaultValue: number, producti
 export const elections: ElectionSettings = {
   heartbeatsBypassDisk: true,
   stepsDownAfter: { LeaderLeaseTimeout: 1 },
+  // An idle leader sends AppendEntries after one to two CommitTimeouts of 50 ms (replication.go).
+  contactIntervalMaxMs: 100,
   settings: [
     { name: 'HeartbeatTimeout', defaultValue: 1000, min: 5, scalesWithLatency: true },
     { name: 'ElectionTimeout', defaultValue: 1000, min: 5, scalesWithLatency: true },
