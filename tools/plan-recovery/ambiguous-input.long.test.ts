@@ -71,6 +71,16 @@ test('a lost quorum needs the lost nodes, unless the only survivor is named', as
   expect((await lose({ nodes: NODES, leader: 'c' })).steps).toEqual(steps);
 });
 
+test('a lost quorum of Patroni can be that of its DCS, so it needs the lost nodes', async () => {
+  const call = { system: 'patroni', scenario: 'quorum-lost' };
+  const { steps, summary } = await resultOf(call);
+  expect([steps, summary]).toEqual([[], expect.stringMatching(/"system":"etcd".*"scenario":"member-lost"/)]);
+  const topology = { nodes: NODES, affected: ['a', 'b'] };
+  const runbook = await resultOf({ ...call, topology });
+  expect(runbook.steps).not.toEqual([]);
+  expect(runbook.preconditions.join()).toMatch(/DCS is accessible/);
+});
+
 test('no runbook discards the data of every node by default', async () => {
   for (const { id: system } of productsWith('recovery')) {
     for (const scenario of ALL_SCENARIOS) {

@@ -1,6 +1,7 @@
 /** Outlines for requests that no runbook fits. */
 
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
+import type { RunbookScope } from '../../src/catalog/products/runbook-scope.ts';
 import type { PlanRequest } from '../../src/engines/recovery/plan-recovery.ts';
 import { escalateIfAllDown } from '../../src/engines/recovery/plan-recovery.ts';
 import { SCENARIO_CONDITIONS } from '../../src/engines/recovery/scenarios.ts';
@@ -81,6 +82,25 @@ export function unresolvedReport(request: Request, unresolved: UnresolvedScenari
     scenario: 'other',
     never: NEVER,
     data_loss: NOT_ASSESSED,
+  });
+}
+
+export function ambiguousQuorumReport(
+  request: Request,
+  { name, example }: NonNullable<RunbookScope['coordinator']>,
+): AnsweredRecoveryReport {
+  const ofCoordinator = text`If the ${name} has lost its quorum, change no node, and recover the ${name}, e.g. with ${call('plan_recovery', { system: example, scenario: 'quorum-lost' })}`;
+  const ofNodes = text`If the ${name} works and nodes are lost, call ${call('plan_recovery', { system: request.system, scenario: 'member-lost' })}`;
+  return reportOf(request, {
+    refusal: {
+      reason: `the quorum is that of the ${name}, so a lost quorum has two meanings with different procedures`,
+      remedy: ofCoordinator,
+      conditions: [ofNodes],
+    },
+    scenario: 'quorum-lost',
+    never: [`Do not force a failover while the ${name} is unavailable.`, ...NEVER],
+    data_loss: NOT_ASSESSED,
+    outline: [ofCoordinator, ofNodes].map((each) => spellText(each)),
   });
 }
 

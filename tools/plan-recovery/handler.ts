@@ -19,17 +19,22 @@ import { type Fact, fact, withRelease } from '../../src/kernel/fact.ts';
 import { attempt, fail } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { describeExecution, runbookAnswer, withAssumedScenario } from './answer.ts';
-import { unresolvedReport } from './fixed-outlines.ts';
+import { ambiguousQuorumReport, unresolvedReport } from './fixed-outlines.ts';
 import { lacksSingleNodeRunbook, outlineReport, rebuildsEveryNode } from './outline.ts';
 import { readScenario } from './read-scenario.ts';
 import type { AnsweredRecoveryReport, RecoveryReport, RecoveryRequest } from './schema.ts';
-import { scenarioPreconditions } from './scope.ts';
+import { runbookScopeOf, scenarioPreconditions } from './scope.ts';
 
 export function handlePlanRecovery({ topology, ...given }: RecoveryRequest): AnsweredRecoveryReport {
   const request = { ...given, topology: topology && topologyOf(topology) };
   const reading = readScenario(request);
   if (reading.scenario === undefined) return unresolvedReport(request, reading);
   const planRequest = { ...request, scenario: reading.scenario };
+  const { coordinator } = runbookScopeOf(request.system);
+  // Lost nodes show that the caller does not mean the coordinator.
+  const namesLostNodes = (topology?.affected.length ?? 0) > 0;
+  if (coordinator !== undefined && reading.scenario === 'quorum-lost' && !namesLostNodes)
+    return ambiguousQuorumReport(request, coordinator);
   const { basis } = reading;
   const planned = attempt(() => outlineReport(planRequest) ?? runbookReport(planRequest, topology));
   const unconfirmed = (candidates: readonly Scenario[]): AnsweredRecoveryReport =>

@@ -75,7 +75,6 @@ test.each([
   ['kafka', 'member-lost', /last copy/],
   ['galera', 'all-down', /do not bootstrap/],
   ['consul', 'split-brain', /needs no rebuild/],
-  ['patroni', 'quorum-lost', /DCS is accessible/],
   ['patroni', 'replica-diverged', /pg_rewind/],
   ['redis', 'partition', /save its writes first/],
 ])('%s %s has a precondition that rules out the other situation', async (system, scenario, expected) => {

@@ -41,7 +41,7 @@ test('renders every scenario of every product completely, with a source', async 
     for (const scenario of Object.keys(SCENARIOS)) {
       const result = await resultOf({ system: system.id, scenario });
       expect(JSON.stringify(result), `${system.id} ${scenario}`).not.toMatch(/\{\{[a-z]|undefined/);
-      expect(result.steps.length > 0 ? result.references[0]?.url : result.summary).toContain('https://');
+      expect(result.steps.length > 0 ? result.references[0]?.url : result.summary).toMatch(/https:\/\/|two meanings/);
     }
   }
 });
@@ -187,7 +187,8 @@ test.each([
   ['Vault on Kubernetes', undefined, /peers\.json/],
   ['eck', undefined, /unsafe-bootstrap/],
 ])('%s on Kubernetes has a runbook whose summary names its decision', async (system, deployment, lossy) => {
-  const { summary, steps } = await resultOf({ system, scenario: 'quorum-lost', ...defined({ deployment }) });
+  const topology = system === 'patroni' ? { nodes: THREE, affected: THREE.slice(1) } : undefined;
+  const { summary, steps } = await resultOf({ system, scenario: 'quorum-lost', ...defined({ deployment, topology }) });
   const decision = steps.find(({ loses }) => loses !== undefined);
   expect(new Set(steps.flatMap(({ on }) => on))).toEqual(new Set(['kubectl']));
   expect(steps.map(({ number }) => number)).toEqual(steps.map((_, index) => index + 1));

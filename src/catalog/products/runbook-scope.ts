@@ -10,6 +10,8 @@ export interface RunbookScope {
   readonly symptoms?: readonly Symptom[];
   /** Conditions under which a scenario's steps are safe, for every deployment and for the generic runbook too. */
   readonly preconditions?: Partial<Record<Scenario, string>>;
+  /** The separate service that holds the quorum. A lost quorum can then mean that service, or most of the nodes. */
+  readonly coordinator?: { readonly name: string; readonly example: string };
   /** Matches the slug of a name and deployment that the commands do not fit, such as a distribution. */
   readonly excludes?: RegExp;
   /** The scenarios whose runbooks neither copy from a peer nor wait for one. Default: `disk-full`. */

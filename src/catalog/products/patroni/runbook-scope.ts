@@ -21,6 +21,7 @@ export const runbookScope: RunbookScope = {
       servers: 'three PostgreSQL 15 nodes under Patroni 3.0.2',
     },
   ],
+  coordinator: { name: 'DCS', example: 'etcd' },
   excludes: /crunchy|\bpgo\b|percona.*operator|stackgres/,
   impliedBy: { from: 'postgresql', pattern: /patroni/ },
   preconditions: {
