@@ -11,6 +11,7 @@ import { LOG_FORMATS } from '../../src/catalog/products/log-formats.ts';
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
 import { BENIGN } from '../../src/engines/logs/certainty.ts';
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
+import { hasHealed } from '../../src/engines/logs/detectors/split-brain.ts';
 import { formatNodes } from '../../src/engines/logs/detectors/wording.ts';
 import type { EventType } from '../../src/engines/logs/event.ts';
 import type { FailureMode } from '../../src/engines/logs/failure-modes.ts';
@@ -71,6 +72,11 @@ const COMMON_STEPS: Readonly<Record<string, readonly string[]>> = {
     'Stop client writes to all sides but one.',
     BACK_UP_FIRST,
     'Save the writes that only the other sides accepted, then rejoin their nodes as replicas.',
+  ],
+  healed_split_brain: [
+    'Back up every replica before anything else overwrites the writes of either side.',
+    'Check that one leader remains, and that every node follows it.',
+    'Compare the data with the writes that clients saw acknowledged, and reapply those that are missing.',
   ],
   data_divergence: [BACK_UP_FIRST, 'Save the writes that only the other replicas have, then rebuild those replicas.'],
   replication_lag: [
@@ -152,7 +158,7 @@ export function adviceFor(finding: Diagnosis, situation: Situation): Advice {
     const check = `${formatNodes(finding.nodes, situation.names)} restarted: check that every node has rejoined and caught up before another is taken down.`;
     return { resolution, recovery: [check] };
   }
-  const keys = [...statedKinds(finding), mode];
+  const keys = [...(hasHealed(finding) ? ['healed_split_brain'] : []), ...statedKinds(finding), mode];
   const isOwn = (key: string): boolean => formats.some(({ needsOwnProcedure }) => needsOwnProcedure?.includes(key));
   const key = keys.find((each) => isOwn(each) || Object.hasOwn(COMMON_STEPS, each));
   if (key !== undefined && isOwn(key)) return PRECAUTION;

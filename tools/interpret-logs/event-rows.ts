@@ -28,6 +28,7 @@ const KEY_EVENT_TYPES: ReadonlySet<EventType> = new Set<EventType>([
   'partition_detected',
   'partial_partition_detected',
   'data_inconsistency',
+  'write_conflict',
   'log_lost',
   'data_loss',
   'slow_disk',

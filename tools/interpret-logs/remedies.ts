@@ -4,6 +4,7 @@
  */
 
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
+import { hasHealed } from '../../src/engines/logs/detectors/split-brain.ts';
 import { isFatal } from '../../src/engines/logs/event.ts';
 import type { FailureMode } from '../../src/engines/logs/failure-modes.ts';
 import type { LoggedOutage } from '../../src/engines/logs/outages/outage.ts';
@@ -27,6 +28,7 @@ export function remedyFor(finding: Diagnosis, situation: Situation): Remedy {
   const [line] = evidence;
   const check = (checks: string | undefined): Remedy => ({ action: `Check ${checks}`, checks });
   if (isInjected) return { action: 'Check that the cluster recovered after the test removed this fault' };
+  if (hasHealed(finding)) return { action: BY_MODE.data_loss_risk };
   if (outage?.trigger !== undefined) return outageRemedy(outage, outage.trigger, situation);
   if (outage?.isReplicaStall)
     return { action: "Check that replica's disk and CPU, and its network path to the leader" };

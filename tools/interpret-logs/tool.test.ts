@@ -47,14 +47,34 @@ test('parses lines in the plain format', () => {
     [2, 'replication_error'],
     [3, 'partition_detected'],
     [4, 'member_recovered'],
-    [5, 'data_inconsistency'],
-    [6, 'resync'],
+    [5, 'write_conflict'],
+    [6, 'write_conflict'],
   ]);
   expect(events[0]).toMatchObject({ term: 42 });
   expect(findings[0]).toMatchObject({
     mode: 'split_brain',
     root_cause: expect.stringContaining('which consensus rules out'),
   });
+});
+
+test('a healed split brain reports the healing and the discarded write', () => {
+  const { summary, findings } = interpret({ logs: [{ text: PLAIN }], response_format: 'brief' });
+  expect(summary).toMatch(/the partition then healed; also, .* last-writer-wins, which discarded/);
+  expect(findings[0]?.evidence.map(({ line }) => line).sort()).toEqual([3, 4, 6]);
+  expect([summary, findings[0]?.recovery].join()).not.toMatch(/rejoin/);
+});
+
+test.each([
+  ['[WARN] conflict_detected: Key X has conflicting values', /reported a write conflict/],
+  ['[WARN] conflict_detected: two versions of cart 7', /reported a write conflict/],
+  ['[INFO] conflict_resolved: Merged both values', /reported a write conflict/],
+  ['[INFO] conflict_resolved: Applied LWW resolution', /discarded the other writes/],
+  ['[INFO] conflict_resolved: last write wins', /discarded the other writes/],
+])('a write conflict is no reason to rebuild a replica: %s', (line, conclusion) => {
+  const result = interpret({ logs: [{ text: line }], response_format: 'detailed' });
+  expect(result.summary).toMatch(conclusion);
+  expect(result.summary).toContain(line);
+  expect(JSON.stringify(result)).not.toMatch(/rebuild|diverged/i);
 });
 
 test('a log in another time zone is reported as such', () => {

@@ -60,6 +60,7 @@ export const EVENT_TYPES = {
   log_truncated: 'log entries were discarded or rolled back',
 
   data_inconsistency: 'replicas have diverged',
+  write_conflict: 'writes to one key conflicted',
   log_lost: 'acknowledged entries are missing from a log',
   apply_failed: 'a replicated change could not be applied',
   data_loss: 'data or messages were lost',

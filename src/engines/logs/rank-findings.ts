@@ -44,7 +44,7 @@ export function rankFindings(
   const ranked = firstPerMode(causes).map((cause): Diagnosis => {
     const consequences = findings.filter((finding) => !causes.includes(finding) && canCause(cause, finding));
     const { certainty, confirmWith } = assessCertainty(cause, situation, unexplained);
-    const optional = defined({ confirmWith, dataRisk: isDataRisk(cause) ? undefined : findings.find(isDataRisk) });
+    const optional = defined({ confirmWith, dataRisk: findings.find((each) => addsDataRisk(each, cause)) });
     return { ...withExitReason(cause, situation), consequences: firstPerMode(consequences), certainty, ...optional };
   });
   const [first] = ranked;
@@ -69,6 +69,12 @@ export function rankFindings(
 
 function isDataRisk({ mode, basis, isDoubted }: Finding): boolean {
   return severityOf(mode) === SEVERITY.dataLoss && basis === 'line' && isDoubted !== true;
+}
+
+/** A split brain or a divergence only endangers data, so a line that reports a loss adds to it. */
+function addsDataRisk(finding: Finding, cause: Finding): boolean {
+  if (!isDataRisk(finding)) return false;
+  return !isDataRisk(cause) || (finding.mode === 'data_loss_risk' && cause.mode !== finding.mode);
 }
 
 /** Orders episodes by severity, then by certainty. A risk to data counts as such only if it is certain. */

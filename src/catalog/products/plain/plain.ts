@@ -6,7 +6,35 @@
  *
  * If `event_name` is an event type, the line has that type regardless of its message.
  */
+import type { Explanation } from '../../../engines/logs/event.ts';
 import type { Product } from '../product.ts';
+
+const HEALED: Explanation = {
+  mode: 'network_partition',
+  isFinding: 'in_excerpt',
+  cause: 'reported that a network partition has healed',
+  remedy: 'Check that every node has caught up, and whether both sides accepted writes',
+};
+
+/** Concurrent writes have no authoritative replica, so rebuilding one would discard its writes. */
+const CONFLICT: Explanation = {
+  mode: 'data_loss_risk',
+  isFinding: true,
+  isAmbiguous: true,
+  cause: 'reported a write conflict',
+  safetyCheck: 'that the resolution keeps every write that you need, because no value of a conflict is authoritative',
+};
+
+const LAST_WRITER_WINS: Explanation = {
+  mode: 'data_loss_risk',
+  isFinding: true,
+  cause: 'resolved a write conflict by last-writer-wins, which discarded the other writes',
+  remedy: 'Find the discarded writes in the logs of the clients, and reapply those that you need',
+};
+
+const healed = { kind: 'partition_healed', explanation: HEALED };
+const conflict = { kind: 'conflict', explanation: CONFLICT };
+const lastWriterWins = { kind: 'conflict_resolved', explanation: LAST_WRITER_WINS };
 
 export const plain: Product = {
   title: '`[LEVEL] event_name: message`',
@@ -27,11 +55,13 @@ export const plain: Product = {
       ['partition_detected', 'split_brain: Detected … leaders in term {term}', { kind: 'split_brain' }],
       ['partition_detected', 'split_brain: {reason}', { kind: 'split_brain' }],
       ['partition_detected', 'network_partition: {reason}'],
-      ['member_recovered', 'partition_heal: {reason}', { kind: 'partition_healed' }],
-      ['member_recovered', 'partition_healed: {reason}', { kind: 'partition_healed' }],
-      ['data_inconsistency', 'conflict_detected: Key {group} has conflicting values', { kind: 'conflict' }],
-      ['data_inconsistency', 'conflict_detected: {reason}', { kind: 'conflict' }],
-      ['resync', 'conflict_resolved: {reason}', { kind: 'conflict_resolved' }],
+      ['member_recovered', 'partition_heal: {reason}', healed],
+      ['member_recovered', 'partition_healed: {reason}', healed],
+      ['write_conflict', 'conflict_detected: Key {group} has conflicting values', conflict],
+      ['write_conflict', 'conflict_detected: {reason}', conflict],
+      ['write_conflict', 'conflict_resolved: …LWW', lastWriterWins],
+      ['write_conflict', 'conflict_resolved: …last…wins', lastWriterWins],
+      ['write_conflict', 'conflict_resolved: {reason}', { ...conflict, kind: 'conflict_resolved' }],
 
       ['suspected_down', 'heartbeat_timeout: Node {about} '],
       ['suspected_down', 'heartbeat_timeout: {reason}'],

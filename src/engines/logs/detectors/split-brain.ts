@@ -11,7 +11,7 @@ import type { LeadershipPeriod } from '../analysis/leadership.ts';
 import { around, indexByTimestamp, indexSpans, since, type TimeIndex, upTo } from '../analysis/time-index.ts';
 import { namesLeader } from '../event.ts';
 import { HANDOVER_MS, RECENT_START_MS } from '../thresholds.ts';
-import type { IncidentEvent } from '../timeline/incident.ts';
+import { type IncidentEvent, isEvent } from '../timeline/incident.ts';
 import type { Finding, Situation } from './finding.ts';
 import { formatNodes } from './wording.ts';
 
@@ -40,19 +40,29 @@ function reportedSplitBrain({ events, names }: Situation): readonly Finding[] {
     term === undefined
       ? `${formatNodes(nodes, names)} ran as separate partitions, so both sides may have served clients`
       : `two leaders were seen in term ${term}, ${TWO_IN_ONE_TERM}`;
-  const untilMs = evidence.at(-1)?.timeMs ?? first.timeMs;
+  const last = evidence.at(-1) ?? first;
+  const healing = events.slice(events.indexOf(last)).find(isHealing);
   return [
     {
       mode: 'split_brain',
       basis: 'line',
       score: 0.96,
-      cause,
+      cause: healing === undefined ? cause : `${cause}; the partition then healed`,
       nodes,
       fromMs: first.timeMs,
-      untilMs,
-      evidence: evidence.slice(0, 5),
+      untilMs: last.timeMs,
+      evidence: [...evidence.slice(0, 5), ...(healing === undefined ? [] : [healing])],
     },
   ];
+}
+
+function isHealing({ details }: IncidentEvent): boolean {
+  return details.kind === 'partition_healed';
+}
+
+/** Whether the sides of a split brain have already rejoined, so that their writes can no longer be kept apart. */
+export function hasHealed({ mode, evidence }: Finding): boolean {
+  return mode === 'split_brain' && evidence.filter(isEvent).some(isHealing);
 }
 
 const TWO_IN_ONE_TERM =
