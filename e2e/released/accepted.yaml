@@ -97,6 +97,8 @@ c8bd43fd:
     because: a scenario repeats the requested workload, which may now be a file. A released call still gets a name.
   - change: 'answers test_implementation.*scenario.steps[].body{}: was object, is any'
     because: the requests of a workload file may contain any JSON. Those of the released workloads are unchanged.
+  - change: 'analyze_quorum {"system":"kafka","node_count":3,"settings":{"min.insync.replicas":2},"down":["n1"],*: was *'
+    because: the figures assumed three replicas, although the settings leave Kafka's default of one. The summary gives both cases.
 d08a1168: []
 8ace0ccf: []
 77d62f9c:
@@ -113,4 +115,6 @@ e0db70a4:
   - change: 'fields generate_retry_config *"kafka-producer"* .warnings[].*: is gone'
     because: the list is empty. Its warning described 5 attempts and advised a retry budget, which the producer does not have.
 e3d15a8f: []
-21a2c735: []
+21a2c735:
+  - change: 'analyze_quorum *"no_write_loss":true*.exercised.properties: was 3, is 2'
+    because: the release also required availability, which the call did not ask for.

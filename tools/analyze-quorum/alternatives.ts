@@ -34,15 +34,18 @@ export function decidingDefaults(model: QuorumModel, request: QuorumRequest): De
   const { system, product } = model;
   if (product === undefined || product.alternatives.length === 0) return [];
   const actual = outcomeOf(system, product, request);
+  const isInvalid = product.rules.requires?.some(({ isMet }) => !isMet) === true;
   return product.alternatives.flatMap(({ settings, assumed, isAsLikely, proviso, rulesWith }) => {
     const { clause, passes } = outcomeOf(system, { ...product, rulesWith }, request);
-    if (clause === actual.clause && passes === actual.passes) return [];
+    // The other settings do not work with the product's default, so the deployment probably overrides it.
+    const isNeeded = passes && isInvalid && Object.keys(settings).some((name) => name in product.defaulted);
+    if (clause === actual.clause && passes === actual.passes && !isNeeded) return [];
     return {
       assumed,
       settings,
       otherwise: `with ${formatSettings(settings)}, ${clause}${proviso === undefined ? '' : `, provided that ${proviso}`}`,
       changesResult: passes !== actual.passes,
-      blocksVerdict: isAsLikely === true && passes !== actual.passes,
+      blocksVerdict: isAsLikely === true && (passes !== actual.passes || isNeeded),
     };
   });
 }
@@ -56,9 +59,15 @@ export function outcomeOf(system: QuorumSystem, product: ProductModel, request: 
 
 function availabilityOutcome(system: QuorumSystem, product: ProductModel, request: QuorumRequest): Outcome {
   const states = statesOf(system, request);
-  const { reads, writes, further_failures: tolerance = 0 } = availabilityOfGroups(product, states);
+  const {
+    reads,
+    writes,
+    further_failures: tolerance = 0,
+    up_to_date_copy: hasCopy = true,
+  } = availabilityOfGroups(product, states);
   if (!reads || !writes)
     return { clause: `${reads ? 'writes' : writes ? 'reads' : 'reads and writes'} can stop`, passes: false };
+  if (!hasCopy) return { clause: 'some data can lack an up-to-date copy', passes: false };
   const survives = (domains: readonly Domain[]): boolean => survivesEach({ system, product }, states, domains);
   const [kind] = requiredKinds(request);
   const failures = requiredFailures(request);

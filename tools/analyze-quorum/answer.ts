@@ -259,7 +259,7 @@ function uncoveredRisks(analysis: Analysis): string[] {
   const { zones, outer_zones: outerZones } = structure.resilience;
   const fatal = fatalLosses(analysis).map((kind) => (kind === 'zone' ? domainKind(request) : kind));
   return [
-    fatal.length > 0 && `the loss of a ${formatList(fatal, 'or')}`,
+    fatal.length > 0 && `${request.no_write_loss ? 'availability after ' : ''}the loss of a ${formatList(fatal, 'or')}`,
     structure.intersection.read_write.holds === false && 'stale reads',
     zones !== 0 && outerZones === 0 && 'the loss of an outer zone',
     model.membership?.one_step_is_safe === false && 'a single-step change',
@@ -275,12 +275,16 @@ function commonNotes(analysis: Analysis): Additions {
   const isStopped = now !== undefined && !(now.reads && now.writes);
   const [remark, ...otherRemarks] = model.remarks ?? [];
   const hasRequirement =
-    now !== undefined || analysis.properties.some(({ kind }) => kind === 'failures' || kind === 'site');
+    now !== undefined || analysis.properties.some(({ kind }) => ['failures', 'site', 'writes'].includes(kind));
   // Without a requirement, the failure tolerance is the answer, so every alternative that changes it is a condition.
   const isDecisive = ({ changesResult }: DecidingDefault): boolean => changesResult || !hasRequirement;
   const open = defaults.filter(({ blocksVerdict }) => !blocksVerdict);
+  const stated = defaults.filter(isDecisive).flatMap((each) => Object.keys(each.assumed));
+  const unstated = Object.entries(model.product?.defaulted ?? {}).filter(([name]) => !stated.includes(name));
   const assumed = [
     ...open.filter(isDecisive).map((each) => describeDefault(each, analysis)),
+    ...unstated.map(([name, value]) => `${name}=${value}, the default`),
+    findings.keepsWrites ? model.product?.rules.keepsWritesIf : undefined,
     ...domainAssumptions(model.system, request),
     ...(model.scope ?? []),
     removal && 'the nodes fail at once',

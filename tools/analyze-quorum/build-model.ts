@@ -9,11 +9,11 @@ import { dual } from '../../src/engines/quorum/expressions/dual.ts';
 import { choose, type Expression, node, weighted } from '../../src/engines/quorum/expressions/expression.ts';
 import { collectedNames, knownNames } from '../../src/engines/quorum/expressions/node-names.ts';
 import { parseExpression } from '../../src/engines/quorum/expressions/parse-expression.ts';
-import { quorumSizes } from '../../src/engines/quorum/fault-model.ts';
+import { type QuorumSizes, type QuorumSizesRequest, quorumSizes } from '../../src/engines/quorum/fault-model.ts';
 import { analyzeMembershipChange } from '../../src/engines/quorum/membership-change.ts';
 import { createQuorumSystem, type QuorumNodeSpec, type QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
 import { withDataHolder } from '../../src/engines/quorum/witness.ts';
-import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { attempt, fail, renderReceived } from '../../src/kernel/failure.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { arg, text } from '../../src/kernel/text.ts';
@@ -52,7 +52,7 @@ function modelOfSizes(request: QuorumRequest): QuorumModel {
     });
   }
   const onlyCopies = listed === undefined && request.failure_tolerance === undefined;
-  const sizes = quorumSizes({
+  const { sizes, missingNodes } = sizesOf({
     faultModel: request.fault_model,
     nodeCount: onlyCopies ? copies : listed?.length,
     failureTolerance: request.failure_tolerance,
@@ -68,6 +68,7 @@ function modelOfSizes(request: QuorumRequest): QuorumModel {
     system: systemOf(request, nodes, quorums, quorums),
     formula: sizes.formula,
     requestedTolerance: request.failure_tolerance,
+    missingNodes,
     byzantineFaults: sizes.byzantineFaults,
     requiredIntersection: sizes.requiredIntersection,
     toleranceOf: () => sizes.failureTolerance,
@@ -78,6 +79,14 @@ function modelOfSizes(request: QuorumRequest): QuorumModel {
     ],
     references: referencesOfFaults(request),
   };
+}
+
+/** Too few nodes for the requested tolerance are a violation, so they get the quorums that tolerate the most. */
+function sizesOf(request: QuorumSizesRequest): { readonly sizes: QuorumSizes; readonly missingNodes?: number } {
+  const requested = attempt(() => quorumSizes(request));
+  if (requested.ok) return { sizes: requested.value };
+  const sizes = quorumSizes({ ...request, failureTolerance: undefined });
+  return { sizes, missingNodes: quorumSizes({ ...request, nodeCount: undefined }).nodeCount - sizes.nodeCount };
 }
 
 /** Weighted majority: reads and writes both need more than half of all votes. */

@@ -31,6 +31,8 @@ export interface DeploymentAnalysis {
   readonly fatalNodes: readonly string[];
   readonly writeQuorum: number;
   readonly readQuorum: number;
+  /** Every request goes through one leader, so the quorums need not intersect. */
+  readonly isLed: boolean;
   /** The replicas of one item, if fewer than the nodes. */
   readonly replicas: number | undefined;
   readonly formula: string;
@@ -92,6 +94,7 @@ export function analyzeDeployment(
     fatalNodes: structure.resilience.fatal,
     writeQuorum: structure.write_quorums.smallest,
     readQuorum: structure.read_quorums.smallest,
+    isLed: model.isLed === true,
     replicas: model.product?.rules.groups[0]?.conditions.find(({ placement }) => placement)?.placement?.replicas,
     formula: model.product?.rules.formula ?? model.formula,
     layout: model.product?.rules.layout,

@@ -91,6 +91,7 @@ export function describeSingleFailure({ model, structure }: OutageFindings): str
   const hasOneReplica = group?.conditions.some(({ placement }) => placement?.replicas === 1) === true;
   if (hasOneReplica) return `one node failure stops every ${group.kind} on that node`;
   const { read = 0, write = 0 } = structure.resilience;
+  if (model.product === undefined && read > 0 && write > 0) return 'one Byzantine node can make two quorums disagree';
   return `one node failure can stop ${read > 0 ? 'writes' : write > 0 ? 'reads' : 'reads and writes'}`;
 }
 
@@ -207,7 +208,8 @@ export function placementAdvice(
   remedy?: Remedy,
 ): string {
   if (remedy === undefined) return '';
-  if (remedy.change.kind !== 'spread') return `${describeSettings(remedy)}; ${product?.rules.siteRemedy?.effect}`;
+  if (remedy.change.kind !== 'spread')
+    return present([describeSettings(remedy), product?.rules.siteRemedy?.effect]).join('; ');
   const kind = domainKind(request);
   const zoneCount = new Set(system.nodes.map(({ zone }) => zone)).size;
   const spread = [remedy.change.sizes.join(' + '), describeSettings(remedy)].filter(Boolean).join(', and ');

@@ -1,5 +1,6 @@
 /** Words a remedy as an imperative clause. */
 
+import { findProduct } from '../../src/catalog/products/catalog.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { call, type Text, text } from '../../src/kernel/text.ts';
 import { listNames } from '../audit-cluster/wording.ts';
@@ -22,7 +23,8 @@ export function describeRemedy(remedy: Remedy, request: QuorumRequest, model: Qu
 }
 
 /** Returns an empty string if the remedy changes no setting. */
-export function describeSettings({ settings }: Remedy): string {
+export function describeSettings({ settings: changed, request }: Remedy): string {
+  const settings = findProduct(request.system ?? '', 'replication')?.nativeSettings?.(changed) ?? changed;
   const names = Object.keys(settings);
   const scope = names.some((name) => /replication.factor$|initial/.test(name))
     ? ', and re-replicate existing data that has fewer copies'

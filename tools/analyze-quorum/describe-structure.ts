@@ -56,14 +56,14 @@ export function describeStructure(model: QuorumModel, listLimit: number, budget:
  * With Byzantine faults, the tolerance is the lower of the crash resilience and the limit set by the quorum overlap.
  */
 function failureTolerance(
-  { toleranceOf, byzantineFaults }: QuorumModel,
+  { toleranceOf, byzantineFaults, requestedTolerance }: QuorumModel,
   crashResilience: number | undefined,
   shared: number | undefined,
 ): number | undefined {
-  if (byzantineFaults === 0) return crashResilience;
-  return crashResilience === undefined || shared === undefined
-    ? undefined
-    : Math.min(crashResilience, toleranceOf(shared));
+  if (crashResilience === undefined || (byzantineFaults === 0 && requestedTolerance === 0)) return crashResilience;
+  // A cluster that is too small for one Byzantine node has no Byzantine faults, and tolerates none.
+  if (byzantineFaults === 0) return Math.min(crashResilience, toleranceOf(0));
+  return shared === undefined ? undefined : Math.min(crashResilience, toleranceOf(shared));
 }
 
 /** A product's conditions give the tolerance directly, where the expression is too large to search. */

@@ -32,7 +32,14 @@ test('failure_tolerance applies even if the outage is survived', async () => {
 });
 
 test('a further failure must leave an up-to-date copy', async () => {
-  const input = { system: 'kafka', node_count: 2, settings: UNCLEAN, behind: ['n2'], survive: ['node'] };
+  const input = {
+    system: 'kafka',
+    node_count: 2,
+    replication_factor: 2,
+    settings: UNCLEAN,
+    behind: ['n2'],
+    survive: ['node'],
+  };
   expect(await resultOf(input)).toMatchObject({
     verdict: 'violated',
     summary: expect.stringContaining('only replicas that are behind'),

@@ -28,6 +28,9 @@ const SINGLE = [
   '1',
   '10.0.0.17',
   'leader',
+  ...['etcd-11', 'broker101', 'zk07', 'rabbit@node2', 'mongo2:27017', 'ip-10-0-1-23', 'kafka-prod-eu-1', 'kafka-1-0'],
+  ...['etcd-0.etcd.default.svc', 'https://etcd2:2379', '10.0.0.7:2379', '[fd00::7]:2379', '8e9e05c52164694d', '1001'],
+  ...['dc1-kafka01', 'us-east-1-db-3', 'i-0abc12de', 'gandalf', 'redis', 'node4', 'replica9', 'd', '0', 'pod/etcd-0'],
 ];
 
 test.each(SINGLE)('%s is one node', async (name) => {
@@ -51,14 +54,36 @@ test.each<[object, string[], string[]]>([
   [SENTINEL, ['master', 'sentinel0', 'sentinel2'], ['n1', 'sentinel0', 'sentinel2']],
   [SITES, ['east-2', 'west/node1'], ['n2', 'n3']],
   [ROLES, ['PRIMARY'], ['m0']],
+  [ETCD, ['etcd-0', 'etcd-3'], ['n1', 'n2']],
+  [ETCD, ['replica', 'n2'], ['n2', 'n3']],
+  [ETCD, ['mongo:27017', 'mongo:27018'], ['n1', 'n2']],
+  [{ system: 'cassandra', node_count: 100, replication_factor: 3 }, ['c-101', 'c-205', 'c-317'], ['n1', 'n2', 'n3']],
+  [SENTINEL, ['sentinel7'], ['sentinel7']],
+  [SITES, ['east-17'], ['n1']],
+  [{ ...SITES, sites: { east: 1, west: 1, north: 1 } }, ['host17'], ['n1']],
 ])('in %j, %j is %j', async (cluster, down, ids) => {
   expect((await resultOf({ ...cluster, down })).now?.down).toEqual(ids);
 });
 
 const SEVERAL = [
-  ...['all 3', 'all-3', 'any2', 'at least 2', 'nodes 2', 'replicas2', '2', '0', '2 nodes', '2 of 3', 'x2'],
+  ...[
+    'all 3',
+    'all-3',
+    'any2',
+    'at least 2',
+    'nodes 2',
+    'replicas2',
+    '2',
+    '2 nodes',
+    '2nodes',
+    'two',
+    'broker101-103',
+    'n1/n2',
+    '2 of 3',
+    'x2',
+  ],
   ...['n1 n2', 'n1+n2', 'n1-n3', 'n1-3', 'n1..n3', 'n1n2', 'n1 and n2', 'a and b', 'leader and node2', '1.2'],
-  ...['replicas', 'majority', 'all', 'dc1', 'shard1', 'us-east-1', 'learner1', 'n4', 'node4', 'replica9', 'd'],
+  ...['replicas', 'majority', 'all', 'dc1', 'shard1', 'us-east-1', 'learner1', 'n4', 'us-east-1a', 'all-etcd'],
 ];
 
 test.each<[object, string[]]>([
@@ -67,16 +92,16 @@ test.each<[object, string[]]>([
   [ETCD, ['node-1', 'node1']],
   [ETCD, ['a', 'A']],
   [ETCD, ['leader', 'primary']],
-  [ETCD, ['etcd-0', 'etcd-3']],
+  [ETCD, ['zk07', 'zk07.example.com']],
+  [ETCD, ['a1x', 'b1x', 'c1x', 'd1x']],
+  [{ system: 'kafka', node_count: 3 }, ['zk07']],
+  [POSTGRESQL, ['pg-prod-eu-7']],
   [ETCD, ['replica', 'replica']],
-  [ETCD, ['replica', 'n2']],
   [POSTGRESQL, ['db1']],
-  [POSTGRESQL, ['primary2']],
   [REDIS, ['master', 'replica']],
   [SENTINEL, ['node1', 'sentinel1']],
   [SENTINEL, ['sentinel1', 'sentinel-1']],
-  [SENTINEL, ['sentinel7']],
-  [SITES, ['east-3']],
+  [SITES, ['eats']],
   [SITES, ['east 2']],
   [SITES, ['east-1', 'n1']],
   [ROLES, ['secondary']],

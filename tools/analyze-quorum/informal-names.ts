@@ -4,6 +4,7 @@
  */
 
 import { findProduct } from '../../src/catalog/products/catalog.ts';
+import { findRole } from '../../src/catalog/products/roles.ts';
 import { readProductSettings, splitSettings } from '../../src/catalog/products/settings.ts';
 import { present } from '../../src/kernel/answer.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
@@ -15,7 +16,9 @@ import { decidingDefaults, outcomeOf } from './alternatives.ts';
 import { failOnReadings, failOnSeveralNodes, renamed } from './ambiguous-names.ts';
 import { modelOf } from './build-model.ts';
 import { currentState } from './current-state.ts';
-import { type NodeName, readingsOf, readNodeName, shardsOf, splitName } from './name-readings.ts';
+import { survivesKind } from './further-losses.ts';
+import { type NodeName, readNodeName, shardsOf, splitName } from './name-readings.ts';
+import { type Assignment, assignments, nodeClasses, numberings } from './node-assignments.ts';
 import { DEFAULT_NODE_COUNT } from './product-model.ts';
 import type { QuorumModel } from './quorum-model.ts';
 import type { QuorumRequest } from './schema.ts';
@@ -25,6 +28,7 @@ type Adjusted = Adjustment<QuorumRequest> | undefined;
 const LISTED_MAX = 6;
 /** Each reading costs one evaluation of all the rules. */
 const READINGS_MAX = 256;
+const ASSIGNMENTS_MAX = 20_000;
 const STEPS_PER_READING = 100_000;
 
 export function resolveInformalNames(request: QuorumRequest): Adjusted {
@@ -40,12 +44,10 @@ export function listSentinels(request: QuorumRequest): Adjusted {
   const total = Number(readProductSettings(product, splitSettings(product, settings).modeled).sentinels) || count;
   if (total < 2 || count + total > SYSTEM_NODES_MAX) return undefined;
   const pool = Array.from({ length: total }, (_, at) => `sentinel${at + 1}`);
-  const readings = readingsOf(
-    named.map((name) => ({ name, pool, ...splitName(name) })),
-    READINGS_MAX,
-  );
-  const [first] = readings;
-  if (first === undefined || readings.some(hasDuplicates)) return undefined;
+  const sentinels = named.map((name) => ({ name, pool, ...splitName(name) }));
+  const [numbering = []] = numberings(sentinels);
+  const [first] = assignments(sentinels, numbering, [], new Map());
+  if (first === undefined || hasDuplicates(first)) return undefined;
   const nodes = [
     ...Array.from({ length: count }, (_, at) => ({ id: `n${at + 1}`, role: at === 0 ? 'master' : 'replica' })),
     ...pool.map((id) => ({ id: named[first.indexOf(id)] ?? unusedId(id, named), role: 'sentinel' })),
@@ -108,18 +110,26 @@ function resolveNames(request: QuorumRequest, layout: Partial<QuorumRequest>): A
 
 function generatedNode(name: string, given: readonly string[], request: QuorumRequest, model: QuorumModel): NodeName {
   const isBareNumber = (each: string): boolean => /^\d+$/.test(each);
-  // A number on its own may be a count, unless the count is one.
+  // A number on its own may be a count of several nodes.
   const mayBeCount =
     isBareNumber(name) &&
-    Number(name) !== 1 &&
+    Number(name) > 1 &&
+    Number(name) <= model.system.nodes.length &&
     [request.down, request.behind].some(
       (list) => list?.includes(name) && new Set(list.filter(isBareNumber)).size === 1,
     );
   const node = mayBeCount ? undefined : readNodeName(name, given, request, model);
   // A repeated role may stand for as many nodes.
   const isRepeated =
-    node?.number === undefined && node?.pool.length !== 1 && given.indexOf(name) !== given.lastIndexOf(name);
+    node?.number === undefined &&
+    node?.pool.length !== 1 &&
+    isRole(name, request) &&
+    given.indexOf(name) !== given.lastIndexOf(name);
   return node === undefined || isRepeated ? failOnSeveralNodes(name, request, model) : node;
+}
+
+function isRole(name: string, { system = '' }: QuorumRequest): boolean {
+  return findRole(name, findProduct(system, 'replication') ?? {}) !== undefined;
 }
 
 /** Matches an id or a role, in any case. A role that several nodes have may mean any number of them. */
@@ -149,34 +159,54 @@ function onlyReading(
   const exact = [...new Set(given)].filter((name) => !names.includes(name));
   const asMap = (ids: readonly string[]) => new Map(names.map((name, index) => [name, ids.slice(index, index + 1)]));
   const model = modelOf(request);
-  const readings = readingsOf(read, READINGS_MAX);
-  const isDistinct = (ids: readonly string[]): boolean => !hasDuplicates([...exact, ...ids]);
-  const [first] = readings;
+  const all = numberings(read);
   const last = names.at(-1) ?? '';
-  if (first === undefined) {
-    const beyond = read.find((each) => readingsOf([each], READINGS_MAX).length === 0);
-    return failOnSeveralNodes(beyond?.name ?? last, request, model);
-  }
-  const same = readings.find((ids) => !isDistinct(ids));
-  if (same !== undefined) {
+  const classOf = nodeClasses(model);
+  const isDistinct = (ids: readonly (string | undefined)[]): boolean => !hasDuplicates([...exact, ...present(ids)]);
+  const [preferred = []] = all;
+  const [first] = assignments(read, preferred, exact, classOf);
+  if (first === undefined) return failOnSeveralNodes(last, request, model);
+  const same = withAliasesMerged(names, first);
+  if (!isDistinct(same)) {
     const name = names.find((_, index) => [...exact, ...same.slice(0, index)].includes(same[index] ?? '')) ?? last;
     const spare = model.system.nodes.find(({ id }) => ![...exact, ...same].includes(id))?.id;
-    const apart = readings.find(isDistinct) ?? same.map((id, index) => (names[index] === name ? (spare ?? id) : id));
+    const apart = same.map((id, index) => (names[index] === name ? (spare ?? id) : id));
     return failOnReadings('two names may denote the same node', name, [apart, same].map(asMap), request);
   }
-  const answerTo = (ids: readonly string[]): string => answerOf({ ...request, ...renamed(request, asMap(ids)) }, model);
-  const answer = readings.length > 1 ? answerTo(first) : '';
-  const other = readings.slice(1).find((ids) => answerTo(ids) !== answer);
-  if (other === undefined) return asMap(first);
-  const name = names.find((_, index) => first[index] !== other[index]) ?? last;
-  return failOnReadings('the answer depends on which node this name denotes', name, [first, other].map(asMap), request);
+  const outageOf = (ids: Assignment): QuorumRequest => ({ ...request, ...renamed(request, asMap(ids)) });
+  // Assignments that differ only in the order of the names describe one outage.
+  const keyOf = ({ down, behind }: QuorumRequest): string => JSON.stringify([down?.toSorted(), behind?.toSorted()]);
+  const seen = new Set([keyOf(outageOf(first))]);
+  const answer = answerOf(outageOf(first), model);
+  let steps = 0;
+  for (const numbering of all.filter(isDistinct)) {
+    for (const other of assignments(read, numbering, exact, classOf)) {
+      const isNew = seen.size < seen.add(keyOf(outageOf(other))).size;
+      const isTooMany = seen.size > READINGS_MAX || ++steps > ASSIGNMENTS_MAX;
+      if (!isTooMany && (!isNew || answerOf(outageOf(other), model) === answer)) continue;
+      const name = names.find((_, index) => first[index] !== other[index]) ?? last;
+      const message = `the answer ${isTooMany ? 'may depend' : 'depends'} on which node this name denotes`;
+      return failOnReadings(message, name, [first, other].map(asMap), request);
+    }
+  }
+  return asMap(first);
+}
+
+/** Gives a name the node of an earlier one that differs only in its case, or by a domain or a port. */
+function withAliasesMerged(names: readonly string[], ids: Assignment): Assignment {
+  const extendsName = (long: string, short: string): boolean =>
+    /^(?:$|[.:])/.test(long.slice(short.length)) && long.startsWith(short);
+  const lower = names.map((name) => name.toLowerCase());
+  return lower.map(
+    (name) => ids[lower.findIndex((other) => extendsName(name, other) || extendsName(other, name))] ?? '',
+  );
 }
 
 /** Returns everything that the outage decides, without the names of the nodes. */
 function answerOf(request: QuorumRequest, model: QuorumModel): string {
   const now = { ...currentState(model, request, stepBudget(STEPS_PER_READING)), down: undefined, behind: undefined };
   const outcome = model.product && outcomeOf(model.system, model.product, request);
-  return JSON.stringify([now, outcome, decidingDefaults(model, request)]);
+  return JSON.stringify([now, outcome, survivesKind('zone', request, model), decidingDefaults(model, request)]);
 }
 
 function hasDuplicates(ids: readonly string[]): boolean {

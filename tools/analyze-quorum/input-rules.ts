@@ -3,11 +3,12 @@
 import { datacenterFactors } from '../../src/catalog/products/cassandra/replication.ts';
 import { findProduct, resolveProduct } from '../../src/catalog/products/catalog.ts';
 import { findRole, roleNames } from '../../src/catalog/products/roles.ts';
-import { isModeled, translateSettings } from '../../src/catalog/products/settings.ts';
+import { isModeled, omitSettings, podCountNames, translateSettings } from '../../src/catalog/products/settings.ts';
 import { moveVersionToName } from '../../src/catalog/products/settings-version.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { isMisspelling } from '../../src/kernel/closest-name.ts';
 import { attempt } from '../../src/kernel/failure.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import { type Adjustment, applyInputRules, type InputRule } from '../../src/kernel/input-rules.ts';
 import { arg, text } from '../../src/kernel/text.ts';
@@ -47,6 +48,7 @@ const MODEL_RULES: readonly InputRule<QuorumRequest>[] = [
   assumeExternalDcs,
   flagSingleServiceNode,
   spreadOverZones,
+  readReplicas,
   ...NAME_RULES,
 ];
 
@@ -117,6 +119,31 @@ function commonVerdict(request: QuorumRequest, readings: readonly Partial<Quorum
   };
   const first = verdictWith(readings[0] ?? {});
   return readings.slice(1).every((reading) => verdictWith(reading) === first) ? first : undefined;
+}
+
+/** In a Helm chart or an operator's manifest, `replicas` counts the pods, and not the copies of the data. */
+function readReplicas(request: QuorumRequest): Adjusted {
+  const { settings = {} } = request;
+  const product = productOf(request);
+  const [name] = product === undefined ? [] : podCountNames(product, settings);
+  if (product === undefined || name === undefined) return undefined;
+  const asCopies = translateSettings(product, { [name]: settings[name] ?? 0 });
+  const others = omitSettings(settings, [name]);
+  const size = nodesOfRequest(request) === undefined ? { node_count: Number(settings[name]) } : {};
+  const asPods = { settings: others, ...size };
+  const reading = `${name} means ${formatList(Object.keys(asCopies))}, and not the number of pods`;
+  const [first, second] = [{}, asPods].map((each) => commonVerdict(request, [each]));
+  if (second === undefined || first === second || ![first, second].includes('holds'))
+    return { change: {}, conditions: [`Assumed: ${reading}.`] };
+  return {
+    change: {},
+    remedy: `Rename it to ${formatList(Object.keys(asCopies))}, or omit it if it counts pods.`,
+    undecided: { reason: `The verdict depends on what settings.${name} counts.`, assumption: reading },
+    otherReadings: [
+      { meaning: 'copies of the data', change: { settings: { ...others, ...asCopies } } },
+      { meaning: 'pods', change: asPods },
+    ],
+  };
 }
 
 /** Lists the members of a replica set that is called `PSA`, or whose settings count its arbiters. */

@@ -109,7 +109,8 @@ export function* additions(request: QuorumRequest, model: QuorumModel): Generato
     change: { kind, count, role },
     request: resized(request, model, count, role),
   });
-  for (let count = 1; count <= ADDED_NODES_MAX; count++) {
+  const { missingNodes: fewest = 1 } = model;
+  for (let count = fewest; count < fewest + ADDED_NODES_MAX; count++) {
     if (serviceRole !== undefined) yield layoutWith('add_service_nodes', count, serviceRole);
     yield layoutWith('add_nodes', count, roleOf(true));
   }
@@ -130,7 +131,7 @@ function resized(request: QuorumRequest, { system }: QuorumModel, added: number,
   ]);
   return {
     ...request,
-    settings: { ...request.settings, ...Object.fromEntries(grown) },
+    settings: request.settings && { ...request.settings, ...Object.fromEntries(grown) },
     node_count: count + added,
     nodes: request.nodes && [...request.nodes, ...extra],
     sites: request.sites && { ...request.sites, ...Object.fromEntries(ids.map((id) => [id, 1])) },

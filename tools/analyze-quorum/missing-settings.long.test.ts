@@ -19,10 +19,10 @@ const HELM = { architecture: 'replicaset', replicaCount: 2, arbiter: { enabled: 
 const DURABLE = { 'min.insync.replicas': 2, 'default.replication.factor': 3 };
 
 test.each<[string, object | undefined, string, string]>([
-  ['kafka', COMPOSE, 'unknown', 'add replication.factor and acks to settings'],
+  ['kafka', COMPOSE, 'unknown', 'Add replication.factor and acks to settings'],
   ['kafka', DURABLE, 'unknown', 'add acks to settings'],
   ['kafka', { ...DURABLE, acks: 'all' }, 'holds', '3 replicas'],
-  ['kafka', { acks: 'all', 'min.insync.replicas': 2, 'replication.factor': 0 }, 'unknown', 'add replication.factor'],
+  ['kafka', { acks: 'all', 'min.insync.replicas': 2, 'replication.factor': 0 }, 'unknown', 'Add replication.factor'],
   ['kafka', { acks: 1 }, 'violated', 'can lose an acknowledged write'],
   ['kafka', { acks: 'all', 'min.insync.replicas': 2, spec: { replicas: 3, roles: ['broker'] } }, 'unknown', 'roles'],
   ['mongodb', undefined, 'unknown', 'add w to settings'],
@@ -39,6 +39,8 @@ test.each<[string, object | undefined, string, string]>([
   ['cloudnative-pg', { instances: 3, 'synchronous.number': 1, storage: { size: '1Gi' } }, 'holds', 'not used'],
   ['cloudnative-pg', { 'synchronous.number': 1, synchronous_commit: 'local' }, 'unknown', 'synchronous_commit'],
   ['cloudnative-pg', { instances: 2, 'synchronous.number': 1 }, 'unknown', 'but 2 members'],
+  ['kafka', { ...DURABLE, acks: 'all', 'unclean.leader.election.enable': true }, 'violated', 'election.enable=false'],
+  ['kafka', { acks: 'all', 'min.insync.replicas': 2, replicas: 3 }, 'unknown', 'what settings.replicas counts'],
   ['patroni', { fsync: 'off' }, 'violated', 'lacks settings.fsync'],
 ])('no_write_loss for %s with %j is %s', async (system, settings, verdict, text) => {
   const result = await resultOf({ system, node_count: 3, settings, ...SAFE });
@@ -47,10 +49,10 @@ test.each<[string, object | undefined, string, string]>([
 
 test.each<[string, number | undefined, object | undefined, string, string]>([
   ['kafka', 3, undefined, 'holds', 'Assumed: replication.factor=3'],
-  ['kafka', 3, { 'log.dirs': '/k' }, 'unknown', 'violated with replication.factor=1'],
-  ['redpanda', 3, { acks: 'all' }, 'unknown', 'violated with replication.factor=1'],
+  ['kafka', 3, { 'log.dirs': '/k' }, 'unknown', 'If replication.factor=1'],
+  ['redpanda', 3, { acks: 'all' }, 'unknown', 'If replication.factor=1'],
   ['cassandra', 3, { consistency: 'QUORUM' }, 'unknown', 'violated with replication_factor=1'],
-  ['rabbitmq', 3, { 'listeners.tcp.default': 5672 }, 'unknown', 'violated with queue_type=classic'],
+  ['rabbitmq', 3, { 'listeners.tcp.default': 5672 }, 'unknown', 'If queue_type=classic'],
   ['redis-cluster', 6, { appendonly: 'yes' }, 'unknown', 'violated with cluster-replicas=0'],
   ['clickhouse', 4, { insert_quorum: 2, keeper: 'external' }, 'unknown', 'violated with replication_factor=2'],
   ['clickhouse', 3, { insert_quorum: 2, keeper: 'external' }, 'holds', 'one shard'],
@@ -66,6 +68,54 @@ test.each<[string, number | undefined, object | undefined, string, string]>([
 ])('surviving a failure of %s on %s nodes with %j is %s', async (system, count, settings, verdict, text) => {
   const result = await resultOf({ system, node_count: count, settings, survive: ['node'] });
   expect(result).toMatchObject({ verdict, summary: expect.stringContaining(text) });
+});
+
+const ANY_ONE = { synchronous_standby_names: 'ANY 1 (*)' };
+const EVERY_REPLICA = { ...DURABLE, acks: 'all', 'min.insync.replicas': 3, 'unclean.leader.election.enable': true };
+
+test.each<[string, object, string, string]>([
+  ['postgresql', { synchronous_standby_names: 'FIRST 2 (*)' }, 'holds', 'does not cover availability'],
+  ['postgresql', ANY_ONE, 'holds', 'promotes the standby with the most WAL'],
+  ['postgresql', { synchronous_standby_names: 'n2' }, 'holds', 'promotes the standby with the most WAL'],
+  ['postgresql', { synchronous_standby_names: '' }, 'violated', "synchronous_standby_names='ANY 1 (*)'"],
+  ['postgresql', { ...ANY_ONE, synchronous_commit: 'local' }, 'violated', 'set synchronous_commit=on'],
+  ['postgresql', { ...ANY_ONE, fsync: 'off' }, 'unknown', 'fsync'],
+  ['mysql', { rpl_semi_sync_source_enabled: true }, 'violated', 'can lose an acknowledged write'],
+  ['kafka', EVERY_REPLICA, 'holds', 'does not cover availability'],
+])('no_write_loss alone for %s with %j is %s', async (system, settings, verdict, text) => {
+  const result = await resultOf({ system, node_count: 3, settings, no_write_loss: true });
+  expect(result).toMatchObject({ verdict, summary: expect.stringContaining(text) });
+});
+
+test.each([1, 2, 3].flatMap((acks) => [1, 2, 3].map((failures) => [acks, failures])))(
+  'PostgreSQL with %i synchronous standbys keeps its writes in %i failures only if a copy remains',
+  async (acks = 0, failures = 0) => {
+    const settings = { synchronous_standby_names: `ANY ${acks} (*)` };
+    const input = { system: 'postgresql', node_count: 4, settings, no_write_loss: true, failure_tolerance: failures };
+    expect((await resultOf(input)).checks.keeps_acknowledged_writes).toBe(acks + 1 > failures);
+  },
+);
+
+test.each<[string, object, string]>([
+  ['kafka', { 'broker.id': 1, 'offsets.topic.replication.factor': 3 }, 'replication.factor=3'],
+  ['kafka', { 'min.insync.replicas': 2 }, 'replication.factor=3'],
+  ['redpanda', { acks: 'all' }, 'replication.factor=3'],
+  ['rabbitmq', { 'listeners.tcp.default': 5672 }, 'queue_type=quorum'],
+])('the figures of %s with %j use its own default, and the summary names %s', async (system, settings, other) => {
+  const { failure_tolerance: tolerance, summary } = await resultOf({ system, node_count: 3, settings });
+  expect([tolerance, summary]).toEqual([0, expect.stringContaining(other)]);
+});
+
+test.each<[object, string]>([
+  [{ system: 'elasticsearch', node_count: 5, settings: { replicas: 3 }, failure_tolerance: 2 }, 'unknown'],
+  [{ system: 'elasticsearch', node_count: 3, settings: { replicas: 1 }, failure_tolerance: 1 }, 'holds'],
+  [{ system: 'nats', node_count: 3, settings: { replicas: 3 }, survive: ['node'] }, 'unknown'],
+  [{ system: 'nats', node_count: 3, settings: { replicas: 1 }, survive: ['node'] }, 'violated'],
+])('replicas may count pods, so %j is %s', async (input, verdict) => {
+  const result = await resultOf(input);
+  expect(result).toMatchObject({ verdict, summary: expect.stringContaining('not the number of pods') });
+  const readings = await Promise.all((result.next_calls ?? []).map((call) => resultOf(call.arguments)));
+  expect(readings.map((each) => each.verdict)).toEqual(verdict === 'unknown' ? ['holds', 'violated'] : []);
 });
 
 /** The products whose manuals give the model's replication factor as the default. */

@@ -60,7 +60,7 @@ export function requireDecisiveSettings(request: QuorumRequest, { system, produc
   });
 }
 
-function missingSettings(request: QuorumRequest): AssumedDefault[] {
+export function missingSettings(request: QuorumRequest): AssumedDefault[] {
   const product = findProduct(request.system ?? '', 'replication');
   if (product === undefined) return [];
   const omitted = omittedDefaults(product, settingsWithFactor(request, product));

@@ -1,9 +1,10 @@
 /**
- * Lists the nodes that an informal name in `down` or `behind` can mean. Only the name of a single node has readings: a
- * role such as `primary`, a letter, an IPv4 address, or a label with one number such as `broker2`.
+ * Lists the nodes that an informal name in `down` or `behind` can mean. Any name is one node, unless it has the form of a
+ * list, a range, a count or a group. A role or a small number narrows the nodes that it can be.
  */
 import { findProduct } from '../../src/catalog/products/catalog.ts';
 import { findRole } from '../../src/catalog/products/roles.ts';
+import { isMisspelling } from '../../src/kernel/closest-name.ts';
 import type { QuorumModel } from './quorum-model.ts';
 import type { QuorumRequest } from './schema.ts';
 
@@ -19,13 +20,17 @@ export interface NodeName {
 }
 
 const WORD = String.raw`(?:k\ds|[a-z]+)`;
-/** A second number would make a list or a range. */
 const LABEL_AND_NUMBER = new RegExp(String.raw`^(${WORD}(?:[ _.-]${WORD})*|)(?:(?<=[a-z])[ _.-]?|^)(\d*)$`, 'i');
-const IPV4_ADDRESS = /^(?:\d{1,3}\.){3}\d{1,3}$/;
-/** Words that turn a number into a count, or into the number of a group of nodes. */
-const SEVERAL_NODES =
-  /^(?:all|any|both|first|last|top|other|and|or|to|of|x|dc|az|zone|site|region|rack|datacenter|us|eu|ap|sa|ca|east|west|north|south|shard|partition|group)$/;
-const MACHINE = /^(?:host|machine|instance|vm|pod|db)$/;
+/** A host name, an address, a URL or an id. */
+const HOST = /^(?:[\w.:@/[\]-]*[a-z:][\w.:@/[\]-]*|(?:\d{1,3}\.){3}\d{1,3}|\d+)$/i;
+/** A label with a number, and then further numbers with the same label or none. */
+const NUMBERS_OF_LABEL = /^([a-z][a-z_-]*?)[_-]?(\d+)(?:(?:[_./-]*\1[_-]?|-|\.\.+|\/)(\d+))+$/i;
+const QUANTIFIER = /^(?:all|any|both|every|everything|half|majority|minority|most|quorum|none|others?|rest|some)$/;
+const CONJUNCTION = /^(?:and|or|to|of)$/;
+/** A name with only such words is a count, or a group of nodes. With another word, they describe a host. */
+const COUNT_OR_GROUP =
+  /^(?:first|last|top|one|two|three|four|five|x|dc|az|zone|site|region|rack|datacenter|cluster|us|eu|ap|sa|ca|europe|asia|central|(?:north|south)?(?:east|west)?|shard|partition|group)$/;
+const MACHINE = /^(?:host|machine|instance|vm|pod|db|broker)$/;
 const COORDINATORS = ['zookeeper', 'etcd', 'clickhouse-keeper', 'pd'];
 /** Products without an election, in which `s1` is a standby and not the first server. */
 const FIXED_LEADER = ['postgresql', 'mysql', 'repmgr', 'pg-auto-failover'];
@@ -37,50 +42,40 @@ export function readNodeName(
   request: QuorumRequest,
   model: QuorumModel,
 ): NodeName | undefined {
-  if (request.sites !== undefined) return readSiteNode(name, request, model);
-  const ids = model.system.nodes.map(({ id }) => id);
+  const { nodes, zones } = model.system;
+  const ids = nodes.map(({ id }) => id);
   if (!names.includes('n0') && ids.includes(name.toLowerCase())) return { name, pool: [name.toLowerCase()] };
   const standby = standbyNames(request).indexOf(name);
   if (standby >= 0) return { name, pool: ids.slice(standby + 1, standby + 2) };
-  if (IPV4_ADDRESS.test(name)) {
-    // Different addresses are different nodes, so they are numbered in the given order.
-    const addresses = [...new Set(names.filter((each) => IPV4_ADDRESS.test(each)))];
-    return { name, pool: ids, ...(addresses.length > 1 && { number: addresses.indexOf(name) + 1 }) };
+  if (request.sites !== undefined) {
+    const sites = zones.map(({ id }) => id);
+    const site = sites.findIndex((id) => name.startsWith(id) && /[ ._/:-]/.test(name.charAt(id.length)));
+    const rest = site < 0 ? name : name.slice((sites[site]?.length ?? 0) + 1);
+    // A name without a number may be a site that the request spells differently.
+    const mayBeSite = site < 0 ? !/\d/.test(name) || isMisspelling(name, sites) : name.includes(' ');
+    if (mayBeSite || !isOneNode(rest, request, ids.length)) return undefined;
+    const pool = nodes.filter(({ zone }) => site < 0 || zone === site).map(({ id }) => id);
+    return { name, pool, ...(site >= 0 && splitName(rest)) };
   }
-  const { label, number } = splitName(name) ?? {};
-  if (label === undefined || !isNodeLabel(label, name, request)) return undefined;
-  const withRole = readRole(name, names, request, model);
-  if (withRole !== undefined) return withRole;
-  if (number !== undefined) return { name, pool: ids, number };
-  return label.length === 1 ? { name, pool: ids.slice(Number.parseInt(label, 36) - 10).slice(0, 1) } : undefined;
+  if (!isOneNode(name, request, ids.length)) return undefined;
+  const { label = '', number } = splitName(name) ?? {};
+  const position = number ?? (label.length === 1 ? Number.parseInt(label, 36) - 9 : undefined);
+  const pool = number === undefined && position !== undefined ? ids.slice(position - 1, position) : [];
+  return (
+    readRole(name, names, request, model) ?? {
+      name,
+      pool: pool.length > 0 ? pool : ids,
+      ...(number !== undefined && { number }),
+    }
+  );
 }
 
-/** Returns undefined for a name of any other form, such as `n1-n3` or `2 nodes`. */
+/** Returns undefined for a name of any other form, such as `mongo2:27017` or `2 nodes`. */
 export function splitName(name: string): { readonly label: string; readonly number?: number } | undefined {
   const [, label, digits = ''] = LABEL_AND_NUMBER.exec(name) ?? [];
   return label === undefined
     ? undefined
     : { label: label.toLowerCase(), ...(digits !== '' && { number: Number(digits) }) };
-}
-
-/**
- * Returns each consistent reading as the ids of `names`. All numbers count from 1, or all from 0. Returns no reading if
- * a number is beyond its pool, or if there are more than `max` readings.
- */
-export function readingsOf(names: readonly NodeName[], max: number): string[][] {
-  const from = (first: number): string[][] =>
-    names.reduce<string[][]>(
-      (readings, { pool, number }) => {
-        const ids = number === undefined ? pool : pool.filter((_, index) => index === number - first);
-        return readings.length * ids.length > max ? [] : readings.flatMap((each) => ids.map((id) => [...each, id]));
-      },
-      [[]],
-    );
-  const numbered = names.filter(({ number }) => number !== undefined);
-  if (numbered.length === 0) return from(1);
-  const readings = [...from(1), ...from(0)];
-  // Followers may keep their node numbers, which start at 2.
-  return readings.length === 0 && numbered.every(({ isLeader }) => isLeader === false) ? from(2) : readings;
 }
 
 /** The node indices of each shard, master first. */
@@ -90,38 +85,44 @@ export function shardsOf({ product }: QuorumModel): (readonly number[])[] {
   return masters.length === 0 ? [] : shards.map(({ conditions }) => conditions[0]?.nodes ?? []);
 }
 
-/** Reads a site followed by the name of a node, such as `east-1` or `dc1/node2`. */
-function readSiteNode(name: string, request: QuorumRequest, { system }: QuorumModel): NodeName | undefined {
-  const [only, ...others] = system.zones.flatMap(({ id }, zone) => {
-    const rest = name.slice(id.length + 1);
-    const isPrefixed = name.startsWith(id) && /[._/:-]/.test(name.charAt(id.length));
-    const { label = '', number } = (isPrefixed ? splitName(rest) : undefined) ?? {};
-    if (number === undefined || !isNodeLabel(label, rest, request)) return [];
-    return [{ name, number, pool: system.nodes.filter((node) => node.zone === zone).map((node) => node.id) }];
-  });
-  return others.length === 0 ? only : undefined;
-}
-
 function standbyNames({ settings }: QuorumRequest): string[] {
   const [, names = ''] = /\(?([^()]*)\)?\s*$/.exec(String(settings?.synchronous_standby_names ?? '')) ?? [];
   return names.match(/[^\s,'"*]+/g) ?? [];
 }
 
-/** False for a group, a count, and a node that the request does not count, such as `controller`, `learner` or `zk`. */
-function isNodeLabel(label: string, name: string, { system = '' }: QuorumRequest): boolean {
+/** False for several nodes, and for a node that the request does not count, such as `controller`, `learner` or `zk`. */
+function isOneNode(name: string, { system = '' }: QuorumRequest, count: number): boolean {
   const product = findProduct(system, 'replication');
   const isNoun = (word: string): boolean => MACHINE.test(word) || findRole(word, product ?? {}) !== undefined;
-  const words = label.split(/[ _.-]/);
+  const words = name.toLowerCase().match(/[a-z]+/g) ?? [];
+  const { label = '', number } = splitName(name) ?? {};
+  // An id of the generated form is a mistake about the count.
+  if (isListOrRange(name, count) || (label === 'n' && (number ?? 0) > count)) return false;
   const isPlural = (word: string): boolean => word.endsWith('s') && isNoun(word.slice(0, -1));
-  if (words.some((word) => SEVERAL_NODES.test(word) || isPlural(word))) return false;
+  const isGroup =
+    words.some((word) => COUNT_OR_GROUP.test(word)) &&
+    words.every((word, at) => COUNT_OR_GROUP.test(word) || (at > 0 && word.length === 1));
+  const isCounted = /^(?:\d{1,2}|two|three|four|five)[ _-]?[a-z]+$/i.test(name);
+  if (isGroup || isCounted || QUANTIFIER.test(words[0] ?? '') || isPlural(words.at(-1) ?? '')) return false;
+  if (words.slice(1).some((word) => CONJUNCTION.test(word))) return false;
   if (leadsAs(label) !== undefined) return true;
   const role = findRole(label, product ?? {});
   if (role !== undefined) return role.holdsData !== false && role.votes !== 0;
   // A host name has no spaces, so any other phrase may be a quantity, such as `at least 2`.
-  if (name.includes(' ') && !words.every((word) => isNoun(word) || findProduct(word, 'replication') !== undefined))
-    return false;
+  if (!HOST.test(name))
+    return (
+      label !== '' && label.split(' ').every((word) => isNoun(word) || findProduct(word, 'replication') !== undefined)
+    );
   const named = findProduct(label, 'replication')?.id ?? '';
-  return product === undefined || named === product.id || !COORDINATORS.includes(named);
+  return product === undefined || COORDINATORS.includes(product.id) || !COORDINATORS.includes(named);
+}
+
+/** `kafka-1-0` is a pod, because a range ascends, and `db1-27017` a port, because a range spans at most all nodes. */
+function isListOrRange(name: string, count: number): boolean {
+  const [, label = '', first, last] = NUMBERS_OF_LABEL.exec(name) ?? [];
+  if (first === undefined) return false;
+  const span = Number(last) - Number(first);
+  return name.toLowerCase().lastIndexOf(label.toLowerCase()) > 0 ? span !== 0 : span > 0 && span < count;
 }
 
 /** True for `primary`, false for `replica`, and undefined for a label without such a role. */

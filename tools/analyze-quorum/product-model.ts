@@ -3,9 +3,10 @@
 import { releaseOf, resolveProduct } from '../../src/catalog/products/catalog.ts';
 import { multiRaftRules } from '../../src/catalog/products/placement.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
-import type { Member, ProductRules } from '../../src/catalog/products/replication.ts';
+import type { Alternative, AssumedDefault, Member, ProductRules } from '../../src/catalog/products/replication.ts';
 import {
   isModeled,
+  omittedDefaults,
   readProductSettings,
   splitSettings,
   translateSettings,
@@ -71,7 +72,11 @@ export function modelOfProduct(request: QuorumRequest): QuorumModel {
   });
   validateMembers(product, members, request);
   const { modeled } = splitSettings(product, settingsWithFactor(request, product));
-  const settings = readProductSettings(product, modeled);
+  const omitted = request.isTypical === false ? omittedDefaults(product, modeled) : [];
+  const defaulted = Object.fromEntries(
+    omitted.flatMap(({ name, productDefault }) => (productDefault === undefined ? [] : [[name, productDefault.value]])),
+  );
+  const settings = { ...readProductSettings(product, modeled), ...defaulted };
   const rules = product.rules(members, settings);
   requireFeasible(rules, members);
   const systemOf = (groups: readonly ReplicaGroup[]): QuorumSystem =>
@@ -100,7 +105,11 @@ export function modelOfProduct(request: QuorumRequest): QuorumModel {
         settings,
       ),
       members,
-      alternatives: alternativesOf(product, members, modeled),
+      defaulted,
+      alternatives: alternativesOf(product, members, settings, [
+        ...usualValues(omitted, members, settings),
+        ...openAlternatives(product, modeled),
+      ]),
     },
     formula: `${releaseOf(product)}: ${rules.formula}`,
     requestedTolerance: failures,
@@ -138,12 +147,32 @@ function rulesByState(
     );
 }
 
-function alternativesOf(product: Product, members: readonly Member[], input: SettingValues): AlternativeRules[] {
+/** A topic or a queue often overrides the product's default. */
+function usualValues(
+  omitted: readonly AssumedDefault[],
+  members: readonly Member[],
+  settings: SettingValues,
+): Alternative[] {
+  return omitted.flatMap(({ name, productDefault }) =>
+    productDefault === undefined
+      ? []
+      : { settings: { [name]: productDefault.usual(dataHolders(members).length, settings) }, isAsLikely: true },
+  );
+}
+
+function openAlternatives(product: Product, input: SettingValues): Alternative[] {
   const given = translateSettings(product, input);
-  const current = readProductSettings(product, input);
-  return (product.alternatives ?? []).flatMap((alternative) => {
+  return (product.alternatives ?? []).filter(({ settings }) => Object.keys(settings).every((name) => !(name in given)));
+}
+
+function alternativesOf(
+  product: Product,
+  members: readonly Member[],
+  current: SettingValues,
+  alternatives: readonly Alternative[],
+): AlternativeRules[] {
+  return alternatives.flatMap((alternative) => {
     const names = Object.keys(alternative.settings);
-    if (names.some((name) => name in given)) return [];
     const rulesWith = rulesByState(product, members, { ...current, ...alternative.settings });
     const rules = attempt(() => rulesWith([]));
     if (!rules.ok || rules.value.requires?.some(({ isMet }) => !isMet) === true) return [];

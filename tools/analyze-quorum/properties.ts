@@ -13,7 +13,7 @@ import {
   survivesKind,
 } from './further-losses.ts';
 import { obstacleOf, productChangeOf } from './product-change.ts';
-import { domainKind, requiredKinds } from './requirements.ts';
+import { domainKind, impliesFailure, requiredKinds } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
 
 export interface Property {
@@ -46,7 +46,7 @@ export function propertiesOf(request: QuorumRequest, findings: QuorumFindings): 
       kind: 'writes',
       name: 'durability of acknowledged writes',
       holds: keepsWrites,
-      predicate: keepsWrites ? 'loses no acknowledged write' : 'can lose an acknowledged write',
+      predicate: `${keepsWrites ? 'loses no' : 'can lose an'} acknowledged write${impliesFailure(request) ? ' if one node fails' : ''}`,
     },
     now !== undefined && {
       kind: 'outage',

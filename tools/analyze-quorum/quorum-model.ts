@@ -21,6 +21,8 @@ export interface ProductModel {
   readonly rulesWith: (states: readonly NodeState[]) => ProductRules;
   /** The rules if every member could be promoted, to find out whether that restriction decides the result. */
   readonly rulesIfPromotable: ProductModel['rulesWith'];
+  /** The omitted settings that have the product's own default, in place of the value of a typical deployment. */
+  readonly defaulted: SettingValues;
   /** The product's alternatives to the settings that the request omits. */
   readonly alternatives: readonly AlternativeRules[];
 }
@@ -38,6 +40,8 @@ export interface QuorumModel {
   /** One-line derivation of the sizes or quorums. */
   readonly formula: string;
   readonly requestedTolerance: number | undefined;
+  /** The number of nodes to add, if no quorums on the given nodes can tolerate the requested failures. */
+  readonly missingNodes?: number | undefined;
   readonly byzantineFaults: number;
   /** Overlap that two quorums need so that enough shared nodes are correct. */
   readonly requiredIntersection: number;

@@ -87,8 +87,11 @@ const EDITS: Readonly<Record<string, readonly [RegExp, Edit]>> = {
 };
 
 function withSettings(call: Call, list: string): Call {
-  const pairs = [...list.matchAll(/([\w.-]+)=(\w+)/g)].map(([, name, value]) => [name, value]);
-  return { ...call, settings: { ...call.settings, ...Object.fromEntries(pairs) } };
+  const pairs = [...list.matchAll(/([\w.-]+)=('.*?'|[\w:]+)/g)].map(([, name, value]) => [name, value]);
+  // A caller replaces the standbys, however its earlier settings spelled them.
+  const { num_sync: _, ...others } = call.settings ?? {};
+  const kept = list.includes('synchronous_standby_names') ? others : call.settings;
+  return { ...call, settings: { ...kept, ...Object.fromEntries(pairs) } };
 }
 
 function editNodes(call: Call, ids: string, edit: (node: Node) => Node): Call {
@@ -125,7 +128,8 @@ function callsAfterAdvice(call: Call, summary: string): { readonly call: Call; r
   )?.[1];
   const placement =
     /(?:, e\.g\.|members as) (\d+ \+ .*?)\.(?: |$)/.exec(summary)?.[1] ??
-    /([Ss]et \S+=[^;]*); each data center/.exec(summary)?.[1];
+    /([Ss]et \S+=[^;]*); each data center/.exec(summary)?.[1] ??
+    /loss of (?:site|zone|any site|any zone)[^.;]*[.;] ([Ss]et \S+=.*?)\.(?: |$)/.exec(summary)?.[1];
   const survive = [...new Set([...(call.survive ?? []), 'zone'])];
   // Advice that answers a warning must also hold once surviving a failure is required.
   const tolerance = summary.includes('to survive a node failure') ? { failure_tolerance: 1 } : {};
@@ -181,6 +185,16 @@ test('the call that follows a remedy holds, for every product', { timeout: 600_0
   const minimums = { recovery: 150, size: 100, settings: 50, placement: 50, priority: 5, membership: 5 };
   expect(Object.entries(minimums).filter(([kind, minimum]) => (counts[kind] ?? 0) < minimum)).toEqual([]);
 });
+
+test.each(['mimir', 'loki', 'nats', 'redpanda', 'elasticsearch', 'ceph-osd'])(
+  '%s survives a zone through its placement, with three copies',
+  async (system) => {
+    const call = { system, replication_factor: 3, sites: { a: 3, b: 3, c: 3 }, survive: ['zone'] };
+    const [, advice = ''] = /[Ss]et (\S+=.*?)\.(?: |$)/.exec((await reportOf(call))?.summary ?? '') ?? [];
+    expect(advice).toMatch(/^\S*(?:awareness|tag|domain)\S*$/);
+    expect((await reportOf(withSettings(call, advice)))?.verdict).toBe('holds');
+  },
+);
 
 test('the settings that analyze_consistency advises from the same catalog hold', { timeout: 600_000 }, async () => {
   const { outcomeOf: consistencyOf } = toolCaller('analyze_consistency');

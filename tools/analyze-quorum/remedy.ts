@@ -1,6 +1,7 @@
 /**
  * Finds the remedies for an outage or an unmet requirement. A remedy is a changed request, and is suggested only if its
- * analysis holds. The search tries settings, then roles, then placement, and adds nodes last.
+ * analysis holds. The search tries settings (placement before more replicas), then roles, then other sites, and adds
+ * nodes last.
  */
 
 import { findProduct } from '../../src/catalog/products/catalog.ts';
@@ -17,7 +18,7 @@ import { statesOf } from './current-state.ts';
 import { type OutageFindings, survivesEach } from './further-losses.ts';
 import { additions, type Layout, minimize, roleChanges, spreadLayout } from './layout-changes.ts';
 import type { QuorumModel } from './quorum-model.ts';
-import { hasOutage } from './requirements.ts';
+import { hasOutage, impliesFailure, topicsOf } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
 
 /** `request` is the caller's, with the change and the settings applied. */
@@ -88,7 +89,11 @@ export function placementOf(
   const { siteRemedy, siteLoss } = model.product?.rules ?? {};
   if (siteRemedy === undefined) {
     const layout = spreadLayout(request, model);
-    return layout && withSettings(layout, passes);
+    if (layout !== undefined) return withSettings(layout, passes);
+    const settings = placementSettings(request);
+    const changed = { ...request, settings: { ...request.settings, ...settings } };
+    const isEnough = Object.keys(settings).length > 0 && passes(changed);
+    return isEnough ? { request: changed, change: { kind: 'none' }, settings } : undefined;
   }
   const changed = { ...request, settings: { ...request.settings, ...siteRemedy.settings } };
   const remedy =
@@ -97,17 +102,24 @@ export function placementOf(
 }
 
 /** Returns undefined if the request needs no change, or if none is found. */
-function preventionOf(given: QuorumRequest, { model, now }: OutageFindings, holds: Holds): Remedy | undefined {
-  // An invalid configuration has its own remedy.
-  if (model.product?.rules.requires?.some(({ isMet }) => !isMet)) return undefined;
-  const request: QuorumRequest = {
-    ...withExplicitSettings(given, model),
-    failure_tolerance: given.failure_tolerance ?? Number(!hasOutage(given)),
-  };
-  const needsIntersection = !hasOutage(given) || intersects(model);
+function preventionOf(given: QuorumRequest, findings: OutageFindings, holds: Holds): Remedy | undefined {
+  const { model } = findings;
+  // An invalid configuration has its own remedy, unless a default may be its cause.
+  const { rules, defaulted = {} } = model.product ?? {};
+  if (rules?.requires?.some(({ isMet }) => !isMet) && Object.keys(defaulted).length === 0) return undefined;
+  const explicit = withExplicitSettings(given, model);
+  const tolerant = { ...explicit, failure_tolerance: given.failure_tolerance ?? Number(!hasOutage(given)) };
+  // A cluster without a failover can keep its writes, although no change makes it survive a failure.
+  return (
+    changeFor(tolerant, findings, holds) ?? (impliesFailure(given) ? changeFor(explicit, findings, holds) : undefined)
+  );
+}
+
+function changeFor(request: QuorumRequest, { model, now }: OutageFindings, holds: Holds): Remedy | undefined {
+  const needsIntersection = !hasOutage(request) || intersects(model);
   const isMet =
     model.product === undefined
-      ? now === undefined || (now.reads && now.writes)
+      ? (now === undefined || (now.reads && now.writes)) && model.missingNodes === undefined
       : passesRules(request, needsIntersection);
   if (isMet) return undefined;
   const passes = (candidate: QuorumRequest): boolean => passesRules(candidate, needsIntersection) && holds(candidate);
@@ -129,7 +141,7 @@ function* layoutsOf(request: QuorumRequest, model: QuorumModel, works: (layout: 
   if (spread !== undefined) yield spread;
   // Settings that the analysis dropped, such as those of autopilot, may have produced the present voters.
   const isSizeUncertain = product?.voterRemoval !== undefined && request.hasUnusedSettings === true;
-  if (product !== undefined && !isSizeUncertain) yield* additions(request, model);
+  if (product === undefined ? model.missingNodes !== undefined : !isSizeUncertain) yield* additions(request, model);
 }
 
 function productOf({ system = '' }: QuorumRequest): Product | undefined {
@@ -174,12 +186,19 @@ function withSettings({ request, change }: Layout, passes: Holds): Remedy | unde
   return { request: apply(needed), change, settings: Object.fromEntries(needed) };
 }
 
-/** The recommended settings, then the same with each replication factor that fits the nodes. */
+/** Empty without sites. */
+function placementSettings(request: QuorumRequest): SettingValues {
+  const hasSites = topicsOf(request).includes('placement');
+  const placements = productOf(request)?.alternatives?.filter(({ isPlacement }) => isPlacement && hasSites) ?? [];
+  return Object.assign({}, ...placements.map(({ settings }) => settings));
+}
+
+/** The settings for placement and the recommended ones, then the same with each replication factor that fits the nodes. */
 function candidateSettings(request: QuorumRequest): SettingValues[] {
   const product = productOf(request);
   if (product === undefined) return [];
   const nodes = request.node_count ?? 0;
-  const recommended = product.recommended ?? {};
+  const recommended = { ...placementSettings(request), ...product.recommended };
   if (!isModeled(product, 'replication_factor')) return [recommended];
   const names = ['replication_factor', ...Object.keys(recommended).filter((name) => COPY_COUNT.test(name))];
   const raised = FACTORS.filter((factor) => factor <= nodes).map((factor) => ({

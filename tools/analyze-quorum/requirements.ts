@@ -36,15 +36,16 @@ export function hasOutage({ down = [], behind = [] }: QuorumRequest): boolean {
   return down.length + behind.length > 0;
 }
 
-/**
- * The node failures required on top of the outage. `failure_tolerance` is a total, so it counts only without an outage.
- * `no_write_loss` without any loss applies to one node, because it would otherwise hold vacuously.
- */
+/** The node failures required on top of the outage. `failure_tolerance` is a total, so it counts only without an outage. */
 export function requiredFailures(request: QuorumRequest): number {
-  const { survive = [], down = [] } = request;
   const failures = hasOutage(request) ? 0 : (request.failure_tolerance ?? 0);
-  const needsOutage = request.no_write_loss && survive.length + down.length === 0;
-  return Math.max(failures, Number(needsOutage || survive.includes('node')));
+  return Math.max(failures, Number(request.survive?.includes('node') === true));
+}
+
+/** Without any loss, `no_write_loss` would hold vacuously. It then applies to one failure, but requires no availability. */
+export function impliesFailure(request: QuorumRequest): boolean {
+  const { survive = [], down = [] } = request;
+  return request.no_write_loss && survive.length + down.length + requiredFailures(request) === 0;
 }
 
 /** A region is an outermost zone. A host is a zone, unless the nodes name their hosts. */

@@ -29,7 +29,11 @@ test.each<[object, string, RegExp]>([
   [kafka(1, { [FACTOR]: 3, [MIN_ISR]: 2 }), 'unknown', /cannot be created.*min.isr exceeds(?!.*no effect)/],
   [kafka(1, { [FACTOR]: 1 }), 'unknown', /min.isr \(default 2\) exceeds/],
   [kafka(1, { [FACTOR]: 1, [MIN_ISR]: 1 }), 'holds', /^(?!.*no effect)/],
-  [{ ...kafka(3, { [MIN_ISR]: 3 }), down: ['n1'] }, 'violated', /transactional producers.*replication.factor=3/],
+  [
+    { ...kafka(3, { 'replication.factor': 3, [MIN_ISR]: 3 }), down: ['n1'] },
+    'violated',
+    /transactional producers.*replication.factor=3/,
+  ],
   [
     { ...psa({}), settings: { readConcern: 'linearizable' }, down: ['s'] },
     'violated',

@@ -22,7 +22,11 @@ const SEMISYNC = {
 };
 const LOCAL_QUORUM = { consistency: 'LOCAL_QUORUM', replication_factor: 3 };
 
-const TWO_VOTERS = { 'process.roles': 'broker,controller', 'controller.quorum.voters': '1@a:9093,2@b:9093' };
+const TWO_VOTERS = {
+  'replication.factor': 2,
+  'process.roles': 'broker,controller',
+  'controller.quorum.voters': '1@a:9093,2@b:9093',
+};
 
 test.each<[object, reads: boolean, writes: boolean]>([
   [{ ...MONITORED, down: ['n1'] }, true, true],
@@ -84,7 +88,11 @@ test.each<[object, reads: boolean, writes: boolean]>([
   [outage('mongodb psa', 3, 1, { w: 'majority' }), true, false],
   [outage('Elasticsearch 6.8', 2, 1), true, true],
   [outage('rabbitmq', 3, 1, { 'ha-mode': 'exactly', 'ha-params': 2 }), true, true],
-  [{ ...outage('kafka', 2, 1, { 'unclean.leader.election.enable': true }), behind: ['n2'] }, true, true],
+  [
+    { ...outage('kafka', 2, 1, { 'replication.factor': 2, 'unclean.leader.election.enable': true }), behind: ['n2'] },
+    true,
+    true,
+  ],
   [{ ...outage('postgresql', 3, 0, { synchronous_standby_names: 'ANY 1 (s1,s2)' }), down: ['s1'] }, true, true],
   [{ ...outage('postgresql', 3, 0, { synchronous_standby_names: '2 (a, b)' }), down: ['a'] }, true, false],
   [outage('Elasticsearch 7.17', 2, 1, { minimum_master_nodes: 1 }), true, false],
@@ -110,7 +118,7 @@ test.each<[object, string, RegExp]>([
   [outage('kafka', 2, 1, TWO_VOTERS), 'violated', /2 of 2 controllers needed/],
   [outage('kafka', 3, 1, TWO_VOTERS), 'unknown', /^controller.quorum.voters lists 2 voters/],
   [
-    outage('kafka', 3, 2, { 'process.roles': 'broker', replicas: 3 }),
+    outage('kafka', 3, 2, { 'process.roles': 'broker', 'replication.factor': 3 }),
     'holds',
     /min.insync.replicas=2, writes can stop/,
   ],
@@ -124,7 +132,11 @@ test.each<[object, string, RegExp]>([
   [outage('postgresql', 2, 1), 'violated', /writes and consistent reads stop/],
   [outage('redis-sentinel', 3, 2), 'violated', /stop if the master is down/],
   [outage('redis-cluster', 3, 1, { 'cluster-require-full-coverage': 'no' }), 'violated', /only for the slots/],
-  [outage('kafka', 3, 1, { 'transaction.state.log.replication.factor': 1 }), 'violated', /transactional producers/],
+  [
+    outage('kafka', 3, 1, { 'replication.factor': 3, 'transaction.state.log.replication.factor': 1 }),
+    'violated',
+    /transactional producers/,
+  ],
   [outage('galera', 3, 2, { 'pc.ignore_sb': true }), 'unknown', /^settings.pc.ignore_sb is not modeled(?!.*stop)/],
   [outage('mongodb', 3, 1, { retryWrites: true }), 'holds', /reads and writes continue/],
   [outage('minio', 12, 5), 'violated', /reads stop for existing objects and writes continue.* 7 for a write/],
@@ -266,7 +278,7 @@ test.each<[object, boolean]>([
   [outage('cloudnative-pg', 4, 2, { 'synchronous.number': 1 }), true],
   [outage('clickhouse', 3, 1, { keeper: 'embedded' }), true],
   [outage('clickhouse', 3, 1, { insert_quorum: 2 }), false],
-  [outage('kafka', 3, 1, { acks: 1 }), true],
+  [outage('kafka', 3, 1, { 'replication.factor': 3, acks: 1 }), true],
   [outage('kafka', 3, 1, { acks: 'all', 'min.insync.replicas': 2 }), false],
   [outage('mongodb', 3, 1, { w: 1 }), true],
   [outage('mongodb', 3, 1), false],
@@ -275,7 +287,7 @@ test.each<[object, boolean]>([
   [outage('cassandra', 3, 1, { consistency: 'ONE' }), true],
   [outage('cassandra', 3, 1, LOCAL_QUORUM), false],
   [{ system: 'cassandra', sites: { dc1: 3, dc2: 3 }, settings: LOCAL_QUORUM, down: ['dc1'] }, true],
-  [outage('redpanda', 3, 1, { acks: 1 }), true],
+  [outage('redpanda', 3, 1, { 'replication.factor': 3, acks: 1 }), true],
   [outage('redpanda', 3, 1), false],
   [outage('etcd', 5, 2), false],
 ])('%j warns of lost writes: %s', async (input, mayLose) => {

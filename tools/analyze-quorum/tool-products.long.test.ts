@@ -61,7 +61,11 @@ test.each<[object, reads: boolean, writes: boolean]>([
   ],
   [{ system: 'cloudnative-pg', node_count: 3, down: ['n1'], settings: { minSyncReplicas: 1 } }, true, true],
   [{ system: 'rabbitmq', node_count: 3, down: ['n1'], behind: ['n2'] }, false, false],
-  [{ system: 'kafka', node_count: 3, settings: { 'min.insync.replicas': 2 }, behind: ['n1', 'n2'] }, true, false],
+  [
+    { system: 'kafka', replication_factor: 3, settings: { 'min.insync.replicas': 2 }, behind: ['n1', 'n2'] },
+    true,
+    false,
+  ],
   [
     {
       system: 'kafka',
@@ -116,6 +120,7 @@ test('checks name what holds and what does not', async () => {
 test('rack-aware Kafka restarts one rack at a time', async () => {
   const { restart } = await resultOf({
     system: 'kafka',
+    replication_factor: 3,
     sites: { a: 2, b: 2, c: 2 },
     settings: { 'min.insync.replicas': 2 },
   });

@@ -283,6 +283,19 @@ describe('verdicts', () => {
     expect(explicit).toMatchObject({ verdict: 'violated', failure_tolerance: 0 });
   });
 
+  test.each([
+    [{ node_count: 4, failure_tolerance: 2 }, 1, 5],
+    [{ node_count: 3, failure_tolerance: 5 }, 1, 11],
+    [{ node_count: 3, failure_tolerance: 1, fault_model: 'byzantine' }, 0, 4],
+    [{ node_count: 6, failure_tolerance: 2, fault_model: 'byzantine' }, 1, 7],
+    [{ node_count: 8, failure_tolerance: 2, fault_model: 'byzantine', byzantine_quorums: 'masking' }, 1, 9],
+    [{ node_count: 5, failure_tolerance: 2, fault_model: 'hybrid', byzantine_failures: 1 }, 1, 6],
+  ])('too few nodes are a violation: %j', async (input, tolerance, needed) => {
+    const result = await analyze(input);
+    expect(result).toMatchObject({ verdict: 'violated', failure_tolerance: tolerance });
+    expect(result.summary).toContain(`run ${needed} nodes`);
+  });
+
   test('an infeasible limit is a violation', async () => {
     expect(await analyze({ node_count: 3, load_limit: 0.1 })).toMatchObject({ verdict: 'violated', feasible: false });
   });
@@ -353,7 +366,6 @@ describe('bad input', () => {
     ['an empty choice', { reads: 'choose(0, a, b)' }, 'quorum/syntax', /choose/],
     ['two sources', { reads: 'a', construction: 'grid' }, 'input/conflict', /construction/],
     ['the same node twice', { nodes: [{ id: 'a' }, { id: 'a' }] }, 'input/conflict', /a/],
-    ['too few nodes', { node_count: 4, failure_tolerance: 2 }, 'quorum/infeasible', /5/],
     ['latency without latencies', { node_count: 3, optimize: 'latency' }, 'input/missing', /latency_ms/],
     ['a zone within itself', { node_count: 1, zones: [{ id: 'z', within: 'z' }] }, 'input/conflict', /z/],
     ['a shape without a construction', { node_count: 9, shape: [3, 3] }, 'input/conflict', /construction/],

@@ -9,7 +9,7 @@ import type { QuorumFindings } from './findings.ts';
 import { failuresToSurvive } from './further-losses.ts';
 import { quorumOutcomeOf } from './ignored.ts';
 import { requireModeledSettings } from './ignored-settings.ts';
-import { requireDecisiveSettings } from './missing-settings.ts';
+import { missingSettings, requireDecisiveSettings } from './missing-settings.ts';
 import { productChangeOf } from './product-change.ts';
 import { type Property, propertiesOf } from './properties.ts';
 import { requiredKinds, requirePlacement } from './requirements.ts';
@@ -41,11 +41,14 @@ export function verdictOf(request: QuorumRequest, findings: QuorumFindings): Ver
   const conditions = unmet.map(({ missing }) => text`${missing}.`);
   const missing = defaults.filter(({ blocksVerdict }) => blocksVerdict);
   if (missing.length > 0) {
-    const answer = askForSettings(missing, answerAs(isViolated ? 'violated' : 'unknown'));
+    const answer = askForSettings(request, missing, answerAs(isViolated ? 'violated' : 'unknown'));
     return addToAnswer(unknown({ ...coverage, ...answer }), { conditions });
   }
   if (isViolated) return addToAnswer(violated({ ...coverage, ...answerAs('violated') }), { conditions });
-  const asksAboutOutage = now !== undefined || failuresToSurvive(request, findings) + requiredKinds(request).length > 0;
+  const asksAboutOutage =
+    now !== undefined ||
+    request.no_write_loss ||
+    failuresToSurvive(request, findings) + requiredKinds(request).length > 0;
   const unmodeled =
     asksAboutOutage && change === undefined ? requireModeledSettings(request, quorumOutcomeOf(request)) : [];
   const requires = [requireDecided(properties), ...unmodeled, ...requirements] as const;
@@ -64,8 +67,11 @@ export function verdictOf(request: QuorumRequest, findings: QuorumFindings): Ver
   });
 }
 
-function askForSettings(missing: readonly DecidingDefault[], provisional: Answer): Answer {
-  const names = formatList([...new Set(missing.flatMap(({ settings }) => Object.keys(settings)))]);
+function askForSettings(request: QuorumRequest, missing: readonly DecidingDefault[], provisional: Answer): Answer {
+  const forWriteLoss = request.no_write_loss ? missingSettings(request).map(({ name }) => name) : [];
+  const names = formatList([
+    ...new Set([...missing.flatMap(({ settings }) => Object.keys(settings)), ...forWriteLoss]),
+  ]);
   const assumed = formatList([...new Set(missing.map((each) => formatSettings(each.assumed)))]);
   return withoutVerdict(
     provisional,

@@ -6,7 +6,7 @@ import { isSatisfied } from '../../src/engines/quorum/expressions/expression.ts'
 import { beforeOutage, lostNodes, statesOf, withDown } from './current-state.ts';
 import type { QuorumStructure } from './describe-structure.ts';
 import type { ProductModel, QuorumModel } from './quorum-model.ts';
-import { requiredDomains, requiredFailures } from './requirements.ts';
+import { impliesFailure, requiredDomains, requiredFailures } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
 
 /** Covers every outage that the request names. Undefined if the model does not say where a write is stored. */
@@ -19,7 +19,7 @@ export function keepsWrites(
   const states = statesOf(system, request);
   const losses = [[...states.keys()].filter((node) => states[node] === 'down'), ...requiredDomains(system, request)];
   return (
-    structure.write_quorums.smallest > Math.max(requiredFailures(request), request.failure_tolerance ?? 0) &&
+    structure.write_quorums.smallest > Math.max(failuresOf(request), request.failure_tolerance ?? 0) &&
     losses.every((lost) => !isSatisfied(system.writes, (node) => lost.includes(node)))
   );
 }
@@ -35,7 +35,7 @@ export function productKeepsWrites(
   };
   const states = statesOf(system, request);
   const current = lossConditions(rulesWith(states));
-  const failures = requiredFailures(request);
+  const failures = failuresOf(request);
   const healthy = rulesWith([]);
   const allUp = states.map((): NodeState => 'up');
   const isKept =
@@ -44,6 +44,10 @@ export function productKeepsWrites(
     (failures === 0 || survives(current, states, failures)) &&
     requiredDomains(system, request).every((domain) => survives(current, withDown(states, domain)));
   return isKept && !statesCopies(healthy) ? undefined : isKept;
+}
+
+function failuresOf(request: QuorumRequest): number {
+  return impliesFailure(request) ? 1 : requiredFailures(request);
 }
 
 function lossConditions({ groups, guaranteedCopies }: ProductRules): Condition[] {

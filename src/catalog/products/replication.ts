@@ -68,6 +68,8 @@ export interface ProductRules {
    * lag. The groups assume that such replicas are listed as behind; `no_write_loss` does not.
    */
   readonly guaranteedCopies?: Condition | undefined;
+  /** A clause about the failover, without which a write is lost although a copy of it survives. */
+  readonly keepsWritesIf?: string | undefined;
   /** Leaders that must restart after all other nodes, because restarts move the roles that the groups rely on. */
   readonly restartsLast?: readonly number[];
   /** A one-line explanation of the quorums. */
@@ -130,6 +132,8 @@ export interface Alternative {
   readonly settings: SettingValues;
   /** True if the default is only a guess about the deployment, so that a different outcome rules out a verdict. */
   readonly isAsLikely?: true;
+  /** True if the settings spread the replicas over the sites. A remedy tries them before more replicas. */
+  readonly isPlacement?: true;
   /** A clause that the outcome with these settings depends on. */
   readonly proviso?: string;
 }
@@ -141,8 +145,13 @@ export interface AssumedDefault {
   readonly impliedBy?: readonly string[];
   /** True if the release determines the value. */
   readonly isSetByRelease?: true;
-  /** Less available values that the deployment may have, such as the product's own default. */
+  /** Less available values that the deployment may have, for a setting that the product makes its user choose. */
   readonly otherValues?: (dataNodes: number) => readonly SettingValue[];
+  /** The product's own default. A request with settings gets it, and the `usual` value becomes its alternative. */
+  readonly productDefault?: {
+    readonly value: SettingValue;
+    readonly usual: (dataNodes: number, settings: SettingValues) => SettingValue;
+  };
 }
 
 /** Defaults that differ before a major version. */

@@ -67,6 +67,11 @@ export function splitSettings(
   };
 }
 
+/** The given names that the product reads as a number of copies, although a chart or an operator counts pods with them. */
+export function podCountNames(product: Declared, input: SettingValues): string[] {
+  return Object.keys(input).filter((name) => findProductSetting(product, name) === 'replicas');
+}
+
 /** The `assumedDefaults` that the input neither gives nor implies. */
 export function omittedDefaults(
   product: Declared & Pick<Replication, 'assumedDefaults'>,

@@ -20,7 +20,7 @@ export function quorumOverview(brief: ToolResult, report: QuorumReport): ToolRes
     ...survival(report),
   };
   // A bare `holds` would seem to cover the loss of nodes and sites too.
-  const isPartial = brief.checks !== undefined;
+  const isPartial = verdict === 'holds' && brief.checks !== undefined;
   const scoped = isPartial ? 'holds, only for what the summary names' : verdict;
   return { summary, verdict: scoped, basis, properties, ...Object.fromEntries(rest) };
 }

@@ -26,7 +26,7 @@ export const cephOsd: Product = {
       ),
       MONITORS.setting,
     ],
-    alternatives: [MONITORS.alternative, { settings: { failure_domain: 'zone' } }],
+    alternatives: [MONITORS.alternative, { settings: { failure_domain: 'zone' }, isPlacement: true }],
     spellings: {
       replication_factor: sameAs('size'),
       'replicated.size': sameAs('size'),

@@ -45,7 +45,7 @@ export const replication: Replication = {
     'index.write.wait_for_active_shards': sameAs('wait_for_active_shards'),
   },
   olderDefaults: { before: 7, settings: { [MINIMUM_MASTERS]: 1 } },
-  alternatives: [{ settings: { [AWARENESS]: 'zone' } }],
+  alternatives: [{ settings: { [AWARENESS]: 'zone' }, isPlacement: true }],
   roles: {
     master: { holdsData: false },
     cluster_manager: { holdsData: false },

@@ -29,7 +29,10 @@ export const ingesterRing: Product = {
     },
     // Every deployment mode uses the same ring.
     impliedByName: { simple: {}, scalable: {}, monolithic: {}, microservices: {}, ingester: {}, ingesters: {} },
-    alternatives: [{ settings: { [ZONE_AWARENESS]: true } }, { settings: { replication_factor: 1 } }],
+    alternatives: [
+      { settings: { [ZONE_AWARENESS]: true }, isPlacement: true },
+      { settings: { replication_factor: 1 } },
+    ],
     roles: { ingester: {} },
     rules,
     facts: [

@@ -68,8 +68,8 @@ export const replication: Replication = {
     min_isr: sameAs('min.insync.replicas'),
   },
   olderDefaults: { before: 3, settings: { acks: '1' } },
-  // default.replication.factor is 1, but a topic can have its own. The default of acks depends on the client library.
-  assumedDefaults: [{ name: 'replication.factor', otherValues: () => [1] }, { name: 'acks' }],
+  // A topic can override default.replication.factor. The default of acks depends on the client library.
+  assumedDefaults: [{ name: 'replication.factor', productDefault: { value: 1, usual: usualFactor } }, { name: 'acks' }],
   alternatives: [
     { settings: { 'process.roles': 'broker,controller' }, isAsLikely: true },
     { settings: { 'min.insync.replicas': 2 } },
@@ -121,6 +121,10 @@ export const replication: Replication = {
   ],
 };
 
+function usualFactor(brokers: number, settings: SettingValues): number {
+  return Math.min(brokers, Math.max(USUAL_FACTOR, Number(settings['min.insync.replicas']) + 1));
+}
+
 /** The in-sync replicas that a write needs. Since Kafka 3.7, the replication factor caps min.insync.replicas. */
 export function replicasForWrite(acks: unknown, minIsr: number, replicas: number): number {
   return acks === 'all' ? Math.min(minIsr, replicas) : 1;
@@ -156,7 +160,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
   const { acks } = settings;
   const minIsr = Number(settings['min.insync.replicas']);
   const factor = Number(settings['replication.factor']);
-  const replicas = Math.min(brokers.length, factor || Math.max(USUAL_FACTOR, minIsr + 1));
+  const replicas = Math.min(brokers.length, factor || usualFactor(brokers.length, settings));
   const needed = replicasForWrite(acks, minIsr, replicas);
   const offsets = Math.min(brokers.length, Number(settings['offsets.topic.replication.factor']));
   const placed = (name: string, count: number, conditions: readonly Condition[]): ReplicaGroup =>
@@ -184,7 +188,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
         : [groupOf('', 'partition leader', [], [atLeast(['may_lose_writes'], inSync(brokers).length, brokers)])]),
       ...quorum,
     ],
-    guaranteedCopies: placedCondition(acknowledgedCopies(needed, replicas), membersBySite(brokers), replicas),
+    guaranteedCopies: guaranteedCopies(brokers, replicas, needed, settings),
     isLed: true,
     isWorstCase:
       replicas < brokers.length ||
@@ -206,6 +210,20 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
     ],
     assumes: assumptions(controllers.length > 0),
   };
+}
+
+/**
+ * The in-sync replicas can shrink to the leader after a write. If that leader fails, an unclean election may choose any
+ * replica, so the write is safe only if every replica acknowledged it.
+ */
+function guaranteedCopies(
+  brokers: readonly Member[],
+  replicas: number,
+  needed: number,
+  settings: SettingValues,
+): Condition {
+  const mayElectStale = settings['unclean.leader.election.enable'] === true && needed < replicas;
+  return placedCondition(acknowledgedCopies(mayElectStale ? 1 : needed, replicas), membersBySite(brokers), replicas);
 }
 
 function requireVoters(voters: number, controllers: number): Requirement {

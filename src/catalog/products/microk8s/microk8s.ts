@@ -13,7 +13,7 @@ export const microk8s: Product = {
   title: 'MicroK8s',
   replication: {
     settings: [flag(FAILURE_DOMAINS, false)('says whether ha-conf gives each zone its own failure-domain')],
-    alternatives: [{ settings: { [FAILURE_DOMAINS]: true } }],
+    alternatives: [{ settings: { [FAILURE_DOMAINS]: true }, isPlacement: true }],
     roles: { worker: { votes: 0, holdsData: false }, control_plane: {} },
     rules: (nodes, settings) => {
       const members = voters(nodes);

@@ -6,7 +6,7 @@ import { formatNumber, plural } from '../../../kernel/format.ts';
 import { primaryOf } from '../postgresql/replication.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
-import { atLeast, groupOf, inSync, running, STOPS } from '../voting.ts';
+import { atLeast, groupOf, inSync, leaderOrAtLeast, running, STOPS } from '../voting.ts';
 
 const SEMISYNC = 'rpl_semi_sync_source_enabled';
 const REPLICA_ENABLED = 'rpl_semi_sync_replica_enabled';
@@ -93,6 +93,8 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
   ];
   return {
     groups: [groupOf('', 'cluster', members, conditions)],
+    // The copies after a long timeout depend on how long a replica can be missing.
+    guaranteedCopies: blocks ? undefined : leaderOrAtLeast(['may_lose_writes'], source, 1, []),
     isLed: true,
     formula: layout,
     layout,

@@ -28,7 +28,7 @@ export const replication: Replication = {
   ],
   spellings: { replication_factor: sameAs('num_replicas'), replicas: sameAs('num_replicas') },
   impliedByName: { stream: {}, streams: {} },
-  alternatives: [{ settings: { num_replicas: 3 } }, { settings: { unique_tag: 'az:' } }],
+  alternatives: [{ settings: { num_replicas: 3 } }, { settings: { unique_tag: 'az:' }, isPlacement: true }],
   unmodeledEffects: ['allow_direct'],
   rules: (members, { num_replicas: replicas, unique_tag: tag }) => {
     const rules = multiRaftRules({ kind: 'stream', members, replicas: Number(replicas), isZoneAware: tag !== 'none' });

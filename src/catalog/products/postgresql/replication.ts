@@ -3,7 +3,7 @@
 import type { Condition } from '../../../engines/audit/cluster.ts';
 import { choice, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { fact } from '../../../kernel/fact.ts';
-import type { Member, Replication } from '../replication.ts';
+import type { Member, ProductRules, Replication } from '../replication.ts';
 import { atLeast, candidates, dataHolders, groupOf, leaderOrAtLeast, STOPS } from '../voting.ts';
 
 const SOURCE = 'https://www.postgresql.org/docs/18/warm-standby.html#SYNCHRONOUS-REPLICATION';
@@ -32,6 +32,7 @@ export const replication: Replication = {
     choice('synchronous_commit', COMMIT_LEVELS)('determines when a commit returns'),
   ],
   spellings: { synchronous_standby_names: parseStandbyNames },
+  recommended: { num_sync: 1, synchronous_commit: 'on' },
   rules: (members, settings) => {
     const holders = dataHolders(members);
     const { primary, scope } = primaryOf(holders);
@@ -55,6 +56,7 @@ export const replication: Replication = {
     const formula = `the primary${acks === 0 ? '' : ` and ${acks} of ${standbys.length} standbys`}`;
     return {
       groups: [groupOf('', 'cluster', members, conditions)],
+      ...copiesOf(primary, standbys, others.length, acks),
       isLed: true,
       formula,
       layout: `a write needs ${formula}`,
@@ -109,6 +111,21 @@ export function primaryOf(holders: readonly Member[]): {
   const named = holders.find(({ isLeader }) => isLeader === true);
   const primary = named ?? holders.find(({ isLeader }) => isLeader === undefined) ?? holders[0];
   return { primary, scope: named === undefined ? `${primary?.name} is the primary` : '' };
+}
+
+/** PostgreSQL never stops waiting for its standbys, so a commit is on the primary and on `acks` of them. */
+function copiesOf(
+  primary: Member | undefined,
+  standbys: readonly Member[],
+  allStandbys: number,
+  acks: number,
+): Pick<ProductRules, 'guaranteedCopies' | 'keepsWritesIf'> {
+  // A standby that is behind now may have acknowledged earlier commits.
+  const ackers = acks === 0 ? [] : standbys.map((member): Member => ({ ...member, state: 'up' }));
+  return {
+    guaranteedCopies: leaderOrAtLeast(['may_lose_writes'], primary, Math.max(1, ackers.length - acks + 1), ackers),
+    keepsWritesIf: acks > 0 && acks < allStandbys ? 'a failover promotes the standby with the most WAL' : undefined,
+  };
 }
 
 /** FIRST replaces a disconnected standby with the next one, so its order is no better evidence than that of ANY. */

@@ -31,7 +31,13 @@ export const replication: Replication = {
     default_queue_type: sameAs('queue_type'),
     partition_handling: sameAs(PARTITION_HANDLING),
   },
-  assumedDefaults: [{ name: 'queue_type', impliedBy: [GROUP_SIZE, 'ha-mode'], otherValues: () => ['classic'] }],
+  assumedDefaults: [
+    {
+      name: 'queue_type',
+      impliedBy: [GROUP_SIZE, 'ha-mode'],
+      productDefault: { value: 'classic', usual: () => 'quorum' },
+    },
+  ],
   alternatives: [{ settings: { queue_type: 'classic' } }],
   impliedByName: {
     quorum: { queue_type: 'quorum' },

@@ -22,7 +22,11 @@ export const redpanda: Product = {
       acks: (value) => ({ acks: value === '-1' ? 'all' : value }),
       default_topic_replications: sameAs('replication.factor'),
     },
-    assumedDefaults: [{ name: 'replication.factor', otherValues: () => [1] }, { name: 'acks' }],
+    assumedDefaults: [
+      { name: 'replication.factor', productDefault: { value: 1, usual: (brokers) => factorOf(0, brokers) } },
+      { name: 'acks' },
+    ],
+    alternatives: [{ settings: { enable_rack_awareness: true }, isPlacement: true }],
     rules: (members, { acks, 'replication.factor': given, enable_rack_awareness: isZoneAware }) => {
       const factor = factorOf(Number(given), members.length);
       const rules = multiRaftRules({
