@@ -30,6 +30,8 @@ export interface Outage {
   /** The range of a simulation's runs, or the bounds that logs prove. */
   readonly min_length_s?: number;
   readonly max_length_s?: number;
+  /** For an outage that repeats: the sum of its lengths, of which `length_s` is the longest. */
+  readonly total_s?: number;
   /** Writes had not resumed when the run or the logs ended. */
   readonly ongoing?: boolean;
   readonly trigger?: OutageTrigger;
@@ -44,8 +46,9 @@ export interface Outage {
 export function worstFirst<Each extends Outage>(outages: readonly Each[]): Each[] {
   const losesWrites = ({ lost_writes = 0 }: Outage): number => Number(lost_writes !== 0);
   const isOngoing = ({ ongoing = false }: Outage): number => Number(ongoing);
+  const totalOf = (outage: Outage): number => outage.total_s ?? lengthOf(outage);
   return outages.toSorted(
-    (a, b) => losesWrites(b) - losesWrites(a) || isOngoing(b) - isOngoing(a) || lengthOf(b) - lengthOf(a),
+    (a, b) => losesWrites(b) - losesWrites(a) || isOngoing(b) - isOngoing(a) || totalOf(b) - totalOf(a),
   );
 }
 

@@ -7,7 +7,7 @@ import { namesOlderRelease } from '../../src/catalog/products/older-release.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import { findRole } from '../../src/catalog/products/roles.ts';
 import { settingSections } from '../../src/catalog/products/setting-sections.ts';
-import { isModeled, omitSettings, omittedDefaults } from '../../src/catalog/products/settings.ts';
+import { isModeled, omitSettings, omittedDefaults, podCountNames } from '../../src/catalog/products/settings.ts';
 import { hasOlderDefaults, moveVersionToName } from '../../src/catalog/products/settings-version.ts';
 import { getProtocol } from '../../src/engines/protocols/catalog.ts';
 import { LIST } from '../../src/engines/protocols/names.ts';
@@ -113,7 +113,7 @@ function recordMissingSettings({ system = '', settings }: SimulationToolRequest)
   if (Object.keys(settings).every((name) => !isModeled(product, name) && findSetting(simulated, name)))
     return undefined;
   const isReleaseKnown = hasOlderDefaults({ system, settings }, product) !== undefined;
-  const missing = omittedDefaults(product, settings).filter(
+  const missing = omittedDefaults(product, omitSettings(settings, podCountNames(product, settings))).filter(
     ({ isSetByRelease }) => !(isSetByRelease && isReleaseKnown),
   );
   return { change: { missingSettings: missing.map(({ name }) => name) } };

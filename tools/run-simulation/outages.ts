@@ -11,10 +11,17 @@ import type { Findings } from './findings.ts';
 export interface ReportedOutage extends Outage {
   /** The share of the runs that had this outage. */
   readonly share_of_runs: number;
+  /** How often writes stopped in the median run, if more than once. */
+  readonly count?: number;
+  /** The time for which the old leader, after its return, acknowledged writes that were lost. */
+  readonly lost_after_return_s?: number;
   /** The leader lost its role in some run, at least for a while. Absent if the runs cannot rule that out. */
   readonly leader_lost?: boolean;
   readonly source: SimulatedOutage;
 }
+
+/** A shorter window reflects the assumed replication lag, not a timeout. */
+export const LOSS_WINDOW_MS_MIN = 1000;
 
 /** The product's entry in the calibration table, if it covers every fault of the runs. */
 export function findCalibration(findings: Findings, model: SimulationModel | undefined): Calibration | undefined {
@@ -54,13 +61,20 @@ export function reportedOutages(findings: Findings): ReportedOutage[] | undefine
   const outages = worstFirst(measurement.outages.map((outage) => recordOf(outage, measurement.runs, findings)));
   if (hasTimes(findings)) return outages;
   if (outages.length === 0) return undefined;
-  return outages.map(({ length_s: _median, min_length_s: _min, max_length_s: _max, ...rest }) => rest);
+  return outages.map(withoutTimes);
+}
+
+/** The count of repetitions depends on the timeouts too. */
+function withoutTimes(outage: ReportedOutage): ReportedOutage {
+  const { length_s: _median, min_length_s: _min, max_length_s: _max, ...rest } = outage;
+  const { count: _count, total_s: _total, lost_after_return_s: _lost, ...untimed } = rest;
+  return untimed;
 }
 
 function recordOf(source: SimulatedOutage, runs: number, findings: Findings): ReportedOutage {
   const { prepared, metrics } = findings;
   const { names, definition, config } = prepared;
-  const { median, gaps } = source;
+  const { median, gaps, repeats } = source;
   const { nodes, leader } = median.injected;
   const nameOf = (node: number | undefined): string | undefined => (node === undefined ? undefined : names[node]);
   const lengths = gaps.map(({ lengthMs }) => secondsOf(lengthMs));
@@ -79,6 +93,8 @@ function recordOf(source: SimulatedOutage, runs: number, findings: Findings): Re
           min_length_s: Math.min(...lengths),
           max_length_s: Math.max(...lengths),
         }),
+    ...(repeats.count > 1 && { count: repeats.count, total_s: secondsOf(repeats.totalMs) }),
+    ...(median.returnLossMs > LOSS_WINDOW_MS_MIN && { lost_after_return_s: secondsOf(median.returnLossMs) }),
     ...defined({
       trigger: triggerOf(source),
       node: nodes.length === 1 && !isPeerRejoining ? nameOf(nodes[0]) : undefined,

@@ -1,7 +1,12 @@
 /** Words the worst outage and any loss of writes, with their causes and remedies. `answer.ts` builds sentences of them. */
 
 import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
-import { explainDemotion, explainLoss, explainOutage } from '../../src/catalog/products/outage-causes.ts';
+import {
+  explainDemotion,
+  explainLoss,
+  explainOutage,
+  explainReturnLoss,
+} from '../../src/catalog/products/outage-causes.ts';
 import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
 import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
 import type { FaultClass } from '../../src/engines/simulator/outages/fault-class.ts';
@@ -15,6 +20,7 @@ import type { Findings } from './findings.ts';
 import {
   findDeviation,
   hasTimes,
+  LOSS_WINDOW_MS_MIN,
   missingMechanism,
   predictsStableLeader,
   type ReportedOutage,
@@ -86,8 +92,12 @@ export function describeAvailability(findings: Findings): Availability | undefin
     remedy,
     loss: loss && isAvoidable && remedy !== undefined ? { ...loss, remedy } : loss,
     notes: {
-      facts: [detail, describeOthers(others, findings)],
-      conditions: [hasTimes(findings) ? undefined : describeUncalibrated(findings)],
+      facts: [detail, others.length === 1 ? describeSecond(others, findings) : undefined],
+      conditions: [
+        others.length > 1 ? describeTotal(measurement, findings) : undefined,
+        describeReturnLoss(worst, findings),
+        hasTimes(findings) ? undefined : describeUncalibrated(findings),
+      ],
     },
   };
 }
@@ -101,10 +111,16 @@ export function describeUnmeasured({ product, prepared, measurement, isUndecided
   return text`The outage was not measured in time: raise ${arg('time_limit_ms')}, or lower ${arg('duration_ms')}.`;
 }
 
-function describeOthers([next, ...rest]: readonly ReportedOutage[], findings: Findings): string | undefined {
-  if (next === undefined) return undefined;
-  if (rest.length > 0) return `The field outages lists ${plural(rest.length + 1, 'more outage')}.`;
-  return `${describeTrigger(next, findings)}, writes ${describeFrequency(next)}also stop ${describeLength(next)}.`;
+function describeSecond([second]: readonly ReportedOutage[], findings: Findings): string | undefined {
+  return (
+    second &&
+    `${describeTrigger(second, findings)}, writes ${describeFrequency(second)}also stop ${describeLength(second)}.`
+  );
+}
+
+function describeTotal({ total: { count, totalMs }, outages }: OutageMeasurement, findings: Findings): string {
+  if (!hasTimes(findings) || count < 2) return `The field outages lists ${plural(outages.length - 1, 'more outage')}.`;
+  return `In all, the median run has ${count} outages, which last ${formatSeconds(totalMs / 1000)} together.`;
 }
 
 function describeFrequency({ share_of_runs: share }: ReportedOutage): string {
@@ -177,17 +193,24 @@ function describeLostData(outage: ReportedOutage, findings: Findings): string | 
   return `about ${formatSeconds(lostSpanMs / 1000)} of acknowledged writes`;
 }
 
-/** A shorter window reflects the assumed replication lag, not a timeout. */
-const LOSS_WINDOW_MS_MIN = 1000;
+function describeReturnLoss({ source: { median } }: ReportedOutage, findings: Findings): string | undefined {
+  if (median.returnLossMs <= LOSS_WINDOW_MS_MIN) return undefined;
+  return explainReturnLoss(findings.prepared.request.settings, hasTimes(findings) ? median.returnLossMs : undefined);
+}
 
 function describeLength({
   length_s: length,
   min_length_s: min = 0,
   max_length_s: max = 0,
+  count,
+  total_s: total = 0,
   source,
 }: ReportedOutage): string {
   const { isOngoing, outlastsFault, leaderAfter, injected } = source.median;
   if (isOngoing) return 'for the rest of the run';
+  if (count !== undefined && length !== undefined)
+    return `${count} times, for ${formatSeconds(total)} in total and ${formatSeconds(length)} at most`;
+  if (source.repeats.count > 1) return 'repeatedly';
   if (length === undefined && outlastsFault) return 'at least until the fault ends';
   if (length === undefined) return leaderAfter === injected.leader ? 'temporarily' : 'until another node takes over';
   const range =

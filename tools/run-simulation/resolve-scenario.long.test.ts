@@ -22,21 +22,48 @@ test.each([
   ['slow disk on a follower', ''],
   ['network failure', ''],
   ['leader slowdown', ''],
+  ['automatic failover', 'leader-down'],
+  ['failover after a crash', 'leader-down'],
+  ['manual failover', ''],
+  ['CLUSTER FAILOVER', ''],
 ])('"%s" has the reading "%s"', (name, expected) => {
   expect(scenarioReadings(slugify(name)).join()).toBe(expected);
 });
 
 test.each([
-  ['node failure', /one-node-down.*leader-down/],
-  ['network partition', /minority-partition.*split-brain/],
-  ['leader crash and clock skew', /leader-down.*clock-skew/],
+  ['leader crash and clock skew', /clock-skew.*leader-down/],
   ['two followers down', /"nodes":\["n2","n3"\]/],
   ['2 of 5 nodes down', /nodes=5/],
+  ['manual failover', /planned failover.*leader-lost/],
 ])('"%s" is refused, with its readings', async (scenario, readings) => {
   expect(await failureOf({ ...RAFT, scenario })).toMatchObject({ nextStep: expect.stringMatching(readings) });
 });
 
 test.each([
+  ['node failure', 'one-node-down', 'leader-down'],
+  ['network partition', 'split-brain', 'minority-partition'],
+])('"%s" runs as %s, and holds because %s holds too', async (scenario, assumed, other) => {
+  const call = { ...RAFT, duration_ms: 3000, settle_ms: 1000 };
+  const { verdict, summary, hash, next_calls: calls } = await resultOf({ ...call, scenario });
+  expect([verdict, hash]).toEqual(['holds', (await resultOf({ ...call, scenario: assumed })).hash]);
+  expect(summary).toContain(`Assumed scenario: ${assumed}`);
+  expect(calls?.[0]?.arguments).toEqual({ ...call, scenario: other });
+});
+
+test('"node failure" has no verdict if only the failure of the leader loses writes', async () => {
+  const call = { system: 'redis-sentinel', nodes: 3, runs: 1, settings: { 'down-after-milliseconds': 1000 } };
+  const verdicts = [];
+  for (const scenario of ['one-node-down', 'leader-down', 'node failure'])
+    verdicts.push((await resultOf({ ...call, scenario })).verdict);
+  expect(verdicts).toEqual(['holds', 'violated', 'unknown']);
+});
+
+test('a scenario can give the size of the cluster', async () => {
+  expect((await resultOf({ ...RAFT, nodes: undefined, scenario: '2 of 7 nodes down' })).nodes).toHaveLength(7);
+});
+
+test.each([
+  ['patroni', 'manual failover'],
   ['patroni', 'rolling-restart'],
   ['kafka', 'rolling upgrade'],
   ['redis-sentinel', 'primary restart'],

@@ -1,4 +1,4 @@
-/** Maps an informal scenario with one reading to a named scenario or to a crash fault, and refuses any other. */
+/** Maps an informal scenario to a named one or to a crash fault, and refuses a name with several faults. */
 
 import { declaredOrList, LIST } from '../../src/engines/protocols/names.ts';
 import { SCENARIOS } from '../../src/engines/simulator/faults/scenarios.ts';
@@ -13,7 +13,7 @@ import { DOWN } from './product.ts';
 import { simulationRequestFrom } from './request.ts';
 import { neededDurationMs } from './run-length.ts';
 import { EMPTY_DISK, FOLLOWER, LEADER, mayBeCleanRestart, scenarioReadings } from './scenario-readings.ts';
-import type { SimulationToolRequest } from './schema.ts';
+import { SIMULATED_NODES_MAX, type SimulationToolRequest } from './schema.ts';
 import { isUnsimulated } from './unsimulated.ts';
 
 type Adjusted = Adjustment<SimulationToolRequest> | undefined;
@@ -32,21 +32,31 @@ export function resolveScenario(request: SimulationToolRequest): Adjusted {
   if (UNSUPPORTED.test(name) || isUnsimulated(request)) return undefined;
   // This scenario has no verdict for a product, whichever nodes restart.
   if (system !== undefined && mayBeCleanRestart(name)) return { change: { scenario: 'rolling-restart' } };
-  const readings = SCENARIOS.filter((each) => scenarioReadings(name).includes(each.name));
-  const [match, other] = readings;
+  const faults = scenarioReadings(name);
+  const readings = [...new Set(faults.flat())].flatMap((each) => SCENARIOS.find((named) => named.name === each) ?? []);
+  const [match, ...others] = readings;
+  if (match === undefined && /fail-?over/.test(name)) {
+    const nextStep = text`No scenario has a planned failover. For a crash, pass ${arg('scenario', 'leader-lost')}.`;
+    return refuse(scenario, 'the failover may be planned, or follow a crash', nextStep);
+  }
   if (match === undefined) return undefined;
   const count = countIn(name);
   const isCrash = readings.every((each) => CRASHES.includes(each.name));
   if (isCrash && (count > 1 || (EMPTY_DISK.test(name) && LEADER.test(name)))) return crashOf(request, name, count);
   if (count > 1 && match.name !== 'rolling-restart') return undefined;
-  if (other !== undefined) {
+  if (faults.length > 1) {
     const calls = readings.map((each) => text`${arg('scenario', each.name)} (${each.description})`);
-    return refuse(scenario, 'the scenario has several readings', text`Pass ${listText(calls, 'or')}.`);
+    return refuse(
+      scenario,
+      'the scenario has several faults',
+      text`Pass ${listText(calls, 'or')}, or combine them in ${arg('faults')}.`,
+    );
   }
   return {
-    change: { scenario: match.name },
+    change: { scenario: match.name, otherScenarios: others.map((each) => each.name) },
     conditions: [`Assumed scenario: ${match.name} (${match.description}).`],
     nextSteps: [minor(text`${arg('scenario', LIST)} shows the other scenarios.`)],
+    otherReadings: others.map((each) => ({ meaning: `the scenario ${each.name}`, change: { scenario: each.name } })),
   };
 }
 
@@ -77,14 +87,18 @@ function countIn(name: string): number {
 const FLUSH_NOTE = 'Simulated nodes flush every write; a product that acknowledges before fsync can lose more.';
 
 /** The nodes are down from 20% to 50% of the run, as in the named scenarios. */
-function crashOf(request: SimulationToolRequest, name: string, count: number): Adjusted {
+function crashOf(given: SimulationToolRequest, name: string, count: number): Adjusted {
+  const [, , total] = CLUSTER_SIZE.exec(name) ?? [];
+  const takesSize =
+    total !== undefined && (given.nodes ?? given.sites) === undefined && numberOf(total) <= SIMULATED_NODES_MAX;
+  const request = takesSize ? { ...given, nodes: numberOf(total) } : given;
   const cluster = attempt(() =>
     prepare(simulationRequestFrom({ ...request, scenario: 'leader-down', faults: undefined })),
   );
   if (!cluster.ok) return undefined;
   const { definition, config } = cluster.value;
   const { nodes: size, durationMs } = cluster.value.request;
-  const namedSize = numberOf(CLUSTER_SIZE.exec(name)?.[2] ?? String(size));
+  const namedSize = numberOf(total ?? String(size));
   if (namedSize !== size)
     refuse(request.scenario, `the cluster has ${plural(size, 'node')}`, text`Pass ${arg('nodes', namedSize)}.`);
   const crashed = Math.min(count, size);
@@ -105,7 +119,7 @@ function crashOf(request: SimulationToolRequest, name: string, count: number): A
   const neededMs = neededDurationMs(cluster.value);
   const isUndecided = durationMs < neededMs && definition.acknowledgesEarly?.(config) === true;
   return {
-    change: { scenario: 'none', faults: [...(request.faults ?? []), crash] },
+    change: { scenario: 'none', nodes: request.nodes, faults: [...(request.faults ?? []), crash] },
     conditions: [
       `Assumed scenario: a crash and restart of ${subject}${losesDisk ? ' with an empty disk' : ''}.`,
       crashed === size ? FLUSH_NOTE : undefined,

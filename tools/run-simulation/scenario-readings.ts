@@ -39,34 +39,43 @@ const QUORUM_LOST = /(?:quorum|majority)-(?:lost|loss|down)|los[st]-(?:of-)?(?:q
 /** A failure of one of these is not the crash of a node. */
 const COMPONENT = /network|link|connection|disk|\bdata\b|\bwrites?\b/;
 
-/** Empty if no named scenario fits. Several scenarios mean that the name has several readings, or several faults. */
-export function scenarioReadings(name: string): readonly string[] {
+/** With any other word, as in "manual failover", an operator may have started it. */
+const UNPLANNED_FAILOVER =
+  /^(?:(?:an?|the|leader|primary|master|node|broker|database|db|auto|automatic|unplanned|test)-)*fail-?over(?:-(?:test|time|drill|scenario))?$/;
+
+/**
+ * The scenarios that the name can mean, with the one to simulate first. Empty if no named scenario fits. A name with
+ * several faults has a list for each.
+ */
+export function scenarioReadings(name: string): readonly (readonly string[])[] {
   const kinds = KIND_GROUPS.flatMap((group) => group.find(({ words }) => words.test(name)) ?? []);
-  const crashes = crashReadings(name);
-  if (kinds.length === 0) return crashes;
-  const readings = [...kinds.map((kind) => readingsOf(kind, name)), ...(KILLED.test(name) ? [crashes] : [])];
-  return readings.some(({ length }) => length === 0) ? [] : [...new Set(readings.flat())];
+  const crashes = kinds.length === 0 || KILLED.test(name) ? crashReadings(name) : [];
+  const faults = [...kinds.map((kind) => readingsOf(kind, name)), ...crashes];
+  return faults.some(({ length }) => length === 0) ? [] : faults;
 }
 
 /** True if the name can mean a shutdown on purpose. */
 export function mayBeCleanRestart(name: string): boolean {
   if (EMPTY_DISK.test(name)) return false;
-  return PLANNED.test(name) || (STOPPED.test(name) && !KILLED.test(name) && !FAILED.test(name));
+  const mayBeSwitchover = /fail-?over/.test(name) && scenarioReadings(name).length === 0;
+  return PLANNED.test(name) || mayBeSwitchover || (STOPPED.test(name) && !KILLED.test(name) && !FAILED.test(name));
 }
 
 function readingsOf({ leader = [], follower = [] }: Omit<FaultKind, 'words'>, name: string): string[] {
   if (LEADER.test(name)) return [...leader];
-  return FOLLOWER.test(name) ? [...follower] : [...leader, ...follower];
+  return FOLLOWER.test(name) ? [...follower] : [...new Set([...leader, ...follower])];
 }
 
-function crashReadings(name: string): readonly string[] {
-  if (/rolling/.test(name)) return ['rolling-restart'];
-  if (EMPTY_DISK.test(name)) return readingsOf({ leader: ['leader-down'], follower: ['amnesia'] }, name);
-  if (QUORUM_LOST.test(name)) return ['f-plus-one-nodes-down'];
-  const leader = [/permanent|forever/.test(name) ? 'leader-lost' : 'leader-down'];
-  if (/fail-?over/.test(name)) return leader;
+/** Without a role, a crash is that of any one node. */
+function crashReadings(name: string): readonly (readonly string[])[] {
+  const byRole = (leader: string, follower: string): string[] =>
+    readingsOf({ leader: [leader], follower: [follower] }, name).toReversed();
+  if (/rolling/.test(name)) return [['rolling-restart']];
+  if (EMPTY_DISK.test(name)) return [byRole('leader-down', 'amnesia')];
+  if (QUORUM_LOST.test(name)) return [['f-plus-one-nodes-down']];
+  const leader = /permanent|forever/.test(name) ? 'leader-lost' : 'leader-down';
   const isCrash = KILLED.test(name) || STOPPED.test(name) || (FAILED.test(name) && !COMPONENT.test(name));
-  if (!isCrash) return [];
-  const follower = ['one-node-down'];
-  return LEADER.test(name) && FOLLOWER.test(name) ? [...leader, ...follower] : readingsOf({ leader, follower }, name);
+  if (UNPLANNED_FAILOVER.test(name) || (isCrash && /fail-?over/.test(name))) return [[leader]];
+  if (!isCrash) return [[]];
+  return LEADER.test(name) && FOLLOWER.test(name) ? [[leader], ['one-node-down']] : [byRole(leader, 'one-node-down')];
 }

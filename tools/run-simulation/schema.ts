@@ -272,6 +272,12 @@ export const simulationReportSchema = z.object({
     .array(
       outageSchema.omit({ started_at: true }).extend({
         share_of_runs: z.number().describe('The share of the runs that had this outage, 0 to 1.'),
+        count: z.int().min(2).optional().describe('How often writes stopped in the median run, if more than once.'),
+        total_s: z.number().optional().describe('The sum of those stops in seconds; length_s is the longest.'),
+        lost_after_return_s: z
+          .number()
+          .optional()
+          .describe('Seconds for which the old leader, after its return, acknowledged writes that were lost.'),
         leader_lost: z
           .boolean()
           .optional()
@@ -377,5 +383,7 @@ export type SimulationNames = Answered<Pick<z.input<typeof simulationResultSchem
 export type SimulationToolRequest = z.output<typeof simulationRequestSchema> & {
   /** Set by an input rule: the decisive settings that the given configuration lacks, such as `acks`. */
   readonly missingSettings?: readonly string[];
+  /** Set by an input rule: the other named scenarios that the given name can mean. */
+  readonly otherScenarios?: readonly string[];
 };
 export type SimulationReport = WithVerdict<Omit<z.input<typeof simulationReportSchema>, 'reproduce'>>;

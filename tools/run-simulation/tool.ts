@@ -2,10 +2,11 @@ import { respellProtocol } from '../../src/engines/protocols/names.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { briefSimulation } from './brief-simulation.ts';
-import { handleRunSimulation, simulatePart } from './handler.ts';
+import { simulatePart } from './handler.ts';
 import { ignoredBySimulation } from './ignored.ts';
 import { SIMULATION_INPUT_RULES } from './input-rules.ts';
 import { simulationNames } from './names.ts';
+import { simulateEachReading } from './other-scenarios.ts';
 import { simulationRequestSchema, simulationResultSchema } from './schema.ts';
 import { unsimulatedReport } from './unsimulated.ts';
 
@@ -89,7 +90,7 @@ export const runSimulation = defineTool({
   part: (part, { budget }) => simulatePart(part, budget),
   inputRules: [respellProtocol, ...SIMULATION_INPUT_RULES],
   run: (request, context) =>
-    simulationNames(request) ?? unsimulatedReport(request) ?? handleRunSimulation(request, context),
+    simulationNames(request) ?? unsimulatedReport(request) ?? simulateEachReading(request, context),
   ignored: ignoredBySimulation,
   brief: briefSimulation,
 });

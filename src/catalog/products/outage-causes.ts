@@ -168,6 +168,14 @@ function explainStandby(faultClass: FaultClass | undefined, settings: Settings):
   };
 }
 
+/** A sentence about the writes that a former leader acknowledges after its return, for `durationMs`. */
+export function explainReturnLoss(settings: Settings, durationMs: number | undefined): string {
+  const length = durationMs === undefined ? '' : ` for about ${seconds(durationMs)}`;
+  const exposed =
+    settings.manager === 'sentinel' ? '; a client that asks the Sentinels for the master sends it none' : '';
+  return `When the old leader returns, it accepts writes${length}, which are lost too${exposed}.`;
+}
+
 const UNREPLICATED = 'the leader acknowledges writes before its successor has them';
 
 /** `restart` is the crash after which the old leader resumed. Undefined if the settings do not explain a loss. */

@@ -19,8 +19,10 @@ export interface Gap {
   /** The time from the fault until the leader stepped down, if it did so before writes resumed. */
   readonly stepDownMs: Milliseconds | undefined;
   readonly lostWrites: number;
-  /** The time during which the lost writes were acknowledged. */
+  /** The time during which the lost writes were acknowledged, apart from `returnLossMs`. */
   readonly lostSpanMs: Milliseconds;
+  /** The time during which a node acknowledged lost writes after it returned from the crash or the pause. */
+  readonly returnLossMs: Milliseconds;
 }
 
 /** A gap of at most `resolutionMs` counts only if the leader changed in it. */
@@ -41,7 +43,18 @@ export function findGaps(run: ProbedRun, resolutionMs: Milliseconds): Gap[] {
     const fromMs = gaps.slice(0, position).some(({ index }) => index < gap.index) ? gap.injected.fault.atMs : -Infinity;
     const untilMs = gaps.find(({ index }) => index > gap.index)?.injected.fault.atMs ?? Infinity;
     const lost = run.lost.filter(({ atMs }) => atMs >= fromMs - resolutionMs && atMs < untilMs - resolutionMs);
-    return { ...gap, lostWrites: lost.length, lostSpanMs: spanOf(lost, resolutionMs) };
+    const { fault, nodes } = gap.injected;
+    const returnMs = fault.kind === 'crash' || fault.kind === 'pause' ? (fault.untilMs ?? run.healMs) : Infinity;
+    const followsReturn = ({ atMs, node }: NodeEvent): boolean => atMs >= returnMs && nodes.includes(node);
+    return {
+      ...gap,
+      lostWrites: lost.length,
+      lostSpanMs: spanOf(
+        lost.filter((write) => !followsReturn(write)),
+        resolutionMs,
+      ),
+      returnLossMs: spanOf(lost.filter(followsReturn), resolutionMs),
+    };
   });
 }
 
@@ -51,7 +64,7 @@ function attribute(
   fromMs: Milliseconds,
   next: NodeEvent | undefined,
   resolutionMs: Milliseconds,
-): Omit<Gap, 'lostWrites' | 'lostSpanMs'> | undefined {
+): Omit<Gap, 'lostWrites' | 'lostSpanMs' | 'returnLossMs'> | undefined {
   const untilMs = next?.atMs ?? endMs;
   const started = faults.filter(({ fault }) => fault.atMs < untilMs);
   // A write in flight can be acknowledged just after the fault.

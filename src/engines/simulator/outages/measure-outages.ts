@@ -1,5 +1,6 @@
 /** Repeats a fault schedule with the write probe, and aggregates the outage of each fault over the runs. */
 import type { Budget } from '../../../kernel/budget.ts';
+import { groupBy } from '../../../kernel/group-by.ts';
 import type { Milliseconds } from '../../../kernel/units.ts';
 import { aggregateMetrics } from '../metrics.ts';
 import { faultsOfRun, type PreparedSimulation } from '../prepare.ts';
@@ -14,7 +15,14 @@ export interface SimulatedOutage {
   readonly median: Gap;
   /** The longest gap of each run that had this outage, shortest first. */
   readonly gaps: readonly Gap[];
+  /** All gaps of this outage, in the run with their median sum. */
+  readonly repeats: GapTotal;
   readonly faultClass: FaultClass | undefined;
+}
+
+export interface GapTotal {
+  readonly count: number;
+  readonly totalMs: Milliseconds;
 }
 
 export interface OutageMeasurement {
@@ -22,6 +30,8 @@ export interface OutageMeasurement {
   /** The probe does not detect shorter outages. */
   readonly resolutionMs: Milliseconds;
   readonly outages: readonly SimulatedOutage[];
+  /** The gaps of all outages, in the run with their median sum. */
+  readonly total: GapTotal;
   /** The distinct classes of the faults. Includes undefined if a fault has no class, or overlaps another. */
   readonly faultClasses: readonly (FaultClass | undefined)[];
 }
@@ -65,9 +75,11 @@ export function measureOutages(prepared: PreparedSimulation, wholeBudget: Budget
       ),
     );
   const size = { replicas: request.nodes, nodes: names.length };
-  const outages = groupByFault(runs.map((run) => findGaps(run, resolutionMs))).map((gaps) => {
+  const gapsByRun = runs.map((run) => findGaps(run, resolutionMs));
+  const outages = groupByFault(gapsByRun).map((group) => {
+    const gaps = longestGaps(group);
     const median = gaps[Math.floor(gaps.length / 2)] as Gap;
-    return { median, gaps, faultClass: classifyFault(median.injected, size) };
+    return { median, gaps, repeats: medianTotal(group), faultClass: classifyFault(median.injected, size) };
   });
   const classes = runs.flatMap(({ faults }) =>
     faults.map((injected, index) => {
@@ -75,7 +87,13 @@ export function measureOutages(prepared: PreparedSimulation, wholeBudget: Budget
       return overlaps ? undefined : classifyFault(injected, size);
     }),
   );
-  return { runs: runs.length, resolutionMs, outages, faultClasses: [...new Set(classes)] };
+  return {
+    runs: runs.length,
+    resolutionMs,
+    outages,
+    total: medianTotal(gapsByRun),
+    faultClasses: [...new Set(classes)],
+  };
 }
 
 function isMeasurable(prepared: PreparedSimulation): boolean {
@@ -135,7 +153,8 @@ function probeRuns(
 
 /** Repeated elections spread the lengths so far that the median of a few runs is unreliable. */
 function variesWidely(runs: readonly ProbedRun[], resolutionMs: Milliseconds): boolean {
-  return groupByFault(runs.map((run) => findGaps(run, resolutionMs))).some((gaps) => {
+  return groupByFault(runs.map((run) => findGaps(run, resolutionMs))).some((group) => {
+    const gaps = longestGaps(group);
     // The quartiles of a small sample miss its tail.
     const outliers = gaps.length < QUARTILE_RUNS_MIN ? 0 : Math.floor(gaps.length / 4);
     const [lower = 0, upper = 0] = [gaps[outliers]?.lengthMs, gaps.at(-1 - outliers)?.lengthMs];
@@ -143,13 +162,26 @@ function variesWidely(runs: readonly ProbedRun[], resolutionMs: Milliseconds): b
   });
 }
 
-/** The start and the end of a fault each form a group, with at most one gap per run. */
-function groupByFault(runs: readonly Gap[][]): Gap[][] {
-  const byLength = (a: Gap, b: Gap): number => a.lengthMs - b.lengthMs;
-  const groups = new Map<string, Gap[]>();
-  for (const gaps of runs) {
-    const longest = new Map(gaps.toSorted(byLength).map((gap) => [`${gap.index}/${gap.isRejoin}`, gap]));
-    for (const [key, gap] of longest) groups.set(key, [...(groups.get(key) ?? []), gap]);
-  }
-  return [...groups.values()].map((gaps) => gaps.sort(byLength));
+/** The start and the end of a fault each form a group. A group has the gaps of each run that had any. */
+function groupByFault(runs: readonly (readonly Gap[])[]): Gap[][][] {
+  const keyOf = ({ index, isRejoin }: Gap): string => `${index}/${isRejoin}`;
+  const perRun = runs.flatMap((gaps) => [...groupBy(gaps.toSorted(byLength), keyOf)]);
+  return [...groupBy(perRun, ([key]) => key).values()].map((group) => group.map(([, gaps]) => gaps));
+}
+
+/** The longest gap of each run, shortest first. */
+function longestGaps(runs: readonly (readonly Gap[])[]): Gap[] {
+  return runs.flatMap((gaps) => gaps.slice(-1)).sort(byLength);
+}
+
+function medianTotal(runs: readonly (readonly Gap[])[]): GapTotal {
+  const totals = runs.map((gaps) => ({
+    count: gaps.length,
+    totalMs: gaps.reduce((sum, { lengthMs }) => sum + lengthMs, 0),
+  }));
+  return totals.sort((a, b) => a.totalMs - b.totalMs)[Math.floor(runs.length / 2)] as GapTotal;
+}
+
+function byLength(a: Gap, b: Gap): number {
+  return a.lengthMs - b.lengthMs;
 }
