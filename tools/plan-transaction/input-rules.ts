@@ -18,6 +18,7 @@ import type { TransactionRequest } from './schema.ts';
 import { separateDelivery } from './separate-delivery.ts';
 
 export const TRANSACTION_INPUT_RULES: readonly InputRule<TransactionRequest>[] = [
+  noteUnitlessDurations,
   linkParticipants,
   declareParticipants,
   separateDelivery,
@@ -28,6 +29,22 @@ export const TRANSACTION_INPUT_RULES: readonly InputRule<TransactionRequest>[] =
   deferLeadingMessage,
   mergeLocalSteps,
 ];
+
+/** A number below this, in a field without a unit, can be seconds as well as milliseconds. */
+const UNITLESS_MS_MIN = 1000;
+
+function noteUnitlessDurations({ steps, requirements }: TransactionRequest): Adjusted {
+  const unitless = (fields: unknown, name: string): string[] =>
+    Object.entries(typeof fields === 'object' && fields !== null ? fields : {})
+      .filter(([key, value]) => wordsOf(key) === name && Number(value) > 0 && Number(value) < UNITLESS_MS_MIN)
+      .map(([key, value]) => `${key}=${value}`);
+  const given = [
+    ...new Set([...steps.flatMap((step) => unitless(step, 'timeout')), ...unitless(requirements, 'duration')]),
+  ];
+  if (given.length === 0) return undefined;
+  const subject = `${formatList(given)} ${given.length === 1 ? 'is' : 'are'}`;
+  return { change: {}, conditions: [`Assumed: ${subject} in milliseconds; for seconds, add the unit, as in "30s".`] };
+}
 
 /** The situation, and the given steps with explicit participants, if the steps may be rearranged for an outbox. */
 function outboxCandidate(request: TransactionRequest) {

@@ -13,7 +13,7 @@ export interface LooseRecord {
   readonly [name: string]: string | number | boolean | null;
 }
 
-const NONE = /^(?:false|no|none|null|n\/a|-|0|)$/i;
+const NONE = /^(?:false|no|none|null|n\/a|-|0|impossible|no[tn][ -]?(?:possible|supported|idempotent)|)$/i;
 /** A description that starts with a denial or a doubt does not affirm the flag. */
 const UNCLEAR = /^(?:no|not|non|none|never|false|unknown|unsure|maybe|partial(?:ly)?|tbd)\b/;
 
@@ -22,9 +22,6 @@ export function isNone(value: LooseValue): boolean {
   if (Array.isArray(value)) return value.every(isNone);
   return typeof value !== 'object' && NONE.test(String(value).trim());
 }
-
-/** A number below this, in a field without a unit, can be seconds as well as milliseconds. */
-const UNITLESS_MS_MIN = 1000;
 
 export class LooseFields {
   private readonly fields: ReadonlyMap<string, { readonly name: string; readonly value: LooseValue }>;
@@ -90,13 +87,7 @@ export class LooseFields {
 
   /** Returns milliseconds. A bare number is in milliseconds; a string may have a unit: `5s`, `2 days`. */
   durationMs(names: readonly string[]): number | undefined {
-    const value = this.value(names);
-    const durationMs = parseDurationMs(value);
-    if (durationMs !== undefined) return durationMs;
-    const number = this.number(names);
-    if (value === undefined || number === undefined || number >= UNITLESS_MS_MIN) return number;
-    const hasUnit = wordsOf(this.nameOf(names, value) ?? '').endsWith(' ms');
-    return hasUnit ? number : this.fail(names, value, `a duration with its unit: "${number}s" or "${number}ms"`);
+    return parseDurationMs(this.value(names)) ?? this.number(names);
   }
 
   strings(names: readonly string[]): readonly string[] {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { participantOf } from '../../../src/engines/transactions/participant.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
+import { toolCaller } from '../../testdata/tool-caller.ts';
 import { type RequirementsInput, readRequirements } from './read-requirements.ts';
 import { readSteps } from './read-steps.ts';
 
@@ -15,6 +16,9 @@ test.each<[RequirementsInput, object]>([
   [['low latency strong consistency'], { isolation: 'strict' }],
   [['consistency must not be violated'], { isolation: 'strict' }],
   [['strong (not eventual) consistency'], { isolation: 'strict' }],
+  [['must not lose atomicity'], { isolation: 'strict' }],
+  [["we can't sacrifice availability"], { isNonBlocking: true }],
+  [['no consistency violations'], { isolation: 'strict' }],
   [['not long running'], { isLong: false }],
   [['no partitions'], { hasPartitions: false }],
   [['partitioned by customer'], { hasPartitions: false }],
@@ -31,7 +35,7 @@ test.each<[RequirementsInput, object]>([
   expect(readRequirements(input).requirements).toMatchObject(expected);
 });
 
-test.each(['no consistency violations', 'availability over consistency', 'no long locks', 'no eventual consistency'])(
+test.each(['availability over consistency', 'no long locks', 'no eventual consistency'])(
   '"%s" is refused',
   (phrase) => {
     expect(attempt(() => readRequirements([phrase]))).toMatchObject({ ok: false, failure: { path: 'requirements' } });
@@ -46,6 +50,8 @@ test.each<[object, string, unknown]>([
   [{ idempotency_key: 'order_no' }, 'isIdempotent', true],
   [{ external_effect: 'no' }, 'hasExternalEffect', false],
   [{ compensation: 'None' }, 'compensation', undefined],
+  [{ idempotent: 'not idempotent' }, 'isIdempotent', false],
+  [{ compensation: 'not possible' }, 'compensation', undefined],
   [{ compensation: 'n/a' }, 'compensation', undefined],
   [{ compensation: 'no-op' }, 'compensation', { name: 'no-op' }],
   [{ timeout: 5000 }, 'timeoutMs', 5000],
@@ -55,13 +61,21 @@ test.each<[object, string, unknown]>([
 });
 
 test.each<object>([
-  { idempotent: 'not idempotent' },
+  { idempotent: 'not without a key' },
   { idempotent: 'unknown' },
-  { compensation: 'not possible' },
+  { compensation: 'not after shipping' },
   { on_failure: 'retry' },
-  { timeout: 30 },
 ])('a step with %j is refused', (fields) => {
   expect(attempt(() => stepWith(fields))).toMatchObject({ failure: { path: `steps[0].${Object.keys(fields)[0]}` } });
+});
+
+test('a short timeout without a unit is read as milliseconds, and the summary says so', async () => {
+  const steps = [{ name: 'reserve', timeout: 500, compensation: 'release' }, { name: 'charge' }];
+  const { summary } = await toolCaller('plan_transaction').resultOf({ steps });
+  expect([stepWith({ timeout: 500 })?.timeoutMs, summary]).toEqual([
+    500,
+    expect.stringContaining('timeout=500 is in milliseconds'),
+  ]);
 });
 
 test('a database that is described with a negation is not known to prepare', () => {

@@ -41,6 +41,10 @@ const WAIVER = new RegExp(
     `|(?:not|n t) (?:\\w+ )?(?:${NEEDED})$|(?:${KEYWORD}) (?:is )?(?:no|false|optional)$`,
 );
 
+/** A denied breach requires the property, as in "must not lose atomicity" and "no consistency violations". */
+const DENIED_BREACH =
+  /^.*?(?:\b(?:not|never|cannot|no)|n['’]t) (?:lose|losing|loss of|break|violate|sacrifice|compromise|give up) |^no (?=.* (?:violations?|anomalies|loss)$)/i;
+
 /** A remark that only adds what the requirement excludes, as in "exactly once (no double charges)". */
 const REMARK = /[(:]\s*(?:no|not|never) [^)]*\)?| without .*| must (?:not|never) .*/i;
 
@@ -64,7 +68,9 @@ function readPhrase(phrase: string): Field[] {
   const mentioned = namesIn(phrase);
   if (mentioned.length === 0) return [[phrase, true]];
   if (WAIVER.test(wordsOf(phrase)) && mentioned.length === 1) return mentioned.map((name) => [name, false]);
-  const statement = phrase.replace(REMARK, '');
+  const required = phrase.replace(DENIED_BREACH, '');
+  // The breach may name something else, as in "atomicity must not break the latency target".
+  const statement = (namesIn(required).length === mentioned.length ? required : phrase).replace(REMARK, '');
   const names = namesIn(statement);
   const rest = wordsOf(statement).replaceAll(new RegExp(`${KEYWORD}|no dirty reads`, 'g'), '');
   const isComparison = names.length > 1 && /\b(?:over|than|or|vs|versus)\b/.test(rest);
