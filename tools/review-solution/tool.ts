@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { plural } from '../../src/kernel/format.ts';
-import type { Adjustment } from '../../src/kernel/input-rules.ts';
+import type { InputRule } from '../../src/kernel/input-rules.ts';
 import { defineTool, type ResultBody, type RunReader } from '../../src/runtime/registry/define-tool.ts';
 import {
   basisFields,
@@ -16,6 +16,7 @@ import { assumeBaseProduct, normalizeProduct } from '../analyze-quorum/product-r
 import { ignoredInReview } from '../design/ignored.ts';
 import type { Check } from '../design/review/check.ts';
 import { type Review, reviewSolution } from '../design/review.ts';
+import { completeRedisCluster } from '../solve-problem/input-rules.ts';
 
 /** The tool list shows these fields only once, under `solve_problem`. */
 const reviewedProblem = z.strictObject({
@@ -78,9 +79,12 @@ const output = z.object({
 
 type Input = z.output<typeof input>;
 
-function normalizeReviewedProduct({ problem }: Input): Adjustment<Input> | undefined {
-  const adjustment = assumeBaseProduct(problem.system) ?? normalizeProduct(problem);
-  return adjustment && { ...adjustment, change: { problem: { ...problem, ...adjustment.change } } };
+/** Applies a rule of `solve_problem` to the reviewed problem. */
+function forProblem(rule: InputRule<Input['problem']>): InputRule<Input> {
+  return ({ problem }) => {
+    const adjustment = rule(problem);
+    return adjustment && { ...adjustment, change: { problem: { ...problem, ...adjustment.change } } };
+  };
 }
 
 export const reviewSolutionTool = defineTool({
@@ -112,7 +116,10 @@ export const reviewSolutionTool = defineTool({
       },
     },
   ],
-  inputRules: [normalizeReviewedProduct],
+  inputRules: [
+    forProblem((problem) => assumeBaseProduct(problem.system) ?? normalizeProduct(problem)),
+    forProblem(completeRedisCluster),
+  ],
   run: async ({ problem, solution }, { budget, progress, runs, isUndecided }) => {
     const review = describeReview(
       reviewSolution(problem, solution, { budget, progress }, await checkRuns(solution, runs)),

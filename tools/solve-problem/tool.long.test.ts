@@ -232,3 +232,15 @@ test.each([
   );
   expect(scenarios.find(({ scenario }) => scenario === 'The leader fails')?.behavior ?? '').toMatch(expected);
 });
+
+test('a brief solution says how to get its alternatives and its checklist', async () => {
+  const { resultOf } = toolCaller('solve_problem');
+  const problem = { problem_type: 'conflict', nodes: 3, failure_tolerance: 1, consistency_requirement: 'eventual' };
+  const brief = await resultOf({ ...problem, response_format: 'brief' });
+  expect(brief.next_steps).toContainEqual(
+    expect.stringMatching(/alternatives, the checklist .*response_format=detailed/),
+  );
+  const detailed = await resultOf({ ...problem, response_format: 'detailed' });
+  expect(detailed).toMatchObject({ alternatives: expect.any(Array), checklist: expect.any(Array) });
+  expect(String(detailed.next_steps)).not.toContain('checklist');
+});

@@ -46,6 +46,7 @@ export const solveProblem = defineTool({
     'performance_characteristics',
     'claims',
   ],
+  briefOmits: 'the alternatives, the checklist and the other failure scenarios',
   examples: [
     {
       title: 'Consensus among 5 nodes that survives 2 failures',

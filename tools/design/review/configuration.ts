@@ -5,7 +5,7 @@ import type { ClaimedSetting } from './settings.ts';
 import { refuteIndependentLoss, refuteQuorum, refuteReadWrite, refuteTolerance } from './sizes.ts';
 
 export function checkConfiguration(context: ReviewContext): Check[] {
-  const { problem, settings, nodes, faultModel, isIndependent } = context;
+  const { problem, settings, nodes, faultModel, isIndependent, situation } = context;
   const { nodes: clusterSize, failures, quorum, writeQuorum, readQuorum } = settings;
   const checkOf = (claimed: ClaimedSetting | undefined, claim: string, refutation: Refutation | undefined): Check[] =>
     claimed === undefined ? [] : [{ path: claimed.path, claim, refutation }];
@@ -20,6 +20,7 @@ export function checkConfiguration(context: ReviewContext): Check[] {
         );
   if (nodes === undefined || nodes < 1) return size;
   const writes = writeQuorum ?? quorum;
+  const isOfPrimary = situation?.isLed === true && situation.writeQuorum === quorum?.value;
   return [
     ...size,
     ...checkOf(
@@ -33,7 +34,7 @@ export function checkConfiguration(context: ReviewContext): Check[] {
       checkOf(size, `a quorum of ${size?.value} out of ${nodes}`, refuteSize(size, nodes)),
     ),
     ...checkOf(
-      readQuorum === undefined && !isIndependent ? quorum : undefined,
+      readQuorum === undefined && !isIndependent && !isOfPrimary ? quorum : undefined,
       `quorum of ${quorum?.value} out of ${nodes}`,
       refuteQuorum(nodes, quorum?.value ?? nodes, context),
     ),

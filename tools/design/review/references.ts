@@ -4,7 +4,7 @@ import { protocolCards } from '../../../src/catalog/knowledge/protocol-cards.ts'
 import type { Reference } from '../../../src/runtime/schemas/common-fields.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
 import type { Check, ReviewContext } from './check.ts';
-import { COORDINATED } from './protocol-names.ts';
+import { COORDINATED, INDEPENDENT } from './protocol-names.ts';
 
 export function checkReferences({ references = [] }: ProposedSolution): Check[] {
   return references.flatMap((reference, index) => {
@@ -53,7 +53,9 @@ export function checkImplementations(
   if (!usesConsensus && !context.isIndependent) return [];
   return implementations.flatMap((name, index) => {
     const cards = protocolCards().filter((card) => card.implementations.some((each) => isSame(each, name)));
-    if (cards.length === 0) return [];
+    // A protocol that only names the product is whatever that product implements.
+    const isOwn = protocol.includes(name) && !usesConsensus && !INDEPENDENT.test(protocol);
+    if (cards.length === 0 || isOwn) return [];
     const isMismatch = cards.every(
       ({ id, problem }) => problem !== 'transaction' && INDEPENDENT_CARDS.has(id) === usesConsensus,
     );
