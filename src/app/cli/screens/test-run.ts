@@ -26,7 +26,7 @@ export function testOverview(brief: ToolResult, result: ToolResult): ToolResult 
       // The steps of a scenario already show the operation.
       operation: result.steps === undefined ? failingOperation(findings) : undefined,
       ...migrationOverview(result),
-      history: history === result.verdict ? undefined : history,
+      history: history === result.verdict ? undefined : history === 'holds' ? 'no client saw a violation' : history,
       statistics: isService ? undefined : isMeasured ? result.statistics : statistics,
       repeats: (repeats as { readonly runs: number } | undefined)?.runs === 1 ? undefined : repeats,
     }),

@@ -10,6 +10,7 @@ import { formatList, formatNumber, plural } from '../../../../src/kernel/format.
 import { groupBy } from '../../../../src/kernel/group-by.ts';
 
 const VALUE_LENGTH_MAX = 80;
+const ELECTIONS_MAX = 3;
 const EFFECTS: Partial<Record<Step['do'], string>> = {
   partition: ' blocked',
   hold: ' held',
@@ -31,13 +32,23 @@ export function describeSteps(run: DescribedRun, findingMs: number | undefined):
   const lines = run.steps.map(
     (record, index) => `${index + 1}. ${describeStep(record, run)}${outcomeOf(record, run, index + 1)}`,
   );
-  const isInRecovery = findingMs !== undefined && findingMs * 1_000 >= run.healedUs;
-  return isInRecovery
-    ? [
-        ...lines,
-        `${lines.length + 1}. (after every scenario) heal all faults, and read everything back${describeStalledFinal(run)}`,
-      ]
-    : lines;
+  if (findingMs === undefined || findingMs * 1_000 < run.healedUs) return lines;
+  const number = lines.length + 1;
+  // The time of a finding is rounded to a millisecond.
+  const elections = electionsIn(run, number, (findingMs + 1) * 1_000);
+  const outcome = describeStalledFinal(run) || (elections.length === 0 ? '' : `: ${elections.join('; ')}`);
+  return [...lines, `${number}. (after every scenario) heal all faults, and read everything back${outcome}`];
+}
+
+/** Describes the last elections of a step. */
+function electionsIn({ trace, plan }: DescribedRun, step: number, untilUs = Number.POSITIVE_INFINITY): string[] {
+  return (trace?.events ?? [])
+    .flatMap((event) =>
+      event.kind === 'leader' && event.step === step && event.atUs <= untilUs
+        ? `${plan.nodes[event.node]} ${event.text}`
+        : [],
+    )
+    .slice(-ELECTIONS_MAX);
 }
 
 /** The last requests of a final script, up to the one that never succeeded. */
@@ -166,13 +177,11 @@ function describeRestart(ms: number | undefined): string {
   return ms === undefined ? '' : `, and restart ${ms === 0 ? 'at once' : `after ${formatNumber(ms)} ms`}`;
 }
 
-function outcomeOf(record: StepOutcome, { trace, plan }: DescribedRun, number: number): string {
+function outcomeOf(record: StepOutcome, run: DescribedRun, number: number): string {
   const { step, nodes, operations, effect, impossible } = record;
-  const elections = (trace?.events ?? []).flatMap((event) =>
-    event.kind === 'leader' && event.step === number ? `${plan.nodes[event.node]} ${event.text}` : [],
-  );
+  const elections = electionsIn(run, number);
   const messages = `${plural(effect?.affected ?? 0, step.do === 'disk' ? 'call' : 'message')}${EFFECTS[step.do] ?? ''}`;
-  const affected = step.do === 'crash' ? nodes.map((node) => `${plan.nodes[node]} crashed`) : [messages];
+  const affected = step.do === 'crash' ? nodes.map((node) => `${run.plan.nodes[node]} crashed`) : [messages];
   const wasLeader = step.do === 'elect' && impossible === undefined && elections.length === 0;
   const parts = [
     ...(impossible === undefined ? [] : [step.optional === true ? impossible : `COULD NOT HAPPEN: ${impossible}`]),
@@ -180,7 +189,7 @@ function outcomeOf(record: StepOutcome, { trace, plan }: DescribedRun, number: n
     ...(record.stall === undefined ? [] : ['it did not']),
     ...(record.result === undefined ? [] : [record.result]),
     ...describeOutcomes(record.endUs, operations),
-    ...(wasLeader ? ['it was leader already'] : elections.slice(-3)),
+    ...(wasLeader ? ['it was leader already'] : elections),
   ];
   return parts.length === 0 ? '' : `: ${parts.join('; ')}`;
 }
