@@ -65,6 +65,7 @@ const FEATURES: readonly Selection[] = [
   { file: 'tools/whole-configurations.long.test.ts' },
   { file: 'scripts/answer-text.long.test.ts' },
   { file: 'tools/contract.long.test.ts' },
+  { file: 'tools/fixed-point.long.test.ts' },
   { file: 'tools/repaired-arguments.long.test.ts' },
   { file: 'tools/verdict-agreement.long.test.ts' },
 ];

@@ -1,12 +1,21 @@
-/** Applies what a tool suggests, and checks that the same tool accepts the result. */
+/**
+ * Gives each returned policy, configuration and remedy back to its tool, which must find no fault in it. The remedies of
+ * `analyze_quorum` and `run_simulation` have the same property in the folders of these tools.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../scripts/testdata/test-size.ts';
 import { productsWith, settingsOf } from '../src/catalog/products/catalog.ts';
 import { REPLICATIONS } from '../src/engines/consistency/guarantees/replication-config.ts';
 import { OBJECT_MODELS } from '../src/engines/histories/object-consistency/object-models.ts';
 import { spellFailure } from '../src/kernel/failure.ts';
+import type { Rendered } from '../src/kernel/render-answer.ts';
+import type { SolutionResult } from '../src/runtime/schemas/solution.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
 import { changesOf } from './analyze-consistency/product-remedy.ts';
 import type { ConsistencyReport } from './analyze-consistency/schema.ts';
+import type { RetryReport } from './generate-retry-config/schema.ts';
+import { targetNames } from './generate-retry-config/target-configs.ts';
 import type { TransactionReport } from './plan-transaction/schema.ts';
 import { toolCaller } from './testdata/tool-caller.ts';
 import type { TimeoutReport } from './tune-timeouts/schema.ts';
@@ -69,30 +78,118 @@ test("analyze_consistency: the remedy for a product holds with the product's set
   expect(await applyConsistencyRemedies(inputs, () => {})).toBeGreaterThan(30);
 });
 
-test('tune_timeouts: the recommended settings are not too short, unless the summary says so', async () => {
-  const { outcomeOf, resultOf } = toolCaller<TimeoutReport>('tune_timeouts');
-  const networks = fc.record({
-    rtt_ms: fc.constantFrom(0.5, 20, 130, 300),
-    pause_ms: optional(800, 6000, 40_000),
-    fsync_p99_ms: optional(10, 400),
-    setting_ms: optional(500, 3000),
+const retries = toolCaller<RetryReport>('generate_retry_config');
+/** No setting stops a task queue from delivering twice, so "cannot promise" is no fault of the policy. */
+const RETRY_HARM = /^(?:The requested settings|The settings|quorate’s default settings) (?!are safe|cannot promise)/;
+const HARMFUL_RULES = ['repeats_without_key', 'hedges_without_key', 'no_delay', 'timeout_below_latency'];
+
+function harmsOf({ summary, warnings }: Pick<RetryReport, 'summary' | 'warnings'>): string[] {
+  const rules = warnings.map(({ rule }) => rule).filter((rule) => HARMFUL_RULES.includes(rule));
+  return RETRY_HARM.test(summary) ? [summary, ...rules] : rules;
+}
+
+const operations = fc.record({
+  operation: fc.constantFrom('POST /payouts', 'PATCH /carts/7', 'GET /stock', 'PUT /users/7', 'send mail'),
+  idempotent: optional(false, false, true),
+  latency_ms: optional([20, 200], [900, 4000]),
+});
+/** These values are harmless in themselves, so any harm comes from what quorate adds to them. */
+const limits = fc.record({
+  max_attempts: optional(3, 8),
+  deadline_ms: optional(20_000, 60_000),
+  initial_delay_ms: optional(20, 50),
+});
+const shortDeadlines = fc.constantFrom(
+  { deadline_ms: 500 },
+  { deadline_ms: 12_000, attempt_timeout_ms: 5000 },
+  { attempt_timeout_ms: 10_000 },
+);
+
+test.each([undefined, ...targetNames()])('generate_retry_config: the policy for %s does no harm', async (target) => {
+  const seed = SEED + targetNames().indexOf(target ?? '');
+  const samples = fc.sample(fc.tuple(operations, fc.oneof(fc.constant({}), limits, shortDeadlines)), {
+    seed,
+    numRuns: caseCount(18),
   });
-  let applied = 0;
-  for (const [index, { id: system }] of productsWith('elections').entries()) {
-    for (const { setting_ms: settingMs, ...network } of fc.sample(networks, { seed: SEED + index, numRuns: 3 })) {
-      const outcome = await outcomeOf({ system, ...network, setting_ms: settingMs });
+  for (const [operation, limit] of [[{ operation: 'POST /payouts' }, {}], ...samples]) {
+    const facts = { ...operation, targets: target && [target] };
+    const first = await retries.resultOf({ ...facts, ...limit });
+    // The caller asked for a limit below its own latency, or for one that the target lacks.
+    if (Object.keys(limit).length > 0 && /^The requested settings (?:time out|do not retry)/.test(first.summary))
+      continue;
+    const second = await retries.resultOf({ ...facts, ...first.policy });
+    const call = JSON.stringify([facts, limit]);
+    expect.soft(harmsOf(second), call).toEqual([]);
+    expect.soft(second.policy, call).toEqual(first.policy);
+    expect.soft(first.summary, call).not.toContain('requested settings');
+  }
+});
+
+const timeouts = toolCaller<TimeoutReport>('tune_timeouts');
+const TIMEOUT_HARM = /is too (?:short|long)|too narrow/;
+const networks = fc.record({
+  rtt_ms: fc.constantFrom(0.5, 20, 130, 300),
+  pause_ms: optional(800, 6000, 40_000),
+  fsync_p99_ms: optional(10, 400),
+});
+
+test.each(productsWith('elections').map(({ id }, index) => [id, index] as const))(
+  'tune_timeouts: the settings for %s pass, unless the summary says that none can',
+  async (system, index) => {
+    const defaults = (await timeouts.resultOf({ system })).recommended.settings;
+    const scaled = fc.tuple(fc.constantFrom(...defaults), fc.constantFrom(0.1, 0.3, 4));
+    const requests = fc.oneof(
+      fc.record({ setting_ms: optional(500, 3000) }),
+      scaled.map(([{ name, value }, factor]) => ({ settings: { [name]: Math.ceil(value * factor) } })),
+    );
+    let applied = 0;
+    for (const [network, request] of fc.sample(fc.tuple(networks, requests), {
+      seed: SEED + index,
+      numRuns: caseCount(24),
+    })) {
+      const outcome = await timeouts.outcomeOf({ system, ...network, ...request });
       if (!outcome.ok) continue;
-      const { recommended, summary } = outcome.value as TimeoutReport;
-      if (recommended?.source !== 'computed' || summary.includes('Even the recommended')) continue;
+      const { recommended, summary, assumptions } = outcome.value as Rendered<TimeoutReport>;
+      if (recommended === undefined || [summary, ...assumptions].join().includes('Even the recommended')) continue;
       const settings = Object.fromEntries(recommended.settings.map(({ name, value }) => [name, value]));
-      const checked = await resultOf({ system, ...network, settings });
-      expect
-        .soft(checked.summary, JSON.stringify([system, network, settings]))
-        .not.toMatch(/is too (?:short|long)|too narrow/);
+      const checked = await timeouts.resultOf({ system, ...network, settings });
+      expect.soft(checked.summary, JSON.stringify([network, request, settings])).not.toMatch(TIMEOUT_HARM);
       applied++;
     }
+    expect(applied).toBeGreaterThan(0);
+  },
+);
+
+test('solve_problem: the solution passes review, and its retry policy does no harm', async () => {
+  const runs = createMemoryRunStore();
+  const { outcomeOf } = toolCaller('solve_problem', { runs });
+  const review = toolCaller<{ violations: { path: string }[] }>('review_solution', { runs });
+  const problems = fc.record({
+    problem_type: fc.constantFrom('consensus', 'replication', 'partitioning', 'conflict'),
+    nodes: fc.constantFrom(3, 5, 6),
+    failure_tolerance: fc.constant(1),
+    network_assumptions: fc.record({ latency_ms: fc.constantFrom(1, 20, 150) }),
+  });
+  let applied = 0;
+  for (const [index, system] of [undefined, ...productsWith('replication').map(({ id }) => id)].entries()) {
+    const problem = { ...fc.sample(problems, { seed: SEED + index, numRuns: 1 })[0], system };
+    const outcome = await outcomeOf(problem);
+    if (!outcome.ok) continue;
+    const solution = outcome.value as SolutionResult;
+    const { violations } = await review.resultOf({ problem, solution });
+    // The solution itself says so if the product cannot tolerate the failures.
+    const unmet = solution.configuration.failure_tolerance === 0 ? /failure_tolerance/ : /^$/;
+    expect
+      .soft(
+        violations.filter(({ path }) => !unmet.test(path)),
+        JSON.stringify(problem),
+      )
+      .toEqual([]);
+    const policy = await retries.resultOf({ idempotent: true, ...solution.configuration.retry });
+    expect.soft(harmsOf(policy), JSON.stringify(problem)).toEqual([]);
+    applied++;
   }
-  expect(applied).toBeGreaterThan(30);
+  expect(applied).toBeGreaterThan(20);
 });
 
 test('plan_transaction: an alternative without objections meets the requirements when it is requested', async () => {
