@@ -238,7 +238,7 @@ test('a brief solution says how to get its alternatives and its checklist', asyn
   const problem = { problem_type: 'conflict', nodes: 3, failure_tolerance: 1, consistency_requirement: 'eventual' };
   const brief = await resultOf({ ...problem, response_format: 'brief' });
   expect(brief.next_steps).toContainEqual(
-    expect.stringMatching(/alternatives, the checklist .*response_format=detailed/),
+    expect.stringMatching(/alternatives and the checklist.*response_format=detailed/),
   );
   const detailed = await resultOf({ ...problem, response_format: 'detailed' });
   expect(detailed).toMatchObject({ alternatives: expect.any(Array), checklist: expect.any(Array) });

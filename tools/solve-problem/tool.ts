@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { addToAnswer, minor } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { arg, text } from '../../src/kernel/text.ts';
 import { reproduceCommand } from '../../src/runtime/registry/call-command.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { trySaveRun } from '../../src/runtime/registry/save-run.ts';
@@ -46,7 +47,6 @@ export const solveProblem = defineTool({
     'performance_characteristics',
     'claims',
   ],
-  briefOmits: 'the alternatives, the checklist and the other failure scenarios',
   examples: [
     {
       title: 'Consensus among 5 nodes that survives 2 failures',
@@ -78,7 +78,7 @@ export const solveProblem = defineTool({
   ],
   inputRules: [omitProtocolName, partitionRedisAsCluster, normalizeProduct, completeRedisCluster],
   run: async (request, { budget, progress, runs }) => {
-    const { response_format: _, include, ...problem } = request;
+    const { response_format: format, include, ...problem } = request;
     const { solution, answer, design, findings } = solve(problem, { budget, progress });
     const reproduce = reproduceCommand('solve_problem', { ...problem, ...defined({ include }) });
     const content = { tool: 'solve_problem', reproduce, parts: { ...findings } };
@@ -89,9 +89,13 @@ export const solveProblem = defineTool({
     const specification = isRequested && design !== undefined ? startingSpecification(problem, design) : undefined;
     const omission = isRequested && design === undefined ? `There is no TLA+ specification of ${problem.system}.` : '';
     const { summary: _summary, assumptions: _assumptions, next_steps: _nextSteps, ...fields } = result;
+    const nextSteps = [
+      format === 'detailed' ? undefined : OMITTED_IF_BRIEF,
+      stored.run === undefined ? minor(stored.notice) : undefined,
+    ];
     return addToAnswer(
       { ...fields, answer, ...defined({ handoff, specification }) },
-      { conditions: [omission], nextSteps: stored.run === undefined ? [minor(stored.notice)] : [] },
+      { conditions: [omission], nextSteps },
     );
   },
   brief: (solution) => ({
@@ -100,6 +104,8 @@ export const solveProblem = defineTool({
     ...defined({ specification: solution.specification }),
   }),
 });
+
+const OMITTED_IF_BRIEF = text`A brief result omits the alternatives and the checklist: to get them, add ${arg('response_format', 'detailed')}.`;
 
 type Solution = ReturnType<typeof solve>['solution'];
 

@@ -6,10 +6,9 @@
  * minor notes, citation details and the reproduce command are omitted; `"response_format":"concise"` returns them.
  */
 
-import { addToAnswer, withoutMinorNotes } from '../../kernel/answer.ts';
+import { withoutMinorNotes } from '../../kernel/answer.ts';
 import { defined } from '../../kernel/defined.ts';
 import { renderAnswer } from '../../kernel/render-answer.ts';
-import { arg, text } from '../../kernel/text.ts';
 import { includedDiagrams } from './result-page.ts';
 import type { AnyTool } from './tool-registry.ts';
 import { renderReport, type ToolReport, withoutAnswer } from './tool-report.ts';
@@ -26,8 +25,7 @@ export function toBriefResult(tool: AnyTool, input: Fields, report: ToolReport):
   const { summary, verdict, basis, exercised, evidence: _, reproduce: __, answer, ...rest } = report;
   const { premises, assumptions, references, next_steps, run, ...toolFields } = rest;
   const diagrams = Object.fromEntries(includedDiagrams(input).map((name) => [name, report[name]]));
-  const omitted = tool.briefOmits && text`For ${tool.briefOmits}, add ${arg('response_format', 'detailed')}.`;
-  const briefAnswer = addToAnswer({ answer: withoutMinorNotes(answer) }, { nextSteps: [omitted] }).answer;
+  const briefAnswer = withoutMinorNotes(answer);
   const textBytes = Buffer.byteLength(JSON.stringify(renderAnswer(briefAnswer)));
   const kept: Fields = { ...(tool.brief?.(withoutAnswer(report), input, textBytes) ?? toolFields), ...diagrams };
   const trailing = { premises: decisiveLink(premises), assumptions, references: idsOf(references), next_steps, run };

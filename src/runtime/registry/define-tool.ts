@@ -205,8 +205,6 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
    * lists, and `?` marks a field that `brief` may omit: `['warnings', 'findings.kind', 'policy?']`.
    */
   readonly briefKeeps?: readonly string[];
-  /** Names the fields that a brief result omits, if a caller may not expect them to exist. */
-  readonly briefOmits?: string;
   /** The list that holds the answer. In an oversized result, it is shortened last while it takes at most half. */
   readonly mainList?: string;
   /** Returns true for an input whose result is the brief one in every format, such as a query for a few lines. */
