@@ -7,6 +7,7 @@
  * thus disable all servers. Turning that count off would keep a dead server in rotation, so each server is listed again
  * as a backup, which NGINX uses only while all the others are disabled.
  */
+import { fact } from '../../../kernel/fact.ts';
 import { isIdempotentByName } from '../idempotency.ts';
 import { IDEMPOTENT_METHODS, isIdempotentMethod } from '../operation-name.ts';
 import type { RetryableError } from '../policy.ts';
@@ -30,8 +31,10 @@ const PHASES = ['connect', 'send', 'read'];
 const BACKUP_PARAMETERS = 'backup max_fails=0';
 const BACKUP_ADVICE =
   'Repeat each server line of the upstream as a backup, as the settings show: otherwise a few failing requests can disable all servers for 10 s.';
-const BACKUP_NOTE =
-  'NGINX allows no backup with hash, ip_hash or random. There, raise max_fails instead: a dead server then fails that many attempts before NGINX skips it.';
+const BACKUP_LIMIT = fact(
+  'https://nginx.org/en/docs/http/ngx_http_upstream_module.html#backup',
+  'NGINX allows no backup with hash, ip_hash or random. There, raise max_fails instead: a dead server then fails that many attempts before NGINX skips it.',
+);
 const SERVER_DOWN_CAVEAT =
   'While a server is down, one request fails every 10 s, which the default retries would complete';
 const STATUS_NOTE =
@@ -91,7 +94,7 @@ export const NGINX = defineTarget(
       caveats: serverDownCaveats(maxAttempts, conditions),
       notes: [
         ...(hasDefaultErrors && keepsConditions && maxAttempts > 1 ? [STATUS_NOTE] : []),
-        ...(addsFailures ? [BACKUP_NOTE] : []),
+        ...(addsFailures ? [BACKUP_LIMIT.text] : []),
       ],
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       deadlineLetsAttemptsHang: true,
