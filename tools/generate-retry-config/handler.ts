@@ -6,7 +6,7 @@
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { DEFAULT_WINDOW_MS } from '../../src/engines/retry/idempotency.ts';
 import { attemptsPerCall, layeredAttempts } from '../../src/engines/retry/load.ts';
-import { ATTEMPTS_MAX, type RetryPolicy } from '../../src/engines/retry/policy.ts';
+import { ATTEMPTS_MAX, DEFAULT_POLICY, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { addToAnswer, minor, type Note } from '../../src/kernel/answer.ts';
 import { CLIENTS_DEFAULT, UTILIZATION_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -47,8 +47,7 @@ export function handleGenerateRetryConfig(
 ): Answered<RetryReport> {
   refuseAmbiguousOperation(request, providedArguments);
   const analysis = analyze(request, providedArguments);
-  const { policy, configs, behavior, isRepeatable, warnings, failureRate, success, throttles, herd, recovery } =
-    analysis;
+  const { policy, behavior, isRepeatable, warnings, failureRate, success, throttles, herd, recovery } = analysis;
   const { fewest, most, schedule, longestMs } = behavior;
   const { layers, clients = CLIENTS_DEFAULT, utilization = UTILIZATION_DEFAULT } = request;
   const renderCharts = (): RetryReport['charts'] => [
@@ -57,11 +56,8 @@ export function handleGenerateRetryConfig(
     { name: 'overload', svg: overloadChart(recovery, utilization) },
   ];
   const { rows, findings, policy: returned } = correct(analysis, findingsOf(analysis));
-  // Without a choice of errors, a client that keeps its own retries needs a key, although the policy does not.
-  const retryOn = [
-    ...policy.retryOn,
-    ...(policy.hasDefaultErrors ? configs.flatMap((each) => each.retriedErrors) : []),
-  ];
+  // Unless the caller chose the errors, the question is whether a retry after a timeout would need a key.
+  const retryOn = policy.hasDefaultErrors ? DEFAULT_POLICY.retryOn : policy.retryOn;
   const idempotency = idempotencyRow({ ...policy, retryOn }, isRepeatable, schedule);
   const report = {
     answer: answerOf(analysis, findings),

@@ -2,7 +2,7 @@
 
 import { hedgedPercentileMs, type Latency, latencyPercentileMs, slowerThan } from '../../src/engines/retry/hedging.ts';
 import { deduplicationWindow, earliestDuplicateMs } from '../../src/engines/retry/idempotency.ts';
-import { DEFAULT_POLICY, mayHaveTakenEffect, type RetryPolicy } from '../../src/engines/retry/policy.ts';
+import { mayHaveTakenEffect, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import type { Schedule, Spread } from '../../src/engines/retry/schedule.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { CAPACITY_PER_SECOND, type Herd, type Recovery, type Throttled } from './effects.ts';
@@ -55,9 +55,7 @@ export function idempotencyRow(
   { longestMs, attempts }: Schedule,
 ): RetryReport['idempotency'] {
   const { neededMs, recommendedMs } = deduplicationWindow(longestMs, LATE_MS);
-  // The timing describes a server with a key, for which the default is to retry the ambiguous errors too.
-  const withKey = policy.hasDefaultErrors ? { ...policy, retryOn: DEFAULT_POLICY.retryOn } : policy;
-  const earliestMs = earliestDuplicateMs(withKey, attempts[1]?.waitMs.min ?? 0);
+  const earliestMs = earliestDuplicateMs(policy, attempts[1]?.waitMs.min ?? 0);
   const isRepeated = policy.maxAttempts > 1 && policy.retryOn.some(mayHaveTakenEffect);
   return {
     required: !isIdempotent && (isRepeated || policy.hedgeAfterMs !== undefined),

@@ -134,7 +134,7 @@ export const retryReportSchema = z.object({
     .describe('Settings for each target, corrected if the summary says so.'),
   idempotency: z
     .object({
-      required: z.boolean().describe('Whether retries are harmful without a key.'),
+      required: z.boolean().describe('Whether retries after a timeout, or after the given errors, need a key.'),
       key: z.string().describe('Composition of the key, which is the same for all attempts of a call.'),
       window_s: z.number().describe('Recommended key retention on the server.'),
       needed_window_s: z.number().optional().describe('Latest arrival of a duplicate; absent if unbounded.'),

@@ -29,8 +29,7 @@ const DEFAULT_CONDITIONS = ['error', 'timeout'];
 const PHASES = ['connect', 'send', 'read'];
 
 const BACKUP_PARAMETERS = 'backup max_fails=0';
-const BACKUP_ADVICE =
-  'Repeat each server line of the upstream as a backup, as the settings show: otherwise a few failing requests can disable all servers for 10 s.';
+const BACKUP_ADVICE = 'Repeat each server line as a backup: otherwise a few failures can disable all servers for 10 s.';
 const BACKUP_LIMIT = fact(
   'https://nginx.org/en/docs/http/ngx_http_upstream_module.html#backup',
   'NGINX allows no backup with hash, ip_hash or random. There, raise max_fails instead: a dead server then fails that many attempts before NGINX skips it.',
