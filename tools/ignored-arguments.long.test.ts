@@ -92,7 +92,11 @@ const IGNORED: Readonly<Record<string, readonly Case[]>> = {
     [{ system: 'kafka', nodes }, first({ votes: 0 }), 'nodes[0].votes had no effect'],
     [{ sites: { paris: 3 } }, { zones: [{ id: 'pariss' }] }, 'zones[0] had no effect'],
     [{ system: 'zookeeper' }, { settings: { sync: true } }, 'settings.sync had no effect'],
-    [{ system: 'redpanda' }, { settings: { 'min.insync.replicas': 2 } }, 'settings.min.insync.replicas had no'],
+    [
+      { system: 'redpanda', replication_factor: 3 },
+      { settings: { 'min.insync.replicas': 2 } },
+      'settings.min.insync.replicas had no',
+    ],
   ],
   analyze_consistency: [
     [{ replication: 'consensus' }, { versions: 'quorum' }, 'versions had no effect'],

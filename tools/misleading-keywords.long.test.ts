@@ -52,17 +52,22 @@ test('analyze_consistency: the version in the settings selects the default write
   expect([await verdictOf('4.4'), await verdictOf('7.0')]).toEqual(['violated', 'holds']);
 });
 
-test.each<[string, object, RegExp]>([
-  [
-    'analyze_consistency',
-    { system: 'cassandra', replicas: 6, settings: { datacenters: 2 } },
-    /dc1:3,dc2:3.*dc1:6,dc2:6/,
-  ],
-  ['tune_timeouts', { system: 'patroni', setting_ms: 100 }, /"ttl":100.*"election_timeout_min_ms":100/],
-  ['tune_timeouts', { system: 'cockroachdb', setting_ms: 5 }, /TICKS":5.*"setting_ms":5000/],
-])('%s: %j is refused with both readings', async (tool, input, readings) => {
-  expect((await toolCaller(tool).failureOf(input)).nextStep).toMatch(readings);
+test('replicas in several data centers are refused with both readings', async () => {
+  const input = { system: 'cassandra', replicas: 6, settings: { datacenters: 2 } };
+  expect((await toolCaller('analyze_consistency').failureOf(input)).nextStep).toMatch(/dc1:3,dc2:3.*dc1:6,dc2:6/);
 });
+
+test.each([
+  [{ system: 'patroni', setting_ms: 100 }, { election_timeout_min_ms: 100 }],
+  [{ system: 'cockroachdb', setting_ms: 5 }, { setting_ms: 5000 }],
+])(
+  'tune_timeouts: %j is read in the unit of the setting, and the other reading is a next call',
+  async (input, other) => {
+    expect((await toolCaller('tune_timeouts').resultOf(input)).next_calls).toContainEqual(
+      expect.objectContaining({ arguments: expect.objectContaining(other) }),
+    );
+  },
+);
 
 test.each([
   ['KafkaJS 2.0', /^kafka_murmur2/],

@@ -113,7 +113,7 @@ cases:
         input: { system: kafka, nodes: 2, settings: { min.insync.replicas: 2 }, down: [n2], runs: 3 }
         finds: { share: metrics.availability.mean }
       - tool: analyze_quorum
-        input: { system: kafka, node_count: 2, settings: { min.insync.replicas: 2 }, down: [n2] }
+        input: { system: kafka, node_count: 2, replication_factor: 2, settings: { min.insync.replicas: 2 }, down: [n2] }
         finds: { readable: now.reads }
 
   - id: asked-patroni-fallback
