@@ -90,8 +90,8 @@ export const solveProblem = defineTool({
     const omission = isRequested && design === undefined ? `There is no TLA+ specification of ${problem.system}.` : '';
     const { summary: _summary, assumptions: _assumptions, next_steps: _nextSteps, ...fields } = result;
     const nextSteps = [
-      format === 'detailed' ? undefined : OMITTED_IF_BRIEF,
       stored.run === undefined ? minor(stored.notice) : undefined,
+      format === 'detailed' ? undefined : OMITTED_IF_BRIEF,
     ];
     return addToAnswer(
       { ...fields, answer, ...defined({ handoff, specification }) },
