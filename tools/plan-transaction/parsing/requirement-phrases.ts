@@ -41,8 +41,8 @@ const WAIVER = new RegExp(
     `|(?:not|n t) (?:\\w+ )?(?:${NEEDED})$|(?:${KEYWORD}) (?:is )?(?:no|false|optional)$`,
 );
 
-/** A denied breach requires the property, as in "must not lose atomicity" and "no consistency violations". */
-const DENIED_BREACH =
+/** A denied violation requires the property, as in "must not lose atomicity" and "no consistency violations". */
+const DENIED_VIOLATION =
   /^.*?(?:\b(?:not|never|cannot|no)|n['’]t) (?:lose|losing|loss of|break|violate|sacrifice|compromise|give up) |^no (?=.* (?:violations?|anomalies|loss)$)/i;
 
 /** A remark that only adds what the requirement excludes, as in "exactly once (no double charges)". */
@@ -68,8 +68,8 @@ function readPhrase(phrase: string): Field[] {
   const mentioned = namesIn(phrase);
   if (mentioned.length === 0) return [[phrase, true]];
   if (WAIVER.test(wordsOf(phrase)) && mentioned.length === 1) return mentioned.map((name) => [name, false]);
-  const required = phrase.replace(DENIED_BREACH, '');
-  // The breach may name something else, as in "atomicity must not break the latency target".
+  const required = phrase.replace(DENIED_VIOLATION, '');
+  // The violation may name something else, as in "atomicity must not break the latency target".
   const statement = (namesIn(required).length === mentioned.length ? required : phrase).replace(REMARK, '');
   const names = namesIn(statement);
   const rest = wordsOf(statement).replaceAll(new RegExp(`${KEYWORD}|no dirty reads`, 'g'), '');
