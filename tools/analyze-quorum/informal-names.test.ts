@@ -125,3 +125,22 @@ test('an unsplit list is never its last node', () => {
   const request = quorumRequestSchema.parse({ ...ETCD, down: ['n1,n2'] });
   expect(() => resolveInformalNames(request)).toThrow('does not identify one of the nodes');
 });
+
+test.each([
+  ['mongodb', 'secondaries'],
+  ['mongodb', 'arbiters'],
+  ['redis-cluster', 'primaries'],
+  ['patroni', 'standbys'],
+  ['repmgr', 'witnesses'],
+  ['etcd', 'peers'],
+  ['kafka', 'kafka-controllers'],
+  ['ceph-osd', 'osds'],
+  ['etcd', 'zones'],
+])('for %s, the plural %s is not one node', async (system, name) => {
+  const { path } = await failureOf({ system, node_count: 3, down: [name] });
+  expect(path).toBe('down[0]');
+});
+
+test.each(['atlas', 'zeus', 'postgres', 'etcd-aws', 'workers-a.example.com'])('%s is one host', async (name) => {
+  expect((await resultOf({ node_count: 3, down: [name] })).now?.down).toEqual(['n1']);
+});

@@ -25,6 +25,8 @@ const LABEL_AND_NUMBER = new RegExp(String.raw`^(${WORD}(?:[ _.-]${WORD})*|)(?:(
 const HOST = /^(?:[\w.:@/[\]-]*[a-z:][\w.:@/[\]-]*|(?:\d{1,3}\.){3}\d{1,3}|\d+)$/i;
 /** A label with a number, and then further numbers with the same label or none. */
 const NUMBERS_OF_LABEL = /^([a-z][a-z_-]*?)[_-]?(\d+)(?:(?:[_./-]*\1[_-]?|-|\.\.+|\/)(\d+))+$/i;
+/** Only words, of which the last has a plural ending. The endings of `atlas`, `zeus` and `helios` are singular. */
+const PLURAL_NAME = /^(?:[a-z]+[ _-])*[a-z]{2,}[^aiosu\W\d_]s$/i;
 const QUANTIFIER = /^(?:all|any|both|every|everything|half|majority|minority|most|quorum|none|others?|rest|some)$/;
 const CONJUNCTION = /^(?:and|or|to|of)$/;
 /** A name with only such words is a count, or a group of nodes. With another word, they describe a host. */
@@ -98,7 +100,9 @@ function isOneNode(name: string, { system = '' }: QuorumRequest, count: number):
   const { label = '', number } = splitName(name) ?? {};
   // An id of the generated form is a mistake about the count.
   if (isListOrRange(name, count) || (label === 'n' && (number ?? 0) > count)) return false;
-  const isPlural = (word: string): boolean => word.endsWith('s') && isNoun(word.slice(0, -1));
+  const isPlural = (word: string): boolean =>
+    (word.endsWith('s') && isNoun(word.slice(0, -1))) ||
+    (PLURAL_NAME.test(name) && findProduct(word, 'replication') === undefined);
   const isGroup =
     words.some((word) => COUNT_OR_GROUP.test(word)) &&
     words.every((word, at) => COUNT_OR_GROUP.test(word) || (at > 0 && word.length === 1));
