@@ -59,9 +59,14 @@ test('parses lines in the plain format', () => {
 
 test('a healed split brain reports the healing and the discarded write', () => {
   const { summary, findings } = interpret({ logs: [{ text: PLAIN }], response_format: 'brief' });
-  expect(summary).toMatch(/the partition then healed; also, .* last-writer-wins, which discarded/);
+  expect(summary).toMatch(/the partition healed; also, .* last-writer-wins, which discarded/);
   expect(findings[0]?.evidence.map(({ line }) => line).sort()).toEqual([3, 4, 6]);
   expect([summary, findings[0]?.recovery].join()).not.toMatch(/rejoin/);
+});
+
+test('a split brain has not healed if another partition follows', () => {
+  const text = `${PLAIN.trimEnd()}\n[ERROR] network_partition: Node 2 is unreachable`;
+  expect(interpret({ logs: [{ text }] }).summary).toMatch(/^(?!.*healed).*Send writes to one side only/);
 });
 
 test.each([
@@ -69,7 +74,8 @@ test.each([
   ['[WARN] conflict_detected: two versions of cart 7', /reported a write conflict/],
   ['[INFO] conflict_resolved: Merged both values', /reported a write conflict/],
   ['[INFO] conflict_resolved: Applied LWW resolution', /discarded the other writes/],
-  ['[INFO] conflict_resolved: last write wins', /discarded the other writes/],
+  ['[INFO] conflict_resolved: Applied last-writer-wins', /discarded the other writes/],
+  ['[INFO] conflict_resolved: merged by CRDT instead of LWW', /reported a write conflict/],
 ])('a write conflict is no reason to rebuild a replica: %s', (line, conclusion) => {
   const result = interpret({ logs: [{ text: line }], response_format: 'detailed' });
   expect(result.summary).toMatch(conclusion);

@@ -59,8 +59,8 @@ export const plain: Product = {
       ['member_recovered', 'partition_healed: {reason}', healed],
       ['write_conflict', 'conflict_detected: Key {group} has conflicting values', conflict],
       ['write_conflict', 'conflict_detected: {reason}', conflict],
-      ['write_conflict', 'conflict_resolved: …LWW', lastWriterWins],
-      ['write_conflict', 'conflict_resolved: …last…wins', lastWriterWins],
+      ['write_conflict', 'conflict_resolved: Applied LWW', lastWriterWins],
+      ['write_conflict', 'conflict_resolved: Applied last…wins', lastWriterWins],
       ['write_conflict', 'conflict_resolved: {reason}', { ...conflict, kind: 'conflict_resolved' }],
 
       ['suspected_down', 'heartbeat_timeout: Node {about} '],

@@ -41,13 +41,13 @@ function reportedSplitBrain({ events, names }: Situation): readonly Finding[] {
       ? `${formatNodes(nodes, names)} ran as separate partitions, so both sides may have served clients`
       : `two leaders were seen in term ${term}, ${TWO_IN_ONE_TERM}`;
   const last = evidence.at(-1) ?? first;
-  const healing = events.slice(events.indexOf(last)).find(isHealing);
+  const healing = events.slice(events.findLastIndex(({ type }) => type === 'partition_detected')).find(isHealing);
   return [
     {
       mode: 'split_brain',
       basis: 'line',
       score: 0.96,
-      cause: healing === undefined ? cause : `${cause}; the partition then healed`,
+      cause: healing === undefined ? cause : `${cause}; a later line reports that the partition healed`,
       nodes,
       fromMs: first.timeMs,
       untilMs: last.timeMs,
