@@ -28,6 +28,7 @@ import { audit } from './audit.ts';
 import { commandStartUp } from './command-start-up.ts';
 import { consistency } from './consistency.ts';
 import { crash } from './crash.ts';
+import { fleetLogs } from './fleet-logs.ts';
 import { histories } from './histories.ts';
 import { knownBugChecks } from './known-bug-checks.ts';
 import { knownBugs } from './known-bugs.ts';
@@ -81,6 +82,7 @@ const TOPICS: readonly Topic[] = [
   specifications,
   histories,
   logs,
+  fleetLogs,
   outages,
   startUp,
   commandStartUp,

@@ -59,7 +59,7 @@ function readLarge(sources: readonly Source[], lines: number): LargeLogTimes {
   const startMs = performance.now();
   const before = process.cpuUsage();
   const options = { formats: LOG_FORMATS, index: new LineIndex() };
-  const log = readLog({ name: 'large.log', text: repeated(sources, lines) }, 0, options);
+  const log = readLog({ name: 'large.log', text: { [Symbol.iterator]: () => repeated(sources, lines) } }, 0, options);
   const { user, system } = process.cpuUsage(before);
   return {
     lines: log.lines,

@@ -1,13 +1,20 @@
 /** Checks the brief answer about each recorded incident against the write probe and the known cause. */
 import { afterAll, expect, test } from 'vitest';
 import { createLogFolders } from '../../tools/interpret-logs/testdata/log-folders.ts';
+import { asExport } from './as-export.ts';
 import { loadIncidents, loadLogs } from './recordings.ts';
 
 const { write, call, remove } = createLogFolders();
 afterAll(remove);
 
-const briefOf = (id: string) =>
-  call({ paths: [write(loadLogs('incidents', id))], response_format: 'brief' }, { form: 'limited' });
+const briefOf = (id: string, isExport = false) =>
+  call(
+    {
+      paths: [write(isExport ? asExport(loadLogs('incidents', id)) : loadLogs('incidents', id))],
+      response_format: 'brief',
+    },
+    { form: 'limited' },
+  );
 
 /** No server logged a refused write in these, or the first sign came late, so the answer has only the cause. */
 const UNTIMED = new Set([
@@ -17,8 +24,10 @@ const UNTIMED = new Set([
   'redis-slow-script',
 ]);
 
-test.each(loadIncidents())('$id', async ({ id, outages: [real], decisive }) => {
-  const brief = await briefOf(id);
+const CASES = loadIncidents().flatMap((incident) => [false, true].map((isExport) => ({ ...incident, isExport })));
+
+test.each(CASES)('$id, as a CSV export: $isExport', async ({ id, outages: [real], decisive, isExport }) => {
+  const brief = await briefOf(id, isExport);
   const text = JSON.stringify(brief);
   expect(Buffer.byteLength(text)).toBeLessThan(4096);
   for (const words of decisive) expect(text).toContain(words);

@@ -1,13 +1,18 @@
 /** Checks what the log interpreter states about real clusters against the faults that were injected into them. */
 import { beforeAll, describe, expect, test } from 'vitest';
+import { asExport } from './as-export.ts';
 import { type Check, checkLogs } from './log-scores.ts';
 import { loadLogs, loadRecordings, RECORDING_SETS } from './recordings.ts';
 
-describe.each(RECORDING_SETS)('%s', (set) => {
+const FORMS = { files: (logs: Record<string, string>) => logs, 'a CSV export': asExport };
+
+describe.each(
+  RECORDING_SETS.flatMap((set) => Object.entries(FORMS).map(([form, convert]) => ({ set, form, convert }))),
+)('$set as $form', ({ set, convert }) => {
   let checks: readonly Check[] = [];
   beforeAll(() => {
     checks = loadRecordings(set).flatMap((recording) =>
-      checkLogs(recording, loadLogs(set, recording.id)).map((check) => ({ ...check, id: recording.id })),
+      checkLogs(recording, convert(loadLogs(set, recording.id))).map((check) => ({ ...check, id: recording.id })),
     );
   });
 

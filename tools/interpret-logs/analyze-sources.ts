@@ -5,7 +5,7 @@ import { BENIGN } from '../../src/engines/logs/certainty.ts';
 import { diagnose, type Interpretation } from '../../src/engines/logs/diagnose.ts';
 import { type Meter, metered, UNMETERED } from '../../src/engines/logs/meter.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
-import type { SourceLog } from '../../src/engines/logs/read-log.ts';
+import type { SourceLog } from '../../src/engines/logs/source-log.ts';
 import { assembleIncident, type Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { type Budget, withTimeReserve } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -20,7 +20,7 @@ const ANALYSIS_SHARE = 0.85;
 const FALLBACK_EVENTS = 1000;
 
 export interface Analysis extends Interpretation {
-  /** Set if a limit ended the analysis before the end of the logs. */
+  /** Set if a limit ended the analysis before the end of the logs, or made it less exact. */
   readonly partial?: { readonly isInterrupted: boolean };
 }
 
@@ -46,7 +46,8 @@ export function analyzeSources(
   const isSmall = logs.reduce((sum, { events }) => sum + events.length, 0) <= FALLBACK_EVENTS;
   const analyzeAll = (meter: Meter): Interpretation => analyze(logs, (source) => truncated.has(source), meter);
   const complete = isSmall ? analyzeAll(UNMETERED) : metered(withTimeReserve(budget, ANALYSIS_SHARE), analyzeAll);
-  if (complete !== undefined && truncated.size === 0) return withSupportedFindings(complete, sources, false);
+  const isExact = truncated.size === 0 && (logs[0]?.rows.table.exceeded.size ?? 0) === 0;
+  if (complete !== undefined && isExact) return withSupportedFindings(complete, sources, false);
 
   const eventsMax = Math.ceil(FALLBACK_EVENTS / logs.length);
   const result =

@@ -22,7 +22,9 @@ import type { LogSources } from './log-sources.ts';
 import { describeEffect, describeOutages, describeWorst } from './outages-report.ts';
 import { type QuestionMatch, questionNotes } from './question.ts';
 import { remedyFor } from './remedies.ts';
+import { mergeOrigins, roleNotes } from './roles-report.ts';
 import type { LogRequest } from './schema.ts';
+import { type SilentSource, silentSourceNotes } from './silent-sources.ts';
 import { formatUtcTime } from './times.ts';
 
 interface Diagnosed {
@@ -34,6 +36,7 @@ interface Diagnosed {
   readonly match: QuestionMatch | undefined;
   readonly quotes: Quotes;
   readonly unresolved: readonly string[];
+  readonly silent: readonly SilentSource[];
 }
 
 export function diagnosisAnswer(diagnosed: Diagnosed): Answer {
@@ -49,10 +52,12 @@ export function diagnosisAnswer(diagnosed: Diagnosed): Answer {
   const additions = mergeAdditions(
     match && questionNotes(match, situation),
     explanation,
+    silentSourceNotes(diagnosed.silent, diagnosed.quotes),
     episodeNotes(analysis),
     // In a split brain, the last leader is not necessarily the side to keep.
     first.mode === 'split_brain' ? { details: [...present(leaders.facts), ...present(leaders.details)] } : leaders,
     inputNotes(input, sources, analysis),
+    roleNotes(input, mergeOrigins(sources.logs), situation.writers.length),
     { nextSteps: nextSteps(diagnosed) },
   );
   return { ...additions, outcome };

@@ -30,6 +30,8 @@ export function briefDiagnosis(
     leaders: listedLeaders.length === 0 ? undefined : listedLeaders.map(briefLeader),
     events: include.includes('events') ? events : question === undefined ? undefined : events.slice(0, EVENTS_MAX),
     coverage: { lines: coverage.lines, recognized: coverage.recognized },
+    // The roles of a known product's lines need no check.
+    roles: isShort || coverage.recognized > coverage.lines * KNOWN_SHARE_MIN ? undefined : result.roles,
     unrecognized: include.includes('unrecognized') ? result.unrecognized : undefined,
     clock_skew: result.clock_skew.length > 0 && !isShort ? result.clock_skew : undefined,
   };
@@ -89,6 +91,7 @@ type Leader = LogReport['leaders'][number];
 
 /** The caller can read this much text in its own call, so the answer quotes only the proof and has no timeline. */
 const SHORT_LINES = 100;
+const KNOWN_SHARE_MIN = 0.01;
 /** Without and with outages. */
 const LIMITS = [
   { findings: 3, evidence: 2, leaders: 5, timeline: 4, timelineWithLeaders: 2 },

@@ -1,6 +1,6 @@
 /** Parses the logs for a diagnosis, or takes them from the cache. A first read also prepares the index for queries. */
 import { LineIndex } from '../../src/engines/logs/query/line-index.ts';
-import type { SourceLog } from '../../src/engines/logs/read-log.ts';
+import type { SourceLog } from '../../src/engines/logs/source-log.ts';
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { mayBeLog } from './file-kind.ts';
 import { logCacheOf } from './log-cache.ts';
@@ -10,12 +10,12 @@ import {
   type LogSources,
   type ParsedLogs,
   readSources,
-  withQuoting,
+  withFiles,
 } from './log-sources.ts';
 import type { LogInput } from './open-logs.ts';
 import { indexEntry } from './query/indexed-logs.ts';
 
-/** Copying more events and shapes than this into the cache would delay the first result by over a second. */
+/** Copying more events than this into the cache would delay the first result by over a second. */
 const ITEMS_MAX = 100_000;
 
 interface LoadedSources {
@@ -31,16 +31,15 @@ export function loadSources(input: LogInput, context: LogContext): LoadedSources
   const { buffers } = cache.get('index') ?? {};
   if (cached !== undefined && buffers !== undefined) {
     const parsed = cached.value as ParsedLogs;
-    return { sources: withQuoting({ ...parsed, logs: withPages(parsed.logs, buffers) }, context.files) };
+    return { sources: withFiles({ ...parsed, logs: withPages(parsed.logs, buffers) }, context.files) };
   }
   const index = new LineIndex();
   const sources = readSources(input, context, index);
-  const { logs, parts, nodeNames, unread, truncated, otherSystem } = sources;
+  const { logs, nodeNames, unread, truncated, otherSystem } = sources;
   if (!isRepeatable(sources) || !logs.some(mayBeLog)) return { sources };
-  if (logs.reduce((sum, { events, shapes }) => sum + events.length + shapes.length, 0) <= ITEMS_MAX) {
+  if (logs.reduce((sum, { events }) => sum + events.length, 0) <= ITEMS_MAX) {
     const value: ParsedLogs = {
-      logs: withPages(logs.map(withoutPatterns), []),
-      parts,
+      logs: withPages(logs, []),
       nodeNames,
       unread,
       truncated,
@@ -53,11 +52,7 @@ export function loadSources(input: LogInput, context: LogContext): LoadedSources
 
 /** The cache keeps the pages of the index in an entry of their own. */
 function withPages(logs: readonly SourceLog[], buffers: readonly SharedArrayBuffer[]): readonly SourceLog[] {
-  const table = { buffers, templates: logs[0]?.rows.table.templates ?? { texts: [], levels: [] } };
+  const { templates, exceeded } = logs[0]?.rows.table ?? new LineIndex();
+  const table = { buffers, templates, exceeded };
   return logs.map((log) => ({ ...log, rows: { ...log.rows, table } }));
-}
-
-/** Only the parser uses the candidate patterns of a shape. */
-function withoutPatterns(log: SourceLog): SourceLog {
-  return { ...log, shapes: log.shapes.map((stats) => ({ ...stats, shape: { ...stats.shape, rows: [] } })) };
 }

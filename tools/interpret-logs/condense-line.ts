@@ -4,7 +4,12 @@
  */
 
 import { countTroubleWords } from '../../src/engines/logs/digest/vocabulary.ts';
-import { objectStart, parseObject } from '../../src/engines/logs/lines/json-line.ts';
+import { objectStart } from '../../src/engines/logs/lines/json-line.ts';
+import { emptyTimestamp } from '../../src/engines/logs/lines/timestamp.ts';
+import { readTimeValue } from '../../src/engines/logs/records/field-time.ts';
+import { flatten, parseObject } from '../../src/engines/logs/records/fields.ts';
+import { findRoles, levelOfField } from '../../src/engines/logs/records/roles.ts';
+import { formatTimestamp } from '../../src/kernel/calendar.ts';
 
 const LENGTH_MAX = 240;
 /** Shortening a line of this length would save less than the omission costs the reader. */
@@ -27,31 +32,31 @@ const LONG_TOKEN = /(?<!\S)(\S{100})\S+/g;
 
 type Field = readonly [name: string, value: string];
 
-const TIME_FIELD = /^(?:ts|t|\$date|@?timestamp|time|T|datetime|date)$/;
-const LEVEL_FIELD = /^(?:@?level|s|L|severity|log\.level|error_severity)$/;
-const MESSAGE_FIELD = /^(?:msg|@?message|M|event|MESSAGE)$/;
-/** Fields in which a collector stores the original line. */
-const LINE_FIELD = /^(?:log|line|textPayload)$/;
 const SOURCE_FIELD = /^(?:caller|C|c|ctx|id|svc|@module|logger|stacktrace|logging-call-at|stream|file|_\w+)$/;
-const DECISIVE_FIELD = /err|reason|cause|exception|took|duration|size|bytes|status|state/i;
-const DEPTH_MAX = 6;
+const DECISIVE_FIELD = /err|reason|cause|exception|took|duration|size|bytes|status|state|^(?:msg|message)$/i;
 const FIELD_LENGTH_MAX = 60;
 
-function flattenJson(line: string, depth = 0): string {
+function flattenJson(line: string): string {
   const start = objectStart(line) >= 0 ? objectStart(line) : line.indexOf(' {"') + 1 || -1;
-  const object = start < 0 || depth > 2 ? undefined : parseObject(line.slice(start));
+  const object = start < 0 ? undefined : parseObject(line.slice(start));
   if (object === undefined) return line;
-  const fields = fieldsOf(object, 0);
-  const embedded = fields.find(([name]) => LINE_FIELD.test(name) && typeof object[name] === 'string');
-  if (embedded !== undefined && start === 0) return flattenJson(embedded[1].trimEnd(), depth + 1);
-  const isTime = ([name, value]: Field): boolean => TIME_FIELD.test(name) && value.length >= 10;
-  const message = fields.findLast(([name]) => MESSAGE_FIELD.test(name) && Object.hasOwn(object, name));
-  const head = [fields.find(isTime), fields.find(([name]) => LEVEL_FIELD.test(name)), message];
-  const rest = fields.filter((field) => !head.includes(field) && !isTime(field) && !SOURCE_FIELD.test(field[0]));
-  const isDecisive = ([name]: Field): boolean => DECISIVE_FIELD.test(name) || MESSAGE_FIELD.test(name);
+  const fields = flatten(object);
+  const keys = findRoles(fields);
+  const [time = '', level = '', message = ''] = [keys.time, keys.level, keys.message].map((key) =>
+    textOfValue(fields.get(key ?? '')),
+  );
+  const rest = [...fields].flatMap(([key, value]): Field[] => {
+    // Nested fields appear under their own names.
+    const name = Object.hasOwn(object, key) ? key : key.slice(key.lastIndexOf('.') + 1);
+    const isShown = key !== keys.time && key !== keys.level && key !== keys.message && !SOURCE_FIELD.test(name);
+    return isShown && textOfValue(value) !== '' ? [[name, textOfValue(value)]] : [];
+  });
+  const isDecisive = ([name]: Field): boolean => DECISIVE_FIELD.test(name);
   return [
     line.slice(0, start).trimEnd(),
-    ...head.map((field) => (field === undefined ? '' : flattenJson(field[1], depth + 1))),
+    /^[\d.]+$/.test(time) && readTimeValue(time, timestamp) ? formatTimestamp(timestamp.ms) : time,
+    /^\d+$/.test(level) ? (levelOfField(fields, keys) ?? '') : level,
+    message,
     ...rest.filter(isDecisive).map(([name, value]) => `${name}=${value}`),
     ...rest.filter((field) => !isDecisive(field)).map(([name, value]) => `${name}=${clip(value, FIELD_LENGTH_MAX)}`),
   ]
@@ -59,16 +64,10 @@ function flattenJson(line: string, depth = 0): string {
     .join(' ');
 }
 
-/** Nested fields appear under their own names. Empty values are omitted. */
-function fieldsOf(object: object, depth: number): readonly Field[] {
-  return Object.entries(object).flatMap(([name, value]: [string, unknown]): readonly Field[] => {
-    if (value === null || value === '') return [];
-    if (typeof value !== 'object') return [[name, `${value as string | number | boolean}`]];
-    if (depth >= DEPTH_MAX) return [];
-    if (!Array.isArray(value)) return fieldsOf(value, depth + 1);
-    const items = value.filter((item) => typeof item !== 'object');
-    return items.length === 0 ? [] : [[name, items.join(',')]];
-  });
+const timestamp = emptyTimestamp();
+
+function textOfValue(value: unknown): string {
+  return Array.isArray(value) ? value.filter((item) => typeof item !== 'object').join(',') : String(value ?? '');
 }
 
 function clip(text: string, length: number): string {

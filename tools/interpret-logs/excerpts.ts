@@ -2,11 +2,15 @@
  * Quotes log lines, condensed and without control characters. Excerpts are untrusted data, and appear only in fields
  * that are marked as such, and as one attributed quotation in the summary.
  */
-import { CONTINUATION } from '../../src/engines/logs/digest/messages.ts';
+import { type FileLocation, readLines } from '../../src/engines/logs/log-parts.ts';
+import { pageOf } from '../../src/engines/logs/query/line-index.ts';
+import { continuationRows } from '../../src/engines/logs/query/scan-rows.ts';
+import { type QuotedLine, quotedLineOf } from '../../src/engines/logs/records/reread.ts';
+import type { SourceLog } from '../../src/engines/logs/source-log.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import { condenseLine } from './condense-line.ts';
-import type { FileLocation, LogLocation, LogSources } from './log-sources.ts';
-import { hasTimestamp, messageIn, shorten } from './query/line-text.ts';
+import type { LogLocation, LogSources } from './log-sources.ts';
+import { messageIn, shorten } from './query/line-text.ts';
 import { shortestSuffixes } from './query/row-locations.ts';
 
 export interface Citation extends FileLocation {
@@ -27,7 +31,6 @@ export interface Quotes {
   readonly continues: (first: LogLocation, other: LogLocation) => boolean;
 }
 
-const CONTINUATION_LINES_MAX = 60;
 const CONTINUATION_LENGTH_MAX = 170;
 const STACK_FRAME = /^\s*(?:at |\.\.\. |File "|Traceback )|^\W*$/;
 
@@ -37,46 +40,47 @@ export function quoteLocations(
   quoted: readonly LogLocation[],
   sampled: readonly LogLocation[] = [],
 ): Quotes {
-  const following = ({ source, line }: LogLocation): LogLocation[] =>
-    Array.from({ length: CONTINUATION_LINES_MAX }, (_, index) => ({ source, line: line + index + 1 }));
-  const bySource = groupBy([...quoted, ...quoted.flatMap(following), ...sampled], ({ source }) => source);
-  const texts = new Map(
-    [...bySource].map(([source, all]) => [source, sources.quote(source, new Set(all.map(({ line }) => line)))]),
-  );
-  const textOf = ({ source, line }: LogLocation): string => texts.get(source)?.get(line) ?? '';
-  const continuationOf = (location: LogLocation): readonly string[] => {
-    const isDated = hasTimestamp(textOf(location));
-    const lines = following(location).map(textOf);
-    const end = lines.findIndex(
-      (text) =>
-        text === '' ||
-        !(CONTINUATION.test(messageIn(text)) || CONTINUATION.test(text) || (isDated && !hasTimestamp(text))),
-    );
-    return end < 0 ? lines : lines.slice(0, end);
+  const following = ({ source, line }: LogLocation): LogLocation[] => {
+    const { table, from, until } = (sources.logs[source] as SourceLog).rows;
+    const rows = continuationRows(table.buffers.map(pageOf), from + line - 1, until);
+    return rows.map((row) => ({ source, line: row - from + 1 }));
   };
-  const suffixOf = shortestSuffixes(sources.parts.flat());
+  const bySource = groupBy([...quoted, ...quoted.flatMap(following), ...sampled], ({ source }) => source);
+  const raws = new Map(
+    [...bySource].map(([source, all]) => {
+      const lines = [...new Set(all.map(({ line }) => line))];
+      const found = readLines(sources.files, sources.logs[source] as SourceLog, lines);
+      return [source, new Map(lines.map((line, index) => [line, found[index]]))];
+    }),
+  );
+  const rawOf = ({ source, line }: LogLocation) => raws.get(source)?.get(line);
+  const quote = (location: LogLocation): QuotedLine => quotedLineOf(rawOf(location), following(location).map(rawOf));
+  const textOf = (location: LogLocation): string => quotedLineOf(rawOf(location)).text;
+  const suffixOf = shortestSuffixes(sources.logs.flatMap(({ parts }) => parts));
   return {
     textOf,
     messageOf: (location) => messageIn(excerptOf(textOf(location))).trim(),
     continues: (first, { source, line }) =>
-      source === first.source && line > first.line && line <= first.line + continuationOf(first).length,
+      source === first.source && following(first).some((next) => next.line === line),
     placeOf: (location) => {
       const { source, line } = sources.fileLocationOf(location);
       return `${suffixOf(source)}:${line}`;
     },
     cite: (location) => {
-      const lines = continuationOf(location)
-        .map(messageIn)
-        .filter((text) => !STACK_FRAME.test(text));
-      const ends = [...new Set([lines[0] ?? '', lines.at(-1) ?? ''])];
-      const continuation = ends.map((text) => shorten(withoutControls(text), CONTINUATION_LENGTH_MAX)).join(' … ');
-      return {
-        ...sources.fileLocationOf(location),
-        excerpt: excerptOf(textOf(location)),
-        ...(continuation !== '' && { continuation }),
-      };
+      const line = quote(location);
+      const excerpt = excerptOf(line.text);
+      const continuation = describeContinuation(line, excerpt);
+      return { ...sources.fileLocationOf(location), excerpt, ...(continuation !== '' && { continuation }) };
     },
   };
+}
+
+function describeContinuation({ further, cause }: QuotedLine, excerpt: string): string {
+  const lines = further.filter((text) => !STACK_FRAME.test(text));
+  const isCauseShown = cause === undefined || excerpt.includes(cause.slice(0, CONTINUATION_LENGTH_MAX / 2));
+  const last = isCauseShown ? lines.at(-1) : (lines.findLast((text) => text.includes(cause)) ?? cause);
+  const ends = [...new Set([lines[0], last])].filter((text) => text !== undefined);
+  return ends.map((text) => shorten(withoutControls(text), CONTINUATION_LENGTH_MAX)).join(' … ');
 }
 
 export function excerptOf(text: string): string {

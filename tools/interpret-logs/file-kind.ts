@@ -1,6 +1,6 @@
 /** Recognizes input that is not a log, so that its words cannot produce a diagnosis. */
 
-import type { SourceLog } from '../../src/engines/logs/read-log.ts';
+import type { SourceLog } from '../../src/engines/logs/source-log.ts';
 import { TIMESTAMPED_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 import { isCrashReport } from '../../src/engines/logs/timeline/log-times.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
@@ -43,26 +43,26 @@ export function isDocument(log: SourceLog, start: string): boolean {
 const EXCERPT_LINES = 5;
 const LEVEL_SHARE_MIN = 0.1;
 
-/** Whether the text has timestamps, known messages or log levels, or is too short to classify. */
-export function mayBeLog(log: SourceLog): boolean {
-  if (log.lines === 0) return false;
-  const withLevel = log.shapes.filter(({ level }) => level > 0);
+/** Whether the text has a timestamp, known messages or log levels, or is too short to classify. */
+export function mayBeLog({ lines, timestamped, recognized, levels }: SourceLog): boolean {
+  if (lines === 0) return false;
+  const withLevel = levels.warnings + levels.errors;
   return (
-    Math.max(log.timestamped, log.recognized) > log.lines * TIMESTAMPED_SHARE_MIN ||
-    Math.min(log.timestamped, log.recognized) > 0 ||
-    log.lines <= EXCERPT_LINES ||
-    withLevel.some(({ firstLine, types }) => firstLine <= EXCERPT_LINES || types.size > 0) ||
-    withLevel.reduce((sum, { count }) => sum + count, 0) >= log.lines * LEVEL_SHARE_MIN
+    timestamped > 0 ||
+    recognized > lines * TIMESTAMPED_SHARE_MIN ||
+    lines <= EXCERPT_LINES ||
+    levels.isTelling ||
+    withLevel >= lines * LEVEL_SHARE_MIN
   );
 }
 
 /** Recognizes command output in a bundle, such as a process list. A few of its lines may match known messages by chance. */
 export function isCommandOutput(log: SourceLog): boolean {
-  const { lines, timestamped, recognized } = log;
+  const { lines, stackLines, timestamped, recognized } = log;
   return (
     lines > 0 &&
     !isCrashReport(log) &&
-    Math.max(timestamped, recognized) <= lines * TIMESTAMPED_SHARE_MIN &&
+    Math.max(timestamped, recognized) <= (lines - stackLines) * TIMESTAMPED_SHARE_MIN &&
     Math.min(timestamped, recognized) === 0
   );
 }

@@ -3,8 +3,10 @@
  */
 
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import { fileLocationOf } from '../../src/engines/logs/log-parts.ts';
 import { linesOf } from '../../src/engines/logs/outages/outage.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
+import type { LogWriter, SourceLog } from '../../src/engines/logs/source-log.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
@@ -29,7 +31,9 @@ import { leadersOf } from './leaders.ts';
 import type { LogContext } from './log-sources.ts';
 import { outageFields } from './outages-report.ts';
 import { matchQuestion, type QuestionMatch } from './question.ts';
+import { mergeOrigins, rolesField } from './roles-report.ts';
 import type { AnsweredLogReport, LogReport, LogRequest } from './schema.ts';
+import { silentSourcesOf } from './silent-sources.ts';
 import { around, buildTimeline, timelineFields } from './timeline.ts';
 import { formatShortTime, formatTime } from './times.ts';
 
@@ -77,7 +81,9 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
   );
   const rows = interpretation.digest.slice(0, limits.digest);
   const lines = linesOfDigest(rows);
-  const quotes = quoteLocations(sources, [...quoted, ...keyLines, ...lines.quoted], [...unknown, ...lines.sampled]);
+  const silent = silentSourcesOf(sources, situation);
+  const sampled = [...unknown, ...lines.sampled, ...silent.flatMap(({ last }) => last ?? [])];
+  const quotes = quoteLocations(sources, [...quoted, ...keyLines, ...lines.quoted], sampled);
   const { cite } = quotes;
   const unresolved = describeUnresolved(interpretation, quotes);
   const match = question === undefined ? undefined : matchQuestion(question, situation);
@@ -97,6 +103,7 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
       match,
       quotes,
       unresolved,
+      silent,
     }),
     digest: digestField(rows, situation, quotes),
     ...(unresolved.length > 0 && { unresolved: [...unresolved] }),
@@ -109,6 +116,7 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
     events: selectEvents(match, first, situation, input).map((event) => eventRow(event, situation, sources)),
     clock_skew: clocksOf(situation),
     coverage: coverageOf(situation, format),
+    roles: rolesField(mergeOrigins(sources.logs), situation.writers.length),
     unrecognized: unknown.map((line) => ({ ...cite(line), continuation: undefined, count: line.message.count })),
     ...renderDiagrams(include, { findings, timeline: timeline.timeline }, first, interpretation, quotes),
   };
@@ -187,7 +195,7 @@ function coverageOf(incident: Incident, format: LogRequest['response_format']): 
     recognized: sum(({ recognized }) => recognized),
     sources: writers.flatMap(({ name, sources, writer, firstMs, lastMs }) =>
       sources.map((source) => ({
-        source: logs[source]?.name ?? '',
+        source: fileOf(logs[source] as SourceLog, writer),
         node: name,
         systems: [...writer.systems].sort(([, a], [, b]) => b - a).map(([system]) => system),
         lines: logs[source]?.lines ?? 0,
@@ -198,4 +206,9 @@ function coverageOf(incident: Incident, format: LogRequest['response_format']): 
       })),
     ),
   };
+}
+
+/** The writers of an export may each have their own file. */
+function fileOf(log: SourceLog, { lastLine }: LogWriter): string {
+  return log.writers.length > 1 && lastLine > 0 ? fileLocationOf(log, lastLine).source : log.name;
 }

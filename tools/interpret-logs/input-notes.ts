@@ -2,15 +2,19 @@
 
 import { isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
 import { mayBeMixed } from '../../src/engines/logs/certainty.ts';
+import { WRITERS_MAX } from '../../src/engines/logs/log-writers.ts';
+import { type IndexLimit, ROWS_MAX, TEMPLATES_PER_LEVEL_MAX } from '../../src/engines/logs/query/line-index.ts';
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { type Additions, type IgnoredInput, mergeAdditions, minor } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
+import { formatThousands } from '../../src/kernel/format-time.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { arg, listText, text } from '../../src/kernel/text.ts';
 import type { Analysis } from './analyze-sources.ts';
 import { commonFolder } from './bundle-files.ts';
-import { type LogSources, NOT_A_LOG } from './log-sources.ts';
+import { EMPTY } from './inspect-file.ts';
+import type { LogSources } from './log-sources.ts';
 import type { UnreadFile } from './open-logs.ts';
 import { ignoredQueryArguments } from './query/query-arguments.ts';
 import type { LogRequest } from './schema.ts';
@@ -47,31 +51,43 @@ export function inputNotes(input: LogRequest, sources: LogSources, analysis: Ana
   );
 }
 
-function limitNotes({ partial }: Analysis, { truncated }: LogSources): Additions {
+function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources): Additions {
   if (partial === undefined) return {};
   const limits = new Set([...truncated.values(), ...(partial.isInterrupted ? ['time limit'] : [])]);
   const remedy = limits.has('memory limit')
     ? 'pass fewer or shorter files'
     : text`raise ${arg('time_limit_ms')} or pass shorter files`;
+  const exceeded = [...(logs[0]?.rows.table.exceeded ?? [])].map(describeExceeded);
   return {
-    conditions: [text`The ${formatList([...limits])} allowed analyzing only the start of the logs: ${remedy}.`],
+    conditions: [
+      limits.size === 0
+        ? ''
+        : text`The ${formatList([...limits])} allowed analyzing only the start of the logs: ${remedy}.`,
+      exceeded.length === 0 ? '' : `A limit was reached: ${exceeded.join('; ')}.`,
+    ],
   };
+}
+
+export function describeExceeded(limit: IndexLimit): string {
+  return {
+    lines: `only the first ${formatThousands(ROWS_MAX)} lines are counted and searched`,
+    messages: `beyond ${formatThousands(TEMPLATES_PER_LEVEL_MAX)} distinct messages of one level, the others count as one message`,
+    sources: `beyond ${formatThousands(WRITERS_MAX)} sources in one file, the others count as one source`,
+  }[limit];
 }
 
 const UNREAD_MAX = 30;
 
 function fileNotes({ logs, unread, truncated }: LogSources, { writers }: Incident): Additions {
   const analyzed = new Set(writers.flatMap(({ sources }) => sources));
-  const untimed = logs
-    .filter(({ lines }, source) => lines > 0 && !analyzed.has(source))
-    .map(({ name }): UnreadFile => ({ name, reason: NOT_A_LOG, mayHoldLog: false }));
   // The unread rest of a truncated file may have the lines that are recognized.
   const unknown = logs.filter(
     ({ lines, recognized }, source) => lines > 0 && recognized === 0 && analyzed.has(source) && !truncated.has(source),
   );
   const folder = commonFolder([...logs, ...unread].map(({ name }) => name));
   const relative = (name: string): string => (folder.length > 1 ? name.slice(folder.length) : name);
-  const all = [...unread, ...untimed];
+  // The answer names an empty log as a source without lines.
+  const all = unread.filter(({ reason }) => reason !== EMPTY);
   const hasManyCopies = all.filter(({ original }) => original !== undefined).length > COUNTED_ABOVE;
   const reasonOf = ({ reason, original }: UnreadFile): string =>
     original === undefined ? reason : hasManyCopies ? 'copies' : `a copy of ${relative(original)}`;
@@ -160,11 +176,11 @@ function periodNotes({ since, until }: LogRequest, incident: Incident): Addition
   };
 }
 
-function clockNotes({ writers }: Incident): Additions {
+function clockNotes({ writers, logs }: Incident): Additions {
   const noteFor = (clause: string, applies: (writer: Incident['writers'][number]) => boolean): string[] => {
     const matching = writers.filter(applies).map(({ name }) => name);
     if (matching.length === 0) return [];
-    return [matching.length === writers.length ? `${clause}.` : `${clause}: ${matching.join(', ')}.`];
+    return [matching.length === writers.length ? `${clause}.` : `${clause}: ${shortened(matching).join(', ')}.`];
   };
   const zones = writers.flatMap(({ name, offset: { zoneMs } }) =>
     zoneMs === 0 ? [] : [`${name} (${formatZone(zoneMs)})`],
@@ -188,7 +204,9 @@ function clockNotes({ writers }: Incident): Additions {
       'Clocks are assumed correct because there are no shared events',
       ({ offset, firstMs }) => writers.length > 1 && offset.pairs === 0 && firstMs !== undefined,
     ),
-    ...noteFor('The newest lines come first', ({ isReversed }) => isReversed),
+    ...noteFor('The lines were not in time order, and were sorted', ({ sources }) =>
+      sources.some((source) => logs[source]?.isSorted),
+    ),
   ];
   return {
     conditions: [

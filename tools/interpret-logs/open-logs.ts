@@ -1,5 +1,6 @@
 /** Lists the logs of a request. Skips configuration and duplicate files, and joins rotated files. */
 
+import { fileNameOf } from '../../src/engines/logs/timeline/log-origins.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import type { TextFile, TextFiles } from '../../src/kernel/call-services.ts';
 import { attempt, type Failure, fail } from '../../src/kernel/failure.ts';
@@ -27,11 +28,13 @@ export interface UnreadFile {
 export interface ListedLog extends FileRole {
   readonly name: string;
   readonly node: string | undefined;
+  /** The log of another replica that has the same content. This one is a copy if that content identifies a node. */
+  readonly original?: string;
   /** The log's files, oldest first. `path` is the argument for `files.read`. */
   readonly files: readonly { readonly name: string; readonly path: string }[];
 }
 
-export type LogInput = Pick<LogRequest, 'logs' | 'paths' | 'nodes' | 'system'>;
+export type LogInput = Pick<LogRequest, 'logs' | 'paths' | 'nodes' | 'system' | 'roles'>;
 
 /** Returns the service that reads the request's logs. An inline log has its index as its path. */
 export function filesOf({ logs, paths }: LogInput, files: TextFiles): TextFiles {
@@ -106,10 +109,12 @@ export function listLogs(
     files,
     budget,
   );
-  const distinct = candidates.filter(({ name }, index) => {
+  const distinct = candidates.flatMap((file, index): (typeof file & Pick<ListedLog, 'original'>)[] => {
     const original = originals[index];
-    if (original !== undefined) unread.push({ name, reason: `a copy of ${original}`, original, mayHoldLog: false });
-    return original === undefined;
+    if (original === undefined) return [file];
+    if (areReplicas(file.name, original)) return [{ ...file, original }];
+    unread.push({ name: file.name, mayHoldLog: false, ...asCopyOf(original) });
+    return [];
   });
   return joinRotated(distinct.map(({ name }) => name)).map((indexes) => {
     const parts = indexes.map((index) => distinct[index] as (typeof distinct)[number]);
@@ -119,6 +124,16 @@ export function listLogs(
       files: parts.map(({ name }) => ({ name, path: name })),
     };
   });
+}
+
+/** Replicas that do the same work can log the same lines. Their names differ only in a number. */
+function areReplicas(one: string, other: string): boolean {
+  const [name, otherName] = [one, other].map((path) => path.replaceAll(/\d+/g, '0'));
+  return name === otherName && fileNameOf(one) !== fileNameOf(other) && joinRotated([one, other]).length === 2;
+}
+
+export function asCopyOf(original: string): Pick<UnreadFile, 'reason' | 'original'> {
+  return { reason: `a copy of ${original}`, original };
 }
 
 function canOpen(name: string, files: TextFiles, unread: UnreadFile[]): boolean {

@@ -2,10 +2,11 @@
  * Divides the time and memory of a call among its logs. Each log may use a cumulative share, so that a large first log
  * cannot keep the others from being read.
  */
+import type { ReadStep } from '../../src/engines/logs/read-log.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 
 /**
- * Maximum number of events, line shapes and names across all logs. Each takes about 1 kB by the end of the analysis.
+ * Maximum number of events and names across all logs. Each takes about 1 kB by the end of the analysis.
  */
 const ITEMS_MAX = 400_000;
 const CHARACTERS_PER_STEP = 64;
@@ -13,6 +14,7 @@ const CHARACTERS_PER_STEP = 64;
 const ANALYSIS_MS = 0.06;
 /** Share of the time limit for reading plus the estimated analysis. The rest is for quoting and a safety margin. */
 const READING_SHARE = 0.75;
+const TIMES_SHARE = 0.4;
 const SHARE_MIN = 0.2;
 
 export type Limit = 'time limit' | 'memory limit';
@@ -25,6 +27,7 @@ export class ReadingLimits {
   private source = 0;
   private earlierItems = 0;
   private items = 0;
+  private sortStartShare = 0;
 
   /** `sizes` are the bytes of each log, in reading order. */
   constructor(budget: Budget, sizes: readonly number[]) {
@@ -55,17 +58,24 @@ export class ReadingLimits {
     this.items = count;
   }
 
-  /**
-   * Returns the limit that prevents reading this chunk, if any. The first chunk of a log may exceed the log's share.
-   */
-  limitBefore(chunk: string, isFirst: boolean): Limit | undefined {
-    if (chunk === '') return undefined;
-    if (!this.budget.spend(Math.ceil(chunk.length / CHARACTERS_PER_STEP))) return 'time limit';
+  get isExhausted(): boolean {
+    return this.budget.exhausted !== undefined;
+  }
+
+  /** Returns the limit that prevents this step, if any. The first step of a pass may exceed the log's share. */
+  limitBefore({ characters, pass }: ReadStep, isFirst: boolean): Limit | undefined {
+    if (!this.budget.spend(Math.ceil(characters / CHARACTERS_PER_STEP))) return 'time limit';
     const share = isFirst ? 1 : (this.shares[this.source] ?? 1);
     const items = this.earlierItems + this.items;
     if (items > ITEMS_MAX * share) return 'memory limit';
     const { limitMs, share: elapsedShare } = this.budget.time ?? { limitMs: Number.POSITIVE_INFINITY, share: 0 };
     const allowedShare = this.startShare + (READING_SHARE - this.startShare) * share;
-    return elapsedShare + (ANALYSIS_MS * items) / limitMs > allowedShare ? 'time limit' : undefined;
+    if (pass !== 'times')
+      return elapsedShare + (ANALYSIS_MS * items) / limitMs > allowedShare ? 'time limit' : undefined;
+    // Sorted lines are read again, which takes longer than collecting their times.
+    if (isFirst) this.sortStartShare = elapsedShare;
+    return elapsedShare > this.sortStartShare + (allowedShare - this.sortStartShare) * TIMES_SHARE
+      ? 'time limit'
+      : undefined;
   }
 }

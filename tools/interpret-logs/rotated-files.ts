@@ -28,7 +28,9 @@ type Age = number | string | undefined;
 
 const NUMBERED = /^(.*)\.(\d{1,4})$/s;
 const EXTENSION = /\.(?:log|txt|out|err|json)$/i;
-const DATED = /^(.*)[-_.](\d{4}-?\d\d-?\d\d[\dTZ_.-]{0,20})(\.(?:log|txt|out|err|json))?$/is;
+/** A date with an optional time, or a Unix time after the extension. Other long numbers identify tasks. */
+const DATED =
+  /^(.*)[-_.]((?:19|20)\d\d-?(?:0[1-9]|1[0-2])-?(?:0[1-9]|[12]\d|3[01])[\dTZ_.-]{0,20}|(?<=\.log.)1\d{9}(?:\d{3})?)(\.(?:log|txt|out|err|json))?$/is;
 /** Logback rotates into zip archives with one member each. */
 const COMPRESSED = /\.gz$|(?<=\.log\.[\d.-]{1,20})\.zip\/[^/]+$/i;
 

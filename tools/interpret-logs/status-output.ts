@@ -1,7 +1,7 @@
 /** Recognizes the status output of a cluster, which is not a log, and names the tool that can use it. */
 
 import { statusCommandOf } from '../../src/catalog/products/status-formats.ts';
-import type { SourceLog } from '../../src/engines/logs/read-log.ts';
+import type { SourceLog } from '../../src/engines/logs/source-log.ts';
 import { TIMESTAMPED_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 import { call, type Text, text } from '../../src/kernel/text.ts';
 

@@ -7,6 +7,8 @@ import { renderAnswer } from '../../src/kernel/render-answer.ts';
 import { handleInterpretLogs } from './handler.ts';
 import { ReadingLimits } from './reading-limits.ts';
 import { type LogReport, logRequestSchema } from './schema.ts';
+import { createLogFolders } from './testdata/log-folders.ts';
+import { recordsOfText } from './testdata/records.ts';
 
 /** The logging node, the second within the round, and the message. */
 type Line = readonly [node: number, second: number, message: string];
@@ -92,6 +94,8 @@ test.each(Object.entries(PATTERNS))('four times as many %s cost about four times
   expect((await countCalls(logsOf(pattern, 600))) / small).toBeLessThan(5);
 });
 
+const STEP = { pass: 'first', characters: 200_000, items: 0 } as const;
+
 test('four times as many nodes cost about four times the calls', async () => {
   const callsFor = (nodes: number): Promise<number> =>
     countCalls(
@@ -141,20 +145,44 @@ test('the first of thousands of logs is read in full after a slow unpacking', ()
   budget.spend(1e6);
   const limits = new ReadingLimits(budget, Array(2000).fill(100));
   nowMs += 50;
-  expect(limits.limitBefore('x'.repeat(200_000), false)).toBeUndefined();
+  expect(limits.limitBefore(STEP, false)).toBeUndefined();
   nowMs += 200;
-  expect(limits.limitBefore('x'.repeat(200_000), false)).toBe('time limit');
-  expect(limits.limitBefore('', false)).toBeUndefined();
+  expect(limits.limitBefore(STEP, false)).toBe('time limit');
 });
 
 test('the memory limit applies to all logs together', () => {
   const limits = new ReadingLimits(stepBudget(1e12), [100, 100]);
   limits.setItems(150_000);
-  expect(limits.limitBefore('text', false)).toBeUndefined();
+  expect(limits.limitBefore(STEP, false)).toBeUndefined();
   limits.setItems(210_000);
-  expect(limits.limitBefore('text', false)).toBe('memory limit');
+  expect(limits.limitBefore(STEP, false)).toBe('memory limit');
   limits.startLog(1);
-  expect(limits.limitBefore('text', false)).toBeUndefined();
+  expect(limits.limitBefore(STEP, false)).toBeUndefined();
   limits.setItems(200_000);
-  expect(limits.limitBefore('text', false)).toBe('memory limit');
+  expect(limits.limitBefore(STEP, false)).toBe('memory limit');
+});
+
+test('an error after more distinct messages than the index holds is found, in a partial result', async () => {
+  const word = (index: number) => index.toString(26).replaceAll(/\d/g, (digit) => 'qrstuvwxyz'[Number(digit)]!);
+  const line = (index: number, text: string) => `${new Date(1793865600000 + 50 * index).toISOString()} ${text}`;
+  const distinct = (level: string) =>
+    Array.from({ length: 25_000 }, (_, index) => line(index, `${level} ${word(index)} ${word(7 * index)}`));
+  const errors = Array.from({ length: 500 }, (_, index) =>
+    line(25_000 + index, 'ERROR could not write: connection refused'),
+  );
+  const { call, remove } = createLogFolders();
+  for (const level of ['WARN', 'ERROR']) {
+    const { summary, digest } = await call({ logs: [{ text: [...distinct(level), ...errors].join('\n') }] });
+    expect(summary).toMatch(/^Partial result.*20,000 distinct messages/);
+    expect(digest?.map(({ count }) => count)).toContain(level === 'WARN' ? 500 : 5500);
+  }
+  remove();
+});
+
+test('each of a thousand pods in one file is a source', async () => {
+  const text = Array.from(
+    { length: 2000 },
+    (_, index) => `[pod/api-${index % 1000}/api] 2026-11-05 08:00:00 INFO ok`,
+  ).join('\n');
+  expect(new Set(recordsOfText(text).map(({ source }) => source)).size).toBe(1000);
 });

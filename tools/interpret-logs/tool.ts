@@ -1,13 +1,17 @@
 import { productIds } from '../../src/catalog/products/catalog.ts';
+import { maskCredentials } from '../../src/engines/logs/records/credentials.ts';
 import { isBrief } from '../../src/runtime/registry/brief-result.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
+import { runSelect, type SelectRequest } from '../../src/runtime/sql/select.ts';
 import { withArchives } from './archived-files.ts';
 import { briefDiagnosis } from './brief-diagnosis.ts';
 import { handleInterpretLogs } from './handler.ts';
 import { ignoredArguments } from './input-notes.ts';
-import { answerQuery, briefQueryResult } from './query/answer-query.ts';
+import { answerQuery } from './query/answer-query.ts';
+import { briefQueryResult } from './query/query-report.ts';
 import { logReportSchema, logRequestSchema } from './schema.ts';
+import { answerSql } from './sql/answer-sql.ts';
 
 export const interpretLogs = defineTool({
   name: 'interpret_logs',
@@ -28,6 +32,9 @@ export const interpretLogs = defineTool({
     'coverage?.lines',
     'lines',
     'templates',
+    'columns',
+    'rows',
+    'roles',
   ],
   mainList: 'outages',
   showsPage: true,
@@ -79,11 +86,14 @@ export const interpretLogs = defineTool({
   run: async (request, context) => {
     const { paths = [], query } = request;
     const unpacked = await withArchives([...paths, ...(query?.baseline ?? [])], context);
+    if (query?.sql !== undefined) return answerSql(request, { ...query, sql: query.sql }, { ...context, ...unpacked });
     if (query !== undefined) return answerQuery(request, query, unpacked);
     const given = context.providedArguments?.includes('response_format') === true ? request : {};
     const format = isBrief(given, context.showPage !== undefined) ? 'brief' : request.response_format;
     return handleInterpretLogs({ ...request, response_format: format }, unpacked);
   },
+  thread: () => (request) => runSelect(request as SelectRequest),
+  hasCredentials: ({ logs = [] }) => logs.some(({ text }) => maskCredentials(text) !== text),
   ignored: ignoredArguments,
   isAlwaysBrief: ({ query }) => query !== undefined,
   brief: (result, request, textBytes) =>

@@ -3,6 +3,8 @@
  * from comparing logs, unless the true cause could be hidden by a missing log, a log that begins with the failure, an
  * unverified clock or a relevant unrecognized line. Everything else is `possible`.
  */
+import { silencesOf } from './analysis/silences.ts';
+import { ALWAYS, type Span } from './analysis/time-index.ts';
 import type { Finding, Situation } from './detectors/finding.ts';
 import { formatNodes } from './detectors/wording.ts';
 import type { RankedBurst } from './digest/rank-bursts.ts';
@@ -161,8 +163,8 @@ function checkLateStart({ fromMs, nodes }: Finding, { writers, names }: Situatio
 }
 
 /** Whether timestamps jump backward further than a clock would, which suggests concatenated logs of several nodes. */
-export function mayBeMixed({ isReversed, writer: { clock } }: NodeLog): boolean {
-  return !isReversed && spansIn(clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > MIXED_STEP_MS);
+export function mayBeMixed({ writer: { clock } }: NodeLog): boolean {
+  return spansIn(clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > MIXED_STEP_MS);
 }
 
 function checkMixedLog({ mode, nodes }: Finding, { writers, names }: Situation): string | undefined {
@@ -229,16 +231,13 @@ function checkLineBeforeSilence({ mode, nodes, fromMs }: Finding, { bursts }: Si
 }
 
 /** A node with comparable silences at other times may have been idle rather than paused. */
-function checkIdleNode({ mode, nodes, fromMs, untilMs }: Finding, { writers, names }: Situation): string | undefined {
+function checkIdleNode({ mode, nodes, fromMs, untilMs }: Finding, situation: Situation): string | undefined {
   if (mode !== 'process_pause') return undefined;
-  const idleNodes = nodes.filter((node) => {
-    const { silences = [] } = writers[node]?.writer.clock ?? {};
-    const offsetMs = writers[node]?.offset.offsetMs ?? 0;
-    const others = spansIn(silences).filter(
-      (other) => other.untilMs - offsetMs < fromMs + EDGE_MS || other.fromMs - offsetMs > untilMs - EDGE_MS,
-    );
-    return others.some((other) => other.untilMs - other.fromMs > (untilMs - fromMs) * COMPARABLE_SILENCE_RATIO);
-  });
+  const { names } = situation;
+  const isComparable = (other: Span): boolean =>
+    (other.untilMs < fromMs + EDGE_MS || other.fromMs > untilMs - EDGE_MS) &&
+    other.untilMs - other.fromMs > (untilMs - fromMs) * COMPARABLE_SILENCE_RATIO;
+  const idleNodes = nodes.filter((node) => silencesOf(situation, node).find(ALWAYS, isComparable) !== undefined);
   return idleNodes.length === 0 ? undefined : `the CPU metrics of ${formatNodes(idleNodes, names)} at that time`;
 }
 

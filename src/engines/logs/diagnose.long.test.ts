@@ -5,6 +5,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { diagnose } from './diagnose.ts';
+import { placeOf } from './log-parts.ts';
 import { assembleTestIncident, readTestLog } from './testdata/all-formats.ts';
 import { readRuns } from './testdata/runs.ts';
 
@@ -17,7 +18,9 @@ describe.each(['runs', 'cases'])('%s', (folder) => {
 
     expect(accept).toContain(findings[0]?.mode);
     const { source: log = 0, line: decisive = 1 } = findings[0]?.evidence[0] ?? {};
-    expect(logs[log]?.text.split('\n')[decisive - 1]).toContain(quotes);
+    const textAt = (source: number, line: number) =>
+      logs[source]?.text.split('\n')[placeOf(incident.logs[source]!, line) - 1] ?? '';
+    expect(textAt(log, decisive)).toContain(quotes);
     const reported = findings.flatMap(({ mode, consequences }) => [mode, ...consequences.map((each) => each.mode)]);
     expect(reported.filter((mode) => never.includes(mode))).toEqual([]);
 
@@ -25,7 +28,7 @@ describe.each(['runs', 'cases'])('%s', (folder) => {
       expect(Math.abs((incident.writers[node]?.offset.offsetMs ?? 0) - offsetMs)).toBeLessThan(200);
 
     for (const { source, line } of findings.flatMap(({ evidence }) => evidence)) {
-      const cited = logs[source]?.text.split('\n')[line - 1] ?? '';
+      const cited = textAt(source, line);
       const expected = incident.events.find((event) => event.source === source && event.line === line);
       const [event] = readTestLog({ name: 'cited', text: [cited] }, 0).events;
       expect({ line, cited, type: event?.type }).toEqual({ line, cited, type: expected?.type });

@@ -2,7 +2,8 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { LINE_LENGTH_MAX } from './lines/lines.ts';
-import type { SourceLog } from './read-log.ts';
+import { OVERFLOW_TEMPLATES } from './query/line-index.ts';
+import type { SourceLog } from './source-log.ts';
 import { readTestLog } from './testdata/all-formats.ts';
 
 const SLOW = 'W | wal: sync duration of 2.5s, expected less than 1s';
@@ -108,12 +109,9 @@ test('stores the first repeats of an event and only counts the rest', () => {
   expect([log.events.length < 100, last?.lastLine]).toEqual([true, 1000]);
 });
 
-test('counts unrecognized lines by shape, with their first line numbers', () => {
-  const { shapes, recognized } = read('job 1 of a ended\nnothing\njob 22 of a ended');
-  expect(shapes.map(({ shape, count, firstLine }) => [shape.text, count, firstLine])).toEqual([
-    ['job <*> of a ended', 2, 1],
-    ['nothing', 1, 2],
-  ]);
+test('gives the lines of one shape one template', () => {
+  const { rows, recognized } = read('job 1 of a ended\nnothing\njob 22 of a ended');
+  expect(rows.table.templates.texts.slice(OVERFLOW_TEMPLATES)).toEqual(['job <*> of a ended', 'nothing']);
   expect(recognized).toBe(0);
 });
 
@@ -132,9 +130,9 @@ test('keeps no chunk of the input in memory', () => {
 2026-11-22 10:21:09 E | rafthttp: failed to read ${id} on stream Message (read tcp ${id}: i/o timeout)\n`;
     }
   }
-  readTestLog({ name: 'warm-up.log', text: chunks(1) }, 0);
+  readTestLog({ name: 'warm-up.log', text: { [Symbol.iterator]: () => chunks(1) } }, 0);
   const before = heapBytes();
-  const log = readTestLog({ name: 'x.log', text: chunks(100) }, 0);
+  const log = readTestLog({ name: 'x.log', text: { [Symbol.iterator]: () => chunks(100) } }, 0);
   expect(heapBytes() - before).toBeLessThan((100 * filler.length) / 5);
   expect([log.writers[0]?.ownNames.size, log.aliases.length]).toEqual([100, 100]);
   expect(log.events.filter(({ type }) => type === 'member_unreachable')).toHaveLength(100);

@@ -13,13 +13,13 @@ const PLAIN_KEY = /^[A-Za-z_][\w-]*$/;
 const UNPRINTABLE = /\0|\p{Surrogate}/u;
 
 /**
- * The command that reproduces a call, independent of key order. If the input is too long, the command reads it from a
+ * The command that reproduces a call, independent of key order. If the input is too long or private, the command reads it from a
  * file that the caller must write; the fingerprint identifies the expected input.
  */
-export function reproduceCommand(toolName: string, input: unknown): string {
+export function reproduceCommand(toolName: string, input: unknown, isPrivate = false): string {
   const text = canonicalJson(input);
   const command = callCommand(toolName, JSON.parse(text));
-  if (command.length <= COMMAND_LENGTH_MAX && !UNPRINTABLE.test(command)) return command;
+  if (!isPrivate && command.length <= COMMAND_LENGTH_MAX && !UNPRINTABLE.test(command)) return command;
   return `quorate call ${toolName} --input input.json # input.json: the arguments of this call, fingerprint ${fingerprint(input)}`;
 }
 

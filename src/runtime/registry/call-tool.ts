@@ -69,7 +69,7 @@ export async function callTool(
     const context = { ...made, runs, providedArguments, isUndecided: read.undecided.length > 0 };
     seed = context.seed;
     // Use the raw arguments: without defaults, the command is shorter and equivalent.
-    const reproduce = reproduceCommand(tool.name, args);
+    const reproduce = reproduceCommand(tool.name, args, tool.hasCredentials?.(input));
     const finish = async (run: () => ToolReport | Promise<ToolReport>): Promise<CallOutcome> => {
       const full = completeReport(tool, read, await run(), context, reproduce);
       const isShortened = isBrief(args, context.showPage !== undefined) || tool.isAlwaysBrief?.(input) === true;

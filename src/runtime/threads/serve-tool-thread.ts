@@ -24,11 +24,15 @@ export async function serveToolThread(findTool: FindTool): Promise<void> {
       isInterrupted: () => Atomics.load(cancelled, 0) !== 0,
     }),
   });
-  port.on('message', (message: unknown) => {
+  const reply = async (message: unknown): Promise<void> => {
     try {
-      port.postMessage({ result: handle(message) } satisfies ToolThreadReply);
+      port.postMessage({ result: await handle(message) } satisfies ToolThreadReply);
     } catch (error) {
       port.postMessage({ error: encodeError(error) } satisfies ToolThreadReply);
     }
+  };
+  let previous = Promise.resolve();
+  port.on('message', (message: unknown) => {
+    previous = previous.then(() => reply(message));
   });
 }

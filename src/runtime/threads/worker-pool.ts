@@ -16,6 +16,7 @@ import type { Pool } from 'workerpool';
 import { defined } from '../../kernel/defined.ts';
 import { TIME_LIMIT_MS_DEFAULT, TIMER_MS_MAX } from '../../kernel/limits.ts';
 import type { CallOutcome } from '../registry/call-tool.ts';
+import { expireDatabases } from '../sql/database-files.ts';
 import { CacheStore } from '../store/call-cache.ts';
 import { runDirectory } from '../store/state-directory.ts';
 import { threadCpuMs } from '../thread-time.ts';
@@ -89,6 +90,7 @@ export function createPooledExecutor(options: PooledExecutorOptions): ToolExecut
   const lanes = createLanes({ threads: workersMax, waitingMax, waitingPerClientMax, quickMs, nowMs });
   const longTools = new Set(options.longTools);
   const cache = new CacheStore();
+  const stopExpiry = expireDatabases();
   /** By whether the pool is the warm one. */
   const pools = new Map<boolean, Pool>();
   let isWarmBusy = false;
@@ -114,6 +116,7 @@ export function createPooledExecutor(options: PooledExecutorOptions): ToolExecut
       jobs.close();
       cache.clear();
       await Promise.all([...pools.values()].map(stopThreads));
+      stopExpiry();
     },
   };
 }

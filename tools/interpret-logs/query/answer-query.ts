@@ -8,8 +8,7 @@ import { collapseMasks } from '../../../src/engines/logs/query/template-groups.t
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { plural } from '../../../src/kernel/format.ts';
-import { arg, args, joinText, type Text, text } from '../../../src/kernel/text.ts';
-import type { BriefFields, BriefSource } from '../../../src/runtime/registry/define-tool.ts';
+import { arg, args, type Text, text } from '../../../src/kernel/text.ts';
 import type { LogContext } from '../log-sources.ts';
 import type { AnsweredLogReport, LogQuery, LogReport, LogRequest } from '../schema.ts';
 import { countTemplates, shapesIn, type TemplateCount } from './count-templates.ts';
@@ -17,13 +16,13 @@ import { findFirstLines, findLinesAround } from './find-lines.ts';
 import { type IndexedLogs, loadIndexedLogs } from './indexed-logs.ts';
 import { formatMoment, messageIn, shorten } from './line-text.ts';
 import { asksForTemplates, filterOf, patternOf } from './query-arguments.ts';
+import { describeClocks, describeSpan, queryReport } from './query-report.ts';
 import { createLocator, readRows } from './row-locations.ts';
 import { Search } from './search.ts';
 
 const LIMIT_DEFAULT = 20;
 const EXCERPT_LENGTHS = { brief: 300, concise: 300, detailed: 1900 } as const;
 const NODES_MAX = 8;
-const GAPS_MAX = 2;
 
 interface Selection {
   readonly fields: Pick<LogReport, 'lines' | 'templates'>;
@@ -52,45 +51,16 @@ export function answerQuery(input: LogRequest, query: LogQuery, context: LogCont
   const search = new Search(logs, filter, matcher, context);
   const open = { input, query, logs, search, context };
   const selection = asksForTemplates(query) ? answerWithTemplates(open, filter.period) : answerWithLines(open, match);
-  const gaps = [
-    ...(search.stoppedBy === undefined ? [] : [STOPPED_BY[search.stoppedBy]]),
-    ...logs.gaps,
-    ...(selection.gaps ?? []),
-  ];
-  const more = gaps.length > GAPS_MAX ? `; and ${gaps.length - GAPS_MAX} more` : '';
-  const lines = logs.logs.reduce((sum, { rows }) => sum + rows, 0);
-  return {
-    ...NO_DIAGNOSIS,
-    answer: {
-      outcome: `${selection.description}.`,
-      conditions: [
-        gaps.length === 0 ? '' : text`Incomplete: ${joinText(gaps.slice(0, GAPS_MAX), '; ')}${more}.`,
-        search.candidates === 0 && filter.period !== undefined ? describeSpan(logs) : '',
-        ...describeClocks(logs, selection.nodes),
-      ],
-      nextSteps: [selection.nextStep],
-    },
-    ...selection.fields,
-    ...(gaps.length > 0 && { complete: false }),
-    coverage: { lines, parsed: 0, recognized: 0, sources: [] },
+  const gaps = [...(search.stoppedBy === undefined ? [] : [STOPPED_BY[search.stoppedBy]]), ...(selection.gaps ?? [])];
+  const answer = {
+    outcome: `${selection.description}.`,
+    conditions: [
+      search.candidates === 0 && filter.period !== undefined ? describeSpan(logs) : '',
+      ...describeClocks(logs, selection.nodes),
+    ],
+    nextSteps: [selection.nextStep],
   };
-}
-
-/** Satisfies the output schema. `briefQueryResult` removes these fields and `coverage`. */
-const NO_DIAGNOSIS = {
-  key_lines: [],
-  findings: [],
-  timeline: [],
-  leaders: [],
-  events: [],
-  clock_skew: [],
-  unrecognized: [],
-  evidence: [],
-  references: [],
-};
-
-export function briefQueryResult({ lines, templates, complete }: BriefSource<LogReport>): BriefFields<LogReport> {
-  return { lines, templates, complete };
+  return queryReport(input, logs, answer, selection.fields, gaps);
 }
 
 const STOPPED_BY = {
@@ -169,7 +139,9 @@ function answerWithTemplates(
   const { offset = 0, limit = LIMIT_DEFAULT } = query;
   const isNew = query.templates !== 'all';
   const healthy =
-    isNew && query.baseline !== undefined ? loadIndexedLogs({ paths: query.baseline }, context) : undefined;
+    isNew && query.baseline !== undefined
+      ? loadIndexedLogs({ paths: query.baseline, roles: input.roles }, context)
+      : undefined;
   const baseline = isNew
     ? shapesIn(healthy ?? logs, healthy === undefined ? periodBefore(period, search) : undefined)
     : undefined;
@@ -248,18 +220,4 @@ function timeFormatOf(times: readonly number[], { hasYear }: IndexedLogs) {
     format: (ms: number): string | undefined =>
       ms === UNDATED ? undefined : partsOf(ms).slice(Number(isOneDay)).join(' '),
   };
-}
-
-function describeSpan({ fromMs, untilMs, hasYear }: IndexedLogs): string {
-  if (fromMs === undefined || untilMs === undefined) return 'The logs have no timestamps.';
-  const [from, until] = [fromMs, untilMs].map((ms) => formatMoment(ms, hasYear).replace(/:\d\d\.\d+$/, ''));
-  return `The logs span ${from} to ${until}.`;
-}
-
-function describeClocks({ nodes }: IndexedLogs, shown: readonly number[]): readonly string[] {
-  const corrections = [...new Set(shown)]
-    .flatMap((node) => nodes[node] ?? [])
-    .filter(({ offsetMs }) => Math.abs(offsetMs) >= 1)
-    .map(({ name, offsetMs }) => `${name} ${offsetMs > 0 ? '-' : '+'}${Math.round(Math.abs(offsetMs)) / 1000} s`);
-  return corrections.length === 0 ? [] : [`Clock corrections: ${corrections.slice(0, NODES_MAX).join(', ')}.`];
 }

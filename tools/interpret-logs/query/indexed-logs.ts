@@ -1,19 +1,22 @@
 /** Combines the line index of a call's logs with their node names and clock corrections, and caches the result. */
 import { LOG_FORMATS } from '../../../src/catalog/products/log-formats.ts';
+import type { StoredLog } from '../../../src/engines/logs/log-parts.ts';
 import { metered } from '../../../src/engines/logs/meter.ts';
-import { LineIndex, pageOf, ROWS_MAX, type Templates } from '../../../src/engines/logs/query/line-index.ts';
+import { LineIndex, pageOf, type Templates } from '../../../src/engines/logs/query/line-index.ts';
 import { type IndexedRows, type IndexedWriter, rowRangesOf } from '../../../src/engines/logs/query/scan-rows.ts';
-import type { SourceLog } from '../../../src/engines/logs/read-log.ts';
+import type { SourceLog } from '../../../src/engines/logs/source-log.ts';
 import { assembleIncident, type Incident } from '../../../src/engines/logs/timeline/incident.ts';
 import { stemOf } from '../../../src/engines/logs/timeline/log-origins.ts';
 import { withTimeReserve } from '../../../src/kernel/budget.ts';
 import type { CacheEntry, TextFiles } from '../../../src/kernel/call-services.ts';
 import { failNotALog, mayBeLog } from '../file-kind.ts';
+import { describeExceeded } from '../input-notes.ts';
 import { type LogCache, logCacheOf } from '../log-cache.ts';
-import type { LogPart } from '../log-parts.ts';
 import { isRepeatable, type LogContext, type ParsedLogs, readSources } from '../log-sources.ts';
 import { filesOf, type LogInput } from '../open-logs.ts';
 import type { LogSpan } from '../period.ts';
+import { mergeOrigins } from '../roles-report.ts';
+import { emptyLogsOf } from '../silent-sources.ts';
 
 /** Plain data, which the cache stores next to the pages of the index. */
 interface Catalog extends LogSpan {
@@ -23,12 +26,15 @@ interface Catalog extends LogSpan {
   readonly hasYear: boolean;
   /** The reasons why some lines are missing from the index. */
   readonly gaps: readonly string[];
+  /** False if the time limit shaped the index, so that another call may get a different one. */
+  readonly isRepeatable: boolean;
+  readonly emptyLogs: readonly string[];
+  readonly origins: SourceLog['origins'];
 }
 
-export interface IndexedLog {
+export interface IndexedLog extends StoredLog, Pick<SourceLog, 'characters' | 'hasCredentials'> {
   readonly firstRow: number;
   readonly rows: number;
-  readonly parts: readonly LogPart[];
   readonly writers: readonly IndexedWriter[];
 }
 
@@ -67,7 +73,10 @@ function buildIndex(input: LogInput, context: LogContext, cache: LogCache | unde
   const entry = indexEntry(index, sources, aligned ?? assembleIncident(withoutEvents(), LOG_FORMATS, nodeNames));
   if (aligned === undefined) {
     const { gaps } = entry.value;
-    return { ...entry, value: { ...entry.value, gaps: [...gaps, 'the time limit prevented aligning the clocks'] } };
+    return {
+      ...entry,
+      value: { ...entry.value, isRepeatable: false, gaps: [...gaps, 'the time limit prevented aligning the clocks'] },
+    };
   }
   if (isRepeatable(sources)) cache?.set('index', entry);
   return entry;
@@ -75,9 +84,10 @@ function buildIndex(input: LogInput, context: LogContext, cache: LogCache | unde
 
 export function indexEntry(
   index: LineIndex,
-  { logs, parts, unread }: ParsedLogs,
+  parsed: ParsedLogs,
   incident: Incident,
 ): CacheEntry & { readonly value: Catalog } {
+  const { logs, unread } = parsed;
   const nodes = incident.writers.map(({ name, offset }): IndexedNode => ({ name, offsetMs: offset.offsetMs }));
   const indexed = rowRangesOf(incident).flatMap(({ from, until, writers }, source): IndexedLog[] => {
     const log = logs[source] as SourceLog;
@@ -86,9 +96,9 @@ export function indexEntry(
       writer.node >= 0
         ? writer
         : { ...writer, node: nodes.push({ name: log.writers[at]?.name || stemOf(log.name), offsetMs: 0 }) - 1 };
-    return log.lines === 0
-      ? []
-      : [{ firstRow: from, rows: until - from, parts: parts[source] ?? [], writers: writers.map(withNode) }];
+    const { parts, places, characters, hasCredentials } = log;
+    const stored = { parts, places, characters, hasCredentials };
+    return log.lines === 0 ? [] : [{ ...stored, firstRow: from, rows: until - from, writers: writers.map(withNode) }];
   });
   const gaps = unread
     .filter(({ mayHoldLog }) => mayHoldLog)
@@ -100,7 +110,11 @@ export function indexEntry(
     fromMs: incident.fromMs,
     untilMs: incident.untilMs,
     hasYear: incident.writers.some(({ writer }) => writer.clock.hasYear),
-    gaps: index.rows < ROWS_MAX ? gaps : [`only the first ${ROWS_MAX} lines can be searched`, ...gaps],
+    // Only the counts of templates depend on the limit on messages, and they show it in a row.
+    gaps: [...[...index.exceeded].filter((limit) => limit !== 'messages').map(describeExceeded), ...gaps],
+    isRepeatable: isRepeatable(parsed),
+    emptyLogs: emptyLogsOf(parsed),
+    origins: mergeOrigins(logs),
   };
   return { value, buffers: index.buffers };
 }

@@ -1,25 +1,16 @@
 /** Formats the text and the time of a line for a query result. */
-import { messageOfJson, parseObject } from '../../../src/engines/logs/lines/json-line.ts';
+import { messageOfJson } from '../../../src/engines/logs/lines/json-line.ts';
 import { emptyLineHead, messageOf, readHeadOf } from '../../../src/engines/logs/lines/line-head.ts';
-import { unwrapLine } from '../../../src/engines/logs/lines/wrapped-line.ts';
 import { formatTimestamp } from '../../../src/kernel/calendar.ts';
 
-/** Returns the line without its timestamp and wrappers, which the result has in other fields. */
+/** Returns a quoted line without its timestamp and prefix, which the result has in other fields. */
 export function messageIn(line: string): string {
   const head = emptyLineHead();
   readHeadOf(line, head);
-  if (messageOf(head).startsWith('{')) unwrapLine(head);
   const message = messageOf(head);
-  const flattened = messageOfJson(message);
-  if (flattened === undefined) return `${levelBefore(head.text.toString('utf8', 0, head.messageAt))}${message}`;
-  const { level, '@level': otherLevel = level } = parseObject(message) ?? {};
-  return typeof otherLevel === 'string' ? `${otherLevel} ${flattened}` : flattened;
-}
-
-export function hasTimestamp(line: string): boolean {
-  const head = emptyLineHead();
-  readHeadOf(line, head);
-  return head.hasTimestamp || messageOf(head).startsWith('{');
+  const json = messageOfJson(message);
+  if (json === undefined) return `${levelBefore(head.text.toString('utf8', 0, head.messageAt))}${message}`;
+  return json.level === undefined ? json.text : `${json.level} ${json.text}`;
 }
 
 /** Some formats put the level before the timestamp: `E0224 03:15:44`, `WARN  [main] 2026-11-22`. */

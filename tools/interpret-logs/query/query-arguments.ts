@@ -40,12 +40,15 @@ export function filterOf(input: LogRequest, { node, level }: LogQuery, logs: Ind
 
 const NAMED_MAX = 20;
 
-/** The name of a machine selects all its servers, such as `db1 etcd` and `db1 patroni`. */
+/** The name of a machine selects all its servers, such as `db1 etcd` and `db1 patroni`, and that of a pod its containers. */
 function nodesNamed(name: string, { nodes }: IndexedLogs): ReadonlySet<number> {
   const names = nodes.map((node) => node.name);
   const matching = names.flatMap((each, node) =>
-    `${each} `.toLowerCase().startsWith(`${name} `.toLowerCase()) ? [node] : [],
+    `${each} `.toLowerCase().replace('/', ' ').startsWith(`${name} `.toLowerCase().replace('/', ' ')) ? [node] : [],
   );
+  // A pod with one container is named without it.
+  if (matching.length === 0 && names.includes(name.split('/')[0] as string))
+    matching.push(names.indexOf(name.split('/')[0] as string));
   if (matching.length > 0) return new Set(matching);
   return fail('input/invalid', {
     message: 'no log belongs to this node',

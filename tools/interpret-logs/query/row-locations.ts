@@ -1,10 +1,11 @@
 /** Converts between rows of the index and locations such as `n1.log:4`, and reads the text of rows. */
 
+import { type LogPart, partAt, placeOf, readLines } from '../../../src/engines/logs/log-parts.ts';
+import { quotedLineOf } from '../../../src/engines/logs/records/reread.ts';
 import { fileNameOf } from '../../../src/engines/logs/timeline/log-origins.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import { arg, text } from '../../../src/kernel/text.ts';
-import { type LogPart, partOf, readLines } from '../log-parts.ts';
 import type { IndexedLog, IndexedLogs } from './indexed-logs.ts';
 
 export function logOfRow({ logs }: IndexedLogs, row: number): IndexedLog {
@@ -12,13 +13,11 @@ export function logOfRow({ logs }: IndexedLogs, row: number): IndexedLog {
 }
 
 export function readRows(logs: IndexedLogs, rows: readonly number[]): ReadonlyMap<number, string> {
-  const texts = [...groupBy(rows, (row) => logOfRow(logs, row))].flatMap(([{ firstRow, parts }, own]) => {
-    const lines = readLines(
-      logs.files,
-      parts,
-      own.map((row) => row - firstRow + 1),
+  const texts = [...groupBy(rows, (row) => logOfRow(logs, row))].flatMap(([log, own]) => {
+    const lines = own.map((row) => row - log.firstRow + 1);
+    return readLines(logs.files, log, lines).map(
+      (raw, index) => [own[index] as number, quotedLineOf(raw).text] as const,
     );
-    return [...lines].map(([line, text]) => [firstRow + line - 1, text] as const);
   });
   return new Map(texts);
 }
@@ -31,10 +30,11 @@ export function createLocator(logs: IndexedLogs): (row: number) => string {
   );
   return (row) => {
     const log = logOfRow(logs, row);
-    const part = partOf(log.parts, row - log.firstRow + 1) as LogPart;
+    const place = placeOf(log, row - log.firstRow + 1);
+    const part = partAt(log.parts, place) as LogPart;
     const unique = namesOf(logs, log, part).filter((name) => files.get(name)?.length === 1);
     const [shortest = part.name] = unique.sort((a, b) => a.length - b.length);
-    return `${shortest}:${row - log.firstRow + 1 - part.linesBefore}`;
+    return `${shortest}:${place - part.linesBefore}`;
   };
 }
 
@@ -86,7 +86,16 @@ export function rowAt(logs: IndexedLogs, file: string, line: number): number {
     return refuse(found === undefined ? 'no log has this name' : 'several logs have this name', `one of ${listed}`);
   }
   const { log, part } = found;
-  const lines = Math.min(part.lines, log.rows - part.linesBefore);
+  const { places } = log;
+  const lines = places === undefined ? Math.min(part.lines, log.rows - part.linesBefore) : part.lines;
   if (line < 1 || line > lines) refuse('the line does not exist, or was not read', `a line from 1 to ${lines}`);
-  return log.firstRow + part.linesBefore + line - 1;
+  const place = part.linesBefore + line;
+  return log.firstRow + (places === undefined ? place - 1 : indexOfEntry(places.subarray(0, log.rows), place));
+}
+
+/** An entry of a container may take several lines of its file, and has the place of the first. */
+function indexOfEntry(places: Uint32Array, place: number): number {
+  let best = -1;
+  for (const [index, each] of places.entries()) if (each <= place && each > (places[best] ?? 0)) best = index;
+  return best < 0 ? places.indexOf(places.reduce((min, each) => Math.min(min, each))) : best;
 }

@@ -3,6 +3,7 @@
  * only those spans that can still contribute to the result.
  */
 import { countLines } from '../../../src/engines/logs/lines/lines.ts';
+import { blocksOfSpan, type LogPart } from '../../../src/engines/logs/log-parts.ts';
 import type { LineMatcher } from '../../../src/engines/logs/query/line-matcher.ts';
 import type { NearestRows } from '../../../src/engines/logs/query/nearest-rows.ts';
 import {
@@ -13,16 +14,23 @@ import {
   scanRows,
   statsOf,
 } from '../../../src/engines/logs/query/scan-rows.ts';
+import { maskCredentials } from '../../../src/engines/logs/records/credentials.ts';
 import type { TextFile } from '../../../src/kernel/call-services.ts';
-import { blocksOfSpan, type LogPart } from '../log-parts.ts';
 import type { LogContext } from '../log-sources.ts';
-import type { IndexedLogs } from './indexed-logs.ts';
+import type { IndexedLog, IndexedLogs } from './indexed-logs.ts';
 
+/** The rows from `from` to `until` are those of the span, or those of its whole log if that is not in file order. */
 interface Span extends RowRange {
   /** The position among the spans of its file. */
   readonly number: number;
   /** Covers the rows that pass the filter. */
   readonly stats: RangeStats;
+}
+
+interface SearchedFile {
+  readonly log: IndexedLog;
+  readonly part: LogPart;
+  readonly spans: readonly Span[];
 }
 
 /** About 8 MB of text. Each batch runs under its own timeout. */
@@ -44,69 +52,85 @@ export class Search {
   private readonly filter: RowFilter;
   private readonly matcher: LineMatcher | undefined;
   private readonly context: LogContext;
-  private readonly files: readonly { readonly part: LogPart; readonly spans: readonly Span[] }[];
+  /** The ranges of rows that have candidates. */
+  private readonly ranges: readonly Span[];
+  private readonly files: readonly SearchedFile[];
 
   constructor(logs: IndexedLogs, filter: RowFilter, matcher: LineMatcher | undefined, context: LogContext) {
     this.logs = logs;
     this.filter = filter;
     this.matcher = matcher;
     this.context = context;
-    this.files = logs.logs.flatMap(({ firstRow, rows, parts, writers }) =>
-      parts.map((part) => {
-        const rowOf = (lines: number): number => firstRow + Math.min(rows, part.linesBefore + lines);
-        const spans = part.spanLines.map((lines, number): Span => {
-          const range = { from: rowOf(lines), until: rowOf(part.spanLines[number + 1] ?? part.lines), writers };
-          return { ...range, number, stats: statsOf(logs, range, filter) };
-        });
-        return { part, spans: spans.filter(({ stats }) => stats.count > 0) };
-      }),
-    );
-    const stats = this.files.flatMap(({ spans }) => spans.map((span) => span.stats));
+    const byLog = logs.logs.map((log) => {
+      const { firstRow, rows, parts, writers, places } = log;
+      const spanOf = (from: number, until: number, number: number): Span => {
+        const range = { from: firstRow + Math.min(rows, from), until: firstRow + Math.min(rows, until), writers };
+        return { ...range, number, stats: statsOf(logs, range, filter) };
+      };
+      const whole = places === undefined ? undefined : spanOf(0, rows, 0);
+      const files = parts.map((part) => {
+        const { linesBefore, spanLines } = part;
+        const spans = spanLines.map((lines, number) =>
+          whole === undefined
+            ? spanOf(linesBefore + lines, linesBefore + (spanLines[number + 1] ?? part.lines), number)
+            : { ...whole, number },
+        );
+        return { log, part, spans: spans.filter(({ stats }) => stats.count > 0) };
+      });
+      return { files, ranges: whole === undefined ? files.flatMap(({ spans }) => spans) : [whole] };
+    });
+    this.files = byLog.flatMap(({ files }) => files);
+    this.ranges = byLog.flatMap(({ ranges }) => ranges);
+    const stats = this.ranges.map((span) => span.stats);
     this.candidates = stats.reduce((sum, { count }) => sum + count, 0);
     this.firstMs = stats.reduce((first, { minMs }) => Math.min(first, minMs), Number.POSITIVE_INFINITY);
   }
 
   visitAll(visit: RowVisitor): void {
-    for (const { part, spans } of this.files) this.visitSpans(part, spans, () => true, visit);
+    this.visitSpans(
+      (spans) => spans,
+      () => true,
+      visit,
+    );
   }
 
   collect(nearest: NearestRows): void {
     const isWanted = ({ stats, from, until }: Span): boolean => nearest.mayAccept(stats, from, until);
     // Visiting the nearest spans first lets the search skip most of the others.
-    const isForward = nearest.direction === 1;
-    for (const { part, spans } of isForward ? this.files : this.files.toReversed()) {
-      const ordered = spans.toSorted((a, b) =>
-        isForward ? a.stats.minMs - b.stats.minMs : b.stats.maxMs - a.stats.maxMs || b.from - a.from,
+    const order = (spans: readonly Span[]): readonly Span[] =>
+      spans.toSorted((a, b) =>
+        nearest.direction === 1 ? a.stats.minMs - b.stats.minMs : b.stats.maxMs - a.stats.maxMs || b.from - a.from,
       );
-      this.visitSpans(part, ordered, isWanted, (row, timeMs, _, node) => nearest.add(row, timeMs, node));
-    }
+    this.visitSpans(order, isWanted, (row, timeMs, _, node) => nearest.add(row, timeMs, node));
   }
 
   private visitSpans(
-    part: LogPart,
-    spans: readonly Span[],
+    order: (spans: readonly Span[]) => readonly Span[],
     isWanted: (span: Span) => boolean,
     visit: RowVisitor,
   ): void {
     const { logs, filter, matcher } = this;
     if (matcher === undefined) {
-      for (const span of spans) if (isWanted(span)) scanRows(logs, span, filter, visit);
+      for (const span of order(this.ranges)) if (isWanted(span)) scanRows(logs, span, filter, visit);
       return;
     }
-    if (this.stoppedBy !== undefined || !spans.some(isWanted)) return;
-    logs.files.read(part.path, (file) => {
-      const search = function* (): Generator<void> {
-        for (const span of spans) {
-          if (!isWanted(span)) continue;
-          for (const rows of matchSpan(file, part, span, matcher)) {
-            for (const from of rows)
-              scanRows(logs, { from, until: Math.min(span.until, from + 1), writers: span.writers }, filter, visit);
-            yield;
+    for (const { log, part, spans } of this.files) {
+      if (this.stoppedBy !== undefined || !spans.some(isWanted)) continue;
+      const rowAt = rowFinderOf(log);
+      logs.files.read(part.path, (file) => {
+        const search = function* (): Generator<void> {
+          for (const span of order(spans)) {
+            if (!isWanted(span)) continue;
+            for (const places of matchSpan(file, log, part, span.number, matcher)) {
+              for (const from of places.map(rowAt).filter((row) => row >= span.from && row < span.until))
+                scanRows(logs, { from, until: from + 1, writers: span.writers }, filter, visit);
+              yield;
+            }
           }
-        }
-      };
-      this.runInBatches(search(), file, part);
-    });
+        };
+        this.runInBatches(search(), file, part);
+      });
+    }
   }
 
   /** A regular expression cannot poll the budget, so each batch is interrupted from outside if it takes too long. */
@@ -129,13 +153,28 @@ export class Search {
   }
 }
 
-/** Yields the selected rows of each block of a span. */
-function* matchSpan(file: TextFile, part: LogPart, span: Span, matcher: LineMatcher): Generator<readonly number[]> {
-  let from = span.from;
+/** Returns a function that converts a place to its row, or to -1 for the padding of a container. */
+function rowFinderOf({ firstRow, places, parts }: IndexedLog): (place: number) => number {
+  if (places === undefined) return (place) => firstRow + place - 1;
+  const rows = new Int32Array(1 + parts.reduce((sum, { lines }) => sum + lines, 0)).fill(-1);
+  for (const [index, place] of places.entries()) rows[place] = firstRow + index;
+  return (place) => rows[place] ?? -1;
+}
+
+/** Yields the selected places of each block of a span. */
+function* matchSpan(
+  file: TextFile,
+  log: IndexedLog,
+  part: LogPart,
+  span: number,
+  matcher: LineMatcher,
+): Generator<readonly number[]> {
+  let from = part.linesBefore + (part.spanLines[span] as number) + 1;
   // Counting lines costs as much as searching them, so it waits until a later block of the span has a match.
   let uncounted: string[] = [];
-  for (const block of blocksOfSpan(file, part, span.number)) {
-    const matches = matcher.matchBlock(block);
+  for (const block of blocksOfSpan(file, part, span)) {
+    // A pattern could otherwise test a credential character by character.
+    const matches = matcher.matchBlock(log.hasCredentials ? maskCredentials(block) : block);
     if (matches !== undefined || uncounted.length === UNCOUNTED_BLOCKS_MAX) {
       for (const earlier of uncounted) from += countLines(earlier);
       uncounted = [];

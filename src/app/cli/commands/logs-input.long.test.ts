@@ -86,7 +86,6 @@ test.each([
   ['n4.tar.gz', DAMAGED_TAR, 'the archive is damaged', 3],
   ['n4.log.gz', gzipSync(example('n1')).subarray(0, 60), 'the file is compressed but incomplete', 3],
   ['n4.log', BINARY, 'binary', 3],
-  ['n4.log', '', 'empty', 0],
   ['n4.log', HEALTHY['n1.log'] ?? '', 'a copy of n1.log', 0],
   ['README.md', PROSE, 'documentation', 0],
   ['notes.txt', PROSE, 'no timestamps', 0],
@@ -94,6 +93,13 @@ test.each([
   const { exitCode, summary } = await run({ ...HEALTHY, [name]: content });
   expect(summary).toContain(expected === 0 ? `${name} was skipped: ${reason}` : `Not analyzed: ${name} (${reason}`);
   expect(exitCode).toBe(expected);
+});
+
+test('an empty log next to healthy logs is a source that logged nothing', async () => {
+  expect(await run({ ...HEALTHY, 'n4.log': '' })).toMatchObject({
+    exitCode: 0,
+    summary: expect.stringContaining('Nothing was logged by n4.'),
+  });
 });
 
 test('a skipped rotated file does not shift line citations, and the failure is still found', async () => {

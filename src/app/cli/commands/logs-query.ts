@@ -1,10 +1,12 @@
 /** The flags of `quorate logs` that set the `query` argument of `interpret_logs`. */
 import { type Command, Option } from 'commander';
+import { COLUMN_NAMES } from '../../../../tools/interpret-logs/sql/table-schema.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { repeatable } from '../input/repeatable.ts';
 
 export interface QueryFlags {
+  readonly sql?: string;
   readonly lines?: true;
   readonly around?: string;
   readonly match?: string;
@@ -19,6 +21,7 @@ export interface QueryFlags {
 
 export function addQueryOptions(command: Command): Command {
   return command
+    .option('--sql <select>', `run a SQLite SELECT on logs(${COLUMN_NAMES.join(', ')})`)
     .option('--lines', 'print the lines of all nodes in time order')
     .option('--around <place>', 'print the lines around FILE:LINE or a time')
     .option('--match <regex>', 'only lines that match, ignoring case')
@@ -32,14 +35,15 @@ export function addQueryOptions(command: Command): Command {
       ).choices(['all', 'new']),
     )
     .option('--baseline <path>', 'logs of a healthy run, for new templates; repeatable', repeatable, [])
-    .option('--limit <count>', 'number of lines or templates; default 20, at most 200')
+    .option('--limit <count>', 'number of lines or templates, default 20, or of SQL rows; at most 200')
     .option('--offset <count>', 'number of lines or templates to skip');
 }
 
 /** Returns undefined if no query flag is given. The tool validates the values. */
 export function queryOf(flags: QueryFlags, hasDiagram: boolean): object | undefined {
-  const { lines, around, match, exclude, onlyNode, level, templates, baseline } = flags;
+  const { sql, lines, around, match, exclude, onlyNode, level, templates, baseline } = flags;
   const query = defined({
+    sql,
     around,
     match,
     exclude,

@@ -36,6 +36,8 @@ const FIELDS = {
   system: 'system',
   question: 'question',
   timeLimitMs: 'time_limit_ms',
+  role: 'roles',
+  sql: 'query.sql',
   around: 'query.around',
   match: 'query.match',
   exclude: 'query.exclude',
@@ -52,6 +54,7 @@ const FILES = { svg: 'timeline_svg', html: 'page_html' } as const;
 
 interface LogsFlags extends FileFlags<typeof FILES>, QueryFlags {
   readonly node: readonly string[];
+  readonly role: readonly string[];
   readonly since?: string;
   readonly until?: string;
   readonly system?: string;
@@ -69,7 +72,7 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
       'Reads the logs of several nodes, aligns their clocks, and reports the outages, the messages that are new or paused, and the cause with its recovery steps. Any log works; causes are known for etcd, ' +
       'Consul, ZooKeeper, Kafka, Redis, MongoDB, PostgreSQL with Patroni, Galera, Cassandra, RabbitMQ and others, including output from journald, ' +
       'docker compose and kubectl. Archives and support bundles are read as they are; files named after a node, or in its ' +
-      'folder, belong to that node. The options from --lines to --offset query the logs instead of diagnosing them.\n\n' +
+      'folder, belong to that node. The options from --sql to --offset query the logs instead of diagnosing them.\n\n' +
       'Exit codes: 0 no failure found or query answered, 1 a failure was found, 2 bad input, 3 the logs are inconclusive or the search is incomplete, 70 an internal error.',
     examples: [
       [
@@ -87,11 +90,21 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
         'print the lines of all nodes around a line, with corrected clocks',
       ],
       ['quorate logs examples/etcd --since 15:20:20 --templates new', 'count the messages that did not occur before'],
+      [
+        `quorate logs examples/etcd --sql "SELECT source, level, count(*) FROM logs GROUP BY 1, 2"`,
+        'query the records with SQL',
+      ],
       ['kubectl logs -l app=etcd --prefix --timestamps | quorate logs -', 'several nodes in one stream'],
     ],
   })
     .argument('<file...>', 'logs, folders, tar or zip archives, or - for standard input')
     .option('--node <name=files>', 'name of the node that wrote these files; repeatable', repeatable, [])
+    .option(
+      '--role <role=field>',
+      'column or JSON path of a role, e.g. service=app; or pattern=REGEX with named groups; repeatable',
+      repeatable,
+      [],
+    )
     .option('--since <time>', 'ignore earlier events, in UTC, e.g. 10:20 or 2026-11-22T10:20')
     .option('--until <time>', 'ignore later events')
     .option('--system <name>', 'read only this system and those it runs with, e.g. etcd')
@@ -130,7 +143,7 @@ async function interpret(
   const input = {
     // The tool lists folders itself, which keeps the arguments and the reproduce command short.
     ...(flags.node.length === 0 ? { paths: expandPatterns(named) } : namedFirst(files, flags.node)),
-    ...defined({ since, until, system, question, query }),
+    ...defined({ since, until, system, question, query, roles: rolesOf(flags.role) }),
     // Recorded for the reproduce command; the executor overrides it for this call.
     time_limit_ms: TIME_LIMIT_MS_LONG,
     include: diagrams.map(({ field }) => field),
@@ -175,6 +188,22 @@ function expandPatterns(sources: readonly string[]): string[] {
   const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   const paths = sources.map(shippedPath).flatMap((path) => (isFolder(path) ? [path] : expandFiles([path], 'logs')));
   return [...new Set(paths)];
+}
+
+/** The tool validates the names of the roles. */
+function rolesOf(flags: readonly string[]): Record<string, string> | undefined {
+  const pairs = flags.map((text) => {
+    const [, role, field] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
+    if (role !== undefined && field !== undefined) return [role, field] as const;
+    return fail('input/invalid', {
+      message: '--role is not valid',
+      path: '--role',
+      received: JSON.stringify(text),
+      expected: 'ROLE=FIELD',
+      nextStep: 'For example: quorate logs export.csv --role service=App',
+    });
+  });
+  return pairs.length === 0 ? undefined : Object.fromEntries(pairs);
 }
 
 /** The tool matches node names to paths by position, so named files must come first. */

@@ -60,11 +60,17 @@ export function incidentSections(report: LogReport, isDetailed: boolean, page: P
     ...section('Notes', [
       ...bullets(clocks.map(clockText), inner),
       ...bullets(first === undefined ? [] : [modeText(first)], inner),
+      ...bullets(rolesText(report), inner),
       ...bullets(assumptions.map(withoutControls), inner),
       ...bullets([`${plural(coverage.lines, 'line')} read, ${coverage.recognized} of them recognized.`], inner),
     ]),
     ...section('Next steps', bullets(report.next_steps.map(withoutControls), inner), true),
   ];
+}
+
+function rolesText({ roles }: LogReport): string[] {
+  const parts = Object.entries(roles ?? {}).map(([role, fields]) => `${role}: ${fields}`);
+  return parts.length === 0 ? [] : [withoutControls(`Fields by role: ${parts.join('; ')}.`)];
 }
 
 function modeText({ mode, certainty, confidence }: Finding): string {

@@ -17,7 +17,7 @@ import {
   YIELD_RESTART_MS,
 } from '../thresholds.ts';
 import type { Incident, IncidentEvent, NodeLog } from '../timeline/incident.ts';
-import { spansIn } from '../timeline/node-clock.ts';
+import { type Silences, silencesOf } from './silences.ts';
 import { ANY, indexByTimestamp, indexSpans, type Span } from './time-index.ts';
 
 export interface Activity {
@@ -46,16 +46,24 @@ export interface Restart {
 }
 
 /** Returns one entry per node that has a log. */
-export function findActivities({ events, writers, meter }: Incident): readonly Activity[] {
+export function findActivities(incident: Incident): readonly Activity[] {
+  const { events, writers, meter } = incident;
   const ownEvents = groupBy(
     events.filter(({ node, about }) => node === about),
     ({ node }) => node,
   );
-  return writers.map((log, node) => activityOf(log, node, ownEvents.get(node) ?? [], meter));
+  return writers.map((log, node) =>
+    activityOf(log, node, ownEvents.get(node) ?? [], silencesOf(incident, node), meter),
+  );
 }
 
-function activityOf(log: NodeLog, node: number, ownEvents: readonly IncidentEvent[], meter: Meter): Activity {
-  const silences = indexSpans(silencesOf(log), () => ANY, meter);
+function activityOf(
+  log: NodeLog,
+  node: number,
+  ownEvents: readonly IncidentEvent[],
+  silences: Silences,
+  meter: Meter,
+): Activity {
   const ends = indexByTimestamp(exitEvents(ownEvents, meter), ({ type }) => type, meter);
   const yieldEvents = indexByTimestamp(
     ownEvents.filter(({ details }) => YIELD_KINDS.has(details.kind)),
@@ -75,7 +83,6 @@ function activityOf(log: NodeLog, node: number, ownEvents: readonly IncidentEven
     const { timeMs: startMs } = start;
     const silenceWithin = (ms: number, fits: (silence: Span) => boolean): Span | undefined =>
       silences.findLast(
-        ANY,
         { fromMs: startMs - ms, untilMs: startMs },
         (each) => each.untilMs <= startMs && each.untilMs > startMs - ms && fits(each),
       );
@@ -102,7 +109,7 @@ function activityOf(log: NodeLog, node: number, ownEvents: readonly IncidentEven
     stopBefore: (atMs) => ends.findLast('shutdown_requested', { fromMs: atMs - START_MS, untilMs: atMs }),
     hasLoggedCrash: (atMs) => endBefore('process_crashed', atMs + SILENCE_OVERLAP_MS) !== undefined,
     silenceOver: (fromMs, untilMs) =>
-      silences.find(ANY, { fromMs, untilMs: fromMs + SILENCE_OVERLAP_MS }, (silence) => {
+      silences.find({ fromMs, untilMs: fromMs + SILENCE_OVERLAP_MS }, (silence) => {
         const covered = Math.min(silence.untilMs, untilMs + SILENT_MIN_MS) - Math.max(silence.fromMs, fromMs);
         return (
           silence.untilMs - silence.fromMs >= PAUSE_MIN_MS &&
@@ -167,12 +174,4 @@ function restartsOf(ownEvents: readonly IncidentEvent[], { firstMs = 0 }: NodeLo
     lastSeenMs.set(statement, timeMs);
   }
   return restarts;
-}
-
-export function silencesOf({ writer, offset, isReversed }: NodeLog): readonly Span[] {
-  const { silences, steps } = writer.clock;
-  const all = isReversed
-    ? spansIn(steps).map(({ fromMs, untilMs }) => ({ fromMs: untilMs, untilMs: fromMs }))
-    : spansIn(silences);
-  return all.map(({ fromMs, untilMs }) => ({ fromMs: fromMs - offset.offsetMs, untilMs: untilMs - offset.offsetMs }));
 }

@@ -13,9 +13,8 @@ export function findClockJumps(
   faults: readonly NodeFault[],
 ): readonly IncidentEvent[] {
   const tiltEvents = events.filter(({ type, details }) => type === 'clock_jump' && details.kind === 'tilt');
-  const wentBack = writers.map(
-    ({ writer, isReversed }) =>
-      !isReversed && spansIn(writer.clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > CLOCK_STEP_MIN_MS),
+  const wentBack = writers.map(({ writer }) =>
+    spansIn(writer.clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > CLOCK_STEP_MIN_MS),
   );
   const faultyNodes = new Set(faults.map(({ node }) => node));
   return tiltEvents.filter(({ node, system }) => {

@@ -3,7 +3,7 @@
 import { namesLeader } from '../event.ts';
 import { EDGE_MS, TIMESTAMP_RESOLUTION_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
-import { silencesOf } from './activity.ts';
+import { silencesOf } from './silences.ts';
 import { ANY, around, indexByTimestamp, indexSpans, upTo } from './time-index.ts';
 
 export interface LeadershipPeriod {
@@ -22,7 +22,6 @@ export interface LeadershipPeriod {
 /** Returns the periods sorted by start time. */
 export function findLeadershipPeriods(incident: Incident): readonly LeadershipPeriod[] {
   const { events, untilMs = Number.POSITIVE_INFINITY, meter } = incident;
-  const silences = incident.writers.map((log) => indexSpans(silencesOf(log), () => ANY, meter));
   // A resumed node first logs the leader that it knew before its pause.
   const isStale = (
     { node, timeMs, details }: IncidentEvent,
@@ -30,12 +29,11 @@ export function findLeadershipPeriods(incident: Incident): readonly LeadershipPe
   ): boolean =>
     details.term === undefined &&
     leader !== node &&
-    silences[node]?.has(
-      ANY,
+    (details.kind === 'lock_owner' || details.kind === 'lock_held') &&
+    silencesOf(incident, node).find(
       around(electedMs, 0),
       ({ fromMs, untilMs }) => electedMs - fromMs > EDGE_MS && Math.abs(timeMs - untilMs) < EDGE_MS,
-    ) === true &&
-    (details.kind === 'lock_owner' || details.kind === 'lock_held');
+    ) !== undefined;
   const isHearsay = createHearsayCheck(incident);
   const open = new Map<string, LeadershipPeriod>();
   const leaderships: LeadershipPeriod[] = [];

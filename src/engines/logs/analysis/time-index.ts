@@ -10,7 +10,7 @@ export interface Span {
   readonly untilMs: number;
 }
 
-const ALWAYS: Span = { fromMs: Number.NEGATIVE_INFINITY, untilMs: Number.POSITIVE_INFINITY };
+export const ALWAYS: Span = { fromMs: Number.NEGATIVE_INFINITY, untilMs: Number.POSITIVE_INFINITY };
 
 type Key = string | number;
 type Predicate<Item> = (item: Item) => boolean;

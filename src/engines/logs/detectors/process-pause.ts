@@ -6,9 +6,9 @@
  * Errors that the node logs about its peers right after a pause are caused by the pause.
  */
 
-import { silencesOf } from '../analysis/activity.ts';
 import { findClockJumps } from '../analysis/clock-jumps.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
+import { silencesOf } from '../analysis/silences.ts';
 import { ANY, around, hullOf, indexByTimestamp, indexSpans, largest, type Span } from '../analysis/time-index.ts';
 import { isDisruption } from '../event-groups.ts';
 import { EDGE_MS } from '../thresholds.ts';
@@ -29,7 +29,8 @@ function isReportedPause({ type, details }: IncidentEvent): boolean {
 }
 
 /** A node that logs nothing while a routine message is due, and then reports a timeout at once, was not merely idle. */
-function missedMessageFindings({ bursts, faults, events, writers, names, meter }: Situation): readonly Finding[] {
+function missedMessageFindings(situation: Situation): readonly Finding[] {
+  const { bursts, faults, events, names, meter } = situation;
   const pauses = bursts.filter(
     ({ trend, nodes, isAboutPeer, message }) =>
       trend === 'paused' && nodes.length === 1 && message.level === 0 && (message.types.size > 0 || !isAboutPeer),
@@ -41,11 +42,10 @@ function missedMessageFindings({ bursts, faults, events, writers, names, meter }
     ({ node }) => node,
     meter,
   );
-  const silences = writers.map((log) => indexSpans(silencesOf(log), () => ANY, meter));
   return pauses.flatMap((pause): Finding[] => {
     const { node, fromMs } = pause;
     const isLong = (silence: Span): boolean => 2 * (silence.untilMs - silence.fromMs) > pause.untilMs - fromMs;
-    const silence = silences[node]?.find(ANY, around(fromMs + EDGE_MS, 0), isLong);
+    const silence = silencesOf(situation, node).find(around(fromMs + EDGE_MS, 0), isLong);
     const effect = silence && disruptions.find(node, { fromMs: silence.untilMs, untilMs: silence.untilMs + EDGE_MS });
     if (silence === undefined || effect === undefined || downtimes.has(node, silence)) return [];
     const name = formatNodes([node], names);

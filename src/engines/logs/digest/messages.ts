@@ -5,7 +5,7 @@
 import type { Span } from '../analysis/time-index.ts';
 import type { CitedLine, EventType } from '../event.ts';
 import type { Level } from '../lines/level.ts';
-import { type LineTable, OVERFLOW_TEMPLATES, pageOf } from '../query/line-index.ts';
+import { type LineTable, pageOf } from '../query/line-index.ts';
 import { type IndexedRows, type RowRange, rowRangesOf, scanRows, UNDATED } from '../query/scan-rows.ts';
 import { collapseMasks, groupTemplates } from '../query/template-groups.ts';
 import type { Incident } from '../timeline/incident.ts';
@@ -109,19 +109,14 @@ function indexedLogs(incident: Incident): readonly IndexedLog[] {
 }
 
 /** A stack frame or a detail belongs to the line before it. */
-export const CONTINUATION = /^\s{2,}|^\t|^\W*$|^\s*(?:at |\.\.\. )|\b(?:DETAIL|HINT|STATEMENT|CONTEXT|QUERY): {2}/;
+const CONTINUATION = /^\s{2,}|^\t|^\W*$|^\s*(?:at |\.\.\. )|\b(?:DETAIL|HINT|STATEMENT|CONTEXT|QUERY): {2}/;
 
 function messagesByTemplate({ logs }: Incident): ReadonlyMap<LineTable, readonly (Message | undefined)[]> {
   const tables = new Map(logs.map(({ rows: { table } }) => [table, [] as Message[]]));
-  const texts = new Map([...tables.keys()].map((table) => [table, [...table.templates.texts]]));
-  // The index shortens a template, but the error of a JSON line may be its last field.
-  for (const { shapes, rows } of logs)
-    for (const { template, shape } of shapes) (texts.get(rows.table) as string[])[template] = shape.text;
-  const templates = [...texts].flatMap(([table, all]) =>
-    all.flatMap((text, template) => {
+  const templates = [...tables.keys()].flatMap((table) =>
+    table.templates.texts.flatMap((text, template) => {
       const level = table.templates.levels[template] as Level;
-      const isOwnLine = template >= OVERFLOW_TEMPLATES && !CONTINUATION.test(text);
-      return isOwnLine ? [{ table, template, level, text: essenceOf(text) }] : [];
+      return CONTINUATION.test(text) ? [] : [{ table, template, level, text: essenceOf(text) }];
     }),
   );
   const groups = groupTemplates(templates);
@@ -131,10 +126,8 @@ function messagesByTemplate({ logs }: Incident): ReadonlyMap<LineTable, readonly
     const message = messages.get(key) ?? { text, level, types: new Set(), nodes: new Set(), count: 0 };
     messages.set(key, message);
     (tables.get(table) as Message[])[template] = message;
+    for (const type of table.templates.types.get(template) ?? []) message.types.add(type);
   }
-  for (const { shapes, rows } of logs)
-    for (const { template, types } of shapes)
-      for (const type of types) tables.get(rows.table)?.[template]?.types.add(type);
   return tables;
 }
 

@@ -7,8 +7,9 @@ const BUILD_LABEL = /\b(?:build(?: date| time)?:|built\b|compiled\b)/i;
 export class BuildDateFilter {
   private lastMs = Number.POSITIVE_INFINITY;
 
-  /** Removes the timestamp from the head of the line that begins at `start`, if it is a build date. */
-  apply(head: LineHead, start: number): void {
+  /** Removes the timestamp from the head of the line, if it is a build date. */
+  apply(head: LineHead): void {
+    const start = head.lineAt;
     const { ms, end } = head.timestamp;
     // Only the first timestamp and large backward jumps pay for the search.
     if (ms > this.lastMs - DAY_MS || !hasBuildLabel(head.text, start, end)) {

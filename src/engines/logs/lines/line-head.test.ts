@@ -5,7 +5,8 @@ import { emptyLineHead, messageOf, readHeadOf } from './line-head.ts';
 function read(line: string): readonly [writer: string, time: string, message: string] {
   const head = emptyLineHead();
   readHeadOf(line, head);
-  const time = head.hasTimestamp ? new Date(head.timestamp.ms).toISOString() : '';
+  const timestamp = head.hasTimestamp ? head.timestamp : head.hasCollectorTime ? head.collectorTime : undefined;
+  const time = timestamp === undefined ? '' : new Date(timestamp.ms).toISOString();
   return [head.writer, time, messageOf(head)];
 }
 
@@ -37,7 +38,7 @@ test.each([
   [
     'kubectl with timestamps and prefix',
     '[pod/etcd-0/etcd] 2026-11-22T10:21:10.123456789Z 2026-11-22 10:21:09.358000 I | hello',
-    ['etcd-0/etcd', '2026-11-22T10:21:09.358Z', 'I | hello'],
+    ['pod/etcd-0/etcd', '2026-11-22T10:21:09.358Z', 'I | hello'],
   ],
   [
     'a level, which is not a host',

@@ -1,20 +1,17 @@
 /**
- * Parses the head of a line: wrapper prefixes (journald, syslog, docker compose, kubectl), timestamps and color codes.
- *
- * The innermost timestamp is used, because the server wrote it. Outer timestamps come from log collectors.
+ * Parses the head of a line: the prefix of a collector (journald, syslog, docker compose, kubectl) with its timestamp,
+ * and then the timestamp of the program's own line.
  */
 import { plainText } from './lines.ts';
-import { emptyTimestamp, inNearestYear, LINE_PADDING, lineBytes, readTimestamp, type Timestamp } from './timestamp.ts';
-
-export interface LineLayout {
-  /** Matches the prefix before the server's own line. Its first group, if any, captures the writer. */
-  readonly prefix?: RegExp;
-  /** For JSON lines: the paths of the fields that hold the server's own line and the writer's name. */
-  readonly lineField?: readonly string[];
-  readonly writerField?: readonly string[];
-  /** Whether the servers write their own timestamps, in which case the collector's are ignored. */
-  readonly hasInnerTimestamps: boolean;
-}
+import {
+  copyTimestamp,
+  emptyTimestamp,
+  inNearestYear,
+  LINE_PADDING,
+  lineBytes,
+  readTimestamp,
+  type Timestamp,
+} from './timestamp.ts';
 
 /** Mutable, so that one instance can be reused for every line. */
 export interface LineHead {
@@ -23,22 +20,29 @@ export interface LineHead {
   /** The same text as a string, if it is ASCII and so has the same offsets. */
   ascii: string | undefined;
   /**
-   * The writer named by a wrapper: a container, a pod and container, or a host (all its programs count as one writer).
-   * Empty if there is no wrapper.
+   * The writer that a collector names: a container, `pod/POD/CONTAINER`, or a host (all its programs count as one
+   * writer). Empty if there is none.
    */
   writer: string;
+  /** The program or service that a collector names, or an empty string. */
+  program: string;
+  /** The labels of a Loki stream, as in `app="cart", pod="cart-0"`, or an empty string. */
+  labels: string;
+  /** Whether the program's own line has a timestamp. */
   hasTimestamp: boolean;
-  /** Whether a collector's timestamp precedes the server's. */
-  hasTwoTimestamps: boolean;
   readonly timestamp: Timestamp;
-  /** Offsets of the start of the message and the end of the line. */
+  hasCollectorTime: boolean;
+  readonly collectorTime: Timestamp;
+  /** Offsets of the program's own line, of its timestamp, of the message after that, and of the end of the line. */
+  lineAt: number;
+  timestampAt: number;
   messageAt: number;
   end: number;
 }
 
 /** A timestamp beyond this column is part of the message. */
 const TIMESTAMP_COLUMN_MAX = 80;
-/** Maximum distance between a wrapper prefix and the server's timestamp: `[21895] `, `22119:X `, `raft`. */
+/** Beyond this column, a timestamp must agree with the collector's. `[21895] `, `22119:X ` and `raft` fit before it. */
 const INNER_COLUMN_MAX = 16;
 
 export function emptyLineHead(): LineHead {
@@ -46,44 +50,99 @@ export function emptyLineHead(): LineHead {
     text: Buffer.alloc(0),
     ascii: undefined,
     writer: '',
+    program: '',
+    labels: '',
     hasTimestamp: false,
-    hasTwoTimestamps: false,
     timestamp: emptyTimestamp(),
+    hasCollectorTime: false,
+    collectorTime: emptyTimestamp(),
+    lineAt: 0,
+    timestampAt: 0,
     messageAt: 0,
     end: 0,
   };
 }
 
-const inner = emptyTimestamp();
-
-/** Parses the line at `start` in `head.text`, which must contain a newline, because that terminates every scan. */
-export function readLineHead(start: number, head: LineHead, layout?: LineLayout): void {
-  const { text } = head;
+/**
+ * Parses the line at `start` in `head.text`, which must contain a newline, because that terminates every scan. `prefix`
+ * matches what a collector put before each line, with the optional groups `time`, `writer` and `labels`.
+ */
+export function readLineHead(start: number, head: LineHead, prefix?: RegExp): void {
   head.writer = '';
-  head.hasTimestamp = false;
-  head.hasTwoTimestamps = false;
-  const { timestamp } = head;
-  head.messageAt =
-    layout?.prefix === undefined ? readWriter(text, start, head) : readPrefix(start, head, layout.prefix);
-  // A JSON line has its timestamp in a field.
-  if (text[head.messageAt] === OPENING_BRACE) return;
-  if (!findTimestamp(text, head.messageAt, TIMESTAMP_COLUMN_MAX, timestamp)) return;
-  if (isAtEnd(text, timestamp.end) || isInSentence(text, head.messageAt, timestamp.end)) return;
-  head.hasTimestamp = true;
-  head.messageAt = messageStart(text, timestamp.end);
-  const isWrapped = readWrapper(text, start, head) || timestamp.resolutionMs < KUBECTL_RESOLUTION_MS;
-  const columns = isWrapped ? INNER_COLUMN_MAX : columnsBeforeWord(text, head.messageAt);
-  // The same applies to a JSON object inside a wrapper.
-  if (text[head.messageAt] === OPENING_BRACE || !findTimestamp(text, head.messageAt, columns, inner)) {
-    // Continuation lines have only the collector's timestamp, which may be from a different day.
-    if (isWrapped && layout?.hasInnerTimestamps === true && text[head.messageAt] !== OPENING_BRACE)
-      head.hasTimestamp = false;
-    return;
+  head.program = '';
+  head.labels = '';
+  head.hasCollectorTime = false;
+  readOwnLine(prefix === undefined ? readWriter(start, head) : readPrefix(start, head, prefix), head);
+}
+
+/** Parses the head of a standalone line. */
+export function readHeadOf(line: string, head: LineHead, prefix?: RegExp): void {
+  setText(line, head);
+  readLineHead(0, head, prefix);
+}
+
+/** Replaces the program's own line, and keeps what the collector said about it. */
+export function replaceOwnLine(line: string, head: LineHead): void {
+  setText(line, head);
+  readOwnLine(head.writer === '' ? readWriter(0, head) : 0, head);
+}
+
+function setText(line: string, head: LineHead): void {
+  const plain = plainText(line);
+  head.text = lineBytes(plain);
+  head.end = head.text.length - LINE_PADDING.length;
+  head.ascii = head.end === plain.length ? `${plain}\n` : undefined;
+}
+
+const second = emptyTimestamp();
+
+/** A line may have passed several collectors, and each may have added a timestamp. */
+function readOwnLine(from: number, head: LineHead): void {
+  const { text, timestamp } = head;
+  for (let lineAt = from; lineAt >= 0; lineAt = readCollectorPrefix(head)) {
+    head.lineAt = lineAt;
+    head.messageAt = lineAt;
+    head.hasTimestamp = false;
+    // A JSON line has its timestamp in a field.
+    const at = text[lineAt] === OPENING_BRACE ? -1 : findTimestamp(text, lineAt, TIMESTAMP_COLUMN_MAX, timestamp);
+    if (at < 0 || isInSentence(text, lineAt, timestamp.end)) return;
+    if (isAtEnd(text, timestamp.end) && !isFromContainerRuntime(at, head)) return;
+    if (head.hasCollectorTime) {
+      completeTimestamp(timestamp, head.collectorTime);
+      if (at - lineAt > INNER_COLUMN_MAX && !agreesWithCollector(timestamp, head.collectorTime)) return;
+    }
+    head.hasTimestamp = true;
+    head.timestampAt = at;
+    head.messageAt = messageStart(text, timestamp.end);
   }
-  head.hasTwoTimestamps = true;
-  completeTimestamp(inner, timestamp);
-  Object.assign(timestamp, inner);
-  head.messageAt = messageStart(text, inner.end);
+}
+
+/** If the timestamp is a collector's, records it as such, and returns the offset after its prefix. Else returns -1. */
+function readCollectorPrefix(head: LineHead): number {
+  const { text, timestamp, messageAt } = head;
+  let lineAt = readWrapper(head);
+  // One space separates the timestamp from the line, and further ones indent it.
+  if (lineAt < 0 && isFromContainerRuntime(head.timestampAt, head)) lineAt = Math.min(messageAt, timestamp.end + 1);
+  if (lineAt < 0 && text[messageAt] !== OPENING_BRACE) {
+    const at = findTimestamp(text, messageAt, columnsBeforeWord(text, messageAt), second);
+    if (at >= 0 && !isAtEnd(text, second.end)) lineAt = messageAt;
+  }
+  if (lineAt < 0) return -1;
+  if (head.hasCollectorTime) completeTimestamp(timestamp, head.collectorTime);
+  copyTimestamp(timestamp, head.collectorTime);
+  head.hasCollectorTime = true;
+  return lineAt;
+}
+
+/** kubectl and container runtimes begin a line with nine decimals (minus trailing zeros); no known server does. */
+function isFromContainerRuntime(timestampAt: number, { timestamp, lineAt, hasCollectorTime }: LineHead): boolean {
+  return timestamp.resolutionMs < 0.0005 && timestampAt === lineAt && !hasCollectorTime;
+}
+
+/** Whether the two times are the same moment, apart from the collector's delay. */
+export function agreesWithCollector(own: Timestamp, collector: Timestamp): boolean {
+  const collectorMs = own.hasYear && !collector.hasYear ? inNearestYear(collector.ms, own.ms) : collector.ms;
+  return Math.abs(own.ms - collectorMs) <= DELAY_MAX_MS;
 }
 
 /** Fills in a missing year or time zone from the collector's timestamp. */
@@ -105,13 +164,18 @@ const ZONE_MAX_MS = 14 * 3_600_000;
 /** Maximum delay between the server and its collector. */
 const DELAY_MAX_MS = 120_000;
 
-const PREFIX_LENGTH_MAX = 400;
+const PREFIX_LENGTH_MAX = 2000;
 
-/** Parses a prefix whose first group, if any, captures the writer. Returns the offset after it. */
+/** Returns the offset after the prefix. */
 function readPrefix(start: number, head: LineHead, prefix: RegExp): number {
   const match = prefix.exec(restOfLine(head, start).slice(0, PREFIX_LENGTH_MAX));
-  head.writer = match?.[1] ?? '';
-  return start + (match?.[0].length ?? 0);
+  if (match === null) return start;
+  const { time, writer = '', labels = '' } = match.groups ?? {};
+  head.writer = writer;
+  head.labels = labels;
+  if (time !== undefined)
+    head.hasCollectorTime = readTimestamp(head.text, start + match[0].indexOf(time), head.collectorTime);
+  return start + match[0].length;
 }
 
 /** Returns one character for each byte, so that offsets in the result match those in the buffer. */
@@ -121,12 +185,9 @@ function restOfLine({ text, ascii }: LineHead, from: number): string {
   return text.toString('latin1', from, text.indexOf(LINE_END, from));
 }
 
-/** Parses the head of a standalone line. */
-export function readHeadOf(line: string, head: LineHead): void {
-  head.text = lineBytes(plainText(line));
-  head.ascii = undefined;
-  readLineHead(0, head);
-  head.end = head.text.length - LINE_PADDING.length;
+/** The program's own line, with its timestamp. */
+export function ownLineOf({ text, ascii, lineAt, end }: LineHead): string {
+  return ascii?.slice(lineAt, end) ?? text.toString('utf8', lineAt, end);
 }
 
 /** The line without its head. */
@@ -141,9 +202,6 @@ export function borrowMessage(head: LineHead): string {
 
 const LINE_END = 10;
 const OPENING_BRACE = 123;
-
-/** kubectl and container runtimes write nine decimals (minus trailing zeros); no known server does. */
-const KUBECTL_RESOLUTION_MS = 0.0005;
 
 /** Some scripts and report headers put the timestamp at the end of the line. */
 function isAtEnd(text: Buffer, from: number): boolean {
@@ -193,7 +251,8 @@ function columnsBeforeWord(text: Buffer, from: number): number {
 }
 
 /** Parses `etcd-1  | ` (docker compose) or `[pod/etcd-0/etcd] ` (kubectl) and returns the offset after it. */
-function readWriter(text: Buffer, start: number, head: LineHead): number {
+function readWriter(start: number, head: LineHead): number {
+  const { text } = head;
   if (text[start] === 91 && text[start + 1] === 112) return readPrefix(start, head, POD);
   if (!isLetter(text[start])) return start;
   let end = start + 1;
@@ -206,36 +265,38 @@ function readWriter(text: Buffer, start: number, head: LineHead): number {
   return bar + 2;
 }
 
-const POD = /^\[pod\/([^\]\n]*)\] /;
+const POD = /^\[(?<writer>pod\/[^\]\n]*)\] /;
 
 /** Text between a wrapper's timestamp and the server's line. */
 const CONTAINER_STREAM = /^std(?:out|err) [FP] /;
-const SYSLOG_TAG = /^([\w.-]+) [\w.@/()-]+(?:\[\d+\])?: /;
+const SYSLOG_TAG = /^([\w.-]+) ([\w.@/()-]+)(?:\[\d+\])?: /;
 /**
  * RFC 5424: host, program, process, message id, structured data, perhaps a byte order mark; its line begins with
  * `<priority>version`.
  */
-const SYSLOG_HEADER = /^([\w.-]+) [\w.@/-]+ [\w.-]+ [\w.-]+ (?:-|\[[^\]]*\]) (?:\xef\xbb\xbf)?/;
+const SYSLOG_HEADER = /^([\w.-]+) ([\w.@/-]+) [\w.-]+ [\w.-]+ (?:-|\[[^\]]*\]) (?:\xef\xbb\xbf)?/;
 
-function readWrapper(text: Buffer, start: number, head: LineHead): boolean {
+/** Parses what syslog or a container runtime writes after its timestamp. Returns the offset after that, or -1. */
+function readWrapper(head: LineHead): number {
+  const { text, messageAt } = head;
   const { hasYear } = head.timestamp;
-  const first = text[head.messageAt] ?? 0;
+  const first = text[messageAt] ?? 0;
   // All wrappers continue with a word; most servers continue with a bracket.
-  if (first < 48 || first === 91 || isLevelAt(text, head.messageAt)) return false;
-  const isHeader = text[start] === 60 && hasYear;
-  const isStream = first === 115 && text[head.messageAt + 1] === 116;
-  if (!isHeader && !isStream && !hasColonAfterTwoWords(text, head.messageAt)) return false;
-  const rest = restOfLine(head, head.messageAt);
+  if (first < 48 || first === 91 || isLevelAt(text, messageAt)) return -1;
+  const isHeader = text[head.lineAt] === 60 && hasYear;
+  const isStream = first === 115 && text[messageAt + 1] === 116;
+  if (!isHeader && !isStream && !hasColonAfterTwoWords(text, messageAt)) return -1;
+  const rest = restOfLine(head, messageAt);
   const stream = CONTAINER_STREAM.exec(rest);
   const match = stream ?? (isHeader ? SYSLOG_HEADER : SYSLOG_TAG).exec(rest);
-  if (match === null) return false;
-  const whole = match[0];
+  if (match === null) return -1;
+  const [whole, host = '', program = ''] = match;
   // With a year, a syslog tag must include a pid. Otherwise `2026-11-22 10:42:41 main INFO: ` would parse as a host and
   // a program.
-  if (stream === null && !isHeader && hasYear && !whole.endsWith(']: ')) return false;
-  head.messageAt += whole.length;
-  head.writer ||= match[1] ?? '';
-  return true;
+  if (stream === null && !isHeader && hasYear && !whole.endsWith(']: ')) return -1;
+  head.writer ||= host;
+  head.program ||= program === '-' ? '' : program;
+  return messageAt + whole.length;
 }
 
 const [INFO, WARN, ERROR, DEBUG] = ['INFO', 'WARN', 'ERRO', 'DEBU'].map((start) => Buffer.from(start).readInt32BE());
@@ -263,17 +324,17 @@ function wordEnd(text: Buffer, from: number): number {
   return at;
 }
 
-/** Tries to parse a timestamp at each number or capitalized word within `columns` bytes of `from`. */
-function findTimestamp(text: Buffer, from: number, columns: number, timestamp: Timestamp): boolean {
+/** Tries to parse a timestamp at each number or capitalized word within `columns` bytes. Returns its offset, or -1. */
+function findTimestamp(text: Buffer, from: number, columns: number, timestamp: Timestamp): number {
   for (let at = from; at <= from + columns; at++) {
     const kind = CHARACTER_CLASSES[text[at] as number] as number;
     if (kind === OTHER) continue;
-    if (kind === LINE_END) return false;
+    if (kind === LINE_END) return -1;
     const before = at === from ? 32 : (text[at - 1] as number);
     const isInside = kind === DIGIT ? before >= 48 && before <= 57 : isLetter(before);
-    if (!isInside && readTimestamp(text, at, timestamp)) return true;
+    if (!isInside && readTimestamp(text, at, timestamp)) return at;
   }
-  return false;
+  return -1;
 }
 
 const OTHER = 0;

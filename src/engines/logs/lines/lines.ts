@@ -37,7 +37,7 @@ const BYTE_ORDER_MARK = /^(?:\ufeff|\ufffd\ufffd)/;
  * Undoes common encoding damage: NUL bytes from UTF-16 (as PowerShell writes it) decoded as UTF-8, non-breaking spaces
  * from web pages, and CR line endings from old editors.
  */
-function* normalizeChunks(chunks: Iterable<string>): Generator<string> {
+export function* normalizeChunks(chunks: Iterable<string>): Generator<string> {
   let lineEnd: string | undefined;
   for (const chunk of chunks) {
     let text = chunk.includes('\0') ? chunk.replaceAll('\0', '') : chunk;

@@ -5,7 +5,7 @@
  *     2026-11-22 10:28:37,107       22 Nov 2026 10:29:14.500       01 Dec 21:52:15.658        22-Jan-2016::10:11:12
  *     Apr  5 11:07:19               171224  1:19:03                E0224 03:15:44.918330      W191014 22:11:30.402117
  *     20261122 10:35:16.874         Tue Jan 24 10:11:12 2017       Nov 22, 2026 @ 10:21:09.358
- *     26/11/22 10:21:09               1613558516.011502 (only in a JSON timestamp field)
+ *     26/11/22 10:21:09             11-22 10:21:09
  */
 
 import { dayNumber, nearestYear } from '../../../kernel/calendar.ts';
@@ -26,6 +26,16 @@ export interface Timestamp {
 
 export function emptyTimestamp(): Timestamp {
   return { ms: 0, hasYear: false, hasZone: false, zoneMs: 0, resolutionMs: 1000, end: 0 };
+}
+
+/** Several times faster than `Object.assign`. */
+export function copyTimestamp(from: Timestamp, into: Timestamp): void {
+  into.ms = from.ms;
+  into.hasYear = from.hasYear;
+  into.hasZone = from.hasZone;
+  into.zoneMs = from.zoneMs;
+  into.resolutionMs = from.resolutionMs;
+  into.end = from.end;
 }
 
 /** Timestamps without a year use this leap year, so that February 29 is valid. The log's year replaces it later. */
@@ -68,6 +78,8 @@ function startsWithDigits(text: Uint8Array, from: number, into: Timestamp): bool
     case 1:
     case 2:
       if (next === 47 && text[at + 3] === 47) return shortDate(text, at, 2000 + value, into);
+      if (next === 45 && text[at + 3] === 32 && at - from === 2)
+        return text[from - 1] !== 45 && monthAndDay(text, at, value, into);
       return (next === 32 || next === 45 || next === 47) && dayFirst(text, at + 1, value, into);
     case 6:
       return next === 32 && compactDate(text, at, 2000 + Math.floor(value / 10_000), value % 10_000, into);
@@ -97,6 +109,12 @@ function shortDate(text: Uint8Array, at: number, year: number, into: Timestamp):
   return (
     month > 0 && day > 0 && text[at + 6] === 32 && timeOfDay(text, at + 7, dayNumber(year, month, day), true, into)
   );
+}
+
+/** `11-22 10:…`, as stern and Android write it; `at` is the separator. */
+function monthAndDay(text: Uint8Array, at: number, month: number, into: Timestamp): boolean {
+  const day = twoDigits(text, at + 1);
+  return day > 0 && timeOfDay(text, at + 4, dayNumber(PLACEHOLDER_YEAR, month, day), false, into);
 }
 
 /** `22 Nov 2026 10:…`, `01 Dec 21:…`, `22-Jan-2016::10:…`, `22/Nov/2026:10:…`; `at` is the month. */

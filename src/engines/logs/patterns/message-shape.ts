@@ -25,7 +25,7 @@ export function emptyShapeHash(): ShapeHash {
 }
 
 /** A 53-bit key. Collisions are possible, by chance or by design, so patterns are always matched against the actual line. */
-export function keyOf({ high, low }: ShapeHash): number {
+export function keyOf({ high, low }: Pick<ShapeHash, 'high' | 'low'>): number {
   return (high >>> 0) * 0x200000 + (low >>> 11);
 }
 
@@ -89,15 +89,20 @@ export function shapeText(message: string): string {
 
 const STATUS_LABEL = String.raw`HTTP/\S{1,9}" |\bstatus(?:[ _-]?code)?"?[=:] ?"?`;
 const MASKED_STATUS = new RegExp(`(${STATUS_LABEL})<\\*>`, 'i');
-const FAILED_STATUS = new RegExp(`(?:${STATUS_LABEL})([45]\\d\\d)\\b`, 'i');
+const FAILED_STATUS = new RegExp(`(?:${STATUS_LABEL})([45]\\d\\d)\\b`, 'iy');
 
-/** Whether lines of this shape have the status of an HTTP request. */
-export function hasStatus(shape: string): boolean {
-  return MASKED_STATUS.test(shape);
+/** If lines of this shape have the status of an HTTP request, returns the constant text with which its label begins. */
+export function statusLabelIn(shape: string): string | undefined {
+  return MASKED_STATUS.exec(shape)?.[1]?.split(MASK)[0];
 }
 
-export function failedStatusIn(message: string): number | undefined {
-  return Number(FAILED_STATUS.exec(message)?.[1]) || undefined;
+export function failedStatusIn(message: string, label: string): number | undefined {
+  for (let at = message.indexOf(label); at >= 0; at = message.indexOf(label, at + 1)) {
+    FAILED_STATUS.lastIndex = at;
+    const status = FAILED_STATUS.exec(message)?.[1];
+    if (status !== undefined) return Number(status);
+  }
+  return undefined;
 }
 
 export function withStatus(shape: string, status: number): string {

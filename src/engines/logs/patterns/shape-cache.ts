@@ -3,13 +3,18 @@
  * cache is shared by all logs.
  */
 
-import { objectStart, timeFieldOf } from '../lines/json-line.ts';
-import { type Level, levelOf } from '../lines/level.ts';
+import { type FieldPlace, fieldsOfJson, objectStart, placeOf } from '../lines/json-line.ts';
+import { isCrash, type LineLevel, leadingLevelOf, levelIn } from '../lines/level.ts';
 import { mayBeHeading } from '../lines/section.ts';
-import { isWrappedLine } from '../lines/wrapped-line.ts';
 import type { LogFormat } from '../log-format.ts';
+import { mayHaveCredential } from '../records/credentials.ts';
+import { openEnvelope } from '../records/envelope.ts';
+import { type StackPart, stackPartOf } from '../records/exception.ts';
+import { nameOf } from '../records/field-names.ts';
+import { parseObject } from '../records/fields.ts';
+import { findRoles, levelOfField } from '../records/roles.ts';
 import { mayHaveClusterId } from './cluster-id.ts';
-import { hasStatus, SHAPE_LENGTH_MAX, shapeText } from './message-shape.ts';
+import { SHAPE_LENGTH_MAX, shapeText, statusLabelIn } from './message-shape.ts';
 import { type IndexedRow, indexRows, rowsFor } from './row-index.ts';
 
 export interface MessageShape {
@@ -17,17 +22,28 @@ export interface MessageShape {
   readonly rows: readonly IndexedRow[];
   /** The message is or ends in a JSON object. */
   readonly isJson: boolean;
-  /** For a JSON object: the prefix of its timestamp field. */
-  readonly timeField: Uint8Array | undefined;
-  /** Whether the message is a collector's JSON object that embeds another program's line. */
-  readonly isWrapped: boolean;
-  /** The level found in the message text. */
-  readonly level: Level;
+  /** Set if the message is a JSON object. */
+  readonly object: ObjectShape | undefined;
+  /** The level found in the message. */
+  readonly level: LineLevel | undefined;
+  readonly stackPart: StackPart | undefined;
+  readonly isCrash: boolean;
+  readonly beginsWithLevel: boolean;
+  readonly mayHaveCredential: boolean;
   /** Whether the message may contain the id of the writer's cluster. */
   readonly mayHaveClusterId: boolean;
   /** Whether the message may be a section heading. */
   readonly isHeading: boolean;
-  readonly hasStatus: boolean;
+  /** See {@link statusLabelIn}. */
+  readonly statusLabel: string | undefined;
+}
+
+interface ObjectShape {
+  readonly time: FieldPlace | undefined;
+  /** Set if the level is a number, which the shape masks. `scale` is the name of its field. */
+  readonly level: (FieldPlace & { readonly scale: string | undefined }) | undefined;
+  /** Whether the object embeds another program's line. */
+  readonly isEnvelope: boolean;
 }
 
 export interface ShapeCache {
@@ -36,7 +52,7 @@ export interface ShapeCache {
 }
 
 /** The cache is cleared when it reaches this size. */
-const SHAPES_MAX = 50_000;
+const SHAPES_MAX = 20_000;
 
 export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
   const index = indexRows(formats);
@@ -47,22 +63,47 @@ export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
       if (cached !== undefined) return cached;
       const text = message();
       const objectAt = objectStart(text);
-      const timeField = objectAt === 0 ? timeFieldOf(text) : undefined;
       const masked = shapeText(text);
+      const json = objectAt === 0 ? describeObject(text) : undefined;
       const shape: MessageShape = {
         text: masked,
         rows: rowsFor(index, text.slice(0, SHAPE_LENGTH_MAX)),
         isJson: objectAt >= 0,
-        timeField: timeField === undefined ? undefined : Buffer.from(timeField),
-        isWrapped: objectAt === 0 && isWrappedLine(text),
-        level: levelOf(text),
+        object: json?.object,
+        level: json === undefined ? levelIn(text) : json.level,
+        stackPart: json === undefined ? stackPartOf(text) : undefined,
+        isCrash: isCrash(text),
+        beginsWithLevel: leadingLevelOf(text) !== '',
+        // The rest of a longer line is not part of its shape.
+        mayHaveCredential: text.length > SHAPE_LENGTH_MAX || mayHaveCredential(text),
         mayHaveClusterId: mayHaveClusterId(text),
         isHeading: mayBeHeading(text),
-        hasStatus: hasStatus(masked),
+        statusLabel: statusLabelIn(masked),
       };
       if (shapes.size >= SHAPES_MAX) shapes.clear();
       shapes.set(key, shape);
       return shape;
     },
+  };
+}
+
+function describeObject(text: string): { readonly object: ObjectShape; readonly level: LineLevel | undefined } {
+  const parsed = parseObject(text);
+  const envelope = parsed && openEnvelope(parsed);
+  const fields = envelope?.fields ?? fieldsOfJson(text);
+  const keys = envelope?.keys ?? findRoles(fields);
+  const { time, level, message } = keys;
+  const name = levelOfField(fields, keys);
+  const isNumber = level !== undefined && /^\d+$/.test(String(fields.get(level)));
+  return {
+    object: {
+      time: time === undefined ? undefined : placeOf(time, fields, text),
+      level: isNumber ? { ...placeOf(level, fields, text), scale: nameOf(level, 'level') } : undefined,
+      isEnvelope: envelope?.text !== undefined,
+    },
+    level:
+      name === undefined
+        ? levelIn(message === undefined ? '' : String(fields.get(message)))
+        : { name, isExplicit: true },
   };
 }

@@ -5,31 +5,39 @@
  * The logs of a call share one index, in which each log has a range of rows. The pages are shared memory, so that a
  * server can keep them between calls without copying.
  */
+import type { EventType } from '../event.ts';
 import type { Level } from '../lines/level.ts';
 
 export interface Templates {
   /** Masked messages; see `message-shape.ts`. */
   readonly texts: readonly string[];
   readonly levels: readonly Level[];
+  /** The event types that formats recognized in the lines of a template. */
+  readonly types: ReadonlyMap<number, ReadonlySet<EventType | 'identity'>>;
 }
 
 export interface IndexPage {
   /** By the writer's own clock; NaN before its first timestamp. */
   readonly times: Float64Array;
-  /** The template, shifted left by `WRITER_BITS`, and the writer. */
+  /** The template, shifted left by `TEMPLATE_SHIFT`, the bit `CONTINUES`, and the writer. */
   readonly kinds: Uint32Array;
 }
 
 export const PAGE_ROWS = 65_536;
-export const WRITER_BITS = 8;
-export const WRITER_MASK = 0xff;
+export const TEMPLATE_SHIFT = 15;
+/** The line continues the previous record of its writer. */
+export const CONTINUES = 1 << 14;
+export const WRITER_MASK = CONTINUES - 1;
 /** About 300 MB. */
 export const ROWS_MAX = 384 * PAGE_ROWS;
-const TEMPLATES_MAX = 100_000;
-const TEMPLATE_LENGTH_MAX = 500;
+/** Each level has its own limit, so that a flood of other messages cannot displace an error. */
+export const TEMPLATES_PER_LEVEL_MAX = 20_000;
 const LEVELS: readonly Level[] = [0, 1, 2, 3];
-/** The first templates collect the lines beyond `TEMPLATES_MAX`, by level. */
+/** The first templates collect the lines beyond the limit, by level. */
 export const OVERFLOW_TEMPLATES = LEVELS.length;
+
+/** A limit beyond which the index is less exact. */
+export type IndexLimit = 'lines' | 'messages' | 'sources';
 
 export function pageOf(buffer: SharedArrayBuffer): IndexPage {
   return { times: new Float64Array(buffer, 0, PAGE_ROWS), kinds: new Uint32Array(buffer, 8 * PAGE_ROWS, PAGE_ROWS) };
@@ -38,11 +46,17 @@ export function pageOf(buffer: SharedArrayBuffer): IndexPage {
 export interface LineTable {
   readonly buffers: readonly SharedArrayBuffer[];
   readonly templates: Templates;
+  readonly exceeded: ReadonlySet<IndexLimit>;
 }
 
 export class LineIndex implements LineTable {
   readonly buffers: SharedArrayBuffer[] = [];
-  readonly templates = { texts: LEVELS.map(() => ''), levels: [...LEVELS] };
+  readonly templates = {
+    texts: LEVELS.map(() => 'further messages'),
+    levels: [...LEVELS],
+    types: new Map<number, Set<EventType | 'identity'>>(),
+  };
+  readonly exceeded = new Set<IndexLimit>();
   rows = 0;
   /** A level before the timestamp is not part of the shape, so each level has its own templates. */
   private readonly templatesByShape = LEVELS.map(() => new Map<number, number>());
@@ -54,23 +68,42 @@ export class LineIndex implements LineTable {
     const byShape = this.templatesByShape[level] as Map<number, number>;
     const known = byShape.get(shapeKey);
     if (known !== undefined) return known;
-    if (texts.length >= TEMPLATES_MAX) return level;
+    if (byShape.size >= TEMPLATES_PER_LEVEL_MAX) {
+      this.exceeded.add('messages');
+      return level;
+    }
     byShape.set(shapeKey, texts.length);
     levels.push(level);
-    return texts.push(text.slice(0, TEMPLATE_LENGTH_MAX)) - 1;
+    return texts.push(text) - 1;
+  }
+
+  addType(template: number, type: EventType | 'identity'): void {
+    const { types } = this.templates;
+    if (types.get(template)?.add(type) === undefined) types.set(template, new Set([type]));
   }
 
   /** Ignores the lines beyond `ROWS_MAX`. */
-  add(template: number, writer: number, atMs: number): void {
+  add(template: number, writer: number, atMs: number, isContinuation: boolean): void {
     const at = this.rows & (PAGE_ROWS - 1);
     if (at === 0 && !this.addPage()) return;
     this.times[at] = atMs;
-    this.kinds[at] = (template << WRITER_BITS) | writer;
+    this.kinds[at] = (template << TEMPLATE_SHIFT) | (isContinuation ? CONTINUES : 0) | writer;
     this.rows++;
   }
 
+  /** Removes the rows from `row` on. */
+  truncate(row: number): void {
+    this.rows = row;
+    this.buffers.length = Math.ceil(row / PAGE_ROWS);
+    const last = this.buffers.at(-1);
+    if (last !== undefined) ({ times: this.times, kinds: this.kinds } = pageOf(last));
+  }
+
   private addPage(): boolean {
-    if (this.rows >= ROWS_MAX) return false;
+    if (this.rows >= ROWS_MAX) {
+      this.exceeded.add('lines');
+      return false;
+    }
     const buffer = new SharedArrayBuffer(12 * PAGE_ROWS);
     this.buffers.push(buffer);
     ({ times: this.times, kinds: this.kinds } = pageOf(buffer));

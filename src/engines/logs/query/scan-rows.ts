@@ -3,7 +3,7 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import type { Level } from '../lines/level.ts';
 import { isInPeriod, type Period } from '../period.ts';
 import type { Incident } from '../timeline/incident.ts';
-import { type IndexPage, PAGE_ROWS, WRITER_BITS, WRITER_MASK } from './line-index.ts';
+import { CONTINUES, type IndexPage, PAGE_ROWS, TEMPLATE_SHIFT, WRITER_MASK } from './line-index.ts';
 
 export interface IndexedWriter {
   readonly node: number;
@@ -65,7 +65,7 @@ export function scanRows(
     const pageEnd = Math.min(until, row - (row % PAGE_ROWS) + PAGE_ROWS);
     for (; row < pageEnd; row++) {
       const kind = kinds[row & (PAGE_ROWS - 1)] as number;
-      const template = kind >>> WRITER_BITS;
+      const template = kind >>> TEMPLATE_SHIFT;
       if (levelMin > 0 && (levels[template] as Level) < levelMin) continue;
       const writer = writers[kind & WRITER_MASK] as IndexedWriter;
       const ownMs = times[row & (PAGE_ROWS - 1)] as number;
@@ -75,6 +75,31 @@ export function scanRows(
         visit(row, timeMs, template, writer.node);
     }
   }
+}
+
+/** A longer record loses its further lines. */
+const RECORD_LINES_MAX = 2000;
+/** Other writers may interleave this many lines with those of a record. */
+const INTERLEAVED_LINES_MAX = 2000;
+
+export function isContinuation(pages: readonly IndexPage[], row: number): boolean {
+  return (kindAt(pages, row) & CONTINUES) !== 0;
+}
+
+/** Returns the rows before `until` that continue the record of this row. */
+export function continuationRows(pages: readonly IndexPage[], row: number, until: number): number[] {
+  const rows: number[] = [];
+  const writer = kindAt(pages, row) & WRITER_MASK;
+  for (let next = row + 1; next < until && next <= (rows.at(-1) ?? row) + INTERLEAVED_LINES_MAX; next++) {
+    const kind = kindAt(pages, next);
+    if ((kind & WRITER_MASK) !== writer) continue;
+    if ((kind & CONTINUES) === 0 || rows.push(next) === RECORD_LINES_MAX) break;
+  }
+  return rows;
+}
+
+function kindAt(pages: readonly IndexPage[], row: number): number {
+  return pages[Math.floor(row / PAGE_ROWS)]?.kinds[row & (PAGE_ROWS - 1)] ?? 0;
 }
 
 export interface RangeStats {

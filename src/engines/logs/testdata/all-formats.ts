@@ -1,6 +1,7 @@
 /** The engine's entry points, bound to the log formats of all products. */
 import { LOG_FORMATS } from '../../../catalog/products/log-formats.ts';
-import { type LogSource, readLog, type SourceLog } from '../read-log.ts';
+import { type LogSource, readLog } from '../read-log.ts';
+import type { SourceLog } from '../source-log.ts';
 import { assembleIncident, type Incident } from '../timeline/incident.ts';
 
 export function readTestLog(source: LogSource, sourceNumber: number): SourceLog {

@@ -8,10 +8,12 @@ import { earliestOnset } from '../certainty.ts';
 import { formatTimestamp } from '../../../kernel/calendar.ts';
 import type { LogFormat } from '../log-format.ts';
 import { diagnose, type Interpretation } from '../diagnose.ts';
-import { readFieldTime, timeFieldOf } from '../lines/json-line.ts';
+import { createShapeCache } from '../patterns/shape-cache.ts';
+import { LineDecoder } from '../records/line-decoder.ts';
 import { emptyLineHead, readHeadOf } from '../lines/line-head.ts';
 import { emptyTimestamp } from '../lines/timestamp.ts';
-import { readLog, type SourceLog } from '../read-log.ts';
+import { readLog } from '../read-log.ts';
+import type { SourceLog } from '../source-log.ts';
 import { assembleIncident } from '../timeline/incident.ts';
 import { shiftClock } from '../timeline/node-clock.ts';
 
@@ -196,14 +198,11 @@ export function wrapped({ logs }: KnownIncident): readonly Mutation[] {
 
 /** Returns each line with its timestamp, or with the previous line's if it has none. */
 function linesOf({ name, text }: LogText): readonly NodeLine[] {
-  const head = emptyLineHead();
-  const timestamp = emptyTimestamp();
+  const decoder = new LineDecoder(createShapeCache([]));
   let atMs: number | undefined;
   const lines = text.split('\n').map((line) => {
-    readHeadOf(line, head);
-    const timePrefix = timeFieldOf(line);
-    if (head.hasTimestamp) atMs = head.timestamp.ms;
-    else if (timePrefix !== undefined && readFieldTime(head.text, 0, head.end, Buffer.from(timePrefix), timestamp)) atMs = timestamp.ms;
+    const { head } = decoder.decode(line, {});
+    if (head.hasTimestamp || head.hasCollectorTime) atMs = (head.hasTimestamp ? head.timestamp : head.collectorTime).ms;
     return { node: name, line, atMs };
   });
   const first = lines.find((line) => line.atMs !== undefined)?.atMs ?? 0;

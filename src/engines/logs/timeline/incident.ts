@@ -11,12 +11,12 @@ import { type CitedLine, type LogEvent, namesLeader } from '../event.ts';
 import type { LogFormat } from '../log-format.ts';
 import { type Meter, UNMETERED } from '../meter.ts';
 import type { Period } from '../period.ts';
-import type { LogWriter, SourceLog } from '../read-log.ts';
+import type { LogWriter, SourceLog } from '../source-log.ts';
 import { BEGINS_WITH_START_MS, ORDER_TOLERANCE_MS, SAME_LOSS_MS } from '../thresholds.ts';
 import { type ClockOffset, estimateOffsets } from './clock-offsets.ts';
 import { UNDATED_MS, withoutReportTimes, withZones } from './log-times.ts';
 import { type NodeNames, nameNodes } from './names.ts';
-import { joinNodeLogs } from './node-logs.ts';
+import { joinNodeLogs, machineOfWriter } from './node-logs.ts';
 import type { NodeEvent } from './shared-moments.ts';
 import { withYears } from './years.ts';
 
@@ -46,8 +46,6 @@ export interface NodeLog {
   readonly sources: readonly number[];
   readonly writer: LogWriter;
   readonly offset: ClockOffset;
-  /** Whether the source lists the newest lines first. */
-  readonly isReversed: boolean;
   readonly firstMs: number | undefined;
   readonly lastMs: number | undefined;
   /** Whether the log begins with the startup of the process. */
@@ -87,8 +85,8 @@ export function assembleIncident(
   const logs = withZones(withYears(parsed.map(withoutReportTimes)));
   const joined = joinNodeLogs(logs, formats, nodeNames);
   const names = nameNodes(joined);
-  const writers = joined.flatMap(({ log, sources, machine }) =>
-    log.writers.map((writer) => ({ sources, writer, machine: log.writers.length === 1 ? machine : '' })),
+  const writers = joined.flatMap((logs) =>
+    logs.log.writers.map((writer) => ({ sources: logs.sources, writer, machine: machineOfWriter(logs, writer) })),
   );
   const nodeEvents = joined.flatMap(({ log }, index) =>
     log.events.map((event) => resolveEvent(event, index, names, writers)),
@@ -103,10 +101,8 @@ export function assembleIncident(
   const machines = sharedMachines(writers);
   const nodes = writers.map(({ sources, writer, machine }, node): NodeLog => {
     const offset = offsets[node] as ClockOffset;
-    const { firstMs, nowMs, forward, backward } = writer.clock;
+    const { firstMs: first, nowMs: last } = writer.clock;
     const colocated = machines.get(machine) ?? [];
-    const isReversed = backward > forward;
-    const [first, last] = isReversed ? [nowMs, firstMs] : [firstMs, nowMs];
     return {
       name: names.names[node] as string,
       host: colocated[0] ?? node,
@@ -115,7 +111,6 @@ export function assembleIncident(
       sources,
       writer,
       offset,
-      isReversed,
       firstMs: first === undefined ? undefined : first - offset.offsetMs,
       lastMs: last === undefined ? undefined : last - offset.offsetMs,
       hasStart: starts[node] !== undefined,
@@ -192,7 +187,6 @@ function mergeEvents(nodeEvents: readonly ResolvedEvent[], nodes: readonly NodeL
   });
   const lists = nodes.map((): IncidentEvent[] => []);
   for (const event of orderAfterElection(events)) lists[event.node]?.push(event);
-  for (const [node, list] of lists.entries()) if (nodes[node]?.isReversed === true) list.reverse();
   // The sort is stable, so simultaneous events from one log keep their order.
   return lists.flatMap(inLineOrder).sort((a, b) => a.timeMs - b.timeMs);
 }

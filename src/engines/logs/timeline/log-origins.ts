@@ -121,6 +121,8 @@ const PER_PROCESS_SUFFIX = /\.[^.]+\.\d{4}-\d\d-\d\dT[\d_Z+-]+\.\d+(?=\.log)/;
 
 export function stemOf(path: string): string {
   const file = fileNameOf(path);
-  const stem = file.replace(PER_PROCESS_SUFFIX, '').replace(/(?<=\.log)[-.]\d{4}-?\d\d-?\d\d.*$/i, '');
-  return stem.replace(/(\.(log|txt|out|err|md|gz|jsonl?|current|\d+))+$/i, '') || file;
+  const stem = file
+    .replace(PER_PROCESS_SUFFIX, '')
+    .replace(/(?<=\.log)(?:[-.]\d{4}-?\d\d-?\d\d.*|(?:\.[a-z]\w*)+\.(?:out|txt))$/i, '');
+  return stem.replace(/(\.(log|txt|out|err|md|gz|jsonl?|ndjson|[ct]sv|current|\d+))+$/i, '') || file;
 }

@@ -1,6 +1,6 @@
 /** Corrects the times of whole logs before they are grouped into nodes. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { SourceLog } from '../read-log.ts';
+import type { SourceLog } from '../source-log.ts';
 import { TIMESTAMPED_SHARE_MIN } from '../thresholds.ts';
 import { fileNameOf } from './log-origins.ts';
 import { type NodeClock, newNodeClock, shiftClock } from './node-clock.ts';

@@ -5,7 +5,7 @@
  */
 
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { JoinedLog, NodeLogs } from './node-logs.ts';
+import { type JoinedLog, machineOfWriter, type NodeLogs } from './node-logs.ts';
 import { findUnclaimedName } from './unclaimed-name.ts';
 
 export interface NodeNames {
@@ -44,11 +44,17 @@ export function nameNodes(nodeLogs: readonly NodeLogs[]): NodeNames {
   const firstNodeOfLog = nodeLogs.map(() => 0);
   const nodeByName = new Map<string, number>();
   const claims = new Map<string, number[]>();
+  const logsByWriter = groupBy(
+    logs.flatMap(({ writers }) => writers),
+    ({ name }) => name,
+  );
   for (const [index, { name: nameOfLog, log }] of nodeLogs.entries()) {
     firstNodeOfLog[index] = names.length;
     for (const { name, ownNames } of log.writers) {
       const node = names.length;
-      names.push(name === '' ? ((UNNAMED.test(nameOfLog) ? ownNameIn(ownNames) : undefined) ?? nameOfLog) : name);
+      // Several programs on one host may each log its name, and then their files tell them apart.
+      const isUnnamed = name === '' || (log.writers.length === 1 && (logsByWriter.get(name)?.length ?? 0) > 1);
+      names.push(isUnnamed ? ((UNNAMED.test(nameOfLog) ? ownNameIn(ownNames) : undefined) ?? nameOfLog) : name);
       for (const own of new Set([...ownNames].map(normalizeName))) claims.set(own, [...(claims.get(own) ?? []), node]);
     }
   }
@@ -122,7 +128,9 @@ function isIdOrAddress(name: string): boolean {
 
 /** A server that logs only its port has the host of another server on its machine, such as its Sentinel. */
 function shareHosts(nodeLogs: readonly NodeLogs[], nodeByName: Map<string, number>): void {
-  const servers = nodeLogs.flatMap(({ machine, log }) => log.writers.map(({ ownNames }) => ({ machine, ownNames })));
+  const servers = nodeLogs.flatMap((logs) =>
+    logs.log.writers.map((writer) => ({ machine: machineOfWriter(logs, writer), ownNames: writer.ownNames })),
+  );
   const addresses = groupBy(
     [...nodeByName].filter(([name]) => hostOf(name) !== name),
     ([, node]) => servers[node]?.machine,

@@ -6,8 +6,7 @@
  */
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { LogFormat } from '../log-format.ts';
-import type { LogWriter, SourceLog } from '../read-log.ts';
-import { TIMESTAMPED_SHARE_MIN } from '../thresholds.ts';
+import type { LogWriter, SourceLog } from '../source-log.ts';
 import { type Origin, originsOf, stemOf } from './log-origins.ts';
 import { folderOf, isCrashReport, UNDATED_MS } from './log-times.ts';
 import { joinClocks } from './node-clock.ts';
@@ -62,6 +61,11 @@ export function joinNodeLogs(
     })
     .sort((a, b) => (a.sources[0] as number) - (b.sources[0] as number));
   return withUniqueNames(named);
+}
+
+/** In a log of several writers, the containers of a pod share a machine, as in `redis-0/sentinel`. */
+export function machineOfWriter({ log, machine }: NodeLogs, { name }: LogWriter): string {
+  return log.writers.length === 1 ? machine : name.slice(0, Math.max(0, name.indexOf('/')));
 }
 
 interface Member extends Origin {
@@ -127,9 +131,9 @@ function withUniqueNames(nodes: readonly NodeLogs[]): readonly NodeLogs[] {
   });
 }
 
-/** Folders also contain configuration files and notes. A log has timestamps or recognized messages. */
-function isLog({ lines, timestamped, recognized }: SourceLog): boolean {
-  return recognized > 0 || timestamped > lines * TIMESTAMPED_SHARE_MIN;
+/** Folders also contain configuration files and notes. A log has a timestamp, a known message, or an error. */
+function isLog({ timestamped, recognized, levels }: SourceLog): boolean {
+  return recognized + timestamped + levels.errors > 0;
 }
 
 /**
@@ -141,12 +145,11 @@ function isSameServer(one: Member, other: Member): boolean {
   const { system: a } = one;
   const { system: b } = other;
   const writers = [...one.log.writers, ...other.log.writers];
-  if (writers.length !== 2 || writers.some((writer) => isReversed(writer) || writer.clock.firstMs === undefined))
-    return false;
+  if (writers.length !== 2 || writers.some((writer) => writer.clock.firstMs === undefined)) return false;
   // The kubelet names files after the restart count, and rotation adds a date.
   const [number, otherNumber] = [one, other].map(({ log }) =>
     stemOf(log.name)
-      .replace(/^\d+$|[\da-f]{64}$|\d{4}-?\d\d-?\d\d.*/, '')
+      .replace(/^\d+$|[\da-f]{64}$|(?<!\d)(?:19|20)\d\d-?(?:0[1-9]|1[0-2])-?[0-3]\d.*/, '')
       .replaceAll(/\D/g, ''),
   );
   if (a === undefined || b === undefined) return number === otherNumber || number === '' || otherNumber === '';
@@ -173,8 +176,12 @@ function gapMs({ writers: [one] }: SourceLog, { writers: [other] }: SourceLog): 
 /** The smallest difference between two time zones. */
 const ZONE_MS = 30 * 60_000;
 
-function isReversed({ clock: { forward, backward } }: LogWriter): boolean {
-  return backward > forward;
+/** A sidecar keeps logging while the server is down, so only logs with known messages show that the node was running. */
+export function showingActivity<Writer extends Pick<LogWriter, 'systems' | 'clock'>>(
+  writers: readonly Writer[],
+): readonly Writer[] {
+  const known = writers.filter((writer) => writer.systems.size > 0 && writer.clock.firstMs !== undefined);
+  return known.length > 0 ? known : writers;
 }
 
 function joinLogs(logs: readonly SourceLog[]): JoinedLog {
@@ -186,12 +193,10 @@ function joinLogs(logs: readonly SourceLog[]): JoinedLog {
     systems.set(system, (systems.get(system) ?? 0) + lines);
   const ownNames = new Set(writers.flatMap((writer) => [...writer.ownNames]));
   const events = logs.flatMap((log) => withMonotonicTimes(log.events)).sort((a, b) => a.atMs - b.atMs);
-  // A sidecar keeps logging while the server is down, so only logs with known messages show that the node was running.
-  const known = writers.filter((writer) => writer.systems.size > 0 && writer.clock.firstMs !== undefined);
-  const clock = joinClocks((known.length > 0 ? known : writers).map((writer) => writer.clock));
+  const clock = joinClocks(showingActivity(writers).map((writer) => writer.clock));
   return {
     name: first.name,
-    writers: [{ name: '', ownNames, systems, clock }],
+    writers: [{ ...(writers[0] as LogWriter), name: '', ownNames, systems, clock }],
     events: withoutDuplicates(events.map(({ event }) => event)),
     aliases: logs.flatMap(({ aliases }) => aliases),
   };

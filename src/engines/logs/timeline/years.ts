@@ -3,7 +3,7 @@
  * kept.
  */
 import { nearestYear } from '../../../kernel/calendar.ts';
-import type { SourceLog } from '../read-log.ts';
+import type { SourceLog } from '../source-log.ts';
 import { shiftLog } from './log-times.ts';
 
 export function withYears(logs: readonly SourceLog[]): readonly SourceLog[] {

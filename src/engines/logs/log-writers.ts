@@ -1,0 +1,128 @@
+/** Assigns each line of a log to its writer: the one that a collector names, or else that of the current section. */
+import { groupBy } from '../../kernel/group-by.ts';
+import { messageOf } from './lines/line-head.ts';
+import { Sections } from './lines/section.ts';
+import { WRITER_MASK } from './query/line-index.ts';
+import type { DecodedLine } from './records/line-decoder.ts';
+import { RecordBoundary } from './records/record-boundary.ts';
+import type { LogWriter } from './source-log.ts';
+import type { StringPool } from './string-pool.ts';
+import { newNodeClock } from './timeline/node-clock.ts';
+
+export interface MutableWriter extends LogWriter {
+  name: string;
+  readonly number: number;
+  readonly ownNames: Set<string>;
+  readonly systems: Map<string, number>;
+  lastLine: number;
+  /** The time of its last line, for `OrderCheck`. */
+  orderMs: number;
+  readonly boundary: RecordBoundary;
+}
+
+/** The last number that the index can store collects all further writers. */
+export const WRITERS_MAX = WRITER_MASK;
+const OTHERS = 'further sources';
+
+export class Writers {
+  /** The number of writers and of their own names. */
+  names = 0;
+  private readonly strings: StringPool;
+  private readonly onOverflow: () => void;
+  private readonly byName = new Map<string, MutableWriter>();
+  private readonly sections = new Sections();
+  private current: MutableWriter | undefined;
+
+  constructor(strings: StringPool, onOverflow: () => void) {
+    this.strings = strings;
+    this.onOverflow = onOverflow;
+  }
+
+  writerOf({ head, kind }: DecodedLine, line: number): MutableWriter {
+    const { sections } = this;
+    if (head.writer !== '') return this.named(head.writer);
+    if (kind.shape.isHeading) sections.read(messageOf(head), line);
+    const { name } = sections;
+    const hasTimestamp = head.hasTimestamp || head.hasCollectorTime;
+    // A blank line or continuation line does not create a new writer.
+    if (!hasTimestamp && name === '' && this.current !== undefined && !this.byName.has('')) return this.current;
+    const writer = this.named(name);
+    if (!hasTimestamp) return writer;
+    sections.readTime((head.hasTimestamp ? head.timestamp : head.collectorTime).ms, writer.clock.nowMs, line);
+    return sections.name === name ? writer : this.named(sections.name);
+  }
+
+  addOwnName({ ownNames }: MutableWriter, name: string): void {
+    if (ownNames.has(name)) return;
+    ownNames.add(this.strings.intern(name));
+    this.names++;
+  }
+
+  finish(): readonly LogWriter[] {
+    const writers = [...this.byName.values()];
+    const names = shortNames(writers.map(({ name }) => name));
+    return writers.map(({ ownNames, systems, clock, lastLine }, index) => ({
+      name: names[index] as string,
+      ownNames,
+      systems,
+      clock,
+      lastLine,
+    }));
+  }
+
+  private named(name: string): MutableWriter {
+    // Usually the same writer as on the previous line.
+    if (this.current?.name !== name) this.current = this.byName.get(name) ?? this.create(name);
+    return this.current;
+  }
+
+  private create(borrowed: string): MutableWriter {
+    const { byName } = this;
+    if (byName.size >= WRITERS_MAX && borrowed !== OTHERS) {
+      this.onOverflow();
+      return this.named(OTHERS);
+    }
+    const name = this.strings.intern(borrowed);
+    const unnamed = byName.get('');
+    // Only headings preceded the first named writer, so reuse the unnamed entry.
+    const isReused = unnamed !== undefined && byName.size === 1 && unnamed.clock.firstMs === undefined;
+    if (isReused) byName.clear();
+    const writer = isReused ? Object.assign(unnamed, { name }) : newWriter(name, byName.size);
+    byName.set(name, writer);
+    this.names++;
+    return writer;
+  }
+}
+
+function newWriter(name: string, number: number): MutableWriter {
+  return {
+    name,
+    number,
+    ownNames: new Set(),
+    systems: new Map(),
+    clock: newNodeClock(),
+    lastLine: 0,
+    orderMs: Number.NaN,
+    boundary: new RecordBoundary(),
+  };
+}
+
+/** Strips common path segments, extensions and a pod's only container: `pod/node1/server` and `node1.log` are `node1`. */
+function shortNames(names: readonly string[]): readonly string[] {
+  const podOf = (name: string): string | undefined => /^pod\/([^/]+)\/[^/]+$/.exec(name)?.[1];
+  const containers = groupBy(names, podOf);
+  const paths = names.map((name) => {
+    const pod = podOf(name);
+    if (pod !== undefined) return [containers.get(pod)?.length === 1 ? pod : name.slice('pod/'.length)];
+    return name
+      .replace(/^pod\//, '')
+      .replace(/\.(?:log|txt|out)$/i, '')
+      .split(/[\\/]/);
+  });
+  const isCommon = (index: number): boolean =>
+    paths.length > 1 && paths.every((path) => path.length > 1 && path.at(index) === paths[0]?.at(index));
+  while (isCommon(0)) for (const path of paths) path.shift();
+  while (isCommon(-1)) for (const path of paths) path.pop();
+  // A stream may be named after its container and then its pod.
+  return paths.map((path) => path.filter((part, index) => !`${path[index + 1]}-`.startsWith(`${part}-`)).join('/'));
+}

@@ -1,0 +1,76 @@
+/** Looks at the beginning of a file, to find its layout or the reason not to read it. */
+import { isDated } from '../../src/engines/logs/containers/container.ts';
+import { findLayout } from '../../src/engines/logs/lines/find-layout.ts';
+import type { LogFile } from '../../src/engines/logs/log-parts.ts';
+import { maskCredentials } from '../../src/engines/logs/records/credentials.ts';
+import { flatten, parseObject, textOf } from '../../src/engines/logs/records/fields.ts';
+import { hasLocalDate } from '../../src/engines/logs/records/local-date.ts';
+import type { AssignedRoles } from '../../src/engines/logs/records/roles.ts';
+import type { TextFile, TextFiles } from '../../src/kernel/call-services.ts';
+import { attempt, fail, renderReceived } from '../../src/kernel/failure.ts';
+import { arg, text } from '../../src/kernel/text.ts';
+import { describeBinary } from './file-kind.ts';
+import type { UnreadFile } from './open-logs.ts';
+
+export const EMPTY = 'empty';
+
+type Inspection = { readonly file: LogFile; readonly start: string } | { readonly unread: UnreadFile };
+
+export function inspectFile(
+  { name, path }: Omit<LogFile, 'layout'>,
+  files: TextFiles,
+  roles: AssignedRoles | undefined,
+): Inspection {
+  const inspected = attempt(() =>
+    files.read(path, (file): Inspection => {
+      const start = firstChunkOf(file);
+      const reason = start === undefined ? EMPTY : describeBinary(start);
+      if (reason !== undefined) return { unread: { name, reason, mayHoldLog: reason !== EMPTY } };
+      const { layout, lines } = findLayout(file.chunks, roles);
+      const { container } = layout;
+      if (container?.kind === 'table' && lines.length === 0)
+        return { unread: { name, reason: EMPTY, mayHoldLog: false } };
+      if (container?.kind === 'table') checkTime(name, container.columns, lines, roles);
+      return { file: { name, path, layout }, start: start ?? '' };
+    }),
+  );
+  if (inspected.ok) return inspected.value;
+  return { unread: { name, reason: inspected.failure.message, mayHoldLog: true, failure: inspected.failure } };
+}
+
+/** Returns undefined for a blank file. */
+function firstChunkOf({ chunks }: TextFile): string | undefined {
+  for (const chunk of chunks) if (/[^\s\0]/.test(chunk)) return chunk;
+  return undefined;
+}
+
+const COLUMNS_MAX = 30;
+const VALUE_LENGTH_MAX = 40;
+
+function checkTime(
+  name: string,
+  columns: readonly string[],
+  lines: readonly string[],
+  roles: AssignedRoles | undefined,
+): void {
+  const rows = lines.map((line) => parseObject(maskCredentials(line)) ?? {});
+  if (rows.some((row) => isDated(row, roles)) || /\(\?<time>/.test(roles?.pattern?.source ?? '')) return;
+  const first = flatten(rows[0] ?? {});
+  const shown = columns.slice(0, COLUMNS_MAX);
+  const withValues = shown.map(
+    (column) => `${column}=${JSON.stringify(textOf(first.get(column))?.slice(0, VALUE_LENGTH_MAX) ?? '')}`,
+  );
+  const candidate = shown.find((column) => /\d:\d\d|^\d{10}/.test(textOf(first.get(column)) ?? '')) ?? shown[0];
+  const ambiguous = shown.find(
+    (column) => hasLocalDate(textOf(first.get(column)) ?? '') && roles?.dateOrder === undefined,
+  );
+  fail('file/unreadable', {
+    message: `a table without a readable time, whose columns are ${shown.join(', ')}${columns.length > shown.length ? ', …' : ''}`,
+    received: `${renderReceived(name)}, with the first row ${withValues.join(', ')}`,
+    expected: 'a column with a date and a time to the second, such as 2027-01-04T15:44:52Z, or with a Unix time',
+    nextStep:
+      ambiguous === undefined
+        ? text`Export the time in that form. If a column has it, name it: ${arg('roles', { time: candidate })}`
+        : text`Say whether the month comes first (mdy) or the day (dmy): ${arg('roles', { time: `${ambiguous}:mdy` })}`,
+  });
+}

@@ -1,0 +1,64 @@
+/** Tells the caller which field gave each role, and which roles were not found. */
+import { ROLES, type Role } from '../../src/engines/logs/records/field-names.ts';
+import { FROM_PATTERN } from '../../src/engines/logs/records/line-fields.ts';
+import type { SourceLog } from '../../src/engines/logs/source-log.ts';
+import { type Additions, minor } from '../../src/kernel/answer.ts';
+import { formatList } from '../../src/kernel/format.ts';
+import { arg, text } from '../../src/kernel/text.ts';
+import { assignedRolesOf } from './assigned-roles.ts';
+import { shorten } from './query/line-text.ts';
+import type { LogRequest } from './schema.ts';
+
+type Origins = SourceLog['origins'];
+
+export function mergeOrigins(logs: readonly SourceLog[]): Origins {
+  return new Map(
+    ROLES.map((role) => [role, new Set(logs.flatMap(({ origins }) => [...(origins.get(role) ?? [])]))] as const).filter(
+      ([, fields]) => fields.size > 0,
+    ),
+  );
+}
+
+const NONE = '(none)';
+const FIELDS_MAX = 4;
+const NAME_LENGTH_MAX = 60;
+/** Most logs have no requests, so the absence of the other roles says nothing. */
+const EXPECTED: readonly Role[] = ['time', 'service', 'level', 'trace'];
+
+export function rolesField(origins: Origins, sources: number): Record<string, string> {
+  const fallbacks: Partial<Record<Role, string>> = { source: '(file)', ...(sources > 1 && { service: '(source)' }) };
+  const entries = ROLES.flatMap((role) => {
+    const fields = [...(origins.get(role) ?? [])].map((name) => shorten(name, NAME_LENGTH_MAX));
+    const listed = [...fields.slice(0, FIELDS_MAX), ...(fields.length > FIELDS_MAX ? ['…'] : [])].join(', ');
+    const value = listed || (fallbacks[role] ?? (EXPECTED.includes(role) ? NONE : undefined));
+    return value === undefined ? [] : [[role, value] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+export function missingRoles(origins: Origins, sources: number): readonly Role[] {
+  const roles = rolesField(origins, sources);
+  return EXPECTED.filter((role) => role !== 'time' && roles[role] === NONE);
+}
+
+export function roleNotes(input: LogRequest, origins: Origins, sources: number): Additions {
+  const missing = missingRoles(origins, sources);
+  const note = text`No ${formatList(missing, 'or')} was found in the lines; ${arg('roles')} assigns a field or a pattern.`;
+  return { conditions: unusedRoleNotes(input, origins), details: missing.length === 0 ? [] : [minor(note)] };
+}
+
+export function unusedRoleNotes(input: LogRequest, origins: Origins): NonNullable<Additions['conditions']> {
+  const { fields = {}, pattern } = assignedRolesOf(input) ?? {};
+  const hasOrigin = (role: Role, origin: string): boolean => origins.get(role)?.has(origin) === true;
+  const unused = (Object.entries(fields) as [Role, string][]).filter(
+    ([role, key]) => !hasOrigin(role, key) && !hasOrigin(role, FROM_PATTERN),
+  );
+  const groups = ROLES.filter((role) => pattern?.source.includes(`(?<${role}>`));
+  const isUnmatched = groups.length > 0 && !groups.some((role) => hasOrigin(role, FROM_PATTERN));
+  return [
+    ...unused.map(
+      ([role]) => text`${arg(`roles.${role}`)} had no effect, because no line has a usable value in that field.`,
+    ),
+    isUnmatched ? text`${arg('roles.pattern')} had no effect, because it matches no line.` : '',
+  ];
+}

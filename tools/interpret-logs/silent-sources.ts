@@ -1,0 +1,67 @@
+/** Reports the sources that logged nothing, or nothing with a timestamp. A container that cannot start has such a log. */
+import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
+import { fileNameOf, stemOf } from '../../src/engines/logs/timeline/log-origins.ts';
+import type { Additions } from '../../src/kernel/answer.ts';
+import { formatList } from '../../src/kernel/format.ts';
+import { quote, text } from '../../src/kernel/text.ts';
+import { commonFolder } from './bundle-files.ts';
+import type { Quotes } from './excerpts.ts';
+import { EMPTY } from './inspect-file.ts';
+import type { LogLocation, ParsedLogs } from './log-sources.ts';
+import { shorten } from './query/line-text.ts';
+
+export interface SilentSource {
+  readonly name: string;
+  /** The last line of a source without timestamps; undefined if it is empty. */
+  readonly last?: LogLocation;
+}
+
+export function silentSourcesOf(parsed: ParsedLogs, { writers: nodes }: Incident): readonly SilentSource[] {
+  // Without a dated log, there is no period in which the others were silent.
+  if (nodes.every(({ firstMs }) => firstMs === undefined)) return [];
+  const nameOf = createNamer(parsed);
+  const writers = parsed.logs.flatMap((log, source) =>
+    log.writers
+      .filter(({ clock, systems }) => clock.firstMs === undefined && systems.size === 0)
+      .map(({ name, lastLine }) => ({
+        name: name || nameOf(log.name),
+        ...(lastLine > 0 && { last: { source, line: lastLine } }),
+      })),
+  );
+  return [...emptyLogsOf(parsed).map((name) => ({ name })), ...writers];
+}
+
+/** Returns the names of the logs without a line. The empty file of a rotated log is no source of its own. */
+export function emptyLogsOf(parsed: ParsedLogs): readonly string[] {
+  const empty = new Set(parsed.unread.filter(({ reason }) => reason === EMPTY).map(({ name }) => name));
+  const nameOf = createNamer(parsed);
+  return parsed.logs.filter(({ name, lines }) => lines === 0 && empty.has(name)).map(({ name }) => nameOf(name));
+}
+
+/** Such a log is no node, so it is named after its path below the common folder. */
+function createNamer({ logs }: ParsedLogs): (path: string) => string {
+  const folder = commonFolder(logs.map(({ name }) => name));
+  return (path) => path.slice(folder.length, path.length - fileNameOf(path).length) + stemOf(path);
+}
+
+const NAMED_MAX = 4;
+const QUOTED_LENGTH_MAX = 120;
+
+export function silentSourceNotes(sources: readonly SilentSource[], quotes: Quotes): Additions {
+  const empty = sources.filter(({ last }) => last === undefined);
+  const undated = sources.filter(({ last }) => last !== undefined);
+  const last = undated[0]?.last;
+  const ending =
+    last && text`; ${quotes.placeOf(last)} ends with ${quote(shorten(quotes.messageOf(last), QUOTED_LENGTH_MAX))}`;
+  return {
+    conditions: [
+      empty.length === 0 ? '' : `Nothing was logged by ${namesOf(empty)}.`,
+      ending && text`No line of ${namesOf(undated)} has a timestamp${ending}.`,
+    ],
+  };
+}
+
+function namesOf(sources: readonly SilentSource[]): string {
+  const names = sources.slice(0, NAMED_MAX).map(({ name }) => shorten(name, QUOTED_LENGTH_MAX));
+  return formatList(sources.length > NAMED_MAX ? [...names, `${sources.length - NAMED_MAX} more`] : names);
+}

@@ -1,0 +1,38 @@
+/** The tables that a SQL query reads. */
+
+const COLUMNS = {
+  time: 'TEXT',
+  source: 'TEXT',
+  service: 'TEXT',
+  // A caller may write a level in capitals.
+  level: 'TEXT COLLATE NOCASE',
+  message: 'TEXT',
+  continuation: 'TEXT',
+  cause: 'TEXT',
+  template: 'TEXT',
+  trace: 'TEXT',
+  status: 'INTEGER',
+  duration_ms: 'REAL',
+  route: 'TEXT',
+  fields: 'TEXT',
+  file: 'TEXT',
+  line: 'INTEGER',
+} as const;
+
+/** One row for each source, also for one that logged nothing. */
+const SOURCE_COLUMNS = { source: 'TEXT', service: 'TEXT', records: 'INTEGER', first: 'TEXT', last: 'TEXT' } as const;
+
+export const TABLES = { logs: COLUMNS, sources: SOURCE_COLUMNS } as const;
+
+export const COLUMN_NAMES = Object.keys(COLUMNS);
+
+export const SQL_EXAMPLES = [
+  "SELECT service, cause, min(time), count(*) FROM logs WHERE level='error' GROUP BY 1,2",
+  "SELECT route, fields->>'$.version', avg(status>=500) FROM logs GROUP BY 1,2",
+] as const;
+
+export function describeTables(): string {
+  return Object.entries(TABLES)
+    .map(([name, columns]) => `${name}(${Object.keys(columns).join(', ')})`)
+    .join(' or ');
+}
