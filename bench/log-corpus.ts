@@ -5,6 +5,8 @@
  */
 import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createShapeCache } from '../src/engines/logs/patterns/shape-cache.ts';
+import { LineDecoder } from '../src/engines/logs/records/line-decoder.ts';
 import { formatTimestamp } from '../src/kernel/calendar.ts';
 import { createPrng } from '../src/kernel/prng.ts';
 
@@ -17,7 +19,7 @@ export interface GeneratedLog {
 const EVENT = /^ {4}|^$/;
 const TIME_OF_DAY = /\d\d:\d\d:\d\d/;
 /** Matches numbers that are not part of a time or date. */
-const NUMBER = /(?<![\d:.-])\d{2,6}(?![\d:.-])/g;
+const NUMBER = /(?<![\d:.+-])\d{2,6}(?![\d:.-])/g;
 
 export function generateLogs(folder: string, linesEach: number): readonly GeneratedLog[] {
   const samplesOf = (system: string): string => join(folder, system, 'testdata', 'log.txt');
@@ -45,16 +47,27 @@ const ROUTINE_MESSAGES = [
 
 function linesFrom(messages: readonly string[], count: number, seed: number): readonly string[] {
   const prng = createPrng(seed);
-  return Array.from({ length: count }, (_, index) => {
-    const message = messages[prng.nextInt(messages.length)] ?? '';
-    const stamp = TIME_OF_DAY.exec(message);
-    if (stamp === null) return message;
-    const end = stamp.index + stamp[0].length;
-    const isRoutine = prng.nextFloat() < ROUTINE_SHARE;
-    const body = isRoutine ? ` INFO ${ROUTINE_MESSAGES[prng.nextInt(ROUTINE_MESSAGES.length)]}` : message.slice(end);
-    const rest = body.replaceAll(NUMBER, (digits) => digits.replace(/.$/, String(prng.nextInt(10))));
-    return message.slice(0, stamp.index) + timeOfDay(Math.floor(index / 20)) + rest;
-  });
+  // The samples are from different days, and a log whose days are shuffled would be sorted first.
+  const decoder = new LineDecoder(createShapeCache([]));
+  const dayOf = (message: string): number => {
+    const { head } = decoder.decode(message.replace(TIME_OF_DAY, '12:00:00'), {});
+    return Math.floor(
+      (head.hasCollectorTime ? head.collectorTime.ms : head.hasTimestamp ? head.timestamp.ms : 0) / 1000,
+    );
+  };
+  const days = new Map(messages.map((message) => [message, dayOf(message)]));
+  const drawn = Array.from({ length: count }, () => messages[prng.nextInt(messages.length)] ?? '');
+  return drawn
+    .sort((a, b) => (days.get(a) as number) - (days.get(b) as number))
+    .map((message, index) => {
+      const stamp = TIME_OF_DAY.exec(message);
+      if (stamp === null) return message;
+      const end = stamp.index + stamp[0].length;
+      const isRoutine = prng.nextFloat() < ROUTINE_SHARE;
+      const body = isRoutine ? ` INFO ${ROUTINE_MESSAGES[prng.nextInt(ROUTINE_MESSAGES.length)]}` : message.slice(end);
+      const rest = body.replaceAll(NUMBER, (digits) => digits.replace(/.$/, String(prng.nextInt(10))));
+      return message.slice(0, stamp.index) + timeOfDay(Math.floor(index / 20)) + rest;
+    });
 }
 
 function timeOfDay(seconds: number): string {

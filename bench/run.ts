@@ -2,6 +2,7 @@
  * npm run bench [-- TOPIC…] [--json]
  * npm run bench -- model-checking [--rows=ROW,ROW…]
  * npm run bench -- specifications [--models=FOLDER]
+ * npm run bench -- fleet-logs [--day=FOLDER --tenth=FOLDER]
  * npm run bench -- known-bugs [--rows=BUG,BUG…] [--seeds=COUNT]
  * npm run bench -- test [--baseline=OTHER/dist/quorate.mjs] [--seconds=SECONDS]
  * npm run bench -- test-bugs [--seed=SEED] [--schedules=COUNT] [--seconds=SECONDS]

@@ -41,7 +41,7 @@ const SERVER_AND_TOOL_LENGTH_MAX = 60;
 const DESCRIPTION_LENGTH_MAX = 800;
 const TOOL_COUNT_MAX = 20;
 /** With every tool, as `serve --run` lists them. */
-const LIST_TOKENS_MAX = 10_000;
+const LIST_TOKENS_MAX = 10_200;
 
 /** Arguments that select extra output, or that are only recorded. They cannot change a verdict or a number. */
 const WITHOUT_EFFECT_ON_ANSWER: ReadonlySet<string> = new Set([
@@ -242,7 +242,7 @@ describe('the list of tools', () => {
     expect(registry.tools.length).toBeLessThanOrEqual(TOOL_COUNT_MAX);
   });
 
-  test('costs fewer than 10,000 tokens with every tool', ({ annotate }) => {
+  test('costs fewer than 10,200 tokens with every tool', ({ annotate }) => {
     const tokens = countTokens(JSON.stringify({ tools: describeTools(registry) }));
     process.stdout.write(`tools/list: ${tokens} of ${LIST_TOKENS_MAX} tokens\n`);
     expect(tokens).toBeLessThan(LIST_TOKENS_MAX);

@@ -67,7 +67,9 @@ function flattenJson(line: string): string {
 const timestamp = emptyTimestamp();
 
 function textOfValue(value: unknown): string {
-  return Array.isArray(value) ? value.filter((item) => typeof item !== 'object').join(',') : String(value ?? '');
+  return Array.isArray(value)
+    ? value.filter((item) => typeof item !== 'object').join(',')
+    : `${(value as string | number | boolean | undefined) ?? ''}`;
 }
 
 function clip(text: string, length: number): string {

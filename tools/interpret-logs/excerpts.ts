@@ -10,8 +10,8 @@ import type { SourceLog } from '../../src/engines/logs/source-log.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import { condenseLine } from './condense-line.ts';
 import type { LogLocation, LogSources } from './log-sources.ts';
+import { shortestSuffixes } from './path-suffixes.ts';
 import { messageIn, shorten } from './query/line-text.ts';
-import { shortestSuffixes } from './query/row-locations.ts';
 
 export interface Citation extends FileLocation {
   readonly excerpt: string;

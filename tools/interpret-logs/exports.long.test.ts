@@ -51,7 +51,7 @@ test('the plain files have the expected records', () => {
     time: '2027-01-04 15:44:53.118',
     source: 'billing-7d9f8b6c5d-q2w4x',
     message: '[billing] charge failed order=1097',
-    continuation: expect.stringMatching(/^Traceback[^]*\n {4}return convert/),
+    continuation: expect.stringMatching(/^Traceback[\s\S]*\n {4}return convert/),
     fields: '{"order":1097}',
     line: 2,
   });

@@ -2,12 +2,9 @@
 
 import { isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
 import { mayBeMixed } from '../../src/engines/logs/certainty.ts';
-import { WRITERS_MAX } from '../../src/engines/logs/log-writers.ts';
-import { type IndexLimit, ROWS_MAX, TEMPLATES_PER_LEVEL_MAX } from '../../src/engines/logs/query/line-index.ts';
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { type Additions, type IgnoredInput, mergeAdditions, minor } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
-import { formatThousands } from '../../src/kernel/format-time.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { arg, listText, text } from '../../src/kernel/text.ts';
@@ -17,6 +14,7 @@ import { EMPTY } from './inspect-file.ts';
 import type { LogSources } from './log-sources.ts';
 import type { UnreadFile } from './open-logs.ts';
 import { ignoredQueryArguments } from './query/query-arguments.ts';
+import { describeExceeded } from './reading-limits.ts';
 import type { LogRequest } from './schema.ts';
 import { formatShortTime } from './times.ts';
 
@@ -66,14 +64,6 @@ function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources): Add
       exceeded.length === 0 ? '' : `A limit was reached: ${exceeded.join('; ')}.`,
     ],
   };
-}
-
-export function describeExceeded(limit: IndexLimit): string {
-  return {
-    lines: `only the first ${formatThousands(ROWS_MAX)} lines are counted and searched`,
-    messages: `beyond ${formatThousands(TEMPLATES_PER_LEVEL_MAX)} distinct messages of one level, the others count as one message`,
-    sources: `beyond ${formatThousands(WRITERS_MAX)} sources in one file, the others count as one source`,
-  }[limit];
 }
 
 const UNREAD_MAX = 30;

@@ -2,8 +2,11 @@
  * Divides the time and memory of a call among its logs. Each log may use a cumulative share, so that a large first log
  * cannot keep the others from being read.
  */
+import { WRITERS_MAX } from '../../src/engines/logs/log-writers.ts';
+import { type IndexLimit, ROWS_MAX, TEMPLATES_PER_LEVEL_MAX } from '../../src/engines/logs/query/line-index.ts';
 import type { ReadStep } from '../../src/engines/logs/read-log.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
+import { formatThousands } from '../../src/kernel/format-time.ts';
 
 /**
  * Maximum number of events and names across all logs. Each takes about 1 kB by the end of the analysis.
@@ -78,4 +81,12 @@ export class ReadingLimits {
       ? 'time limit'
       : undefined;
   }
+}
+
+export function describeExceeded(limit: IndexLimit): string {
+  return {
+    lines: `only the first ${formatThousands(ROWS_MAX)} lines are counted and searched`,
+    messages: `beyond ${formatThousands(TEMPLATES_PER_LEVEL_MAX)} distinct messages of one level, the others count as one message`,
+    sources: `beyond ${formatThousands(WRITERS_MAX)} sources in one file, the others count as one source`,
+  }[limit];
 }

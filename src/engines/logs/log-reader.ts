@@ -16,7 +16,7 @@ import type { LineIndex } from './query/line-index.ts';
 import { ROLES, type Role } from './records/field-names.ts';
 import type { DecodedLine } from './records/line-decoder.ts';
 import { FROM_PATTERN } from './records/line-fields.ts';
-import { originsOf } from './records/origins.ts';
+import { cachedOriginsOf } from './records/origins.ts';
 import type { AssignedRoles } from './records/roles.ts';
 import { OrderCheck } from './records/time-order.ts';
 import type { LogContent } from './source-log.ts';
@@ -120,7 +120,7 @@ export class LogReader {
   }
 
   private addOrigins(line: DecodedLine, layout: LineLayout): void {
-    for (const [role, origin] of originsOf(line, layout))
+    for (const [role, origin] of cachedOriginsOf(line, layout))
       this.origins.set(role, (this.origins.get(role) ?? new Set<string>()).add(this.strings.intern(origin)));
   }
 

@@ -62,7 +62,7 @@ export async function runSelect({ path, sql, offset, limit, cellLengthMax }: Sel
     addFunctions(database);
     database.prepare(`CREATE TEMP VIEW result AS ${sql}`).run();
     database.exec('PRAGMA query_only = ON');
-    const names = database.all("SELECT name FROM pragma_table_info('result')").map(({ name }) => String(name));
+    const names = database.all("SELECT name FROM pragma_table_info('result')").map(({ name }) => name as string);
     if (names.length > COLUMNS_MAX)
       return { error: `the result has ${names.length} columns, and the limit is ${COLUMNS_MAX}` };
     const columns = names.map((name) => (name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX)}…` : name));
@@ -113,7 +113,7 @@ const PAGE_BYTES = 65_536;
 
 interface WasmMemory {
   readonly buffer: ArrayBuffer;
-  grow(pages: number): number;
+  grow: (this: WasmMemory, pages: number) => number;
 }
 
 /** SQLite sorts in memory, and this build ignores its heap limit. The change affects only this thread. */

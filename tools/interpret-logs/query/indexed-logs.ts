@@ -10,11 +10,11 @@ import { stemOf } from '../../../src/engines/logs/timeline/log-origins.ts';
 import { withTimeReserve } from '../../../src/kernel/budget.ts';
 import type { CacheEntry, TextFiles } from '../../../src/kernel/call-services.ts';
 import { failNotALog, mayBeLog } from '../file-kind.ts';
-import { describeExceeded } from '../input-notes.ts';
 import { type LogCache, logCacheOf } from '../log-cache.ts';
 import { isRepeatable, type LogContext, type ParsedLogs, readSources } from '../log-sources.ts';
 import { filesOf, type LogInput } from '../open-logs.ts';
 import type { LogSpan } from '../period.ts';
+import { describeExceeded } from '../reading-limits.ts';
 import { mergeOrigins } from '../roles-report.ts';
 import { emptyLogsOf } from '../silent-sources.ts';
 

@@ -6,6 +6,7 @@ import { fileNameOf } from '../../../src/engines/logs/timeline/log-origins.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import { arg, text } from '../../../src/kernel/text.ts';
+import { suffixesOf } from '../path-suffixes.ts';
 import type { IndexedLog, IndexedLogs } from './indexed-logs.ts';
 
 export function logOfRow({ logs }: IndexedLogs, row: number): IndexedLog {
@@ -44,21 +45,6 @@ function namesOf({ nodes }: IndexedLogs, { writers }: IndexedLog, { name }: LogP
   const file = fileNameOf(name);
   const isInFolder = node !== undefined && name.slice(0, -file.length).includes(node);
   return [...suffixesOf(name), ...(isInFolder ? [`${node}/…/${file}`] : [])];
-}
-
-/** Returns a function that shortens a path to the last segments that no other file has. */
-export function shortestSuffixes(parts: readonly LogPart[]): (path: string) => string {
-  const files = groupBy(
-    parts.flatMap(({ name }) => suffixesOf(name)),
-    (suffix) => suffix,
-  );
-  return (path) => suffixesOf(path).find((suffix) => files.get(suffix)?.length === 1) ?? path;
-}
-
-/** Returns `c.log`, `b/c.log` and `a/b/c.log` for `a/b/c.log`. */
-function suffixesOf(path: string): readonly string[] {
-  const starts = [...path.matchAll(/[\\/]/g)].map(({ index }) => index + 1);
-  return [0, ...starts].map((start) => path.slice(start)).reverse();
 }
 
 const NAMED_MAX = 5;

@@ -70,7 +70,7 @@ test.each([
   ['WITH x AS (SELECT 1) DELETE FROM logs', 'syntax error'],
   ["ATTACH 'other.db' AS other", 'only SELECT is allowed'],
   ['SELECT 1; DROP TABLE logs', 'only one statement is allowed'],
-  ['SELECT nope FROM logs', /no such column: nope[^]*logs\(time, source, service/],
+  ['SELECT nope FROM logs', /no such column: nope[\s\S]*logs\(time, source, service/],
   ["SELECT load_extension('x')", 'no such function'],
   ['SELECT zeroblob(900000000)', 'more than 256 MB'],
 ])('refuses %s', async (sql, message) => {
@@ -171,7 +171,7 @@ test('too many records are refused with a period that fits', async () => {
   ).join('\n');
   const large = { paths: [write({ 'a.log': text })], time_limit_ms: 300_000 };
   await expect(select('SELECT 1', large)).rejects.toThrow(
-    /2,000,001 records, and the table is limited to 2,000,000[^]*since="2026-11-07 15:23:20"/,
+    /2,000,001 records, and the table is limited to 2,000,000[\s\S]*since="2026-11-07 15:23:20"/,
   );
   expect((await select('SELECT count(*) FROM logs', { ...large, since: '2026-11-07 15:23:20' })).rows).toEqual([
     [6001],

@@ -70,8 +70,9 @@ export async function answerSql(input: LogRequest, query: SqlQuery, context: Sql
 const LITERAL_OR_COMMENT = /'[^']*'|"[^"]*"|`[^`]*`|\[[^\]]*\]|--.*|\/\*[\s\S]*?\*\//g;
 
 /** Only gives a clear error. The query cannot do more than read, whatever passes here; see `select.ts`. */
-function statementOf({ sql, limit, offset, ...filters }: SqlQuery): string {
-  const [filter] = Object.keys(filters);
+function statementOf(query: SqlQuery): string {
+  const { sql } = query;
+  const filter = Object.keys(query).find((name) => !['sql', 'limit', 'offset'].includes(name));
   if (filter !== undefined)
     fail('input/conflict', {
       message: `sql and ${filter} are both given`,

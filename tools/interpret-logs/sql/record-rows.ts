@@ -8,8 +8,8 @@ import { rereadRecord } from '../../../src/engines/logs/records/reread.ts';
 import { servicesOf } from '../../../src/engines/logs/records/service.ts';
 import { formatTimestamp } from '../../../src/kernel/calendar.ts';
 import type { SqlValue } from '../../../src/runtime/sql/sqlite.ts';
+import { shortestSuffixes } from '../path-suffixes.ts';
 import type { IndexedLog, IndexedLogs } from '../query/indexed-logs.ts';
-import { shortestSuffixes } from '../query/row-locations.ts';
 
 type Row = readonly SqlValue[];
 
@@ -85,7 +85,8 @@ export function* recordRows(logs: IndexedLogs, period: Period | undefined): Gene
       );
       let at = 0;
       for (const [index, { row, timeMs, node }] of heads.entries()) {
-        const [first, ...following] = lines.slice(at, (at += (records[index] as number[]).length));
+        const [first, ...following] = lines.slice(at, at + (records[index] as number[]).length);
+        at += 1 + following.length;
         if (first === undefined) continue;
         const { source, line } = fileLocationOf(log, row - log.firstRow + 1);
         const file = files.get(source) as string;

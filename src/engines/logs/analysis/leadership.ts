@@ -4,7 +4,7 @@ import { namesLeader } from '../event.ts';
 import { EDGE_MS, TIMESTAMP_RESOLUTION_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import { silencesOf } from './silences.ts';
-import { ANY, around, indexByTimestamp, indexSpans, upTo } from './time-index.ts';
+import { around, indexByTimestamp, upTo } from './time-index.ts';
 
 export interface LeadershipPeriod {
   /** The Raft group, partition or master name; empty if the log has only one. */
@@ -21,7 +21,7 @@ export interface LeadershipPeriod {
 
 /** Returns the periods sorted by start time. */
 export function findLeadershipPeriods(incident: Incident): readonly LeadershipPeriod[] {
-  const { events, untilMs = Number.POSITIVE_INFINITY, meter } = incident;
+  const { events, untilMs = Number.POSITIVE_INFINITY } = incident;
   // A resumed node first logs the leader that it knew before its pause.
   const isStale = (
     { node, timeMs, details }: IncidentEvent,

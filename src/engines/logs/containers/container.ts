@@ -3,23 +3,30 @@
  * keeps the number of the line on which it begins, and blank lines pad the gaps. If a line holds several entries, they
  * take the next free numbers.
  */
+import type { Container, LineLayout, Table } from '../lines/layout.ts';
 import { eachBlock, LINE_LENGTH_MAX, normalizeChunks } from '../lines/lines.ts';
 import { isLine } from '../records/envelope.ts';
 import { flatten, type JsonObject } from '../records/fields.ts';
 import { type AssignedRoles, findRoles } from '../records/roles.ts';
 import { documentEntries, type FileEntry } from './document.ts';
-import { findTable, type Table, type TableState, tableEntries } from './table.ts';
-
-export type Container = Table | { readonly kind: 'document' };
+import { findTable, type TableState, tableEntries } from './table.ts';
 
 const START_LENGTH = 65_536;
 /** A document without a dated entry within this length is not a log. */
 const SEARCHED_LENGTH_MAX = 2 ** 25;
 const SAMPLE_ENTRIES = 300;
 
-/** Returns undefined for lines of text or of JSON. `chunks` is iterated up to two times. */
-export function findContainer(chunks: Iterable<string>, roles: AssignedRoles | undefined): Container | undefined {
-  const start = [...take(normalizeChunks(chunks), START_LENGTH)].join('').slice(0, START_LENGTH);
+export function startOf(chunks: Iterable<string>): string {
+  const first = [...take(chunks, START_LENGTH)].join('').slice(0, START_LENGTH);
+  return [...normalizeChunks([first])].join('');
+}
+
+/** Returns undefined for lines of text or of JSON. `start` is the result of {@link startOf}. */
+export function findContainer(
+  chunks: Iterable<string>,
+  start: string,
+  roles: AssignedRoles | undefined,
+): Container | undefined {
   const content = start.replace(/^(?:\s*(?:```|#|\/\/).*\n){1,5}/, '');
   if (/^\s*\[\s*\{/.test(content)) return { kind: 'document' };
   if (!/^\s*(?:\{\s*"|\[\s*["[])/.test(content)) return findTable(start, roles);
@@ -67,19 +74,13 @@ export function newConversion(): Conversion {
   return { lines: 0, isAtRowEnd: true, damagedLine: undefined };
 }
 
-interface Source {
-  readonly container?: Container | undefined;
-  readonly headingLines?: number | undefined;
-  readonly roles?: AssignedRoles | undefined;
-}
-
 /**
  * Yields blocks of complete lines. While `conversion.isAtRowEnd` holds, the lines of a chunk are yielded before the next
  * chunk is requested, and a later call may resume there.
  */
 export function blocksOf(
   chunks: Iterable<string>,
-  { container, headingLines = 0, roles }: Source,
+  { container, headingLines = 0, roles }: LineLayout,
   isResumed = false,
   conversion = newConversion(),
 ): Iterable<string> {

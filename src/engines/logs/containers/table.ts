@@ -1,26 +1,15 @@
 /** Reads CSV and TSV with a header (RFC 4180), as log consoles and spreadsheets write it. */
+import type { Table } from '../lines/layout.ts';
 import { countLines } from '../lines/lines.ts';
 import { emptyTimestamp } from '../lines/timestamp.ts';
 import { isLine } from '../records/envelope.ts';
 import { candidatesOf } from '../records/field-names.ts';
 import { readTimeValue } from '../records/field-time.ts';
 import { type JsonObject, nest } from '../records/fields.ts';
-import { type DateOrder, findDateOrder, withIsoDate } from '../records/local-date.ts';
+import { findDateOrder, withIsoDate } from '../records/local-date.ts';
 import type { AssignedRoles } from '../records/roles.ts';
 import { numberOrText } from '../records/text-fields.ts';
 import type { FileEntry } from './document.ts';
-
-export interface Table {
-  readonly kind: 'table';
-  readonly delimiter: string;
-  /** Whether a space follows each delimiter. */
-  readonly isSpaced: boolean;
-  readonly columns: readonly string[];
-  /** The lines up to the end of the header. */
-  readonly headerLines: number;
-  /** Undefined if the table has no dates such as 1/4/2027, or does not show how to read them. */
-  readonly dateOrder?: DateOrder | undefined;
-}
 
 const DELIMITERS = [',', '\t', ';', '|'];
 /** A title, or Excel's `sep=;`, may precede the header. */
@@ -34,29 +23,23 @@ const ROW_LENGTH_MAX = 2 ** 22;
 export function findTable(start: string, roles: AssignedRoles | undefined): Table | undefined {
   const assigned = Object.values(roles?.fields ?? {});
   const lines = start.split('\n', TITLE_ROWS_MAX + 1);
-  let best: (Table & { readonly score: number }) | undefined;
+  let best: Table | undefined;
+  let bestScore = 0;
   for (const [index, line] of lines.entries()) {
     // Only a title precedes a header, and never a line of a log.
     if (best === undefined && isLine(line) && index === 0) return undefined;
     for (const delimiter of DELIMITERS.filter((each) => line.includes(each))) {
       const columns = new RowReader(delimiter).read(`${line}\n`, true)[0]?.cells.map((cell) => cell.trim()) ?? [];
       const score = scoreOfHeader(columns, assigned) * Number(index === 0 || !lines.slice(0, index).some(isEntryLine));
-      if (score <= (best?.score ?? 0)) continue;
+      if (score <= bestScore) continue;
       const rest = start.slice(lines.slice(0, index + 1).join('\n').length + 1);
-      if (fitsHeader(new RowReader(delimiter).read(rest, true).slice(0, SAMPLE_ROWS), columns, score))
-        best = {
-          kind: 'table',
-          delimiter,
-          isSpaced: line.includes(`${delimiter} `),
-          columns: withUniqueNames(columns),
-          headerLines: index + 1,
-          score,
-        };
+      if (!fitsHeader(new RowReader(delimiter).read(rest, true).slice(0, SAMPLE_ROWS), columns, score)) continue;
+      const isSpaced = line.includes(`${delimiter} `);
+      best = { kind: 'table', delimiter, isSpaced, columns: withUniqueNames(columns), headerLines: index + 1 };
+      bestScore = score;
     }
   }
-  if (best === undefined) return undefined;
-  const { score, ...table } = best;
-  return { ...table, dateOrder: roles?.dateOrder ?? findDateOrder(start) };
+  return best && { ...best, dateOrder: roles?.dateOrder ?? findDateOrder(start) };
 }
 
 function isEntryLine(line: string): boolean {

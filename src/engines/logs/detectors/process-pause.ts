@@ -9,7 +9,7 @@
 import { findClockJumps } from '../analysis/clock-jumps.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
 import { silencesOf } from '../analysis/silences.ts';
-import { ANY, around, hullOf, indexByTimestamp, indexSpans, largest, type Span } from '../analysis/time-index.ts';
+import { around, hullOf, indexByTimestamp, indexSpans, largest, type Span } from '../analysis/time-index.ts';
 import { isDisruption } from '../event-groups.ts';
 import { EDGE_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';

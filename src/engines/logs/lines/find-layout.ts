@@ -1,5 +1,5 @@
 /** Infers the layout of a file from its beginning, not from its name or from a list of known collectors. */
-import { blocksOf, findContainer } from '../containers/container.ts';
+import { blocksOf, findContainer, startOf } from '../containers/container.ts';
 import { createShapeCache } from '../patterns/shape-cache.ts';
 import { isLine } from '../records/envelope.ts';
 import { parseObject } from '../records/fields.ts';
@@ -23,7 +23,14 @@ export interface FileSample {
 
 /** `chunks` is iterated several times, but only its beginning. */
 export function findLayout(chunks: Iterable<string>, roles?: AssignedRoles): FileSample {
-  const base = { container: findContainer(chunks, roles), roles };
+  const start = startOf(chunks);
+  const first = plainText(start.slice(0, PLAIN_SAMPLE_LENGTH))
+    .split('\n', FIRST_LINES)
+    .filter((line) => line !== '');
+  // A table has a header, and a document a bracket, instead of a first line with a timestamp.
+  if (PLAIN.test(first[0] ?? '') && !/^\s*(?:\{|\[\s*["{[])/.test(start) && isPlain(first))
+    return { layout: { roles }, lines: first };
+  const base = { container: findContainer(chunks, start, roles), roles };
   const lines = firstLines(blocksOf(chunks, base));
   if (lines.length === 0 || isPlain(lines)) return { layout: base, lines };
   const objects = objectsIn(lines);
@@ -34,6 +41,8 @@ export function findLayout(chunks: Iterable<string>, roles?: AssignedRoles): Fil
   const mayHaveCollector = objects === undefined || layout.hasEnvelopes === true;
   return { layout: { ...layout, ignoresCollector: mayHaveCollector && contradictsCollector(lines, layout) }, lines };
 }
+
+const PLAIN_SAMPLE_LENGTH = 8192;
 
 function prefixOf(lines: readonly string[], chunks: Iterable<string>): Pick<LineLayout, 'prefix' | 'headingLines'> {
   const prefix = findPrefix(lines);

@@ -1,5 +1,5 @@
 /** Everything that is needed to decode any one line of a file. It is plain data, so that a server can cache it. */
-import type { Container } from '../containers/container.ts';
+import type { DateOrder } from '../records/local-date.ts';
 import type { AssignedRoles } from '../records/roles.ts';
 import type { FieldPlace } from './json-line.ts';
 
@@ -20,4 +20,18 @@ export interface LineLayout {
   /** The collector's clock contradicts the programs' own timestamps, as after a replay, so it dates no line. */
   readonly ignoresCollector?: boolean | undefined;
   readonly roles?: AssignedRoles | undefined;
+}
+
+export type Container = Table | { readonly kind: 'document' };
+
+export interface Table {
+  readonly kind: 'table';
+  readonly delimiter: string;
+  /** Whether a space follows each delimiter. */
+  readonly isSpaced: boolean;
+  readonly columns: readonly string[];
+  /** The lines up to the end of the header. */
+  readonly headerLines: number;
+  /** Undefined if the table has no dates such as 1/4/2027, or does not show how to read them. */
+  readonly dateOrder?: DateOrder | undefined;
 }

@@ -5,10 +5,9 @@ export type LevelName = 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 /** The severity of a line: 0 below a warning or without a level, 1 for a warning, 2 for an error, 3 if it is fatal. */
 export type Level = 0 | 1 | 2 | 3;
 
-const SEVERITIES: Readonly<Record<LevelName, Level>> = { debug: 0, info: 0, warn: 1, error: 2, fatal: 3 };
-
 export function severityOf(name: LevelName | undefined): Level {
-  return name === undefined ? 0 : SEVERITIES[name];
+  // Every line passes here, and comparisons are faster than a lookup by name.
+  return name === 'warn' ? 1 : name === 'error' ? 2 : name === 'fatal' ? 3 : 0;
 }
 
 const WORDS: Readonly<Record<LevelName, string>> = {
@@ -102,7 +101,7 @@ const NUMBERS: Readonly<Record<string, readonly number[]>> = {
   level: [10, 30, 40, 50, 60],
   severitynumber: [1, 9, 13, 17, 21],
 };
-const ASCENDING = Object.keys(SEVERITIES) as readonly LevelName[];
+const ASCENDING = Object.keys(WORDS) as readonly LevelName[];
 const NUMBER_MAX = 60;
 /** The priorities of syslog and journald. */
 const PRIORITIES: readonly LevelName[] = ['fatal', 'fatal', 'fatal', 'error', 'warn', 'info', 'info', 'debug'];

@@ -94,7 +94,7 @@ export function writerOf(entry: Entry, layout: LineLayout): string {
   const { fields, keys } = entry;
   const key = sourceKeyOf(entry, layout);
   const source = key === undefined ? '' : (textOf(fields.get(key)) ?? '');
-  if (isPodField(key) && keys.container !== undefined) return `pod/${source}/${fields.get(keys.container)}`;
+  if (isPodField(key) && keys.container !== undefined) return `pod/${source}/${textOf(fields.get(keys.container))}`;
   return source === 'localhost' ? '' : source;
 }
 

@@ -44,7 +44,9 @@ export function nest(fields: Iterable<readonly [key: string, value: unknown]>): 
     let parent = root;
     let from = 0;
     for (let dot = key.indexOf('.'); dot > from; dot = key.indexOf('.', from)) {
-      const child = (parent[key.slice(from, dot)] ??= Object.create(null));
+      const name = key.slice(from, dot);
+      parent[name] ??= Object.create(null);
+      const child = parent[name];
       if (!isObject(child)) break;
       parent = child;
       from = dot + 1;

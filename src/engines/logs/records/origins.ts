@@ -1,5 +1,6 @@
 /** Names the field that gave each role of a record, so that a caller can check and correct the reading. */
 import type { LineLayout } from '../lines/layout.ts';
+import type { MessageShape } from '../patterns/shape-cache.ts';
 import { ROLES, type Role } from './field-names.ts';
 import type { DecodedLine } from './line-decoder.ts';
 import { LineFields } from './line-fields.ts';
@@ -9,7 +10,21 @@ import { recordOf } from './record.ts';
 const FROM_TEXT = '(text)';
 const FROM_PREFIX = '(prefix)';
 
-export function originsOf(line: DecodedLine, layout: LineLayout): readonly (readonly [Role, string])[] {
+type Origins = readonly (readonly [Role, string])[];
+
+const BY_SHAPE = new WeakMap<MessageShape, Origins>();
+
+/** The origins of a plain line depend only on its shape. */
+export function cachedOriginsOf(line: DecodedLine, layout: LineLayout): Origins {
+  const { head, kind, envelopes } = line;
+  const isPlain = head.hasTimestamp && head.writer === '' && envelopes.length === 0 && kind.level === kind.shape.level;
+  if (!isPlain || layout.roles !== undefined) return originsOf(line, layout);
+  const origins = BY_SHAPE.get(kind.shape) ?? originsOf(line, layout);
+  BY_SHAPE.set(kind.shape, origins);
+  return origins;
+}
+
+function originsOf(line: DecodedLine, layout: LineLayout): Origins {
   const { head, kind } = line;
   const fields = new LineFields(line, layout);
   const { service, level, trace, status, durationMs, route } = recordOf(line, layout);

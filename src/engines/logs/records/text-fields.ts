@@ -52,7 +52,7 @@ const LABELED_DURATION = new RegExp(
   String.raw`\b(?:took|duration|elapsed|latency|(?:completed|finished|done) in):? +${AMOUNT}`,
   'i',
 );
-const ANY_DURATION = new RegExp(String.raw`[ (]${AMOUNT}`);
+const ANY_DURATION = new RegExp(`[ (]${AMOUNT}`);
 /** `$request_time` of NGINX has three decimals, and is the first such number after the user agent. */
 const REQUEST_SECONDS = /^ \S+ "[^"]*" "[^"]*"(?: \S+)?? (\d+\.\d{3})(?: |$)|\btime: (\d+\.\d+)/;
 const TRACE = /(?:trace|request|correlation)[-_ ]?id\W{1,3}(?=[\w-]*[1-9])([\w-]{8,})|\b(req-[\da-f-]{36})/i;

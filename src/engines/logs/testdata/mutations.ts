@@ -10,8 +10,6 @@ import type { LogFormat } from '../log-format.ts';
 import { diagnose, type Interpretation } from '../diagnose.ts';
 import { createShapeCache } from '../patterns/shape-cache.ts';
 import { LineDecoder } from '../records/line-decoder.ts';
-import { emptyLineHead, readHeadOf } from '../lines/line-head.ts';
-import { emptyTimestamp } from '../lines/timestamp.ts';
 import { readLog } from '../read-log.ts';
 import type { SourceLog } from '../source-log.ts';
 import { assembleIncident } from '../timeline/incident.ts';
