@@ -1,6 +1,8 @@
 /** No answer about a recorded log may state something impossible, for the whole logs or for a random period. */
+
 import { expect, test } from 'vitest';
 import { diagnose, type Interpretation } from '../../src/engines/logs/diagnose.ts';
+import { isMessageRow } from '../../src/engines/logs/digest/rows.ts';
 import { outageRecord } from '../../src/engines/logs/outages/outage-record.ts';
 import { assembleTestIncident, readTestLog } from '../../src/engines/logs/testdata/all-formats.ts';
 import { readRuns } from '../../src/engines/logs/testdata/runs.ts';
@@ -76,7 +78,7 @@ function impossibleStatements({ situation, outages, findings, digest }: Interpre
     check(kind !== 'partition' || isApart, 'cut off from itself', { node, apart });
   }
   for (const { fromMs, untilMs, cause } of findings) check(fromMs <= untilMs, 'a finding ends before it begins', cause);
-  for (const { fromMs, untilMs, count, message } of digest.map(({ head }) => head)) {
+  for (const { fromMs, untilMs, count, message } of digest.filter(isMessageRow).map(({ head }) => head)) {
     check(fromMs <= untilMs && count > 0, 'an empty row', message.text);
     check(
       fromMs === 0 || (fromMs <= period.untilMs + 1 && untilMs >= period.fromMs),

@@ -82,7 +82,7 @@ function loadTruths<Truth>(folder: string): Truth[] {
   return names.sort().map((name) => JSON.parse(readFileSync(join(folder, name), 'utf8')) as Truth);
 }
 
-function recordingsFolder(set: RecordingSet | 'incidents'): string {
+function recordingsFolder(set: RecordingSet | 'incidents' | 'fleets'): string {
   return fileURLToPath(new URL(`testdata/${set}`, import.meta.url));
 }
 
@@ -92,7 +92,7 @@ export function loadRecordings(set: RecordingSet, folder = recordingsFolder(set)
 
 /** The complete logs of a run by file name, such as `n0.log` or `n0/sentinel.log`. */
 export function loadLogs(
-  set: RecordingSet | 'incidents',
+  set: RecordingSet | 'incidents' | 'fleets',
   id: string,
   folder = recordingsFolder(set),
 ): Record<string, string> {

@@ -60,7 +60,7 @@ test('a detailed result that exceeds the size limit keeps its outages', async ()
 test('a brief answer to pasted text quotes the line that states why a start failed', async () => {
   const { summary } = await call({ logs: pasted('postgresql-failed-start'), response_format: 'brief' });
   expect(summary).toMatch(
-    /^[^.]*db:5 logs ".*FATAL: {2}using recovery command file "recovery.conf" is not supported"\. Fix/,
+    /^[^.]*db:5 logs ".*FATAL: using recovery command file "recovery.conf" is not supported"\. Fix/,
   );
 });
 

@@ -39,13 +39,13 @@ interface Diagnosed {
   readonly silent: readonly SilentSource[];
 }
 
-export function diagnosisAnswer(diagnosed: Diagnosed): Answer {
+/** `measured` replaces the conclusion of the diagnosis. */
+export function diagnosisAnswer(diagnosed: Diagnosed, measured: Answer | undefined): Answer {
   const { input, sources, analysis, findings, match } = diagnosed;
   const { situation, outages } = analysis;
   const [first] = findings;
-  const { outcome, ...explanation } = showsNoProblem(first, analysis)
-    ? uneventfulAnswer(first, analysis)
-    : problemAnswer(diagnosed);
+  const { outcome, ...explanation } =
+    measured ?? (showsNoProblem(first, analysis) ? uneventfulAnswer(first, analysis) : problemAnswer(diagnosed));
   // With several outages or a loss, `outages` names the leaders.
   const hasLeadersInOutages = first.outage !== undefined && (outages.length > 1 || first.outage.loss !== undefined);
   const leaders = hasLeadersInOutages ? {} : leaderNotes(situation);
@@ -56,9 +56,9 @@ export function diagnosisAnswer(diagnosed: Diagnosed): Answer {
     episodeNotes(analysis),
     // In a split brain, the last leader is not necessarily the side to keep.
     first.mode === 'split_brain' ? { details: [...present(leaders.facts), ...present(leaders.details)] } : leaders,
-    inputNotes(input, sources, analysis),
+    inputNotes(input, sources, analysis, measured === undefined),
     roleNotes(input, mergeOrigins(sources.logs), situation.writers.length),
-    { nextSteps: nextSteps(diagnosed) },
+    measured === undefined ? { nextSteps: nextSteps(diagnosed) } : {},
   );
   return { ...additions, outcome };
 }

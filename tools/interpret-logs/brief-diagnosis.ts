@@ -16,17 +16,19 @@ export function briefDiagnosis(
 ): BriefFields<LogReport> {
   const isShort = logs !== undefined && coverage.lines < SHORT_LINES;
   const limits = limitsOf(result);
+  // Without a finding about a known product, the digest has everything, and gets the room.
+  const isMeasured = !isShort && leaders.length === 0 && GENERIC_MODES.has(findings[0]?.mode);
   const listedLeaders = isShort ? [] : leadersToList(leaders, limits.leaders);
   const shownFindings = findings
-    .slice(0, isShort ? 2 : limits.findings)
-    .map((finding, index) => briefFinding(finding, index, isShort ? SHORT_EVIDENCE : limits.evidence));
+    .slice(0, isShort || isMeasured ? 2 : limits.findings)
+    .map((finding, index) => briefFinding(finding, index, isShort ? SHORT_EVIDENCE : isMeasured ? 0 : limits.evidence));
   const fields = {
     unresolved: result.unresolved,
     findings: shownFindings,
     outages: result.outages?.slice(0, OUTAGES_MAX).map(briefOutage),
-    key_lines: isShort ? meanings(lines, shownFindings) : otherKeyLines(lines, shownFindings),
-    timeline: isShort ? undefined : timeline,
-    timeline_omits: isShort ? undefined : result.timeline_omits,
+    key_lines: isShort ? meanings(lines, shownFindings) : isMeasured ? undefined : otherKeyLines(lines, shownFindings),
+    timeline: isShort || isMeasured ? undefined : timeline,
+    timeline_omits: isShort || isMeasured ? undefined : result.timeline_omits,
     leaders: listedLeaders.length === 0 ? undefined : listedLeaders.map(briefLeader),
     events: include.includes('events') ? events : question === undefined ? undefined : events.slice(0, EVENTS_MAX),
     coverage: { lines: coverage.lines, recognized: coverage.recognized },
@@ -52,7 +54,7 @@ function briefDigest(rows: readonly DigestRow[], room: number): BriefResult<Dige
   const kept = new Map<DigestRow, BriefResult<DigestRow>>();
   const ranked = rows.toSorted((a, b) => a.rank - b.rank).slice(0, ROWS_MAX);
   const add = (row: DigestRow, also?: DigestRow['also']): void => {
-    const entry = { ...row, rank: undefined, other_messages: undefined, also };
+    const entry = { ...row, nodes: row.nodes.slice(0, NODES_MAX), rank: undefined, other_messages: undefined, also };
     if (kept.size === 0 || bytesOf([...new Map(kept).set(row, entry).values()]) < room) kept.set(row, entry);
   };
   for (const row of ranked.slice(0, ROWS_FIRST)) add(row);
@@ -63,6 +65,7 @@ function briefDigest(rows: readonly DigestRow[], room: number): BriefResult<Dige
 
 const ROWS_FIRST = 4;
 const ROWS_MAX = 8;
+const NODES_MAX = 3;
 
 /** Keeps the entries around the first finding. A list of leaders replaces those about elections. */
 export function briefTimeline(
@@ -91,6 +94,7 @@ type Leader = LogReport['leaders'][number];
 
 /** The caller can read this much text in its own call, so the answer quotes only the proof and has no timeline. */
 const SHORT_LINES = 100;
+const GENERIC_MODES: ReadonlySet<string | undefined> = new Set(['requests_refused', 'insufficient_evidence']);
 const KNOWN_SHARE_MIN = 0.01;
 /** Without and with outages. */
 const LIMITS = [
@@ -117,7 +121,7 @@ function briefFinding(finding: Finding, index: number, evidenceMax: number): Bri
     confidence,
     certainty,
     root_cause: cause,
-    nodes,
+    nodes: nodes.slice(0, 2 * NODES_MAX),
     evidence: withoutRepeats(evidence).slice(0, evidenceMax),
     ...defined({ setting, against, recovery: recovery.length > 0 ? recovery : undefined }),
   };
@@ -161,12 +165,12 @@ function briefLeader(leader: Leader): BriefResult<Leader> {
 
 /** Preserves the original order. */
 function mostRelevant(lines: readonly KeyLine[], limit: number): readonly KeyLine[] {
-  const rank = (line: KeyLine): number => line.weight + (line.unexplained === true ? UNEXPLAINED_BONUS : 0);
-  const chosen = new Set([...lines].sort((a, b) => rank(b) - rank(a)).slice(0, limit));
+  const ranked = lines.toSorted(
+    (a, b) => Number(b.unexplained ?? false) - Number(a.unexplained ?? false) || b.weight - a.weight,
+  );
+  const chosen = new Set(ranked.slice(0, limit));
   return lines.filter((line) => chosen.has(line));
 }
-
-const UNEXPLAINED_BONUS = 3;
 
 function briefLine({ source, line, excerpt, count, means, unexplained }: KeyLine): BriefResult<KeyLine> {
   return {

@@ -52,7 +52,7 @@ export function loadSources(input: LogInput, context: LogContext): LoadedSources
 
 /** The cache keeps the pages of the index in an entry of their own. */
 function withPages(logs: readonly SourceLog[], buffers: readonly SharedArrayBuffer[]): readonly SourceLog[] {
-  const { templates, exceeded } = logs[0]?.rows.table ?? new LineIndex();
-  const table = { buffers, templates, exceeded };
+  const { templates, endpoints, exceeded } = logs[0]?.rows.table ?? new LineIndex();
+  const table = { buffers, templates, endpoints, exceeded };
   return logs.map((log) => ({ ...log, rows: { ...log.rows, table } }));
 }

@@ -3,7 +3,6 @@
  * and measurements first. A long line keeps the start of its message and the clauses that name a failure.
  */
 
-import { countTroubleWords } from '../../src/engines/logs/digest/vocabulary.ts';
 import { objectStart } from '../../src/engines/logs/lines/json-line.ts';
 import { emptyTimestamp } from '../../src/engines/logs/lines/timestamp.ts';
 import { readTimeValue } from '../../src/engines/logs/records/field-time.ts';
@@ -19,7 +18,7 @@ const SEARCHED_LENGTH_MAX = 8000;
 
 /** `clean` removes control characters, which decoding JSON can produce. */
 export function condenseLine(line: string, clean: (text: string) => string): string {
-  const text = clean(flattenJson(line.trimEnd()) || line);
+  const text = clean(flattenJson(line.trimEnd()));
   if (text.length <= WHOLE_LENGTH_MAX) return text;
   const short = text.slice(0, SEARCHED_LENGTH_MAX).replace(LONG_THREAD_NAME, '$1[…] ').replaceAll(LONG_TOKEN, '$1…');
   return short.length <= LENGTH_MAX ? short : selectClauses(short);
@@ -36,7 +35,8 @@ const SOURCE_FIELD = /^(?:caller|C|c|ctx|id|svc|@module|logger|stacktrace|loggin
 const DECISIVE_FIELD = /err|reason|cause|exception|took|duration|size|bytes|status|state|^(?:msg|message)$/i;
 const FIELD_LENGTH_MAX = 60;
 
-function flattenJson(line: string): string {
+/** Returns a JSON line as text, and any other line as it is. A stack trace is left to the continuation. */
+export function flattenJson(line: string): string {
   const start = objectStart(line) >= 0 ? objectStart(line) : line.indexOf(' {"') + 1 || -1;
   const object = start < 0 ? undefined : parseObject(line.slice(start));
   if (object === undefined) return line;
@@ -48,20 +48,27 @@ function flattenJson(line: string): string {
   const rest = [...fields].flatMap(([key, value]): Field[] => {
     // Nested fields appear under their own names.
     const name = Object.hasOwn(object, key) ? key : key.slice(key.lastIndexOf('.') + 1);
-    const isShown = key !== keys.time && key !== keys.level && key !== keys.message && !SOURCE_FIELD.test(name);
+    const isShown =
+      key !== keys.time &&
+      key !== keys.level &&
+      key !== keys.message &&
+      !(key === keys.stack && String(value).includes('\n')) &&
+      !SOURCE_FIELD.test(name);
     return isShown && textOfValue(value) !== '' ? [[name, textOfValue(value)]] : [];
   });
   const isDecisive = ([name]: Field): boolean => DECISIVE_FIELD.test(name);
-  return [
-    line.slice(0, start).trimEnd(),
-    /^[\d.]+$/.test(time) && readTimeValue(time, timestamp) ? formatTimestamp(timestamp.ms) : time,
-    /^\d+$/.test(level) ? (levelOfField(fields, keys) ?? '') : level,
-    message,
-    ...rest.filter(isDecisive).map(([name, value]) => `${name}=${value}`),
-    ...rest.filter((field) => !isDecisive(field)).map(([name, value]) => `${name}=${clip(value, FIELD_LENGTH_MAX)}`),
-  ]
-    .filter((part) => part !== '')
-    .join(' ');
+  return (
+    [
+      line.slice(0, start).trimEnd(),
+      /^[\d.]+$/.test(time) && readTimeValue(time, timestamp) ? formatTimestamp(timestamp.ms) : time,
+      /^\d+$/.test(level) ? (levelOfField(fields, keys) ?? '') : level,
+      message,
+      ...rest.filter(isDecisive).map(([name, value]) => `${name}=${value}`),
+      ...rest.filter((field) => !isDecisive(field)).map(([name, value]) => `${name}=${clip(value, FIELD_LENGTH_MAX)}`),
+    ]
+      .filter((part) => part !== '')
+      .join(' ') || line
+  );
 }
 
 const timestamp = emptyTimestamp();
@@ -80,7 +87,8 @@ function clip(text: string, length: number): string {
 const START_LENGTH = 130;
 const CLAUSE_END = /(?<=[.,;]) | (?=[\w.-]+=|--\w)|(?<=['"]:) /;
 const CLAUSE_LENGTH_MAX = 90;
-const FAILURE_WORD = /error|exception|caused by|reason|fail|fatal|abort|loss|not |n't |no such|no space/i;
+const FAILURE_WORD =
+  /error|exception|caused by|reason|fail|fatal|abort|loss|not |n't |no such|no space|refus|denied|timeout|timed out|exceed|too (?:many|long)|unable|invalid/i;
 
 /** Keeps the start, then the clauses with the most keywords that fit. An ellipsis marks each omission. */
 function selectClauses(text: string): string {
@@ -91,10 +99,7 @@ function selectClauses(text: string): string {
     .split(CLAUSE_END)
     .map((clause, index, all) => {
       // The first clause completes the sentence that the start began, and the last often gives the reason.
-      const weight =
-        countTroubleWords(clause) +
-        (FAILURE_WORD.test(clause) ? 2 : 0) +
-        (index === 0 || index === all.length - 1 ? 2 : 0);
+      const weight = (FAILURE_WORD.test(clause) ? 2 : 0) + (index === 0 || index === all.length - 1 ? 2 : 0);
       return { text: clip(clause, CLAUSE_LENGTH_MAX), index, weight };
     });
   let room = LENGTH_MAX - startEnd;

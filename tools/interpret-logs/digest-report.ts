@@ -3,15 +3,16 @@
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
 import { formatNodes } from '../../src/engines/logs/detectors/wording.ts';
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { Denominators } from '../../src/engines/logs/digest/denominators.ts';
 import type { RankedBurst } from '../../src/engines/logs/digest/rank-bursts.ts';
-import type { DigestRow } from '../../src/engines/logs/digest/rows.ts';
-import { saysRefused } from '../../src/engines/logs/digest/vocabulary.ts';
+import { type DigestRow, isMessageRow, type MessageRow, subjectOf } from '../../src/engines/logs/digest/rows.ts';
 import { type CitedLine, EVENT_TYPES, isFatal } from '../../src/engines/logs/event.ts';
 import { describeAbsence } from '../../src/engines/logs/outages/outage-finding.ts';
 import { EDGE_MS } from '../../src/engines/logs/thresholds.ts';
 import { UNDATED_MS } from '../../src/engines/logs/timeline/log-times.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
+import { changeFields, linesOfChange, nameIn } from './change-report.ts';
 import { describeDominantValue } from './dominant-value.ts';
 import type { Quotes } from './excerpts.ts';
 import { shorten } from './query/line-text.ts';
@@ -32,7 +33,8 @@ const UNRESOLVED_MAX = 3;
 /** Returns one burst per message: the unexplained ones, and then the most relevant others. */
 export function chooseKeyLines({ situation: { bursts }, unexplained }: Interpretation): readonly RankedBurst[] {
   const relevant = bursts.filter(
-    ({ trend, weight, message }) => trend !== 'paused' && (weight > 0 || message.level + message.types.size > 0),
+    ({ trend, isStartup, message }) =>
+      trend !== 'paused' && ((trend !== 'steady' && !isStartup) || message.level + message.types.size > 0),
   );
   return [
     ...groupBy(
@@ -51,13 +53,13 @@ export function keyLineRow(
   { cite }: Quotes,
 ): LogReport['key_lines'][number] {
   const { situation, unexplained } = interpretation;
-  const { nodes, count, timeMs, message, weight } = burst;
+  const { nodes, count, timeMs, message, score } = burst;
   const [type] = [...message.types].filter((each) => each !== 'identity');
   return {
     ...cite(burst),
     nodes: nodes.map((node) => situation.names.names[node] ?? ''),
     count,
-    weight: Math.round(weight * 10) / 10,
+    weight: Math.round(score * 10) / 10,
     ...defined({
       time: timeMs === UNDATED_MS ? undefined : formatTime(timeMs, situation),
       means: type === undefined ? undefined : (explainedMeaning(burst, interpretation) ?? EVENT_TYPES[type]),
@@ -83,7 +85,7 @@ const UNRECOGNIZED_MAX = { errors: 3, all: 500 };
 
 /** Returns one line per unrecognized message: those that look like errors first, and the rarest among them. */
 export function unrecognizedLines({ situation }: Interpretation, which: 'errors' | 'all'): readonly RankedBurst[] {
-  const isError = ({ message }: RankedBurst): number => Number(message.level > 1 || saysRefused(message.text));
+  const isError = ({ message }: RankedBurst): number => Number(message.level > 1);
   const unknown = situation.bursts.filter(({ message, trend }) => message.types.size === 0 && trend !== 'paused');
   return [...new Map(unknown.toReversed().map((burst) => [burst.message.text, burst])).values()]
     .filter((burst) => which === 'all' || isError(burst) === 1)
@@ -96,7 +98,9 @@ export function unrecognizedLines({ situation }: Interpretation, which: 'errors'
 /** Returns the lines that the rows quote, and those that they sample. */
 export function linesOfDigest(rows: readonly DigestRow[]): { quoted: CitedLine[]; sampled: CitedLine[] } {
   return {
-    quoted: rows.flatMap((row) => [row.head, ...companionsOf(row)]),
+    quoted: rows.flatMap((row) =>
+      isMessageRow(row) ? [row.head, ...row.others.slice(0, OTHERS_READ), ...companionsOf(row)] : linesOfChange(row),
+    ),
     sampled: floodsOf(rows).flatMap((burst) => burst.sample(SAMPLE_LINES)),
   };
 }
@@ -105,13 +109,14 @@ function floodsOf(rows: readonly DigestRow[]): readonly RankedBurst[] {
   const isFlood = ({ count, trend, maintenance }: RankedBurst): boolean =>
     count >= FLOOD_LINES_MIN && trend !== 'paused' && maintenance === undefined;
   return rows
+    .filter(isMessageRow)
     .map(({ head }) => head)
     .filter(isFlood)
     .slice(0, FLOODS_MAX);
 }
 
 /** The first message of a row often names the action that caused the others. */
-function companionsOf({ head, others }: DigestRow): readonly RankedBurst[] {
+function companionsOf({ head, others }: MessageRow): readonly RankedBurst[] {
   if (head.trend === 'paused' || head.maintenance !== undefined) return [];
   const earliest = others.reduce((first, each) => (each.fromMs < first.fromMs ? each : first), head);
   return [...new Set([...others.slice(0, 1), earliest, ...others.slice(1, OTHERS_READ)])].filter(
@@ -119,65 +124,89 @@ function companionsOf({ head, others }: DigestRow): readonly RankedBurst[] {
   );
 }
 
+type Row = NonNullable<LogReport['digest']>[number];
+
+interface Described {
+  readonly interpretation: Interpretation;
+  readonly quotes: Quotes;
+  readonly denominators: ReadonlyMap<unknown, Denominators>;
+}
+
 /** Returns the rows in chronological order. */
-export function digestField(
-  rows: readonly DigestRow[],
-  situation: Situation,
-  quotes: Quotes,
-): NonNullable<LogReport['digest']> {
+export function digestField(rows: readonly DigestRow[], described: Described): Row[] {
+  const { situation } = described.interpretation;
   const floods = floodsOf(rows);
-  const timeOf = (ms: number): string | undefined =>
-    ms === UNDATED_MS ? undefined : formatEntryTime(ms, situation).slice(0, -4);
-  const timesOf = ({ fromMs, untilMs }: Pick<RankedBurst, 'fromMs' | 'untilMs'>) =>
-    defined({ first: timeOf(fromMs), last: timeOf(untilMs) === timeOf(fromMs) ? undefined : timeOf(untilMs) });
   const entries = rows.map((row, index) => {
-    const { head, others } = row;
-    const { maintenance, trend, isOngoing } = head;
-    const all = maintenance === undefined ? [head] : [head, ...others];
-    const fromMs = maintenance === undefined ? head.fromMs : maintenance.fromMs + EDGE_MS;
-    const untilMs = all.reduce((last, each) => Math.max(last, each.untilMs), head.untilMs);
-    const also = companionsOf(row)
-      .filter((other) => !quotes.continues(head, other))
-      .slice(0, OTHERS_MAX);
-    const dominant = floods.includes(head)
-      ? describeDominantValue(head.sample(SAMPLE_LINES).map(quotes.textOf))
-      : undefined;
+    const subject = subjectOf(row);
+    const maintenance = isMessageRow(row) ? row.head.maintenance : undefined;
+    const all = isMessageRow(row) && maintenance !== undefined ? [row.head, ...row.others] : [subject];
+    const fromMs = maintenance === undefined ? subject.fromMs : maintenance.fromMs + EDGE_MS;
+    const untilMs = all.reduce((last, each) => Math.max(last, each.untilMs), subject.untilMs);
+    const nodes = [...new Set(maintenance?.stopped.length ? maintenance.stopped : subject.nodes)];
+    const { trend, ...fields } = isMessageRow(row)
+      ? messageFields(row, floods.includes(row.head), described)
+      : changeFields(row, described.quotes);
     const entry = {
       rank: index + 1,
-      trend:
-        maintenance === undefined
-          ? trend
-          : maintenance.stopped.length > 0
-            ? ('restart' as const)
-            : ('transfer' as const),
-      ...timesOf({ fromMs, untilMs }),
-      ...defined({ ongoing: (isOngoing && maintenance === undefined) || undefined }),
-      count: all.reduce((sum, { count }) => sum + count, 0),
-      nodes: [...new Set(maintenance?.stopped.length ? maintenance.stopped : head.nodes)].map(
-        (node) => situation.names.names[node] ?? '',
-      ),
-      at: quotes.placeOf(head),
-      excerpt: shorten(
-        quotes.messageOf(head),
-        trend === 'paused' || maintenance ? OTHER_LENGTH_MAX : MESSAGE_LENGTH_MAX,
-      ),
-      ...defined({
-        continuation: trend === 'paused' || maintenance ? undefined : quotes.cite(head).continuation,
-        dominant: dominant && shorten(dominant, MESSAGE_LENGTH_MAX),
-        also:
-          also.length === 0
-            ? undefined
-            : also.map((other) => ({
-                count: other.count,
-                ...defined({ last: timesOf(other).last }),
-                excerpt: shorten(quotes.messageOf(other), OTHER_LENGTH_MAX),
-              })),
-        other_messages: others.length - also.length || undefined,
-      }),
+      trend,
+      ...timesOf({ fromMs, untilMs }, situation),
+      ...defined({ ongoing: (subject.isOngoing && maintenance === undefined) || undefined }),
+      nodes: nodes.map((node) => situation.names.names[node] ?? ''),
+      ...fields,
     };
     return { fromMs, entry };
   });
   return entries.sort((a, b) => a.fromMs - b.fromMs).map(({ entry }) => entry);
+}
+
+function timesOf(
+  { fromMs, untilMs }: Pick<RankedBurst, 'fromMs' | 'untilMs'>,
+  situation: Situation,
+): Pick<Row, 'first' | 'last'> {
+  const [first, last] = [fromMs, untilMs].map((ms) =>
+    ms === UNDATED_MS ? undefined : formatEntryTime(ms, situation).slice(0, -4),
+  );
+  return defined({ first, last: last === first ? undefined : last });
+}
+
+function messageFields(
+  row: MessageRow,
+  isFlood: boolean,
+  { interpretation, quotes, denominators }: Described,
+): Omit<Row, 'rank' | 'nodes'> {
+  const { head, others } = row;
+  const { maintenance, trend } = head;
+  const isQuiet = trend === 'paused' || maintenance !== undefined;
+  const also = companionsOf(row)
+    .filter((other) => !quotes.continues(head, other))
+    .slice(0, OTHERS_MAX);
+  const dominant = isFlood ? describeDominantValue(head.sample(SAMPLE_LINES).map(quotes.textOf)) : undefined;
+  const { services: [service] = [], of, baseline } = denominators.get(head) ?? {};
+  const first = interpretation.measurements.firstErrors.shares.get(head.message);
+  return {
+    trend: maintenance === undefined ? trend : maintenance.stopped.length > 0 ? 'restart' : 'transfer',
+    ...defined({ service: service && nameIn(service) }),
+    count: (maintenance === undefined ? [head] : [head, ...others]).reduce((sum, { count }) => sum + count, 0),
+    ...defined({
+      of: isQuiet ? undefined : of,
+      baseline: isQuiet || baseline === undefined || baseline.of === 0 ? undefined : { ...baseline },
+      first_in_traces: first && { ...first },
+    }),
+    at: quotes.placeOf(head),
+    ...(isQuiet ? { excerpt: quotes.messageOf(head, OTHER_LENGTH_MAX) } : quotes.briefOf(head, MESSAGE_LENGTH_MAX)),
+    ...defined({
+      dominant: dominant && shorten(dominant, MESSAGE_LENGTH_MAX),
+      also:
+        also.length === 0
+          ? undefined
+          : also.map((other) => ({
+              count: other.count,
+              ...defined({ last: timesOf(other, interpretation.situation).last }),
+              excerpt: quotes.messageOf(other, OTHER_LENGTH_MAX),
+            })),
+      other_messages: others.length - also.length || undefined,
+    }),
+  };
 }
 
 /** Returns one clause for each member that is still missing, and for each alarming message that still repeats. */
@@ -194,15 +223,15 @@ export function describeUnresolved({ situation, digest }: Interpretation, quotes
       (writers[event.node]?.lastMs ?? 0) - event.timeMs < EDGE_MS &&
       missing.every(({ node }) => node !== event.node),
   );
-  const repeating = digest.map(({ head }) => head).filter(({ isOngoing, isAlarming }) => isOngoing && isAlarming);
+  const repeating = digest
+    .filter(isMessageRow)
+    .map(({ head }) => head)
+    .filter(({ isOngoing, isAlarming, trend }) => isOngoing && isAlarming && trend !== 'steady');
   return [
     ...missing.map((fault) => `${formatNodes([fault.node], names)} ${describeAbsence(fault)}, and has not returned`),
     ...(writers.length > 1 ? exited : []).map(
       ({ node }) => `${formatNodes([node], names)} exited with a fatal error, and has not returned`,
     ),
-    ...repeating.map(
-      (burst) =>
-        `the message of ${quotes.placeOf(burst)} ${burst.trend === 'paused' ? 'has not resumed' : 'still repeats'}`,
-    ),
+    ...repeating.map((burst) => `the message of ${quotes.placeOf(burst)} still repeats`),
   ].slice(0, UNRESOLVED_MAX);
 }

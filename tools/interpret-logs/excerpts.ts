@@ -8,10 +8,11 @@ import { continuationRows } from '../../src/engines/logs/query/scan-rows.ts';
 import { type QuotedLine, quotedLineOf } from '../../src/engines/logs/records/reread.ts';
 import type { SourceLog } from '../../src/engines/logs/source-log.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
-import { condenseLine } from './condense-line.ts';
+import { compactMessage } from './compact-message.ts';
+import { condenseLine, flattenJson } from './condense-line.ts';
 import type { LogLocation, LogSources } from './log-sources.ts';
 import { shortestSuffixes } from './path-suffixes.ts';
-import { messageIn, shorten } from './query/line-text.ts';
+import { messageIn } from './query/line-text.ts';
 
 export interface Citation extends FileLocation {
   readonly excerpt: string;
@@ -24,14 +25,17 @@ export type Cite = (location: LogLocation) => Citation;
 export interface Quotes {
   readonly cite: Cite;
   readonly textOf: (location: LogLocation) => string;
-  /** The excerpt without its timestamp and wrappers. */
-  readonly messageOf: (location: LogLocation) => string;
+  /** The line without its timestamp and wrappers, shortened. */
+  readonly messageOf: (location: LogLocation, lengthMax?: number) => string;
+  /** The message and its continuation, which share the length and do not repeat each other. */
+  readonly briefOf: (location: LogLocation, lengthMax: number) => Pick<Citation, 'excerpt' | 'continuation'>;
   /** `FILE:LINE`, with as much of the path as identifies the file. */
   readonly placeOf: (location: LogLocation) => string;
   readonly continues: (first: LogLocation, other: LogLocation) => boolean;
 }
 
-const CONTINUATION_LENGTH_MAX = 170;
+const MESSAGE_LENGTH_MAX = 240;
+const CONTINUATION_LENGTH_MAX = 220;
 const STACK_FRAME = /^\s*(?:at |\.\.\. |File "|Traceback )|^\W*$/;
 
 /** Reads each source once for all locations. The `sampled` lines need no continuation. */
@@ -57,9 +61,19 @@ export function quoteLocations(
   const quote = (location: LogLocation): QuotedLine => quotedLineOf(rawOf(location), following(location).map(rawOf));
   const textOf = (location: LogLocation): string => quotedLineOf(rawOf(location)).text;
   const suffixOf = shortestSuffixes(sources.logs.flatMap(({ parts }) => parts));
+  const messageOf: Quotes['messageOf'] = (location, lengthMax = MESSAGE_LENGTH_MAX) =>
+    compactMessage(messageIn(withoutControls(flattenJson(textOf(location)))).trim(), lengthMax);
   return {
     textOf,
-    messageOf: (location) => messageIn(excerptOf(textOf(location))).trim(),
+    messageOf,
+    briefOf: (location, lengthMax) => {
+      const excerpt = messageOf(location, lengthMax);
+      const continuation = describeContinuation(quote(location), excerpt);
+      // The text of an exception follows its type.
+      const isRepeat = excerpt.includes(continuation.replace(/^.*?(?:Error|Exception): /, ''));
+      if (isRepeat) return { excerpt };
+      return { excerpt: messageOf(location, Math.max(lengthMax / 2, lengthMax - continuation.length)), continuation };
+    },
     continues: (first, { source, line }) =>
       source === first.source && following(first).some((next) => next.line === line),
     placeOf: (location) => {
@@ -79,8 +93,14 @@ function describeContinuation({ further, cause }: QuotedLine, excerpt: string): 
   const lines = further.filter((text) => !STACK_FRAME.test(text));
   const isCauseShown = cause === undefined || excerpt.includes(cause.slice(0, CONTINUATION_LENGTH_MAX / 2));
   const last = isCauseShown ? lines.at(-1) : (lines.findLast((text) => text.includes(cause)) ?? cause);
-  const ends = [...new Set([lines[0], last])].filter((text) => text !== undefined);
-  return ends.map((text) => shorten(withoutControls(text), CONTINUATION_LENGTH_MAX)).join(' … ');
+  // The frames before a cause may quote source code.
+  const ends = [
+    ...new Set([
+      cause !== undefined && further.length > 2 && /^\s|Traceback/.test(further[0] ?? '') ? undefined : lines[0],
+      last,
+    ]),
+  ].filter((text) => text !== undefined);
+  return ends.map((text) => compactMessage(withoutControls(text), CONTINUATION_LENGTH_MAX)).join(' … ');
 }
 
 export function excerptOf(text: string): string {

@@ -3,18 +3,23 @@
  */
 
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import { countDenominators } from '../../src/engines/logs/digest/denominators.ts';
+import { isMessageRow } from '../../src/engines/logs/digest/rows.ts';
+import type { CitedLine } from '../../src/engines/logs/event.ts';
 import { fileLocationOf } from '../../src/engines/logs/log-parts.ts';
-import { linesOf } from '../../src/engines/logs/outages/outage.ts';
+import { type LoggedOutage, linesOf } from '../../src/engines/logs/outages/outage.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import type { LogWriter, SourceLog } from '../../src/engines/logs/source-log.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
+import { spellText } from '../../src/kernel/text.ts';
 import { runbookCalls } from './advice.ts';
 import { analyzeSources } from './analyze-sources.ts';
 import { diagnosisAnswer } from './answer.ts';
 import { briefTimeline } from './brief-diagnosis.ts';
 import { loadSources } from './cached-sources.ts';
+import { linesOfChange } from './change-report.ts';
 import {
   chooseKeyLines,
   describeUnresolved,
@@ -29,6 +34,7 @@ import { citedLinesOf, episodeFields, findingRow, selectFindings } from './findi
 import { renderDiagrams } from './incident-diagram.ts';
 import { leadersOf } from './leaders.ts';
 import type { LogContext } from './log-sources.ts';
+import { leadsWithMeasurement, measuredAnswer } from './measured-answer.ts';
 import { outageFields } from './outages-report.ts';
 import { matchQuestion, type QuestionMatch } from './question.ts';
 import { mergeOrigins, rolesField } from './roles-report.ts';
@@ -70,20 +76,21 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
   const topFindings = selectFindings(interpretation, limits) as [Diagnosis, ...Diagnosis[]];
   const keyLines = chooseKeyLines(interpretation);
   const outages = interpretation.outages.slice(0, limits.outages);
-  const quoted = [
-    ...topFindings.flatMap(citedLinesOf),
-    ...outages.flatMap(linesOf),
-    ...outages.flatMap(({ opening }) => opening ?? []),
-  ];
   const unknown = unrecognizedLines(
     interpretation,
     include.includes('unrecognized') || format === 'detailed' ? 'all' : 'errors',
   );
   const rows = interpretation.digest.slice(0, limits.digest);
-  const lines = linesOfDigest(rows);
+  const lines = linesOfDigest(interpretation.digest);
+  const heads = interpretation.digest.filter(isMessageRow).map(({ head }) => head);
+  const denominators = countDenominators(heads, interpretation.measurements.table);
   const silent = silentSourcesOf(sources, situation);
   const sampled = [...unknown, ...lines.sampled, ...silent.flatMap(({ last }) => last ?? [])];
-  const quotes = quoteLocations(sources, [...quoted, ...keyLines, ...lines.quoted], sampled);
+  const quotes = quoteLocations(
+    sources,
+    [...topFindings.flatMap(citedLinesOf), ...outages.flatMap(linesOfOutage), ...keyLines, ...lines.quoted],
+    sampled,
+  );
   const { cite } = quotes;
   const unresolved = describeUnresolved(interpretation, quotes);
   const match = question === undefined ? undefined : matchQuestion(question, situation);
@@ -94,18 +101,14 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
   const entries = buildTimeline(situation);
   const timeline = timelineFields(entries, around(entries, first, limits.timeline), situation);
   const calls = runbookCalls(first, situation, input.system);
+  const diagnosed = { input, sources, analysis: interpretation, match, quotes, unresolved, silent };
+  const measured = leadsWithMeasurement(first, interpretation)
+    ? measuredAnswer({ analysis: interpretation, quotes, denominators }, first)
+    : undefined;
+  const headline = measured && spellText(measured.outcome);
   const fields = {
-    answer: diagnosisAnswer({
-      input,
-      sources,
-      analysis: interpretation,
-      findings: topFindings,
-      match,
-      quotes,
-      unresolved,
-      silent,
-    }),
-    digest: digestField(rows, situation, quotes),
+    answer: diagnosisAnswer({ ...diagnosed, findings: topFindings }, measured),
+    digest: digestField(rows, { interpretation, quotes, denominators }),
     ...(unresolved.length > 0 && { unresolved: [...unresolved] }),
     key_lines: keyLines.map((group) => keyLineRow(group, interpretation, quotes)),
     findings,
@@ -118,7 +121,7 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
     coverage: coverageOf(situation, format),
     roles: rolesField(mergeOrigins(sources.logs), situation.writers.length),
     unrecognized: unknown.map((line) => ({ ...cite(line), continuation: undefined, count: line.message.count })),
-    ...renderDiagrams(include, { findings, timeline: timeline.timeline }, first, interpretation, quotes),
+    ...renderDiagrams(include, { findings, timeline: timeline.timeline }, first, interpretation, quotes, headline),
   };
   const evidence = {
     kind: 'log',
@@ -134,6 +137,15 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
     references: [],
     ...(calls.length > 0 && { next_calls: calls }),
   };
+}
+
+function linesOfOutage(outage: LoggedOutage): readonly CitedLine[] {
+  const { requests, opening } = outage;
+  return [
+    ...linesOf(outage),
+    ...(requests === undefined ? [] : linesOfChange(requests)),
+    ...(opening === undefined ? [] : [opening]),
+  ];
 }
 
 /**

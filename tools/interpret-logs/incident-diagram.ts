@@ -8,6 +8,7 @@ import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
 import { asSentence } from '../../src/engines/logs/detectors/wording.ts';
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
 import type { RankedBurst } from '../../src/engines/logs/digest/rank-bursts.ts';
+import { isMessageRow } from '../../src/engines/logs/digest/rows.ts';
 import { UNMETERED } from '../../src/engines/logs/meter.ts';
 import { outageRecord } from '../../src/engines/logs/outages/outage-record.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
@@ -21,6 +22,7 @@ import { PAGE_EVENTS_MAX } from '../../src/render/diagrams/page/scene.ts';
 import { detailOf, keyEvents } from './event-rows.ts';
 import type { Cite, Quotes } from './excerpts.ts';
 import type { LogReport, LogRequest } from './schema.ts';
+import { serviceLanesOf } from './service-lanes.ts';
 import { describeFault } from './timeline.ts';
 
 const DIAGRAM_FAULT_KINDS = {
@@ -35,11 +37,18 @@ export function renderDiagrams(
   include: LogRequest['include'],
   report: Pick<LogReport, 'findings' | 'timeline'>,
   first: Diagnosis,
-  { situation: incident, outages, digest }: Interpretation,
+  interpretation: Interpretation,
   quotes: Quotes,
+  sentence: string | undefined,
 ): Pick<LogReport, 'timeline_svg' | 'page_html'> {
   if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};
-  const diagram = incidentDiagram(first, incident, quotes.cite);
+  const { situation: incident, outages, digest } = interpretation;
+  const diagram = { ...incidentDiagram(first, incident, quotes.cite), ...defined({ sentence }) };
+  const services = serviceLanesOf(interpretation, quotes);
+  // Beside the lanes of services, a steady or harmless message would only distract.
+  const rows = digest
+    .filter(isMessageRow)
+    .filter(({ head }) => services.length === 0 || (head.isAlarming && head.trend !== 'steady'));
   const { findings, timeline: story } = report;
   const [cause, ...others] = findings;
   const title = `Incident on ${incident.writers.length === 1 ? 'one node' : `${incident.writers.length} nodes`}`;
@@ -47,7 +56,8 @@ export function renderDiagrams(
     title,
     incident: diagram,
     outages: outages.map((outage) => outageRecord(outage, incident)),
-    strips: digest.slice(0, STRIPS_MAX).map(({ head }) => stripOf(head, diagram, quotes)),
+    services,
+    strips: rows.slice(0, STRIPS_MAX).map(({ head }) => stripOf(head, diagram, quotes)),
     story,
     recovery: cause?.recovery ?? [],
     resolution: cause?.resolution ?? [],

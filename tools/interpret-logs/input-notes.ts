@@ -37,11 +37,17 @@ function ignoredNodes({ paths, nodes = [] }: LogRequest): readonly IgnoredArgume
   return nodes.slice(paths.length).map((_, index) => ({ path: `nodes[${paths.length + index}]`, reason }));
 }
 
-export function inputNotes(input: LogRequest, sources: LogSources, analysis: Analysis): Additions {
+/** `needsFormats` says that the answer rests on the known messages of products. */
+export function inputNotes(
+  input: LogRequest,
+  sources: LogSources,
+  analysis: Analysis,
+  needsFormats: boolean,
+): Additions {
   const { situation } = analysis;
   return mergeAdditions(
     limitNotes(analysis, sources),
-    fileNotes(sources, situation),
+    fileNotes(sources, situation, needsFormats),
     nameNotes(sources, situation),
     systemNotes(input, sources),
     periodNotes(input, situation),
@@ -68,7 +74,7 @@ function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources): Add
 
 const UNREAD_MAX = 30;
 
-function fileNotes({ logs, unread, truncated }: LogSources, { writers }: Incident): Additions {
+function fileNotes({ logs, unread, truncated }: LogSources, { writers }: Incident, needsFormats: boolean): Additions {
   const analyzed = new Set(writers.flatMap(({ sources }) => sources));
   // The unread rest of a truncated file may have the lines that are recognized.
   const unknown = logs.filter(
@@ -92,7 +98,7 @@ function fileNotes({ logs, unread, truncated }: LogSources, { writers }: Inciden
   return {
     conditions: [
       missed.length === 0 ? '' : `Not analyzed: ${shortened(missed).join('; ')}.`,
-      unknown.length === 0
+      unknown.length === 0 || !needsFormats
         ? ''
         : `No line was recognized in ${namesOrCount(unknown.map(({ name }) => relative(name)))}.`,
     ],

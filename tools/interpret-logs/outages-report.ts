@@ -3,6 +3,7 @@
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
 import { formatNodes } from '../../src/engines/logs/detectors/wording.ts';
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { Change } from '../../src/engines/logs/digest/change.ts';
 import { SEVERITY, severityOf } from '../../src/engines/logs/failure-modes.ts';
 import { type LoggedOutage, linesOf, startOf } from '../../src/engines/logs/outages/outage.ts';
 import { describeAbsence, describeTrigger } from '../../src/engines/logs/outages/outage-finding.ts';
@@ -11,6 +12,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import { formatSeconds, type Outage, type OutageTrigger } from '../../src/kernel/outage.ts';
+import { nameIn } from './change-report.ts';
 import type { Cite } from './excerpts.ts';
 import type { LogReport } from './schema.ts';
 import { formatTime, formatUtcTime } from './times.ts';
@@ -32,10 +34,17 @@ export function outageFields(
           ? outage.missing.map((fault) => `${formatNodes([fault.node], situation.names)} ${describeAbsence(fault)}`)
           : undefined,
         discarded_writes: outage.discardedWrites,
+        requests: outage.requests && requestsOf(outage.requests),
       }),
       evidence: linesOf(outage).map(cite),
     })),
   };
+}
+
+/** The service with the most requests is nearest to the clients. */
+function requestsOf(change: Change): { service: string; failed: number; of: number } {
+  const [{ service, count, of }] = [change, ...(change.others ?? [])].sort((a, b) => b.of - a.of) as [Change];
+  return { service: nameIn(service), failed: count, of };
 }
 
 /** Returns the conclusion: `writes stopped at TIME for about 3.5 s because n1, the leader, died; n2 took over`. */

@@ -149,7 +149,7 @@ test('a log of stack frames is a log, and its last cause is quoted', async () =>
   const { summary } = await call({
     paths: [write({ 'n1.log': routine(0, 120).join('\n'), 'n2.log': crashes.join('\n') })],
   });
-  expect(summary).toMatch(/n2\.log:1 .*60 .*bad checksum/);
+  expect(summary).toMatch(/60 times .*bad checksum.*n2\.log:1/);
 });
 
 describe('a long prefix', () => {

@@ -3,6 +3,7 @@ import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { fileNameOf, stemOf } from '../../src/engines/logs/timeline/log-origins.ts';
 import type { Additions } from '../../src/kernel/answer.ts';
 import { formatList } from '../../src/kernel/format.ts';
+import { groupBy } from '../../src/kernel/group-by.ts';
 import { quote, text } from '../../src/kernel/text.ts';
 import { commonFolder } from './bundle-files.ts';
 import type { Quotes } from './excerpts.ts';
@@ -49,10 +50,20 @@ const QUOTED_LENGTH_MAX = 120;
 
 export function silentSourceNotes(sources: readonly SilentSource[], quotes: Quotes): Additions {
   const empty = sources.filter(({ last }) => last === undefined);
-  const undated = sources.filter(({ last }) => last !== undefined);
+  // A collector writes the same notice for many sources, so the rarest last line says most.
+  const wordsOf = ({ last }: SilentSource): string =>
+    quotes.messageOf(last as LogLocation).replaceAll(/\S*[\d"'-]\S*/g, '');
+  const undated = [
+    ...groupBy(
+      sources.filter(({ last }) => last !== undefined),
+      wordsOf,
+    ).values(),
+  ]
+    .sort((a, b) => a.length - b.length)
+    .flat();
   const last = undated[0]?.last;
   const ending =
-    last && text`; ${quotes.placeOf(last)} ends with ${quote(shorten(quotes.messageOf(last), QUOTED_LENGTH_MAX))}`;
+    last && text`; ${quotes.placeOf(last)} ends with ${quote(quotes.messageOf(last, 2 * QUOTED_LENGTH_MAX))}`;
   return {
     conditions: [
       empty.length === 0 ? '' : `Nothing was logged by ${namesOf(empty)}.`,

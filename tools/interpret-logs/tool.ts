@@ -17,7 +17,7 @@ export const interpretLogs = defineTool({
   name: 'interpret_logs',
   title: 'Find the cause in logs',
   description:
-    'Finds the root cause of an incident in any logs, with outages and new or paused messages. Knows etcd, ZooKeeper, ' +
+    'Finds the root cause of an incident in any logs, with outages, new errors and failed or slow requests. Knows etcd, ZooKeeper, ' +
     'Kafka, Redis, Postgres, Patroni, MongoDB, Elasticsearch, Cassandra, Consul, RabbitMQ and others.',
   useWhen: 'debugging an outage, split brain or failover, or writing a postmortem',
   notFor: 'client-observed results (check_history)',

@@ -5,6 +5,7 @@ import { indexByTimestamp } from './analysis/time-index.ts';
 import { missingMembers } from './certainty.ts';
 import type { Finding, Situation } from './detectors/finding.ts';
 import { formatNodes } from './detectors/wording.ts';
+import type { Change } from './digest/change.ts';
 import type { RankedBurst } from './digest/rank-bursts.ts';
 import { type CitedLine, namesLeader } from './event.ts';
 import { ENDED_EARLY_MS, FAILED_ELECTIONS_MIN, NODES_MIN, START_MS } from './thresholds.ts';
@@ -17,11 +18,15 @@ export function defaultDiagnosis(
   situation: Situation,
   unexplained: readonly RankedBurst[],
   dismissed: readonly Finding[],
+  change: Change | undefined,
 ): Finding & { readonly certainty: 'computed' | 'possible' } {
   const { events, bursts, fromMs = 0, untilMs = 0 } = situation;
   const nodes = [...new Set(events.map(({ node }) => node))];
   const common = { basis: 'hint', isDefault: true, nodes, fromMs, untilMs, score: 0.5, certainty: 'possible' } as const;
-  const concern = findConcern(situation, unexplained, dismissed);
+  const concern =
+    change === undefined
+      ? findConcern(situation, unexplained, dismissed)
+      : { description: `no cause was found: ${change.service} changed`, evidence: [change.line] };
   if (concern !== undefined) {
     const warnings = isExcerpt(situation) ? bursts.filter(({ message }) => message.level > 0) : [];
     return {
@@ -76,7 +81,6 @@ function findConcern(
   const latest = dismissed.at(-1);
   const hasErrors = unexplained.some(({ message, isRefusal }) => message.level >= 2 || isRefusal);
   if (latest !== undefined && !hasErrors) return concern(latest.cause, latest.evidence.slice(0, 1));
-  if (unexplained[0]?.trend === 'paused') return concern('a routine message paused');
   if (unexplained.length > 0) return concern(`some ${hasErrors ? 'errors' : 'messages'} are unexplained`);
   const stepDowns = involuntaryStepDowns(situation);
   if (stepDowns.length > 0) return concern('a leader stepped down for an unknown reason', stepDowns.slice(0, 3));

@@ -26,8 +26,10 @@ import { detectSlowDisk } from './detectors/slow-disk.ts';
 import { detectSplitBrain } from './detectors/split-brain.ts';
 import { detectStateTransferFailure } from './detectors/state-transfer.ts';
 import { findBursts } from './digest/bursts.ts';
+import { type Measurements, measure } from './digest/measure.ts';
 import { type RankedBurst, rankBursts } from './digest/rank-bursts.ts';
-import { type DigestRow, digestRows } from './digest/rows.ts';
+import { RecordTable } from './digest/record-table.ts';
+import { type DigestRow, digestRows, isTrouble } from './digest/rows.ts';
 import { splitEpisodes } from './episodes.ts';
 import type { CitedLine } from './event.ts';
 import { explainFindings } from './explain-findings.ts';
@@ -45,6 +47,7 @@ import type { Incident } from './timeline/incident.ts';
 
 export interface Interpretation {
   readonly situation: Situation;
+  readonly measurements: Measurements;
   /** Most relevant first. */
   readonly digest: readonly DigestRow[];
   /** Most likely cause first. Never empty, because `healthy` and `insufficient_evidence` are findings too. */
@@ -82,7 +85,9 @@ const ONSETS_MAX = 2;
 
 /** Roles, faults, bursts and outages come from the whole logs, because a period may begin in the middle of one. */
 export function diagnose(incident: Incident): Interpretation {
-  const bursts = findBursts(incident);
+  const table = new RecordTable(incident);
+  const bursts = findBursts(table);
+  const measurements = measure(table);
   const phases = findPhases(incident, bursts);
   const objections = findLineObjections(incident, phases);
   // The log of a node shows whether it was down. For a node without a log, a routine report would be the only evidence.
@@ -99,10 +104,10 @@ export function diagnose(incident: Incident): Interpretation {
   const situation = withinPeriod(whole);
   const isSelected = (outage: LoggedOutage): boolean =>
     overlapsPeriod(incident.period, { fromMs: startOf(outage), untilMs: outage.untilMs });
-  const outages = byHarm(findOutages(whole).filter(isSelected), incident);
-  const detected = runDetectors(situation, objections);
-  const digest = digestRows(situation.bursts, outages.slice(0, ONSETS_MAX).map(startOf));
-  return { ...detected, situation, digest, outages, findings: withOutages(detected, outages, situation) };
+  const outages = byHarm(findOutages(whole, measurements).filter(isSelected), incident);
+  const detected = runDetectors(situation, objections, measurements);
+  const digest = digestRows(situation.bursts, measurements.changes, outages.slice(0, ONSETS_MAX).map(startOf));
+  return { ...detected, situation, measurements, digest, outages, findings: withOutages(detected, outages, situation) };
 }
 
 function withinPeriod(situation: Situation): Situation {
@@ -122,6 +127,7 @@ function withinPeriod(situation: Situation): Situation {
 function runDetectors(
   situation: Situation,
   objections: ReadonlyMap<CitedLine, Objection>,
+  { changes }: Measurements,
 ): Pick<Interpretation, 'findings' | 'episodes' | 'unexplained'> {
   const refutations = splitEpisodes(situation).map((episode) => detectAndRefute(detectAll, episode, objections));
   const unexplained = unexplainedBursts(
@@ -134,10 +140,12 @@ function runDetectors(
   const episodes = leading.filter(({ mode }) => !BENIGN.has(mode));
   const [worst] = leading.toReversed().sort((a, b) => harmOf(b) - harmOf(a));
   // Maintenance does not account for an error or a repeated warning that no finding explains.
-  const isQuiet = unexplained.every(({ message, count }) => message.level < 2 && count < RECURRENCES_MIN);
+  const change = changes.find((each) => each.isSignificant && isTrouble(each));
+  const isQuiet =
+    change === undefined && unexplained.every(({ message, count }) => message.level < 2 && count < RECURRENCES_MIN);
   if (worst === undefined || (BENIGN.has(worst.mode) && !isQuiet)) {
     const dismissed = refutations.flatMap((refutation) => refutation.dismissed);
-    const first = { ...defaultDiagnosis(situation, unexplained, dismissed), consequences: [] };
+    const first = { ...defaultDiagnosis(situation, unexplained, dismissed, change), consequences: [] };
     return { findings: worst === undefined ? [first] : [first, worst], episodes, unexplained };
   }
   const alternatives = byEpisode.find(([first]) => first === worst) ?? [];

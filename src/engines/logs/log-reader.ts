@@ -9,7 +9,7 @@ import { borrowMessage, type LineHead, messageOf } from './lines/line-head.ts';
 import { type MutableWriter, Writers } from './log-writers.ts';
 import { clusterIdIn } from './patterns/cluster-id.ts';
 import { aliasesOf, emptyFields, type Fields, readField } from './patterns/fields.ts';
-import { failedStatusIn, withStatus } from './patterns/message-shape.ts';
+import { withStatus } from './patterns/message-shape.ts';
 import { matchPattern } from './patterns/pattern.ts';
 import type { IndexedRow } from './patterns/row-index.ts';
 import type { LineIndex } from './query/line-index.ts';
@@ -17,6 +17,7 @@ import { ROLES, type Role } from './records/field-names.ts';
 import type { DecodedLine } from './records/line-decoder.ts';
 import { FROM_PATTERN } from './records/line-fields.ts';
 import { cachedOriginsOf } from './records/origins.ts';
+import { type RequestFacts, requestFactsOf } from './records/request-facts.ts';
 import type { AssignedRoles } from './records/roles.ts';
 import { OrderCheck } from './records/time-order.ts';
 import type { LogContent } from './source-log.ts';
@@ -27,6 +28,8 @@ import { type NodeClock, tick } from './timeline/node-clock.ts';
 const FIRST_LINES = 5;
 /** The fields of this many messages of a call show where the roles come from. */
 const EXAMPLES_MAX = 2000;
+
+const NO_FACTS = {};
 
 export class LogReader {
   readonly order = new OrderCheck();
@@ -44,6 +47,8 @@ export class LogReader {
   private timestamped = 0;
   private recognized = 0;
   private stackLines = 0;
+  private requests = 0;
+  private traced = 0;
   private hasCredentials = false;
 
   constructor(source: number, index: LineIndex) {
@@ -76,30 +81,43 @@ export class LogReader {
     if (head.messageAt < head.end) writer.lastLine = this.lines;
     if (shape.stackPart === 'frame') this.stackLines++;
     this.hasCredentials ||= line.isMasked;
-    const template = this.templateOf(line, isContinuation, layout);
+    const facts = isContinuation ? undefined : requestFactsOf(line, layout);
+    const template = this.templateOf(line, facts?.status ?? 0, isContinuation, layout);
     if (layout.roles !== undefined && this.showsAssignedRole(line, layout.roles)) this.addOrigins(line, layout);
     this.index.add(template, writer.number, writer.clock.nowMs ?? Number.NaN, isContinuation);
+    if (facts !== undefined || head.program !== '') this.addRequest(facts, head.program, writer);
+    if (shape.mayHaveVersion) this.writers.addVersion(writer, borrowMessage(head), this.lines);
     if (shape.rows.length > 0 || shape.mayHaveClusterId) this.addEvent(line, template, writer, hasTimestamp);
     if (line.rest !== '' && this.events.isUnexplained(writer.number))
       for (const text of line.rest.split('\n')) this.events.explain(text, writer.number, this.lines);
   }
 
-  private templateOf(line: DecodedLine, isContinuation: boolean, layout: LineLayout): number {
+  private templateOf(line: DecodedLine, status: number, isContinuation: boolean, layout: LineLayout): number {
     const { kind } = line;
-    const { text, statusLabel } = kind.shape;
+    const { text } = kind.shape;
     // A mask would hide the status of a failed request, so each such status has its own template.
-    const status = statusLabel === undefined ? 0 : (failedStatusIn(borrowMessage(line.head), statusLabel) ?? 0);
+    const failure = status >= 400 ? status : 0;
     const stated = severityOf(isContinuation && !line.head.hasTimestamp ? kind.level?.name : line.level);
-    const level = Math.max(stated, status >= 500 ? 2 : Math.sign(status)) as Level;
+    const level = Math.max(stated, failure >= 500 ? 2 : Math.sign(failure)) as Level;
     if (level > 0) this.countLevel(level);
-    const known = status === 0 ? kind.templates[level] : undefined;
+    const known = failure === 0 ? kind.templates[level] : undefined;
     if (known !== undefined && this.lines > FIRST_LINES) return known;
-    const count = this.index.templates.texts.length;
-    const template = this.index.templateOf(kind.key - status, status === 0 ? text : withStatus(text, status), level);
-    if (status === 0) kind.templates[level] = template;
+    const { templates } = this.index;
+    const count = templates.texts.length;
+    const template = this.index.templateOf(kind.key - failure, failure === 0 ? text : withStatus(text, failure), level);
+    if (failure === 0) kind.templates[level] = template;
+    if (template === count && status > 0 && stated < 2) templates.requests.add(template);
     if (!isContinuation && (this.lines <= FIRST_LINES || (template === count && count < EXAMPLES_MAX)))
       this.addOrigins(line, layout);
     return template;
+  }
+
+  private addRequest(facts: RequestFacts | undefined, program: string, writer: MutableWriter): void {
+    const service = facts?.service ?? program;
+    if (facts?.status !== undefined) this.requests++;
+    if (facts?.trace !== undefined) this.traced++;
+    if (service !== '') this.writers.addService(writer, service);
+    this.index.addRequest(facts ?? NO_FACTS, service);
   }
 
   private countLevel(level: Level): void {
@@ -165,6 +183,8 @@ export class LogReader {
       timestamped,
       recognized,
       stackLines,
+      requests: this.requests,
+      traced: this.traced,
       levels,
       origins,
       hasCredentials,

@@ -14,6 +14,9 @@ export interface MutableWriter extends LogWriter {
   readonly number: number;
   readonly ownNames: Set<string>;
   readonly systems: Map<string, number>;
+  service: string;
+  hasSeveralServices: boolean;
+  readonly versions: LogWriter['versions'][number][];
   lastLine: number;
   /** The time of its last line, for `OrderCheck`. */
   orderMs: number;
@@ -23,6 +26,12 @@ export interface MutableWriter extends LogWriter {
 /** The last number that the index can store collects all further writers. */
 export const WRITERS_MAX = WRITER_MASK;
 const OTHERS = 'further sources';
+
+/** Only a field or the first announcement of a start counts, because other sentences name libraries and peers. */
+const VERSION = /(?:^|[\s{,])"?(?:service\.|app\.)?version(?:=|": ?)"?([\w.+-]{1,60})/;
+const STARTED_VERSION = /\b[Ss]tart(?:ing|ed)(?: [\w.-]+){0,2},? \(?(?:version:? v?|v)(\d[\w.+-]{0,59}(?<!\.))/;
+/** A value that changes more often is the version of something else, such as a record or a client. */
+const VERSIONS_MAX = 5;
 
 export class Writers {
   /** The number of writers and of their own names. */
@@ -58,14 +67,28 @@ export class Writers {
     this.names++;
   }
 
+  addService(writer: MutableWriter, service: string): void {
+    if (writer.service === '') writer.service = this.strings.intern(service);
+    else writer.hasSeveralServices ||= writer.service !== service;
+  }
+
+  addVersion({ versions, clock }: MutableWriter, message: string, line: number): void {
+    if (versions.length > VERSIONS_MAX) return;
+    const [, version] = VERSION.exec(message) ?? (versions.length === 0 ? STARTED_VERSION.exec(message) : null) ?? [];
+    if (version === undefined || version === versions.at(-1)?.version) return;
+    versions.push({ version: this.strings.intern(version), afterMs: (clock.nowMs ?? 0) - (clock.firstMs ?? 0), line });
+  }
+
   finish(): readonly LogWriter[] {
     const writers = [...this.byName.values()];
     const names = shortNames(writers.map(({ name }) => name));
-    return writers.map(({ ownNames, systems, clock, lastLine }, index) => ({
+    return writers.map(({ ownNames, systems, clock, lastLine, service, hasSeveralServices, versions }, index) => ({
       name: names[index] as string,
       ownNames,
       systems,
       clock,
+      service: hasSeveralServices ? '' : service,
+      versions: versions.length > VERSIONS_MAX ? [] : versions,
       lastLine,
     }));
   }
@@ -101,6 +124,9 @@ function newWriter(name: string, number: number): MutableWriter {
     ownNames: new Set(),
     systems: new Map(),
     clock: newNodeClock(),
+    service: '',
+    hasSeveralServices: false,
+    versions: [],
     lastLine: 0,
     orderMs: Number.NaN,
     boundary: new RecordBoundary(),

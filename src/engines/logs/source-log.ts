@@ -19,6 +19,9 @@ export interface LogContent {
   readonly timestamped: number;
   readonly recognized: number;
   readonly stackLines: number;
+  /** The numbers of records with a status, and with a trace. */
+  readonly requests: number;
+  readonly traced: number;
   /** `isTelling` says that a warning or an error is among the first lines, or is a known message. */
   readonly levels: { readonly warnings: number; readonly errors: number; readonly isTelling: boolean };
   /** The fields that gave each role; see `origins.ts`. */
@@ -47,6 +50,10 @@ export interface LogWriter {
   /** Number of recognized lines per system. */
   readonly systems: ReadonlyMap<string, number>;
   readonly clock: NodeClock;
+  /** The service that its lines name, if they name exactly one; else an empty string. */
+  readonly service: string;
+  /** Each version that it logged, with the time since its first line. */
+  readonly versions: readonly { readonly version: string; readonly afterMs: number; readonly line: number }[];
   /** The last line that is not blank; 0 if there is none. */
   readonly lastLine: number;
 }

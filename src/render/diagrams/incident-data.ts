@@ -79,3 +79,14 @@ export interface MessageStrip {
   readonly place: string;
   readonly text: string;
 }
+
+/** The requests of one service in equal parts of the time that the logs cover. */
+export interface ServiceLane {
+  readonly name: string;
+  readonly bins: readonly {
+    readonly requests: number;
+    readonly failed: number;
+    readonly meanMs?: number | undefined;
+  }[];
+  readonly marks: readonly { readonly kind: 'start' | 'error'; readonly atMs: number; readonly text: string }[];
+}

@@ -6,18 +6,20 @@
 import { escapeXml } from '../../kernel/escape-xml.ts';
 import type { Outage } from '../../kernel/outage.ts';
 import { oneLine } from './describe-event.ts';
-import type { DiagramIncident, MessageStrip } from './incident-data.ts';
+import type { DiagramIncident, MessageStrip, ServiceLane } from './incident-data.ts';
 import { incidentLanes, withFullRange, withKeyEventsOnly } from './incident-timeline.ts';
 import { stripsFigure } from './message-strips.ts';
 import { outageFigure } from './outage-timeline.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
+import { serviceLanesFigure } from './service-lanes.ts';
 
 export interface IncidentPage {
   readonly title: string;
   readonly incident: DiagramIncident;
   readonly outages?: readonly Outage[];
+  readonly services?: readonly ServiceLane[];
   readonly strips?: readonly MessageStrip[];
   /** The narrative, one line per event. */
   readonly story: readonly string[];
@@ -36,23 +38,30 @@ export function renderIncidentPage(page: IncidentPage): string {
     oneLine(place, TEXT_LENGTH_MAX),
     oneLine(text, TEXT_LENGTH_MAX),
   ]);
+  // The pods of a fleet have no leaders, so their lanes would be empty.
+  const hasNodeLanes =
+    (page.services ?? []).length === 0 || incident.leadershipPeriods.length + incident.faults.length > 0;
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
     `<p class="cause${incident.isFailure ? ' failure' : ''}">${escapeXml(oneLine(incident.sentence, TEXT_LENGTH_MAX))}</p>`,
-    outageFigure(page.outages ?? []),
+    // The lanes of services show their failed requests, which need not be writes.
+    page.services?.length ? '' : outageFigure(page.outages ?? []),
+    serviceLanesFigure(page.services ?? [], incident),
     stripsFigure(page.strips ?? [], page.outages ?? [], incident),
     listSection('What to do now', recovery, 'ol'),
-    lanesFigure({
-      scene: { kind: 'incident', data: withFullRange(incident) },
-      staticDiagram: incidentLanes(withKeyEventsOnly(incident), title),
-      label: 'Leadership and faults over time',
-    }),
+    hasNodeLanes
+      ? lanesFigure({
+          scene: { kind: 'incident', data: withFullRange(incident) },
+          staticDiagram: incidentLanes(withKeyEventsOnly(incident), title),
+          label: 'Leadership and faults over time',
+        })
+      : '',
     lines.length === 0 ? '' : section('Evidence', table(['', 'Line', 'Text'], lines)),
     listSection('What happened', story, 'ul'),
     listSection('Other possible causes', others, 'ul'),
     listSection('How to prevent it', resolution, 'ul'),
   ];
-  return renderHtmlPage({ title, style: STYLE, body, scripts: [LANES_SCRIPT] });
+  return renderHtmlPage({ title, style: STYLE, body, scripts: hasNodeLanes ? [LANES_SCRIPT] : [] });
 }
 
 const STYLE = [

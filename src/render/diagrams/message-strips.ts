@@ -2,35 +2,27 @@
 import { formatTimeOfDay } from '../../kernel/calendar.ts';
 import { formatThousands } from '../../kernel/format-time.ts';
 import { lengthOf, type Outage } from '../../kernel/outage.ts';
-import { frameChart, MARGIN_PX, TOP_PX, WIDTH_PX } from './chart/chart-frame.ts';
+import { frameChart, MARGIN_PX, TOP_PX } from './chart/chart-frame.ts';
 import { oneLine } from './describe-event.ts';
 import type { DiagramIncident, MessageStrip } from './incident-data.ts';
-import { ticksOf } from './incident-timeline.ts';
+import { AXIS_PX, timeAxis } from './time-axis.ts';
 import { element, px, textElement } from './xml.ts';
 
 const ROW_PX = 62;
 const BAR_PX = 24;
-const AXIS_PX = WIDTH_PX - 2 * MARGIN_PX;
-const TICK_GAP_PX = 90;
 const TEXT_LENGTH_MAX = 100;
 
 /** The strips as a part of a page, which is empty without messages or times. Gray bands mark the outages. */
 export function stripsFigure(
   strips: readonly MessageStrip[],
   outages: readonly Outage[],
-  { wholeFromMs, wholeUntilMs }: DiagramIncident,
+  incident: DiagramIncident,
 ): string {
   if (strips.length === 0 || strips.every(({ fromMs }) => fromMs === 0)) return '';
-  const spanMs = Math.max(1, wholeUntilMs - wholeFromMs);
-  const xOf = (ms: number): number => MARGIN_PX + Math.min(1, Math.max(0, (ms - wholeFromMs) / spanMs)) * AXIS_PX;
   const bottomPx = TOP_PX + strips.length * ROW_PX;
-  const ticks = ticksOf(wholeFromMs, wholeUntilMs, (spanMs * TICK_GAP_PX) / AXIS_PX)
-    .filter(({ ms }) => xOf(ms) > TICK_GAP_PX / 2 && xOf(ms) < WIDTH_PX - TICK_GAP_PX / 2)
-    .map(({ ms, text }) =>
-      textElement(text, { x: xOf(ms), y: bottomPx + 16, class: 'ch-muted', 'text-anchor': 'middle' }),
-    );
+  const { spanMs, xOf, ticks } = timeAxis(incident, bottomPx);
   const bands = outages.map((outage) => {
-    const fromMs = wholeFromMs + 1000 * outage.start_s;
+    const fromMs = incident.wholeFromMs + 1000 * outage.start_s;
     return { x: xOf(fromMs), width: Math.max(1, xOf(fromMs + 1000 * lengthOf(outage)) - xOf(fromMs)) };
   });
   const rows = strips

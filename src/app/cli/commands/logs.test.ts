@@ -60,7 +60,7 @@ test('if no cause is found, lists the new messages, including harmless-looking o
   const { exitCode, out } = await quorate(['-'], [...log, ...log.slice(-1), ...carts.slice(32)].join('\n'));
   expect(exitCode).toBe(3);
   expect(out).toMatch(
-    /Changed messages\n.*new, 2 lines.*:32\n +ERROR no gate for cart\n +also INFO gate 4 stopped.*\n\nLines/,
+    /Changes\n.*new, 2 of 2 records.*:32\n +ERROR no gate for cart\n +also INFO gate 4 stopped.*\n\nLines/,
   );
 });
 

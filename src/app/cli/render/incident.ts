@@ -25,7 +25,7 @@ export function incidentSections(report: LogReport, isDetailed: boolean, page: P
     { lines: wrapText(withoutControls(summary), page.columns), isPinned: true },
     ...section('Do now', numbered(first?.recovery ?? [], inner), true),
     ...section(
-      'Changed messages',
+      'Changes',
       (isDetailed ? digest : digest.toSorted((a, b) => a.rank - b.rank).slice(0, DIGEST_ROWS)).flatMap((row) =>
         renderDigestRow(row, inner),
       ),
@@ -105,12 +105,20 @@ function omitted(omits: LogReport['timeline_omits']): readonly string[] {
 const DIGEST_ROWS = 3;
 
 function renderDigestRow(row: NonNullable<LogReport['digest']>[number], page: Page): string[] {
-  const { trend, first, last, ongoing, count, nodes, at, excerpt, continuation, dominant, also = [] } = row;
+  const { trend, first, last, ongoing, nodes, at, excerpt, continuation, dominant, also = [] } = row;
   const times = [first, ongoing ? 'the end' : last].filter(Boolean).join(' to ');
-  const facts = [trend === 'paused' ? trend : `${trend}, ${plural(count, 'line')}`, nodes.join(' '), at];
+  const writers = nodes.length > NODES_MAX ? `${nodes.length} sources of ${row.service}` : nodes.join(' ');
+  const facts = [trend === 'paused' ? trend : `${trend}, ${describeCount(row)}`, writers, at];
   const texts = [
     excerpt,
     continuation,
+    row.after && `after ${row.after}`,
+    row.median_ms === undefined ? '' : `median ${row.median_ms} ms, usually ${row.usual_ms ?? '?'} ms`,
+    row.only && `separated by ${row.only}`,
+    row.version && `version ${row.version}`,
+    row.also_in && `also in ${row.also_in.join(', ')}`,
+    row.first_in_traces &&
+      `the first error in ${row.first_in_traces.count} of ${plural(row.first_in_traces.of, 'trace')}`,
     dominant && `mostly ${dominant}`,
     ...also.map((each) => `also ${countPrefix(each)}${each.excerpt}`),
   ];
@@ -120,6 +128,23 @@ function renderDigestRow(row: NonNullable<LogReport['digest']>[number], page: Pa
     ),
     ...indented(texts.flatMap((text) => (text ? wrapText(withoutControls(text), page.columns - 2) : []))),
   ];
+}
+
+const NODES_MAX = 5;
+const UNITS: Readonly<Record<string, string>> = {
+  failed: 'request',
+  rejected: 'request',
+  slow: 'request',
+  missing: 'trace',
+  slow_hop: 'hop',
+  started: 'source',
+  ended: 'source',
+};
+
+function describeCount({ trend, count, of, baseline }: NonNullable<LogReport['digest']>[number]): string {
+  const unit = UNITS[trend] ?? (of === undefined ? 'line' : 'record');
+  if (of === undefined) return plural(count, unit);
+  return `${count} of ${plural(of, unit)}${baseline === undefined ? '' : ` (otherwise ${baseline.count} of ${baseline.of})`}`;
 }
 
 function countPrefix({ count }: { readonly count: number }): string {

@@ -237,6 +237,7 @@ export const log: LogLines = {
         setting: 'offsets.topic.replication.factor or transaction.state.log.replication.factor',
       },
     ],
+    ['request_failed', 'Error processing append operation on partition'],
     ['disk_error', 'Stopping serving logs in dir', { kind: 'disk' }],
     [
       'request_failed',

@@ -264,6 +264,8 @@ export const log: LogLines = {
     ['log_truncated', 'Rollback summary', { kind: 'rollback' }],
     ['data_loss', 'Preparing to write deleted documents to a rollback file', { kind: 'rollback' }],
 
+    ['request_failed', 'Connection refused because there are too many open connections'],
+    ['request_failed', 'Slow query … errName={reason}'],
     ['slow_apply', 'Slow query … durationMillis={durationMs}', { kind: 'slow_request' }],
     ['slow_apply', 'serverStatus was very slow'],
     ['conflict_abort', 'Caught WriteConflictException'],

@@ -2,6 +2,7 @@
  * Finds the periods in which a node logged nothing. They are read from the line index when a node is first asked about,
  * because a day of a quiet service has more of them than a whole incident has events.
  */
+import { countWhile } from '../digest/compare.ts';
 import { pageOf } from '../query/line-index.ts';
 import { type RowRange, rowRangesOf, scanRows, UNDATED } from '../query/scan-rows.ts';
 import type { LogWriter, SourceLog } from '../source-log.ts';
@@ -46,16 +47,6 @@ export function silencesOf(incident: Incident, node: number): Silences {
     return undefined;
   };
   return { find: (span, test) => search(span, test, 1), findLast: (span, test) => search(span, test, -1) };
-}
-
-function countWhile(sorted: Float64Array, test: (value: number) => boolean): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (test(sorted[middle] as number)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 function gapsOf(incident: Incident, node: number): Gaps {

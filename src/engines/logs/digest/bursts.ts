@@ -8,15 +8,21 @@ import type { CitedLine } from '../event.ts';
 import { isException, type Level } from '../lines/level.ts';
 import { overlapsPeriod } from '../period.ts';
 import { EDGE_MS, ONE_INCIDENT_MS, OUTAGE_GAP_MS, TIMESTAMP_RESOLUTION_MS } from '../thresholds.ts';
-import { type Incident, isExcerpt } from '../timeline/incident.ts';
-import { collectMessages, type Message, type MessageLines } from './messages.ts';
+import { isExcerpt } from '../timeline/incident.ts';
+import type { Comparison } from './compare.ts';
+import { compareSeconds } from './compare-seconds.ts';
+import type { Message } from './message-groups.ts';
+import { collectMessages, type MessageLines } from './messages.ts';
+import type { RecordTable } from './record-table.ts';
 
 /** The location is that of the first line; for a pause, of the last line before it. */
-export interface Burst extends CitedLine, Span {
-  /** A steady message is frequent from the beginning of the logs to their end. */
+export interface Burst extends CitedLine, Span, Pick<Comparison, 'score' | 'isSignificant'> {
+  /** A steady message is frequent throughout the logs, or whenever its service is busy. */
   readonly trend: 'new' | 'surge' | 'steady' | 'paused';
   readonly message: Message;
   readonly count: number;
+  /** The share of its seconds that have a line. */
+  readonly density: number;
   /** The most frequent writer comes first. */
   readonly nodes: readonly number[];
   /** The last line; for a pause, the first line after it. */
@@ -48,10 +54,11 @@ const PAUSE_MIN_MS = 3000;
 /** Positions in the lines of a message; the second is excluded. */
 type Run = [from: number, until: number];
 
-export function findBursts(incident: Incident): readonly Burst[] {
+export function findBursts(table: RecordTable): readonly Burst[] {
+  const { incident } = table;
   const { period, untilMs: endMs = 0 } = incident;
   const isWhole = !isExcerpt(incident);
-  const bursts = collectMessages(incident).flatMap((lines) => {
+  const bursts = collectMessages(table).flatMap((lines) => {
     const { count } = lines.message;
     const hasRoutine = isWhole || (lines.message.level === 0 && count >= PAUSE_LINES_MIN);
     const threshold = hasRoutine ? surgeThreshold(lines) : undefined;
@@ -180,11 +187,16 @@ function burstOf(trend: Burst['trend'], [from, until]: Run, lines: MessageLines,
   const nodes = [...byNode].sort(([, a], [, b]) => b.length - a.length).map(([node]) => node);
   const nextDueMs = last.timeMs + (2 * nodes.length * (last.timeMs - first.timeMs)) / count;
   const isOngoing = count >= ONGOING_LINES_MIN && last.timeMs - first.timeMs > EDGE_MS && nextDueMs >= endMs;
+  const { score, isSignificant, density, followsTraffic } = compareSeconds([from, until], lines);
   return {
     ...first,
+    score,
+    // A new warning that has most of its lines in other runs belongs to a job or to a startup.
+    isSignificant: isSignificant && (message.level >= 2 || trend === 'surge' || 2 * count > message.count),
+    density,
     fromMs: first.timeMs,
     untilMs: last.timeMs,
-    trend,
+    trend: followsTraffic ? 'steady' : trend,
     message,
     count,
     nodes,
@@ -214,6 +226,8 @@ function findPauses(lines: MessageLines): readonly Burst[] {
       ...burstOf('paused', [at, Math.min(count, at + 2)], lines, untilMs),
       untilMs: timeAt(at) + gapAfter(at),
       nodes: [...message.nodes],
+      score: 0,
+      isSignificant: false,
       count,
       isOngoing: at + 1 === count,
     }));

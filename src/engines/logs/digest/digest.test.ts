@@ -4,6 +4,7 @@ import { createPrng } from '../../../kernel/prng.ts';
 import { diagnose } from '../diagnose.ts';
 import { lengthOf, startOf } from '../outages/outage.ts';
 import { assembleTestIncident, readTestLog } from '../testdata/all-formats.ts';
+import { subjectOf } from './rows.ts';
 
 const START_MS = Date.parse('2026-05-04T10:00:00Z');
 
@@ -16,17 +17,19 @@ function interpret(lineAt: (isBad: boolean, tick: number) => string | false) {
   const { digest, outages, findings } = diagnose(assembleTestIncident([readTestLog({ name: 'app', text: lines }, 0)]));
   const seconds = (ms: number): number => Math.round((ms - START_MS) / 1000);
   return {
-    rows: digest.map(({ head }) => `${head.trend} ${seconds(head.fromMs)}-${seconds(head.untilMs)} ×${head.count}`),
+    rows: digest
+      .map(subjectOf)
+      .map((row) => `${row.trend} ${seconds(row.fromMs)}-${seconds(row.untilMs)} ×${row.count}`),
     outages: outages.map((each) => `${each.basis} ${seconds(startOf(each))}+${Math.round(lengthOf(each) / 1000)}`),
     mode: findings[0]?.mode,
   };
 }
 
-test('a flood of refusals is an outage at any level', () => {
+test('a word in an informational line is listed, but is no outage', () => {
   expect(interpret((isBad) => (isBad ? 'INFO connection refused: too many clients' : 'INFO served'))).toEqual({
     rows: ['new 60-85 ×250', 'paused 60-85 ×1250'],
-    outages: ['refusals 60+25'],
-    mode: 'requests_refused',
+    outages: [],
+    mode: 'insufficient_evidence',
   });
 });
 
@@ -35,7 +38,7 @@ test('an error that is usually rare surges, and its usual lines do not widen the
   expect([rows, outages]).toEqual([['surge 60-85 ×250'], ['refusals 60+25']]);
 });
 
-test('a failed status is a message of its own', () => {
+test('failed requests are an outage', () => {
   const { outages } = interpret((isBad, tick) => `"POST /orders/${tick} HTTP/1.1" ${isBad ? 503 : 201} 17`);
   expect(outages).toEqual(['refusals 60+25']);
 });
@@ -54,10 +57,10 @@ test('a background job that retries every second is listed, but is no outage', (
   expect([rows, outages]).toEqual([['new 60-84 ×25'], []]);
 });
 
-test('a pause in the log of writes is an outage only if trouble begins with it', () => {
+test('a pause in the log of writes is no outage', () => {
   const withLine = (line: string | false) =>
     interpret((isBad, tick) => (tick === 610 ? line : !isBad && 'INFO insert done'));
-  expect(withLine('WARN still waiting for a lock').outages).toEqual(['silence 60+25']);
+  expect(withLine('WARN still waiting for a lock').outages).toEqual([]);
   expect(withLine(false)).toMatchObject({ rows: ['paused 60-85 ×1250'], outages: [] });
 });
 

@@ -1,4 +1,4 @@
-/** Ranks the bursts of an incident, and marks those of startups and maintenance. */
+/** Marks the bursts that report trouble, and those of startups and maintenance, and orders all by their scores. */
 import type { NodeFault } from '../analysis/node-faults.ts';
 import type { Phases } from '../analysis/phases.ts';
 import { ANY, around, indexSpans, largest, type Span } from '../analysis/time-index.ts';
@@ -6,29 +6,13 @@ import type { CitedLine } from '../event.ts';
 import { CONNECTIVITY_EVENTS, TROUBLE_EVENTS } from '../event-groups.ts';
 import { isCrash } from '../lines/level.ts';
 import { namesOwnReason } from '../patterns/error-kind.ts';
-import {
-  DETECTION_MS,
-  EDGE_MS,
-  ONE_INCIDENT_MS,
-  RECURRENCES_MIN,
-  SEVERE_STALL_MS,
-  START_MS,
-  TRANSFER_MS,
-} from '../thresholds.ts';
+import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS, RECURRENCES_MIN, START_MS, TRANSFER_MS } from '../thresholds.ts';
 import { type Incident, isExcerpt } from '../timeline/incident.ts';
 import type { Burst } from './bursts.ts';
-import type { Message } from './messages.ts';
-import {
-  countTroubleWords,
-  isAboutClients,
-  isAboutOutgoingConnections,
-  isAboutPeers,
-  isMissingPage,
-  saysRefused,
-} from './vocabulary.ts';
+import type { Message } from './message-groups.ts';
+import { isAboutPeers, isMissingPage, mentionsFailure } from './vocabulary.ts';
 
 export interface RankedBurst extends Burst {
-  readonly weight: number;
   /** The burst lies within a startup that succeeded. */
   readonly isStartup: boolean;
   readonly maintenance: Maintenance | undefined;
@@ -47,8 +31,6 @@ export interface Maintenance extends Span {
   readonly steps: readonly Span[];
 }
 
-/** For example, 100 lines and 5 s. */
-const PAUSE_WEIGHT_MIN = 2;
 const PHASE_SAMPLES = 20;
 
 /** Returns the bursts, most relevant first. */
@@ -61,10 +43,14 @@ export function rankBursts(
   const windows = indexSpans(findMaintenance(incident, phases, faults), () => ANY, incident.meter);
   const isInStartup = createStartupCheck(incident, phases);
   const isPasted = isExcerpt(incident) && !incident.writers.every(({ hasStart }) => hasStart);
+  const explained = new Set(
+    incident.events.filter(({ details }) => details.explanation).map(({ source, line }) => `${source} ${line}`),
+  );
   return bursts
     .map((burst): RankedBurst => {
-      const isAboutPeer = concernsPeer(burst) && !namesOwnReason(burst.message.text);
-      const refuses = isRunOfRefusals(burst) && !concernsPeer(burst);
+      const isPeerMessage = concernsPeer(burst);
+      const isAboutPeer = isPeerMessage && !namesOwnReason(burst.message.text);
+      const refuses = isRunOfFailures(burst, explained.has(`${burst.source} ${burst.line}`)) && !isPeerMessage;
       const isFatal = isCrash(burst.message.text) && !isAboutPeer;
       // A message may recur with each of several starts.
       const lines = [...burst.sample(PHASE_SAMPLES), { ...burst.last, timeMs: burst.untilMs }];
@@ -82,68 +68,60 @@ export function rankBursts(
           return later.every(({ timeMs }) => timeMs <= untilMs) && (isAboutPeer || beginsWithStep) && isExcused;
         });
       const isRoutine = isStartup || maintenance !== undefined;
-      const weight = weightOf(burst, isAboutPeer) + (refuses ? 2 : 0) - (isRoutine ? 3 : 0);
-      const isAlarming = !isRoutine && (refuses || reportsTrouble(burst, isPasted, weight));
-      return { ...burst, weight, isStartup, maintenance, isAlarming, isAboutPeer, isRefusal: refuses && !isRoutine };
+      const isAlarming = !isRoutine && (refuses || reportsTrouble(burst, isPasted));
+      return { ...burst, isStartup, maintenance, isAlarming, isAboutPeer, isRefusal: refuses && !isRoutine };
     })
-    .sort((a, b) => b.weight - a.weight || a.fromMs - b.fromMs || a.source - b.source || a.line - b.line);
+    .sort(
+      (a, b) =>
+        Number(b.isAlarming && b.isSignificant) - Number(a.isAlarming && a.isSignificant) ||
+        severityOf(b) - severityOf(a) ||
+        b.score - a.score ||
+        b.count - a.count ||
+        a.fromMs - b.fromMs ||
+        a.source - b.source ||
+        a.line - b.line,
+    );
 }
 
-/** A level counts 1, a word for trouble 1.5, ten times as many lines 1, and novelty 0.5. A pause grows with its length. */
-function weightOf({ message, trend, count, fromMs, untilMs, isOngoing }: Burst, isAboutPeer: boolean): number {
-  if (trend === 'paused') {
-    const length = Math.min(untilMs - fromMs, ONE_INCIDENT_MS) / SEVERE_STALL_MS;
-    return Math.min(3, Math.log10(count)) + 2 * Math.log10(length) - (isOngoing ? 2 : 0);
-  }
-  const signs = Math.min(2, countTroubleWords(message.text)) + Number(hasEventIn(TROUBLE_EVENTS, message));
-  const severity = Math.min(message.level, 2) + 1.5 * signs - (isAboutPeer ? 2 : 0);
-  return Math.max(0, severity) + (count === message.count ? 0.5 : 0) + (trend === 'steady' ? -2 : Math.log10(count));
+/** Of the messages that begin together, a server's own error says most, and a report about a peer less. */
+function severityOf({ isAlarming, isAboutPeer, isRefusal, message }: RankedBurst): number {
+  if (!isAlarming) return 0;
+  if (isAboutPeer) return 1;
+  const isSpecific = hasEventIn(TROUBLE_EVENTS, message) || namesOwnReason(message.text);
+  return (message.level >= 2 || isRefusal ? 3 : 2) + Number(isSpecific);
 }
 
 function hasEventIn(types: ReadonlySet<string>, message: Message): boolean {
   return [...message.types].some((type) => types.has(type));
 }
 
-/** Healthy servers use alarming words too, but an excerpt was chosen for its problem. */
-function reportsTrouble({ message, trend, count }: Burst, isPasted: boolean, weight: number): boolean {
-  const { level, text, types } = message;
-  if (trend === 'paused') return level === 0 && weight >= PAUSE_WEIGHT_MIN;
+/** Healthy servers log single warnings too, but an excerpt was chosen for its problem. */
+function reportsTrouble({ message, trend, count }: Burst, isPasted: boolean): boolean {
+  const { level, types } = message;
+  if (trend === 'paused') return false;
   if (level >= 2 || trend === 'steady') return level >= 2;
   const isLifecycle = types.has('shutdown_requested') || types.has('process_started');
   if (hasEventIn(TROUBLE_EVENTS, message) || (isPasted && level > 0 && !isLifecycle)) return true;
-  const isRepeated = types.size === 0 && (isPasted || count >= RECURRENCES_MIN);
-  // Two of three signs: the level, a word for trouble, and repetition.
-  return Number(level > 0) + Number(countTroubleWords(text) > 0) + Number(isRepeated) >= 2;
+  if (level > 0 && types.size === 0 && count >= RECURRENCES_MIN) return true;
+  return mentionsFailure(message.text) && (level > 0 || (types.size === 0 && isPasted));
 }
 
-/** A timer retries about once per second, so a higher rate comes from requests, whatever the message calls them. */
-const REQUESTS_PER_SECOND = 3;
-/** The minimum rates of errors, and of other messages, that name a client or a request. */
-const ERRORS_PER_SECOND = 0.4;
-const REFUSALS_PER_SECOND = 1;
-const REFUSALS_MIN = 5;
-
-/** Returns the lines per second and node. */
-function rateOf({ count, nodes, fromMs, untilMs }: Burst): number {
-  return (1000 * count) / nodes.length / Math.max(EDGE_MS, untilMs - fromMs);
+function concernsPeer({ message }: Burst): boolean {
+  if (message.types.has('request_failed')) return false;
+  return hasEventIn(CONNECTIVITY_EVENTS, message) || isAboutPeers(message.text);
 }
 
-/** An application logs an error about its backend for every request that it fails. */
-function concernsPeer(burst: Burst): boolean {
-  const { text, level, types } = burst.message;
-  if (!types.has('request_failed') && hasEventIn(CONNECTIVITY_EVENTS, burst.message)) return true;
-  const isPerRequest = level >= 2 && rateOf(burst) >= REQUESTS_PER_SECOND;
-  return !isPerRequest && (isAboutPeers(text) || isAboutOutgoingConnections(text));
-}
+const FAILURES_MIN = 5;
+/** A failure that recurs less often is that of a job or of a single client. */
+const DENSITY_MIN = 1 / 3;
 
-function isRunOfRefusals(burst: Burst): boolean {
-  const { trend, message, count, fromMs, untilMs } = burst;
-  const { text, level } = message;
-  if (trend === 'steady' || trend === 'paused' || count < REFUSALS_MIN || untilMs - fromMs < EDGE_MS) return false;
-  if ((level < 2 && !saysRefused(text)) || isMissingPage(text)) return false;
-  if (!isAboutClients(text)) return level > 0 && rateOf(burst) >= REQUESTS_PER_SECOND;
-  // Some servers log a failed request at the lowest level, with its error.
-  return rateOf(burst) >= (level >= 2 || countTroubleWords(text) > 2 ? ERRORS_PER_SECOND : REFUSALS_PER_SECOND);
+/** The failures are errors, or the messages with which a known product refuses a request and that have no finding of their own. */
+function isRunOfFailures({ trend, message, count, density, fromMs, untilMs }: Burst, isExplained: boolean): boolean {
+  if (trend === 'steady' || trend === 'paused' || count < FAILURES_MIN || untilMs - fromMs < EDGE_MS) return false;
+  return (
+    ((message.level >= 2 && !isMissingPage(message.text)) || (message.types.has('request_failed') && !isExplained)) &&
+    density >= DENSITY_MIN
+  );
 }
 
 /** While a cluster forms, each node also waits for the others. A log without a known startup may begin with one. */
@@ -160,7 +138,9 @@ function createStartupCheck(incident: Incident, { startups }: Phases): (line: Ci
     if (timeMs <= formedMs && initial[node] !== undefined) return true;
     const { hasStart, firstMs = 0, lastMs = 0 } = writers[node] ?? {};
     const mayHaveStart = hasStart === true || (isWhole && lastMs - firstMs > 2 * DETECTION_MS);
-    return mayHaveStart && level < 2 && timeMs - firstMs < START_MS;
+    // A framework may take a minute to start, and logs each of its warnings once.
+    const isOncePerSource = message.nodes.size >= RECURRENCES_MIN && message.count < 2 * message.nodes.size;
+    return mayHaveStart && level < 2 && timeMs - firstMs < (isOncePerSource ? ONE_INCIDENT_MS : START_MS);
   };
 }
 

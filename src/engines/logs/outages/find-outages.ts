@@ -5,6 +5,7 @@
 
 import { ANY, around, indexByTimestamp, indexSpans } from '../analysis/time-index.ts';
 import type { Situation } from '../detectors/finding.ts';
+import type { Measurements } from '../digest/measure.ts';
 import { DETECTION_MS, EDGE_MS, IMMEDIATE_FAILURE_MS, NODES_MIN, ONE_INCIDENT_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { causeOf } from './causes.ts';
@@ -15,7 +16,7 @@ import { findReplicaStalls } from './replica-stalls.ts';
 import { findTerms, type Term } from './terms.ts';
 
 /** Returns the outages sorted by start time. */
-export function findOutages(situation: Situation): readonly LoggedOutage[] {
+export function findOutages(situation: Situation, measurements: Measurements): readonly LoggedOutage[] {
   const { events, formats, faults, bursts, meter } = situation;
   if (situation.fromMs === undefined) return [];
   const systems = new Set<string | undefined>(events.map(({ system }) => system));
@@ -32,7 +33,7 @@ export function findOutages(situation: Situation): readonly LoggedOutage[] {
     () => ANY,
     meter,
   );
-  return withRefusals(failovers, situation).map((outage) => {
+  return withRefusals(failovers, situation, measurements).map((outage) => {
     const fromMs = startOf(outage);
     const missing = downtimes.all(ANY, {
       fromMs: Math.min(fromMs + EDGE_MS, outage.latestMs),
@@ -41,7 +42,7 @@ export function findOutages(situation: Situation): readonly LoggedOutage[] {
     const beginning = onsets.all(ANY, { fromMs: fromMs - DETECTION_MS, untilMs: outage.latestMs + EDGE_MS });
     // Only the paused node's own last line can say why it paused.
     const candidates = beginning.filter(({ node }) => outage.trigger !== 'pause' || node === outage.node);
-    const [opening] = candidates.toSorted((a, b) => b.weight - a.weight);
+    const [opening] = candidates.toSorted((a, b) => bursts.indexOf(a) - bursts.indexOf(b));
     return { ...outage, missing: [...new Map(missing.map((fault) => [fault.node, fault])).values()], opening };
   });
 }

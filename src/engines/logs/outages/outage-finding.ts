@@ -199,7 +199,7 @@ export function describeTrigger(outage: LoggedOutage, { writers, names }: Situat
   };
   const takeover = leaderAfter === leaderBefore ? '' : `; ${name(leaderAfter)} took over`;
   const role = nodes.length === 1 && leaderBefore !== undefined ? subject : formatNodes(nodes, names);
-  if (basis === 'silence') return `${role} logged no writes${takeover}`;
+  if (outage.requests !== undefined) return `requests to ${outage.requests.service} failed${takeover}`;
   if (basis !== 'failover')
     return `${role} ${basis === 'alarm' ? 'ran out of a resource' : 'refused or failed requests'}${takeover}`;
   const down = missing.filter(({ kind }) => kind !== 'unreachable');

@@ -2,6 +2,7 @@
 
 import type { OutageTrigger } from '../../../kernel/outage.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
+import type { Change } from '../digest/change.ts';
 import type { RankedBurst } from '../digest/rank-bursts.ts';
 import type { CitedLine } from '../event.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
@@ -25,7 +26,9 @@ export interface Cause extends Onset {
 
 export interface LoggedOutage extends Omit<Cause, 'line'> {
   /** The evidence: a leader or synchronous replica was lost, or see `refusals.ts`. */
-  readonly basis: 'failover' | 'refusals' | 'alarm' | 'silence';
+  readonly basis: 'failover' | 'refusals' | 'alarm';
+  /** The failed requests, if the logs count them. */
+  readonly requests?: Change | undefined;
   /** `node` if the logs do not show that the affected nodes include the leader. */
   readonly scope: 'cluster' | 'node';
   /** The nodes that refused requests. */

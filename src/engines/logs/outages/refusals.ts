@@ -1,14 +1,13 @@
-/**
- * Finds the outages in which the servers kept running: a run of refusals, an alarm that blocks writes, or a pause in the
- * log of writes that begins with an error.
- */
+/** Finds the outages in which the servers kept running: failed requests, a run of errors, or an alarm that blocks writes. */
 import { groupBy } from '../../../kernel/group-by.ts';
 import { ANY, around, indexSpans, type Span, widened } from '../analysis/time-index.ts';
 import type { Situation } from '../detectors/finding.ts';
+import type { Change } from '../digest/change.ts';
+import { countWhile } from '../digest/compare.ts';
+import type { Measurements } from '../digest/measure.ts';
 import type { RankedBurst } from '../digest/rank-bursts.ts';
-import { isAboutWrites } from '../digest/vocabulary.ts';
 import { type CitedLine, type EventDetails, lastRepeatMs } from '../event.ts';
-import { DETECTION_MS, EDGE_MS, OUTAGE_GAP_MS, SEVERE_STALL_MS } from '../thresholds.ts';
+import { DETECTION_MS, EDGE_MS, OUTAGE_GAP_MS } from '../thresholds.ts';
 import { hostOf, type IncidentEvent } from '../timeline/incident.ts';
 import { type LoggedOutage, startOf } from './outage.ts';
 
@@ -18,15 +17,20 @@ interface Run extends Span {
   /** Undefined if the run lasts to the end of the logs. */
   readonly end: CitedLine | undefined;
   readonly nodes: readonly number[];
+  readonly requests?: Change;
 }
 
 /** Returns the failovers and the runs, of which those that overlap are joined. */
-export function withRefusals(failovers: readonly LoggedOutage[], situation: Situation): readonly LoggedOutage[] {
+export function withRefusals(
+  failovers: readonly LoggedOutage[],
+  situation: Situation,
+  measurements: Measurements,
+): readonly LoggedOutage[] {
   const { bursts, faults, meter } = situation;
   const runs = [
-    ...bursts.filter(({ isRefusal }) => isRefusal).map((burst) => runOf('refusals', burst)),
+    ...measurements.changes.filter(isOutage).map(runOfRequests),
+    ...bursts.filter((burst) => burst.isRefusal && !isContradicted(burst, measurements)).map(runOfErrors),
     ...alarmRuns(situation),
-    ...bursts.filter((burst) => isStalledTraffic(burst, situation)).map((burst) => runOf('silence', burst)),
   ].sort((a, b) => a.fromMs - b.fromMs);
   const downtimes = indexSpans(faults, ({ node }) => hostOf(node, situation), meter);
   const spans = failovers.map((outage) => ({ fromMs: startOf(outage), untilMs: outage.untilMs, outage }));
@@ -62,26 +66,37 @@ export function withRefusals(failovers: readonly LoggedOutage[], situation: Situ
       // A member that is cut off or restarting refuses its clients, which then use the others.
       const isExcused = hosts.every((host) => downtimes.has(host, widened(run, DETECTION_MS), isSymptom));
       const isFollower = outage.scope === 'node' && outage.leaderBefore !== undefined;
-      if (!isExcused && (run.basis === 'refusals' || !isFollower)) outages.add(outage);
+      if ((!isExcused || run.requests !== undefined) && (run.basis === 'refusals' || !isFollower)) outages.add(outage);
     }
   }
   return [...outages].sort((a, b) => startOf(a) - startOf(b));
 }
 
-function runOf(basis: Run['basis'], burst: RankedBurst): Run {
+function runOfErrors(burst: RankedBurst): Run {
   const { fromMs, untilMs, nodes, last, isOngoing } = burst;
-  return { basis, fromMs, untilMs, nodes, line: burst, end: isOngoing ? undefined : last };
+  return { basis: 'refusals', fromMs, untilMs, nodes, line: burst, end: isOngoing ? undefined : last };
 }
 
-/** Clients also pause, so a gap in the log of their writes is an outage only if trouble begins with it. */
-function isStalledTraffic(burst: RankedBurst, { bursts, faults, meter }: Situation): boolean {
-  const { trend, message, maintenance, isAboutPeer, fromMs, untilMs } = burst;
-  if (trend !== 'paused' || maintenance || isAboutPeer || untilMs - fromMs < SEVERE_STALL_MS) return false;
-  if (message.level > 0 || !isAboutWrites(message.text)) return false;
-  meter(bursts.length);
-  const onset = { fromMs: fromMs - SEVERE_STALL_MS, untilMs: Math.min(untilMs, fromMs + DETECTION_MS) };
-  const troubles = [...faults, ...bursts.filter((other) => other.isAlarming && other.trend !== 'paused')];
-  return troubles.some((other) => other.fromMs >= onset.fromMs && other.fromMs <= onset.untilMs);
+function runOfRequests(requests: Change): Run {
+  const { fromMs, untilMs, nodes, line, last, isOngoing } = requests;
+  return { basis: 'refusals', fromMs, untilMs, nodes, line, end: isOngoing ? undefined : last, requests };
+}
+
+/** Most requests may also fail throughout, which is no change. One client that is rejected is no outage. */
+function isOutage({ trend, isSignificant, count, of, fromMs, untilMs }: Change): boolean {
+  const isMajority = 2 * count > of && count >= FAILURES_MIN;
+  return trend === 'failed' && untilMs - fromMs >= EDGE_MS && (isSignificant || isMajority);
+}
+
+const FAILURES_MIN = 5;
+
+/** If a service logs its requests, they decide whether its errors made an outage. */
+function isContradicted({ node, fromMs, untilMs, count }: RankedBurst, { table, requests }: Measurements): boolean {
+  const { times, hits } = requests.services.find(({ service }) => service === table.serviceOfNode[node]) ?? {};
+  const within = (sorted: Float64Array): number =>
+    countWhile(sorted, (ms) => ms <= untilMs + EDGE_MS) - countWhile(sorted, (ms) => ms < fromMs - EDGE_MS);
+  if (times === undefined || hits === undefined) return false;
+  return 2 * within(times) > count && 2 * (within(hits.failed) + within(hits.rejected)) < count;
 }
 
 /** An alarm lasts until it is cleared. Without such a message, it lasts as long as it repeats. */
@@ -111,23 +126,26 @@ function alarmRuns({ events }: Situation): readonly Run[] {
   });
 }
 
-/** Refusals are the strongest evidence, so they give the basis of the runs that they overlap. */
+/** Counted requests are the strongest evidence, and then errors. So they give the basis of the runs that they overlap. */
 function joinRuns(runs: readonly Run[]): readonly Run[] {
+  const strengthOf = ({ basis, requests }: Run): number =>
+    (requests?.score ?? -1) + (basis === 'alarm' ? 0 : 1) + Number(requests !== undefined);
   const joined: Run[] = [];
   for (const run of runs) {
     const last = joined.at(-1);
     if (last === undefined || run.fromMs > last.untilMs + EDGE_MS) joined.push(run);
     else {
+      const main = strengthOf(run) > strengthOf(last) ? run : last;
       const { untilMs, end } = run.untilMs > last.untilMs ? run : last;
-      const main = last.basis === 'silence' || (last.basis === 'alarm' && run.basis === 'refusals') ? run : last;
       const nodes = [...new Set([...main.nodes, ...(run.basis === last.basis ? run.nodes : [])])];
-      joined[joined.length - 1] = { ...main, fromMs: last.fromMs, untilMs, end, nodes };
+      joined[joined.length - 1] =
+        main.requests === undefined ? { ...main, fromMs: last.fromMs, untilMs, end, nodes } : main;
     }
   }
   return joined;
 }
 
-function outageOf({ basis, fromMs, untilMs, nodes, line, end }: Run, situation: Situation): LoggedOutage {
+function outageOf({ basis, fromMs, untilMs, nodes, line, end, requests }: Run, situation: Situation): LoggedOutage {
   const { leaderships, writers, meter } = situation;
   meter(leaderships.length);
   const hosts = new Set(nodes.map((node) => hostOf(node, situation)));
@@ -141,5 +159,16 @@ function outageOf({ basis, fromMs, untilMs, nodes, line, end }: Run, situation: 
   const isEverywhere = writers.length > 1 && writers.every(({ host }) => hosts.has(host));
   const scope = own !== undefined || isEverywhere ? 'cluster' : 'node';
   const times = { estimatedMs: fromMs, latestMs: fromMs, untilMs };
-  return { ...times, basis, scope, line, end, nodes, node: own ?? nodes[0], leaderBefore: leader, leaderAfter: leader };
+  return {
+    ...times,
+    requests,
+    basis,
+    scope,
+    line,
+    end,
+    nodes,
+    node: own ?? nodes[0],
+    leaderBefore: leader,
+    leaderAfter: leader,
+  };
 }

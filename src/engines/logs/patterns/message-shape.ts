@@ -45,6 +45,7 @@ export function readShapeHash(text: DataView, from: number, into: ShapeHash): vo
     if (!isLast) {
       while (end > start && IS_WORD[text.getUint8(end - 1)] === 1) end--;
       while (IS_WORD[text.getUint8(at)] === 1) at++;
+      while (text.getUint8(at) === HYPHEN && isHexGroup(text, at + 1)) at += 5;
     }
     for (; start <= end; start += 4) {
       let bytes = text.getInt32(start, true);
@@ -64,6 +65,12 @@ export function readShapeHash(text: DataView, from: number, into: ShapeHash): vo
   }
 }
 
+/** One group of a UUID in fifty has no digit, and each such group would otherwise make a shape of its own. */
+function isHexGroup(text: DataView, from: number): boolean {
+  for (let at = from; at < from + 4; at++) if (text.getUint8(at) < 97 || text.getUint8(at) > 102) return false;
+  return text.getUint8(from + 4) === HYPHEN;
+}
+
 /** Tests four bytes at once (SWAR): each addition sets the top bit of the bytes that are not a digit, or not a newline. */
 function nextDigitOrNewline(text: DataView, from: number): number {
   for (let at = from; ; at += 4) {
@@ -77,6 +84,7 @@ function nextDigitOrNewline(text: DataView, from: number): number {
 }
 
 const LINE_END = 10;
+const HYPHEN = 45;
 /** Non-ASCII bytes count as letters. */
 const IS_WORD = Uint8Array.from({ length: 256 }, (_, code) =>
   Number(code >= 128 || /\w/.test(String.fromCharCode(code))),
@@ -84,27 +92,14 @@ const IS_WORD = Uint8Array.from({ length: 256 }, (_, code) =>
 
 /** Returns the shape in readable form: `<*> became leader at term <*>`. */
 export function shapeText(message: string): string {
-  return message.slice(0, SHAPE_LENGTH_MAX).replace(/[A-Za-z0-9_\u0080-\uffff]*\d[A-Za-z0-9_\u0080-\uffff]*/g, MASK);
+  return message
+    .slice(0, SHAPE_LENGTH_MAX)
+    .replace(/[A-Za-z0-9_\u0080-\uffff]*\d[A-Za-z0-9_\u0080-\uffff]*(?:-[a-f]{4}(?=-))*/g, MASK);
 }
 
-const STATUS_LABEL = String.raw`HTTP/\S{1,9}" |\bstatus(?:[ _-]?code)?"?[=:] ?"?`;
-const MASKED_STATUS = new RegExp(`(${STATUS_LABEL})<\\*>`, 'i');
-const FAILED_STATUS = new RegExp(`(?:${STATUS_LABEL})([45]\\d\\d)\\b`, 'iy');
+const MASKED_STATUS = /(HTTP\/\S{1,9}" |\bstatus(?:[ _-]?code)?"?[=:] ?"?)<\*>/i;
 
-/** If lines of this shape have the status of an HTTP request, returns the constant text with which its label begins. */
-export function statusLabelIn(shape: string): string | undefined {
-  return MASKED_STATUS.exec(shape)?.[1]?.split(MASK)[0];
-}
-
-export function failedStatusIn(message: string, label: string): number | undefined {
-  for (let at = message.indexOf(label); at >= 0; at = message.indexOf(label, at + 1)) {
-    FAILED_STATUS.lastIndex = at;
-    const status = FAILED_STATUS.exec(message)?.[1];
-    if (status !== undefined) return Number(status);
-  }
-  return undefined;
-}
-
+/** Shows the status in a shape, if that has a label for it. */
 export function withStatus(shape: string, status: number): string {
   return shape.replace(MASKED_STATUS, (_, label) => `${label}${status}`);
 }

@@ -14,7 +14,7 @@ import { nameOf } from '../records/field-names.ts';
 import { parseObject } from '../records/fields.ts';
 import { findRoles, levelOfField } from '../records/roles.ts';
 import { mayHaveClusterId } from './cluster-id.ts';
-import { SHAPE_LENGTH_MAX, shapeText, statusLabelIn } from './message-shape.ts';
+import { SHAPE_LENGTH_MAX, shapeText } from './message-shape.ts';
 import { type IndexedRow, indexRows, rowsFor } from './row-index.ts';
 
 export interface MessageShape {
@@ -34,8 +34,7 @@ export interface MessageShape {
   readonly mayHaveClusterId: boolean;
   /** Whether the message may be a section heading. */
   readonly isHeading: boolean;
-  /** See {@link statusLabelIn}. */
-  readonly statusLabel: string | undefined;
+  readonly mayHaveVersion: boolean;
 }
 
 interface ObjectShape {
@@ -78,7 +77,7 @@ export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
         mayHaveCredential: text.length > SHAPE_LENGTH_MAX || mayHaveCredential(text),
         mayHaveClusterId: mayHaveClusterId(text),
         isHeading: mayBeHeading(text),
-        statusLabel: statusLabelIn(masked),
+        mayHaveVersion: /\b(?:version|start(?:ing|ed))\b/i.test(masked),
       };
       if (shapes.size >= SHAPES_MAX) shapes.clear();
       shapes.set(key, shape);

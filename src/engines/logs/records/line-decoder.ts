@@ -36,6 +36,8 @@ export interface LineKind {
   readonly level: LineLevel | undefined;
   /** The reader's templates for these lines, by severity. */
   readonly templates: (number | undefined)[];
+  /** Belongs to `request-facts.ts`. */
+  plan: unknown;
 }
 
 /** Valid until any decoder decodes another line. */
@@ -232,7 +234,7 @@ export class LineDecoder implements DecodedLine {
     const key = keyOf(this.shapeHash);
     const shape = this.shapes.find(key, () => messageOf(head));
     const level = hasWordsBefore && shape.object === undefined ? levelIn(ownLineOf(head)) : shape.level;
-    const kind = { high, low, key, shape, level, templates: [] };
+    const kind = { high, low, key, shape, level, templates: [], plan: undefined };
     if (kinds.size >= CACHED_MAX) kinds.clear();
     kinds.set(id, kind);
     return kind;

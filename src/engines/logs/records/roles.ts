@@ -72,7 +72,8 @@ export function levelOfField(fields: Fields, { level }: RoleKeys): LevelName | u
 }
 
 export function statusOf(value: unknown): number | undefined {
-  return /^[1-5]\d\d$/.test(textOf(value) ?? '') ? Number(value) : undefined;
+  const status = textOf(value)?.length === 3 ? Number(value) : 0;
+  return status >= 100 && status < 600 ? status : undefined;
 }
 
 export const UNITS_MS: Readonly<Record<string, number>> = {

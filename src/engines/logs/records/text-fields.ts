@@ -53,9 +53,11 @@ const LABELED_DURATION = new RegExp(
   'i',
 );
 const ANY_DURATION = new RegExp(`[ (]${AMOUNT}`);
-/** `$request_time` of NGINX has three decimals, and is the first such number after the user agent. */
-const REQUEST_SECONDS = /^ \S+ "[^"]*" "[^"]*"(?: \S+)?? (\d+\.\d{3})(?: |$)|\btime: (\d+\.\d+)/;
+/** `$request_time` of NGINX has three decimals, and is labeled or is the first such number after the user agent. */
+const REQUEST_SECONDS = /^ \S+ "[^"]*" "[^"]*"(?: \S+)?? (\d+\.\d{3})(?: |$)|\b(?:time: |rt=)(\d+\.\d+)/;
 const TRACE = /(?:trace|request|correlation)[-_ ]?id\W{1,3}(?=[\w-]*[1-9])([\w-]{8,})|\b(req-[\da-f-]{36})/i;
+/** The logging contexts of Python, Rails and Spring put the id in brackets, without a label. */
+const BRACKETED_ID = /\[(?:[\w-]+,)?(?=[\da-f-]*[1-9])([\da-f]{32}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})[\],-]/;
 /** `$request_id` of NGINX. */
 const REQUEST_ID = /[ "]([\da-f]{32})"?$/;
 
@@ -63,7 +65,7 @@ export function rolesInText(text: string): TextRoles {
   const request = REQUEST.exec(text);
   const status = request?.[3];
   const after = request === null || status === undefined ? '' : text.slice(request.index + request[0].length);
-  const trace = TRACE.exec(text) ?? REQUEST_ID.exec(after);
+  const trace = TRACE.exec(text) ?? BRACKETED_ID.exec(text) ?? REQUEST_ID.exec(after);
   const seconds = REQUEST_SECONDS.exec(after);
   const duration = seconds?.[1] ?? seconds?.[2] ?? (ANY_DURATION.exec(after) ?? LABELED_DURATION.exec(text))?.[1];
   return {

@@ -1,0 +1,66 @@
+/** Reports a measured change as a row of the digest. */
+import type { Change, Separator } from '../../src/engines/logs/digest/change.ts';
+import type { Share } from '../../src/engines/logs/digest/compare.ts';
+import type { CitedLine } from '../../src/engines/logs/event.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { formatThousands } from '../../src/kernel/format-time.ts';
+import type { Quotes } from './excerpts.ts';
+import { shorten } from './query/line-text.ts';
+import type { LogReport } from './schema.ts';
+
+type Row = NonNullable<LogReport['digest']>[number];
+
+const MESSAGE_LENGTH_MAX = 160;
+const NAME_LENGTH_MAX = 80;
+export const OTHER_SERVICES_MAX = 3;
+
+export function linesOfChange({ line, after, firstError }: Change): readonly CitedLine[] {
+  return [line, after, firstError?.line].filter((each) => each !== undefined);
+}
+
+export function changeFields(change: Change, quotes: Quotes): Omit<Row, 'rank' | 'nodes'> {
+  const { trend, service, count, of, baseline, line, after, only, firstError, others = [], version } = change;
+  const isLifetime = trend === 'started' || trend === 'ended';
+  const hasDurations =
+    trend === 'slow' || trend === 'slow_hop' || (change.medianMs ?? 0) > 10 * (change.usualMs ?? Number.NaN);
+  return {
+    trend,
+    service: nameIn(service),
+    ...(isLifetime ? { count: change.nodes.length } : { count, of }),
+    ...defined({
+      baseline: isLifetime || baseline.of === 0 ? undefined : { ...baseline },
+      median_ms: hasDurations ? roundMs(change.medianMs) : undefined,
+      usual_ms: hasDurations ? roundMs(change.usualMs) : undefined,
+      only: only && describeSeparator(only),
+      version: version && nameIn(version),
+      also_in:
+        others.length === 0
+          ? undefined
+          : others.slice(0, OTHER_SERVICES_MAX).map((other) => `${nameIn(other.service)}: ${formatShare(other)}`),
+    }),
+    at: quotes.placeOf(line),
+    excerpt: quotes.messageOf(line, MESSAGE_LENGTH_MAX),
+    ...defined({
+      continuation: trend === 'ended' ? quotes.cite(line).continuation : undefined,
+      after: after && `${quotes.placeOf(after)} ${quotes.messageOf(after, MESSAGE_LENGTH_MAX)}`,
+      first_error: firstError && { count: firstError.count, at: quotes.placeOf(firstError.line) },
+    }),
+  };
+}
+
+function describeSeparator({ field, value, counted, others }: Separator): string {
+  return `${field} ${nameIn(value)}: ${formatShare(counted)}, and ${formatShare(others)} others`;
+}
+
+export function formatShare({ count, of }: Share): string {
+  return `${formatThousands(count)} of ${formatThousands(of)}`;
+}
+
+/** The name of a service, a route or a version comes from the logs. */
+export function nameIn(text: string): string {
+  return shorten(text, NAME_LENGTH_MAX);
+}
+
+export function roundMs(ms: number | undefined): number | undefined {
+  return ms === undefined ? undefined : Number(ms.toPrecision(3));
+}

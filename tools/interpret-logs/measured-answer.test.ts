@@ -1,0 +1,95 @@
+/** Generates two services that log each step of 600 traced requests, with one change from 10:01:00 to 10:01:30. */
+import { afterAll, expect, test } from 'vitest';
+import { createPrng } from '../../src/kernel/prng.ts';
+import { createLogFolders } from './testdata/log-folders.ts';
+
+const { write, call, remove } = createLogFolders();
+afterAll(remove);
+
+const START_MS = Date.parse('2026-05-04T10:00:00Z');
+type Step = readonly [service: string, afterMs: number, fields: object];
+
+function interpret(stepsOf: (isBad: boolean, request: number) => readonly (Step | false)[]) {
+  const files: Record<string, string> = {};
+  for (let request = 0; request < 600; request++)
+    for (const step of stepsOf(request >= 240 && request < 360, request)) {
+      if (step === false) continue;
+      const [service, afterMs, fields] = step;
+      const time = new Date(START_MS + 250 * request + afterMs).toISOString();
+      const line = JSON.stringify({ time, level: 'info', trace_id: `a1b2c3d4e5f6${1000 + request}`, ...fields });
+      files[`${service}.log`] = `${files[`${service}.log`] ?? ''}${line}\n`;
+    }
+  return call({ paths: [write(files)] });
+}
+
+const served = (status: number, duration_ms: number, path = '/cart') => ({
+  msg: 'served',
+  method: 'GET',
+  path,
+  status,
+  duration_ms,
+});
+
+test('a step that is missing from traces, even if it repeats an earlier message', async () => {
+  const { summary, outages } = await interpret((isBad) => [
+    ['front', 0, { msg: 'received' }],
+    ['prices', 2, { msg: 'converted' }],
+    !isBad && ['prices', 4, { msg: 'converted' }],
+  ]);
+  expect(summary).toMatch(/^From 2026-05-04 10:01:00 to 10:01:29 UTC, 120 of 120 traces lacked a step of prices/);
+  expect(outages ?? []).toEqual([]);
+});
+
+test('a hop that becomes slow', async () => {
+  const { summary } = await interpret((isBad) => [
+    ['front', 0, { msg: 'received' }],
+    ['prices', isBad ? 200 : 2, { msg: 'converted' }],
+  ]);
+  expect(summary).toMatch(/120 of 120 hops between front and prices were slow .* 200 ms instead of 2 ms/);
+});
+
+test('slow requests are reported in the innermost service, with their route', async () => {
+  const { summary } = await interpret((isBad, request) => {
+    const [path, ms] = request % 2 === 0 ? ['/cart', 5] : ['/search', isBad ? 200 : 5];
+    return [
+      ['prices', ms, served(200, ms, path)],
+      ['front', ms + 10, served(200, ms + 10, path)],
+    ];
+  });
+  expect(summary).toMatch(/60 of 119 requests to prices were slow .*all on GET \/search.*so were 60 of 119 to front/);
+});
+
+test("the first error is the callee's, even if its clock is late", async () => {
+  const { summary } = await interpret((isBad) => [
+    isBad && ['prices', 100, { level: 'error', msg: 'no rate for EUR' }],
+    ['prices', 101, served(isBad ? 500 : 200, 5)],
+    isBad && ['front', 20, { level: 'error', msg: 'prices failed' }],
+    ['front', 21, served(isBad ? 502 : 200, 20)],
+  ]);
+  expect(summary).toMatch(/requests to prices failed.*In 120 of 120 traces, the first error is "error no rate for EUR/);
+});
+
+test('failures in most of the logs have their window', async () => {
+  const { outages } = await interpret((_, request) => [['front', 0, served(request < 80 ? 200 : 503, 5)]]);
+  expect(outages).toMatchObject([{ started_at: '2026-05-04T10:00:20.000Z', requests: { failed: 520, of: 520 } }]);
+});
+
+test('a log that ends early is named with its last record, and is no outage', async () => {
+  const { summary, outages } = await interpret((_, request) => [
+    ['front', 0, { msg: 'received', trace_id: undefined }],
+    request < 300 && ['mailer', 2, { msg: 'sent a receipt', trace_id: undefined }],
+  ]);
+  expect(summary).toMatch(/The log of mailer ends early, at 2026-05-04 10:01:14 UTC: "info sent a receipt"/);
+  expect(outages ?? []).toEqual([]);
+});
+
+test('random failures at a constant share are counted, but are no change, however the traffic varies', async () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    const rng = createPrng(seed);
+    const { summary, outages } = await interpret((isBusy) => [
+      (isBusy || rng.nextInt(3) === 0) && ['front', 0, served(rng.nextInt(100) < seed + 2 ? 500 : 200, 5)],
+    ]);
+    expect(summary, `seed ${seed}`).toMatch(/no significant change.* Throughout, \d+ of \d+ requests to front failed/);
+    expect(outages ?? [], `seed ${seed}`).toEqual([]);
+  }
+});

@@ -1,0 +1,257 @@
+/** Words the largest measured change, and where it began. It names no cause, and gives no advice. */
+import { formatDuration } from '../../src/engines/logs/detectors/wording.ts';
+import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
+import type { Change } from '../../src/engines/logs/digest/change.ts';
+import type { Denominators } from '../../src/engines/logs/digest/denominators.ts';
+import type { RankedBurst } from '../../src/engines/logs/digest/rank-bursts.ts';
+import { isMessageRow, isNovel, isTrouble, subjectOf } from '../../src/engines/logs/digest/rows.ts';
+import type { CitedLine } from '../../src/engines/logs/event.ts';
+import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
+import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS } from '../../src/engines/logs/thresholds.ts';
+import { isExcerpt } from '../../src/engines/logs/timeline/incident.ts';
+import type { Answer } from '../../src/kernel/answer.ts';
+import { formatList, plural } from '../../src/kernel/format.ts';
+import { formatThousands } from '../../src/kernel/format-time.ts';
+import { args, quote, type Text, text } from '../../src/kernel/text.ts';
+import { formatShare, nameIn, OTHER_SERVICES_MAX } from './change-report.ts';
+import type { Quotes } from './excerpts.ts';
+import { formatMoment } from './query/line-text.ts';
+import { formatShortTime } from './times.ts';
+
+type Subject = Change | RankedBurst;
+
+export interface Measured {
+  readonly analysis: Interpretation & { readonly partial?: object };
+  readonly quotes: Quotes;
+  readonly denominators: ReadonlyMap<unknown, Denominators>;
+}
+
+/** The diagnosis of a cluster says more than a measurement, unless the logs count requests that changed. */
+export function leadsWithMeasurement({ mode, isDefault, outage }: Diagnosis, analysis: Interpretation): boolean {
+  const { situation, outages } = analysis;
+  if (isExcerpt(situation) || situation.fromMs === undefined || outages[0]?.basis === 'failover') return false;
+  const lead = leadOf(analysis);
+  if (lead?.isSignificant === true && !('message' in lead)) return true;
+  const isUnexplained = mode === 'requests_refused' || (mode === 'insufficient_evidence' && isDefault === true);
+  return (
+    isUnexplained && (outage === undefined ? situation.leaderships.length === 0 : outage.leaderBefore === undefined)
+  );
+}
+
+function leadOf({ outages: [worst], digest }: Interpretation): Subject | undefined {
+  const subjects = digest.map(subjectOf).filter(isTrouble);
+  return worst?.requests ?? subjects.find((each) => each.isSignificant || each === worst?.line) ?? subjects[0];
+}
+
+export function measuredAnswer(measured: Measured, first: Diagnosis): Answer {
+  const { analysis } = measured;
+  const lead = leadOf(analysis);
+  const partial = analysis.partial === undefined ? '' : 'Partial result. ';
+  const unchanged = `Errors and requests show no significant change in ${describeCompared(analysis)}.`;
+  if (lead === undefined)
+    return {
+      outcome: partial + unchanged,
+      facts: [describeEnd(measured)],
+      nextSteps: [overviewQuery(analysis)],
+    };
+  const isChange = lead.isSignificant || lead === analysis.outages[0]?.line || lead === analysis.outages[0]?.requests;
+  const isThroughout = 'message' in lead ? lead.trend === 'steady' : lead.baseline.of === 0;
+  const period = isThroughout ? 'Throughout' : describePeriod(lead, analysis);
+  const largest = text`${period}, ${'message' in lead ? describeBurst(lead, measured) : describeChange(lead, measured)}.`;
+  const hasFinding =
+    first.mode !== 'requests_refused' && first.mode !== 'insufficient_evidence' && first.certainty !== 'possible';
+  return {
+    outcome: text`${partial}${isChange ? '' : `${unchanged} `}${largest}`,
+    facts: [
+      'message' in lead ? undefined : describeError(lead, measured),
+      isChange ? describeEarlier(lead, measured) : describeEnd(measured),
+      hasFinding ? `A known message also shows that ${first.cause}.` : undefined,
+      analysis.outages.length > 1 ? `This is the worst of ${analysis.outages.length} outages.` : undefined,
+    ],
+    nextSteps: [isChange ? queryFor(lead, measured) : overviewQuery(analysis)],
+  };
+}
+
+function describePeriod({ fromMs, untilMs, isOngoing }: Subject, { situation }: Interpretation): string {
+  const [from, until] = [fromMs, untilMs].map((ms) => formatShortTime(ms, situation)) as [string, string];
+  const day = from.slice(0, from.indexOf(' ') + 1);
+  if (isOngoing) return `From ${from} UTC until the logs end`;
+  return from === until
+    ? `At ${from} UTC`
+    : `From ${from} to ${until.startsWith(day) ? until.slice(day.length) : until} UTC`;
+}
+
+function describeCompared({ measurements: { table, requests }, situation }: Interpretation): string {
+  const served = requests.services.reduce((sum, { times }) => sum + times.length, 0);
+  const parts = [
+    `${formatThousands(table.lines)} lines of ${plural(new Set(table.serviceOfNode).size, 'service')}`,
+    ...(served === 0 ? [] : [`with ${formatThousands(served)} ${served === 1 ? 'request' : 'requests'}`]),
+  ];
+  return `${parts.join(', ')}, over ${formatDuration((situation.untilMs ?? 0) - (situation.fromMs ?? 0))}`;
+}
+
+const LEVEL_NAMES = ['line', 'warning', 'error', 'error'] as const;
+const SERVICES_MAX = 2;
+
+function describeBurst(burst: RankedBurst, { analysis, denominators, quotes }: Measured): Text {
+  const { services = [], of = burst.count, baseline } = denominators.get(burst) ?? {};
+  const source = burst.nodes.length === 1 ? analysis.situation.names.names[burst.nodes[0] as number] : undefined;
+  const named = (source === undefined ? services.slice(0, SERVICES_MAX) : [source]).map(nameIn);
+  const who = formatList(
+    services.length > SERVICES_MAX ? [...named, plural(services.length - SERVICES_MAX, 'other service')] : named,
+  );
+  const noun = LEVEL_NAMES[burst.message.level];
+  if (burst.count === 1) return text`${who} logged one ${noun}: ${quoteLine(burst, quotes)}`;
+  const otherwise =
+    burst.trend === 'steady'
+      ? ''
+      : ` (otherwise ${formatThousands(baseline?.count ?? 0)} in ${formatThousands(baseline?.of ?? 0)})`;
+  return text`${who} logged the same ${noun} ${formatThousands(burst.count)} times in ${formatThousands(of)} records${otherwise}: ${quoteLine(burst, quotes)}`;
+}
+
+const VERBS = { failed: 'failed', rejected: 'were rejected with a 4xx status', slow: 'were slow' } as const;
+const PREPOSITIONS = { route: 'on', source: 'on', version: 'with version' } as const;
+
+function describeChange(change: Change, { quotes, analysis }: Measured): Text {
+  const { trend, baseline, only, others = [], medianMs, usualMs, line, after = line } = change;
+  const service = nameIn(change.service);
+  const otherwise = baseline.of === 0 ? '' : ` (otherwise ${formatShare(baseline)})`;
+  const took =
+    medianMs === undefined || usualMs === undefined
+      ? ''
+      : `, with a median of ${formatDuration(medianMs)} instead of ${formatDuration(usualMs)}`;
+  if (trend === 'started' || trend === 'ended') return text`the log of ${service} ${trend}: ${quoteLine(line, quotes)}`;
+  if (trend === 'missing')
+    return text`${formatShare(change)} traces lacked a step of ${service}${otherwise}: ${quoteLine(line, quotes)}`;
+  if (trend === 'slow_hop') {
+    const from = nameIn(analysis.measurements.table.serviceNameOf(after.node));
+    const hop = from === service ? `steps within ${service}` : `hops between ${from} and ${service}`;
+    return text`${formatShare(change)} ${hop} were slow${otherwise}${took}; the delay ends at ${quoteLine(line, quotes)}`;
+  }
+  const where =
+    only === undefined
+      ? ''
+      : `, ${only.counted.count === only.counted.of ? 'all' : 'mostly'} ${PREPOSITIONS[only.field]} ${nameIn(only.value)}`;
+  const callers = others
+    .slice(0, OTHER_SERVICES_MAX - 1)
+    .map((other) => `${formatShare(other)} to ${nameIn(other.service)}`);
+  const also = callers.length === 0 ? '' : `; so ${trend === 'failed' ? 'did' : 'were'} ${formatList(callers)}`;
+  return `${formatShare(change)} requests to ${service} ${VERBS[trend]}${otherwise}${where}${trend === 'slow' ? took : ''}${also}`;
+}
+
+/** Without traces, an error that began at the same time is all that the logs link to the change. */
+function describeError(change: Change, { analysis, quotes }: Measured): Text | undefined {
+  const { firstError, fromMs, isSignificant } = change;
+  if (firstError !== undefined)
+    return text`In ${formatShare(firstError)} traces, the first error is ${quoteLine(firstError.line, quotes)}.`;
+  const burst = errorAtOnset(change, analysis);
+  if (burst === undefined || !isSignificant) return undefined;
+  return text`${describeLead(fromMs - burst.fromMs)}, a new ${LEVEL_NAMES[burst.message.level]} began: ${quoteLine(burst, quotes)}.`;
+}
+
+function errorAtOnset(
+  { fromMs, untilMs, service }: Change,
+  { digest, measurements }: Interpretation,
+): RankedBurst | undefined {
+  return digest
+    .filter(isMessageRow)
+    .map(({ head }) => head)
+    .find(
+      (head) =>
+        head.isAlarming &&
+        (head.isSignificant || measurements.table.serviceNameOf(head.node) === service) &&
+        head.trend === 'new' &&
+        2 * head.count > head.message.count &&
+        head.fromMs > fromMs - DETECTION_MS &&
+        head.fromMs <= Math.min(untilMs, fromMs + DETECTION_MS),
+    );
+}
+
+const NOVEL_MESSAGES_MAX = 5;
+
+/** A new version comes first, then a source that ended, and then a message that was never logged before. */
+function describeEarlier(lead: Subject, { analysis, quotes }: Measured): Text | undefined {
+  const subjects = analysis.digest.map(subjectOf).filter((each) => each !== lead);
+  const isBefore = ({ fromMs }: Subject, leadMs: number): boolean =>
+    fromMs <= lead.fromMs + EDGE_MS && fromMs > lead.fromMs - leadMs;
+  const changes = subjects.flatMap((each) => ('message' in each || !isBefore(each, ONE_INCIDENT_MS) ? [] : [each]));
+  const started = changes.find(({ version }) => version !== undefined);
+  if (started !== undefined)
+    return `${describeLead(lead.fromMs - started.fromMs)}, ${nameIn(started.service)} started version ${nameIn(started.version ?? '')}.`;
+  const ended = changes.find(({ trend }) => trend === 'ended');
+  if (ended !== undefined)
+    return text`${describeLead(lead.fromMs - ended.fromMs)}, a log of ${nameIn(ended.service)} ended: ${quoteLine(ended.line, quotes)}.`;
+  const quoted = 'message' in lead ? lead.message : (lead.firstError?.message ?? errorAtOnset(lead, analysis)?.message);
+  const bursts = analysis.situation.bursts
+    .filter(
+      (each) =>
+        each.message !== quoted &&
+        !each.isStartup &&
+        isNovel(each) &&
+        isBefore(each, DETECTION_MS) &&
+        each.fromMs <= lead.fromMs,
+    )
+    // Every rare kind of request logs its own messages.
+    .filter((each) => each.message.level > 0 || !analysis.measurements.table.hasTrace(each));
+  // Where traffic begins, everything is logged for the first time.
+  if (bursts.length > NOVEL_MESSAGES_MAX) return undefined;
+  const burst = analysis.digest
+    .filter(isMessageRow)
+    .flatMap(({ head, others }) => [head, ...others.slice(0, 1)])
+    .filter((each) => bursts.includes(each))
+    .sort((a, b) => a.fromMs - b.fromMs)[0];
+  if (burst === undefined) return undefined;
+  const service = nameIn(analysis.measurements.table.serviceNameOf(burst.node));
+  return text`${describeLead(lead.fromMs - burst.fromMs)}, ${service} first logged ${quoteLine(burst, quotes)}.`;
+}
+
+/** Without other trouble, the end of a service's last log is all that shows a crash. */
+function describeEnd({ analysis, quotes }: Measured): Text | undefined {
+  const ended = analysis.digest.find(
+    (row): row is Change => !isMessageRow(row) && row.trend === 'ended' && row.isReplacement !== true,
+  );
+  if (ended === undefined) return undefined;
+  return text`The log of ${nameIn(ended.service)} ends early, at ${formatShortTime(ended.fromMs, analysis.situation)} UTC: ${quoteLine(ended.line, quotes)}.`;
+}
+
+function describeLead(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  return seconds === 0 ? 'At the same time' : `${Math.abs(seconds)} s ${seconds > 0 ? 'earlier' : 'later'}`;
+}
+
+/** The text after this pattern in a log line would read as the next sentence of the answer. */
+const END_OF_QUOTATION = /"(?=[.;]\s)/g;
+const QUOTED_LENGTH_MAX = 200;
+
+function quoteLine(line: CitedLine, quotes: Quotes): Text {
+  const { excerpt, continuation } = quotes.briefOf(line, QUOTED_LENGTH_MAX);
+  const message = continuation === undefined ? excerpt : `${excerpt} … ${continuation}`;
+  return text`${quote(message.replaceAll(END_OF_QUOTATION, "'"))} (${quotes.placeOf(line)})`;
+}
+
+/** The table of a longer log needs a period. */
+const WHOLE_TABLE_LINES_MAX = 300_000;
+
+function queryFor(lead: Subject, { analysis, quotes }: Measured): Text {
+  const { table } = analysis.measurements;
+  const at = (ms: number): string => formatMoment(ms, true).slice(0, -4);
+  const line = 'message' in lead ? lead : (lead.firstError?.line ?? lead.after ?? lead.line);
+  const period =
+    table.lines <= WHOLE_TABLE_LINES_MAX
+      ? {}
+      : { since: at(lead.fromMs - 5 * ONE_INCIDENT_MS), until: at(lead.fromMs + ONE_INCIDENT_MS) };
+  const [, file = '', number] = /^(.*):(\d+)$/s.exec(quotes.placeOf(line)) ?? [];
+  if (table.hasTrace(line)) {
+    const trace = `SELECT trace FROM logs WHERE file='${file.replaceAll("'", "''")}' AND line=${number}`;
+    return text`For one of these traces, add ${args({ ...period, query: { sql: `SELECT time, source, message, cause FROM logs WHERE trace=(${trace}) ORDER BY 1` } })}.`;
+  }
+  const between = `'${at(lead.fromMs - DETECTION_MS)}' AND '${at(lead.fromMs + DETECTION_MS)}'`;
+  const sql = `SELECT min(time) t, source, message, cause, count(*) FROM logs GROUP BY service, template HAVING t BETWEEN ${between} ORDER BY 1`;
+  return text`For all messages that began then, add ${args({ ...period, query: { sql } })}.`;
+}
+
+function overviewQuery({ measurements: { table } }: Interpretation): Text {
+  const sql =
+    "SELECT service, level, template, cause, count(*) FROM logs WHERE level NOT IN ('debug','info') GROUP BY 1,2,3,4";
+  return text`For all warnings and errors, add ${args({ query: table.lines <= WHOLE_TABLE_LINES_MAX ? { sql } : { level: 'warn', templates: 'all' } })}.`;
+}
