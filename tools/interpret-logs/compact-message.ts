@@ -15,14 +15,23 @@ const EXPENDABLE: readonly (readonly [pattern: RegExp, replacement: string])[] =
   [/\b(?:[a-z]\w*\.){2,}(?=[A-Z])/g, ''],
 ];
 
+/** A final field that names neither the error nor the peer. */
+const LAST_FIELD =
+  / (?![\w.]{0,40}(?:err|reason|cause|exception|host|peer|remote|upstream|addr))[\w.$]{1,40}=[^\s"]{0,200}$/i;
+
 /** A short message keeps its ids, with which a reader can search. */
 const WHOLE_LENGTH_MAX = 70;
+/** The middle of a longer message is not searched. */
+const END_MAX = 2000;
 const HEAD_SHARE = 0.5;
 
 export function compactMessage(message: string, lengthMax: number): string {
-  let text = message.replaceAll(/ {2,}/g, ' ');
+  let text = (
+    message.length > 2 * END_MAX ? `${message.slice(0, END_MAX)} ${message.slice(-END_MAX)}` : message
+  ).replaceAll(/ {2,}/g, ' ');
   for (const [pattern, replacement] of EXPENDABLE)
     if (text.length > WHOLE_LENGTH_MAX) text = text.replace(pattern, replacement);
+  while (text.length > lengthMax && LAST_FIELD.test(text)) text = text.replace(LAST_FIELD, '');
   if (text.length <= lengthMax) return text;
   const head = Math.floor(HEAD_SHARE * lengthMax);
   // A part of a word at a cut only costs tokens.

@@ -48,6 +48,32 @@ test('a hop that becomes slow', async () => {
   expect(summary).toMatch(/120 of 120 hops between front and prices were slow .* 200 ms instead of 2 ms/);
 });
 
+test('a gross delay needs only one fast hop before it', async () => {
+  const { summary } = await interpret((_, request) => [
+    ['front', 0, { msg: 'received' }],
+    ['prices', 2, { msg: 'converted' }],
+    request % 80 === 0 && ['mailer', request === 0 ? 5 : 1000, { msg: 'sent a receipt' }],
+  ]);
+  expect(summary).toMatch(/7 of 7 hops between prices and mailer were slow \(otherwise 0 of 1\)/);
+});
+
+test('an error in a log without timestamps gets no time', async () => {
+  const dated = Array.from({ length: 120 }, (_, at) => `${new Date(START_MS + 1000 * at).toISOString()} INFO served`);
+  const files = { 'front.log': dated.join('\n'), 'ads.log': 'Listening', 'cart.log': 'Error: cannot pull the image' };
+  const { summary } = await call({ paths: [write(files)] });
+  expect(summary).toMatch(/In a log without timestamps, cart logged one error.*No line of cart and ads/);
+});
+
+test('a long excerpt loses its ids and final fields before the peer of its error', async () => {
+  const error = `${'the call failed: '.repeat(6)}dial tcp prices-7:5050: connection refused`;
+  const fields = Object.fromEntries(['path', 'session', 'agent'].map((key) => [key, key.repeat(8)]));
+  const { summary } = await interpret((isBad) => [
+    ['front', 0, isBad ? { level: 'error', msg: 'no price', error, ...fields } : { msg: 'received' }],
+  ]);
+  expect(summary).toContain(error);
+  expect(summary).not.toContain('a1b2c3');
+});
+
 test('slow requests are reported in the innermost service, with their route', async () => {
   const { summary } = await interpret((isBad, request) => {
     const [path, ms] = request % 2 === 0 ? ['/cart', 5] : ['/search', isBad ? 200 : 5];

@@ -9,6 +9,7 @@ import type { CitedLine } from '../../src/engines/logs/event.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS } from '../../src/engines/logs/thresholds.ts';
 import { isExcerpt } from '../../src/engines/logs/timeline/incident.ts';
+import { UNDATED_MS } from '../../src/engines/logs/timeline/log-times.ts';
 import type { Answer } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { formatThousands } from '../../src/kernel/format-time.ts';
@@ -73,6 +74,7 @@ export function measuredAnswer(measured: Measured, first: Diagnosis): Answer {
 }
 
 function describePeriod({ fromMs, untilMs, isOngoing }: Subject, { situation }: Interpretation): string {
+  if (fromMs === UNDATED_MS) return 'In a log without timestamps';
   const [from, until] = [fromMs, untilMs].map((ms) => formatShortTime(ms, situation)) as [string, string];
   const day = from.slice(0, from.indexOf(' ') + 1);
   if (isOngoing) return `From ${from} UTC until the logs end`;
@@ -90,7 +92,7 @@ function describeCompared({ measurements: { table, requests }, situation }: Inte
   return `${parts.join(', ')}, over ${formatDuration((situation.untilMs ?? 0) - (situation.fromMs ?? 0))}`;
 }
 
-const LEVEL_NAMES = ['line', 'warning', 'error', 'error'] as const;
+const LEVEL_NAMES = ['message', 'message', 'error', 'error'] as const;
 const SERVICES_MAX = 2;
 
 function describeBurst(burst: RankedBurst, { analysis, denominators, quotes }: Measured): Text {
@@ -191,8 +193,8 @@ function describeEarlier(lead: Subject, { analysis, quotes }: Measured): Text | 
         isBefore(each, DETECTION_MS) &&
         each.fromMs <= lead.fromMs,
     )
-    // Every rare kind of request logs its own messages.
-    .filter((each) => each.message.level > 0 || !analysis.measurements.table.hasTrace(each));
+    // Every rare kind of request logs its own messages, and every caller of a failed request its own error.
+    .filter((each) => each.message.level === 1 || !analysis.measurements.table.hasTrace(each));
   // Where traffic begins, everything is logged for the first time.
   if (bursts.length > NOVEL_MESSAGES_MAX) return undefined;
   const burst = analysis.digest

@@ -1,4 +1,5 @@
 /** Reports the sources that logged nothing, or nothing with a timestamp. A container that cannot start has such a log. */
+import { mentionsFailure } from '../../src/engines/logs/digest/vocabulary.ts';
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { fileNameOf, stemOf } from '../../src/engines/logs/timeline/log-origins.ts';
 import type { Additions } from '../../src/kernel/answer.ts';
@@ -53,13 +54,15 @@ export function silentSourceNotes(sources: readonly SilentSource[], quotes: Quot
   // A collector writes the same notice for many sources, so the rarest last line says most.
   const wordsOf = ({ last }: SilentSource): string =>
     quotes.messageOf(last as LogLocation).replaceAll(/\S*[\d"'-]\S*/g, '');
+  const isFailure = ([source]: readonly SilentSource[]): number =>
+    Number(mentionsFailure(wordsOf(source as SilentSource)));
   const undated = [
     ...groupBy(
       sources.filter(({ last }) => last !== undefined),
       wordsOf,
     ).values(),
   ]
-    .sort((a, b) => a.length - b.length)
+    .sort((a, b) => a.length - b.length || isFailure(b) - isFailure(a))
     .flat();
   const last = undated[0]?.last;
   const ending =

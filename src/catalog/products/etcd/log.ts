@@ -182,6 +182,7 @@ export const log: LogLines = {
     ['slow_apply', 'waiting for ReadIndex response took too long', { kind: 'read_index' }],
     ['request_failed', 'timed out waiting for read index response', { kind: 'read_index' }],
     ['request_failed', 'publish error: {reason}'],
+    ['request_failed', 'failed to apply request…no space'],
     ['request_failed', 'failed to publish local member…error={reason}'],
     ['request_failed', 'etcdserver: request timed out', { kind: 'timeout' }],
     ['overload', 'server is likely overloaded', { explanation: explained.LATE_HEARTBEAT }],

@@ -53,8 +53,8 @@ export interface Window extends Span, Comparison {
 }
 
 const WINDOWS_MAX = 8;
-/** The peers count as this many trials, so that they never outweigh a longer baseline. */
-const PEER_TRIALS_MAX = 10;
+/** The peers count as this many trials, so that they do not outweigh a long baseline. */
+const PEER_TRIALS_MAX = 200;
 
 /**
  * Finds the periods in which the share of hits is significantly higher, best first. Both lists are sorted times, and
@@ -77,7 +77,8 @@ export function findWindows(
       count: rest.count - inside.count + peerWeight * peers.count,
       of: rest.of - inside.of + peerWeight * peers.of,
     };
-    const comparison = compare(inside, baseline, needsPast ? starts[from] : undefined);
+    const before = starts[from] as number;
+    const comparison = compare(inside, baseline, needsPast && (before === 0 || peers.of === 0) ? before : undefined);
     return { ...comparison, fromMs: hits[from] as number, untilMs: hits[until - 1] as number, hits: [from, until] };
   };
   let ranges: readonly Window['hits'][] = [[0, hits.length]];

@@ -77,6 +77,7 @@ export function rankBursts(
         severityOf(b) - severityOf(a) ||
         b.score - a.score ||
         b.count - a.count ||
+        b.message.level - a.message.level ||
         a.fromMs - b.fromMs ||
         a.source - b.source ||
         a.line - b.line,
@@ -112,16 +113,14 @@ function concernsPeer({ message }: Burst): boolean {
 }
 
 const FAILURES_MIN = 5;
-/** A failure that recurs less often is that of a job or of a single client. */
-const DENSITY_MIN = 1 / 3;
+/** A failure in fewer of the seconds is that of a job or of a single client. An unknown error needs more evidence. */
+const DENSITY_MIN = { refusal: 1 / 3, error: 1 / 2 };
 
-/** The failures are errors, or the messages with which a known product refuses a request and that have no finding of their own. */
+/** The failures are errors, or the refusals of a known product that have no finding of their own. */
 function isRunOfFailures({ trend, message, count, density, fromMs, untilMs }: Burst, isExplained: boolean): boolean {
   if (trend === 'steady' || trend === 'paused' || count < FAILURES_MIN || untilMs - fromMs < EDGE_MS) return false;
-  return (
-    ((message.level >= 2 && !isMissingPage(message.text)) || (message.types.has('request_failed') && !isExplained)) &&
-    density >= DENSITY_MIN
-  );
+  if (message.types.has('request_failed') && !isExplained) return density >= DENSITY_MIN.refusal;
+  return message.level >= 2 && !isMissingPage(message.text) && density >= DENSITY_MIN.error;
 }
 
 /** While a cluster forms, each node also waits for the others. A log without a known startup may begin with one. */

@@ -5,7 +5,7 @@ import { UNDATED } from '../query/scan-rows.ts';
 import { DETECTION_MS, EDGE_MS } from '../thresholds.ts';
 import type { Change, FirstError, Separator } from './change.ts';
 import { compare, findWindows, quantile, type Window } from './compare.ts';
-import type { FirstErrors } from './first-errors.ts';
+import type { FirstErrors, TraceError } from './first-errors.ts';
 import type { RecordTable, RecordView } from './record-table.ts';
 import { versionAt } from './sources.ts';
 
@@ -43,7 +43,8 @@ export function collectRequests(table: RecordTable): Requests {
       counts[service] = (counts[service] as number) + 1;
       if (durationMs < 0) return;
       const byRoute = histograms[service] as Map<string, Uint32Array>;
-      const histogram = byRoute.get(route) ?? (byRoute.set(route, new Uint32Array(BINS)).get(route) as Uint32Array);
+      if (!byRoute.has(route)) byRoute.set(route, new Uint32Array(BINS));
+      const histogram = byRoute.get(route) as Uint32Array;
       const bin = Math.min(BINS - 1, Math.floor(BINS_PER_OCTAVE * Math.log2(1 + durationMs)));
       histogram[bin] = (histogram[bin] as number) + 1;
     });
@@ -246,6 +247,7 @@ function findSeparator(
 
 /** An unrelated error is the first of a few failed requests by chance. */
 const EXPLAINED_SHARE_MIN = 0.3;
+const END_LENGTH = 60;
 
 function firstErrorOf(
   counted: readonly RecordView[],
@@ -253,8 +255,11 @@ function firstErrorOf(
   table: RecordTable,
 ): FirstError | undefined {
   const errors = counted.flatMap(({ trace }) => firstErrors.byTrace.get(trace) ?? []);
-  const [message, same = []] = mostFrequentFirst(errors, (error) => error.message)[0] ?? [];
-  if (message === undefined || same.length < EXPLAINED_SHARE_MIN * counted.length) return undefined;
+  // The middle of a long error often quotes the request.
+  const endsOf = ({ service, message }: TraceError): string =>
+    `${service} ${message.text.slice(0, END_LENGTH)} ${message.text.slice(-END_LENGTH)}`;
+  const [, same = []] = mostFrequentFirst(errors, endsOf)[0] ?? [];
+  if (same.length === 0 || same.length < EXPLAINED_SHARE_MIN * counted.length) return undefined;
   const earliest = same.reduce((first, each) => (each.timeMs < first.timeMs ? each : first));
-  return { line: table.lineAt(earliest.position), message, count: same.length, of: counted.length };
+  return { line: table.lineAt(earliest.position), message: earliest.message, count: same.length, of: counted.length };
 }

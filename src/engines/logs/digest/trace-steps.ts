@@ -15,13 +15,15 @@ interface Step {
   readonly position: number;
   readonly service: number;
   readonly node: number;
-  readonly isError: boolean;
+  /** An error is never expected, and a debug line may depend on a cache. */
+  readonly isOptional: boolean;
 }
 
 /** Beyond this many records, the traces are sampled by their ids. */
 const RECORDS_MAX = 60_000;
 /** A longer trace is a session or a job, not a request. */
 const TRACE_RECORDS_MAX = 1000;
+const DEBUG = /^.{0,30}\b(?:DEBUG|TRACE)\b/;
 const KEYS_MAX = 2 ** 20;
 
 export function findTraceChanges(table: RecordTable): readonly Change[] {
@@ -29,10 +31,11 @@ export function findTraceChanges(table: RecordTable): readonly Change[] {
   const traces = collectTraces(table);
   const hops = traces.flatMap((steps) => steps.slice(1).map((to, index): Hop => ({ from: steps[index] as Step, to })));
   const byPair = groupBy(hops, ({ from, to }) => from.key * KEYS_MAX + to.key);
+  const expected = hops.filter(({ to }) => !to.isOptional);
   table.incident.meter(hops.length);
   return [
     ...bestPerService(findMissingSteps(traces, [...byPair.values()], table)),
-    ...bestPerService(findSlowHops([...byPair.values()], table)),
+    ...bestPerService(DELAYS.flatMap((delay) => findSlowHops(expected, delay, table))),
   ];
 }
 
@@ -63,7 +66,7 @@ function collectTraces(table: RecordTable): readonly (readonly Step[])[] {
       position,
       service,
       node,
-      isError: (message?.level ?? 0) >= 2,
+      isOptional: message !== undefined && (message.level >= 2 || DEBUG.test(message.text)),
     };
     if (traces.get(trace)?.push(step) === undefined) traces.set(trace, [step]);
   });
@@ -90,11 +93,11 @@ interface Hop {
 }
 
 /** A step that is missing or slow in a greater share of the other traces has no routine. */
-const BASELINE_SHARE_MAX = 0.1;
+const BASELINE_SHARE_MAX = { missing: 0.02, slow: 0.1 };
 const HOPS_MIN = 5;
 
-function breaksRoutine(window: Window | undefined): window is Window {
-  return window !== undefined && window.baseline.count <= BASELINE_SHARE_MAX * window.baseline.of;
+function breaksRoutine(window: Window | undefined, shareMax: number): window is Window {
+  return window !== undefined && window.baseline.count <= shareMax * window.baseline.of;
 }
 
 function findMissingSteps(
@@ -117,50 +120,55 @@ function findMissingSteps(
   return pairs.flatMap((hops) => {
     const { from, to } = hops[0] as Hop;
     const all = visits.get(from.key) ?? [];
-    if (hops.length < Math.max(HOPS_MIN, all.length / 10) || to.isError) return [];
+    if (hops.length < Math.max(HOPS_MIN, all.length / 10) || to.isOptional) return [];
     const lacking = all.filter(({ keys }) => !keys.has(to.key)).map(({ step }) => step);
     const [window] = findWindows(
       all.map(({ step }) => step.timeMs),
       lacking.map(({ timeMs }) => timeMs),
       true,
     );
-    if (!breaksRoutine(window)) return [];
+    if (!breaksRoutine(window, BASELINE_SHARE_MAX.missing)) return [];
     const steps = lacking.slice(...window.hits);
     const after = table.lineAt((steps[0] as Step).position);
     return [{ ...changeOf(window, to, [to], table), trend: 'missing', after }];
   });
 }
 
-/** A hop is slow at this multiple of the first decile of its pair of steps, plus a margin for jitter. */
-const SLOW = { ratio: 5, marginMs: 50 };
+/**
+ * A hop is slow at a multiple of a low quantile of its kind, plus a margin for jitter. A small delay needs a past of
+ * its own. A gross one is so rare in all other hops that one fast hop before it is enough.
+ */
+const DELAYS = [
+  { quantile: 0.1, ratio: 5, marginMs: 50, hasPeers: false },
+  { quantile: 0.03, ratio: 20, marginMs: 500, hasPeers: true },
+] as const;
 
-function findSlowHops(pairs: readonly (readonly Hop[])[], table: RecordTable): Change[] {
+function findSlowHops(every: readonly Hop[], delay: (typeof DELAYS)[number], table: RecordTable): Change[] {
   const gapOf = ({ from, to }: Hop): number => to.timeMs - from.timeMs;
-  const all = pairs.flatMap((hops) => {
-    const usualMs = quantile(hops.map(gapOf), 0.1) as number;
-    const limitMs = SLOW.ratio * usualMs + SLOW.marginMs;
-    // An id that spans such pauses belongs to a session, and its client decides when the next record comes.
-    return hops.length < HOPS_MIN || usualMs > EDGE_MS
-      ? []
-      : hops.map((hop) => ({ ...hop, isSlow: gapOf(hop) > limitMs }));
-  });
+  // A step that another service calls takes the same time for every caller.
+  const kindOf = ({ from, to }: Hop): number => (from.service === to.service ? from.key + 1 : 0) * KEYS_MAX + to.key;
+  const all = [...groupBy(every, kindOf).values()]
+    .flatMap((hops) => {
+      const usualMs = quantile(hops.map(gapOf), delay.quantile) as number;
+      const limitMs = delay.ratio * usualMs + delay.marginMs;
+      // An id that spans such pauses belongs to a session, and its client decides when the next record comes.
+      return hops.length < HOPS_MIN || usualMs > EDGE_MS
+        ? []
+        : hops.map((hop) => ({ ...hop, isSlow: gapOf(hop) > limitMs }));
+    })
+    .sort((a, b) => a.from.timeMs - b.from.timeMs);
   const slowCount = all.filter(({ isSlow }) => isSlow).length;
-  // A call and its response belong to one link. Within a service, each step is compared by itself.
-  const linkOf = ({ from, to }: Hop): string =>
-    from.service === to.service ? `${from.key}` : [from.service, to.service].sort((a, b) => a - b).join();
-  return [
-    ...groupBy(
-      all.sort((a, b) => a.from.timeMs - b.from.timeMs),
-      linkOf,
-    ).values(),
-  ].flatMap((hops) => {
+  // Each kind of hop is compared by itself, and with the other calls and responses between the same two services.
+  const links = groupBy(
+    all.filter(({ from, to }) => from.service !== to.service),
+    ({ from, to }) => [from.service, to.service].sort((a, b) => a - b).join(),
+  );
+  return [...links.values(), ...groupBy(all, kindOf).values()].flatMap((hops) => {
     const slow = hops.filter(({ isSlow }) => isSlow);
     const timesOf = (some: readonly Hop[]): number[] => some.map(({ from }) => from.timeMs);
-    const [window] = findWindows(timesOf(hops), timesOf(slow), true, {
-      count: slowCount - slow.length,
-      of: all.length - hops.length,
-    });
-    if (!breaksRoutine(window)) return [];
+    const peers = { count: slowCount - slow.length, of: all.length - hops.length };
+    const [window] = findWindows(timesOf(hops), timesOf(slow), true, delay.hasPeers ? peers : undefined);
+    if (!breaksRoutine(window, BASELINE_SHARE_MAX.slow)) return [];
     const counted = slow.slice(...window.hits);
     // The response returns to the caller, so the earlier hop of a trace leads to the service that was called.
     const { from, to } = counted[0] as Hop;
@@ -176,18 +184,24 @@ function findSlowHops(pairs: readonly (readonly Hop[])[], table: RecordTable): C
 }
 
 function changeOf(
-  { hits: _, ...window }: Window,
+  { fromMs, untilMs, count, of, baseline, score, isSignificant }: Window,
   example: Step,
   steps: readonly Step[],
   table: RecordTable,
 ): Omit<Change, 'trend'> {
   const line = table.lineAt(example.position);
   return {
-    ...window,
+    fromMs,
+    untilMs,
+    count,
+    of,
+    baseline,
+    score,
+    isSignificant,
     service: table.services[example.service] as string,
     nodes: mostFrequentFirst(steps, ({ node }) => node).map(([node]) => node),
     line,
     last: line,
-    isOngoing: reachesEnd(window, window.count, (table.incident.untilMs ?? 0) - EDGE_MS),
+    isOngoing: reachesEnd({ fromMs, untilMs }, count, (table.incident.untilMs ?? 0) - EDGE_MS),
   };
 }
