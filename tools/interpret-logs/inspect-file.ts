@@ -1,4 +1,5 @@
 /** Looks at the beginning of a file, to find its layout or the reason not to read it. */
+import { statusCommandOf } from '../../src/catalog/products/status-formats.ts';
 import { isDated } from '../../src/engines/logs/containers/container.ts';
 import { findLayout } from '../../src/engines/logs/lines/find-layout.ts';
 import type { LogFile } from '../../src/engines/logs/log-parts.ts';
@@ -30,7 +31,9 @@ export function inspectFile(
       const { container } = layout;
       if (container?.kind === 'table' && lines.length === 0)
         return { unread: { name, reason: EMPTY, mayHoldLog: false } };
-      if (container?.kind === 'table') checkTime(name, container.columns, lines, roles);
+      // Some status output is a table, and gets its own refusal.
+      if (container?.kind === 'table' && statusCommandOf(start?.slice(0, 4096) ?? '') === undefined)
+        checkTime(name, container.columns, lines, roles);
       return { file: { name, path, layout }, start: start ?? '' };
     }),
   );

@@ -101,6 +101,7 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
     command: 'quorate test ./counter.mjs --workload g-counter --spec Counter.tla',
   },
   { name: 'etcd', description: 'recorded logs of an etcd cluster that exceeded its quota', command: 'quorate logs .' },
+  { name: 'fleet', description: 'recorded logs of six services during a bad deployment', command: 'quorate logs .' },
   {
     name: 'status',
     description: 'status output of Kafka, Redis, etcd, Patroni, MongoDB and Elasticsearch',

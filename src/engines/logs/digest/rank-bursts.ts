@@ -137,9 +137,10 @@ function createStartupCheck(incident: Incident, { startups }: Phases): (line: Ci
     if (timeMs <= formedMs && initial[node] !== undefined) return true;
     const { hasStart, firstMs = 0, lastMs = 0 } = writers[node] ?? {};
     const mayHaveStart = hasStart === true || (isWhole && lastMs - firstMs > 2 * DETECTION_MS);
-    // A framework may take a minute to start, and logs each of its warnings once.
+    // In a log that begins with its process, a framework may take a minute to start, and logs each of its warnings once.
     const isOncePerSource = message.nodes.size >= RECURRENCES_MIN && message.count < 2 * message.nodes.size;
-    return mayHaveStart && level < 2 && timeMs - firstMs < (isOncePerSource ? ONE_INCIDENT_MS : START_MS);
+    const isSlowStart = isOncePerSource && message.types.size === 0 && firstMs - beginMs > ONE_INCIDENT_MS;
+    return mayHaveStart && level < 2 && timeMs - firstMs < (isSlowStart ? ONE_INCIDENT_MS : START_MS);
   };
 }
 
