@@ -60,6 +60,11 @@ test('a rollout with routine 4xx, startup warnings and a rare error is no change
   expect(outages ?? []).toEqual([]);
 });
 
+test('a selected period before the fault does not call the whole logs unchanged', async () => {
+  const { summary } = await interpret(BAD_DEPLOYMENT, { until: '22:07:40' });
+  expect(summary).toMatch(/^Errors and requests show no significant change in the selected period/);
+});
+
 /** Cuts each file before its first record at this time or later. */
 async function endingAt(logs: Logs, untilMs: number): Promise<Logs> {
   const time = new Date(untilMs).toISOString().replace('T', ' ').slice(0, -1);

@@ -89,7 +89,8 @@ function describeCompared({ measurements: { table, requests }, situation }: Inte
     `${formatThousands(table.lines)} lines of ${plural(new Set(table.serviceOfNode).size, 'service')}`,
     ...(served === 0 ? [] : [`with ${formatThousands(served)} ${served === 1 ? 'request' : 'requests'}`]),
   ];
-  return `${parts.join(', ')}, over ${formatDuration((situation.untilMs ?? 0) - (situation.fromMs ?? 0))}`;
+  const baseline = situation.period === undefined ? '' : 'the selected period, compared with ';
+  return `${baseline}${parts.join(', ')}, over ${formatDuration((situation.untilMs ?? 0) - (situation.fromMs ?? 0))}`;
 }
 
 const LEVEL_NAMES = ['message', 'message', 'error', 'error'] as const;
