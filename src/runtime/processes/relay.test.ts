@@ -1,6 +1,6 @@
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { freePort, openRelay } from './relay.ts';
+import { freePort, openRelay, reservePort } from './relay.ts';
 
 let echo: Server;
 let port = 0;
@@ -127,4 +127,8 @@ describe.each([0, 20])('with a latency of %i ms', (latencyMs) => {
     const serve = (socket: Socket): void => void socket.once('data', () => socket.resetAndDestroy());
     expect(await exchange(latencyMs, serve, send)).toBe('');
   });
+});
+
+test.runIf(process.platform === 'linux')('no other run can choose a port before its server binds it', async () => {
+  expect(await reservePort(await freePort())).toBe(false);
 });

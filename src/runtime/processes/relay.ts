@@ -6,7 +6,7 @@
  * after the preceding data, as in TCP.
  */
 import { randomInt } from 'node:crypto';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { Relay } from '../../kernel/relay.ts';
 
@@ -178,6 +178,31 @@ export function freePort(): Promise<number> {
   return new Promise((resolve) => {
     const server = createServer();
     server.on('error', () => resolve(freePort()));
-    server.listen(port, HOST, () => server.close(() => resolve(port)));
+    server.listen(port, HOST, () =>
+      server.close(() => resolve(reservePort(port).then((isOwn) => (isOwn ? port : freePort())))),
+    );
+  });
+}
+
+/** A server starts within this time, or its start has failed. */
+const RESERVATION_MS = 300_000;
+/** Each takes a file descriptor. */
+const RESERVATIONS_MAX = 100;
+const reservations: Server[] = [];
+
+/**
+ * Keeps other threads and runs of quorate from choosing the port before its server binds it. Linux allows one listener
+ * per abstract socket name, and frees the name when its process ends.
+ */
+export function reservePort(port: number): Promise<boolean> {
+  if (process.platform !== 'linux') return Promise.resolve(true);
+  return new Promise((resolve) => {
+    const lock = createServer((socket) => socket.destroy()).unref();
+    lock.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code !== 'EADDRINUSE'));
+    lock.listen(`\0quorate-port-${port}`, () => {
+      setTimeout(() => lock.close(), RESERVATION_MS).unref();
+      if (reservations.push(lock) > RESERVATIONS_MAX) reservations.shift()?.close();
+      resolve(true);
+    });
   });
 }
