@@ -17,7 +17,7 @@ export interface CodeObservation {
   /** The functions that ran before the first request. */
   readonly startup: readonly ChangedFunction[];
   /** The replay, and its repetitions on the same processes. */
-  readonly replays: readonly (readonly Calls[])[];
+  readonly replays: readonly (readonly (Calls & Partial<Pick<Step, 'number' | 'status'>>)[])[];
 }
 
 /** A change that may affect every request. */
@@ -40,7 +40,14 @@ export class ChangedCode {
   constructor(observation: CodeObservation, { used, importable, dormant = [] }: FileUsage) {
     const { files, coverage, replays } = observation;
     this.observation = observation;
-    this.calls = replays.map((steps) => new Set(steps.flatMap(({ calls = [] }) => calls)));
+    const [first = []] = replays;
+    // A cache can make a request of a repetition fail, and the later ones with it. Such a request shows nothing.
+    this.calls = replays.map((steps) => {
+      const copies = first.map(
+        (step) => steps.find(({ number, status }) => number === step.number && status === step.status) ?? step,
+      );
+      return new Set(copies.flatMap(({ calls = [] }) => calls));
+    });
     this.edited = files.flatMap(({ syntax }) => syntax?.functions.filter(({ edit }) => edit) ?? []);
     const unfollowed = (paths: readonly string[], reason: string): SharedChange[] =>
       paths.flatMap((path) => (coverage.files.has(path) ? [] : { path, reason }));

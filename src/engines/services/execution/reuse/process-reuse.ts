@@ -74,10 +74,9 @@ export class ProcessReuse {
     const isSuspect =
       isLimited || (!schedule.deviations.some(isFault) && memory.contradictsEarlierRuns(first.exchanges, plan));
     if (isSuspect && !start.isFresh) {
-      const used = first;
+      // This run is a first execution again, so only its repetition on the same processes can examine its steps.
       start = await this.prepare({ ...request, purpose: 'repetition', isFirstUse: true });
       first = await this.observe(work, 'used processes gave an unexpected response');
-      if (!isLimited) memory.compare(first, used, plan, true, 'all');
     }
     const runs = isFirstUse ? [first] : await this.repeat(work, first, start);
     const { result } = runs.find((each) => !this.isCold(each, request)) ?? runs.at(-1) ?? first;
