@@ -1,6 +1,7 @@
 /** Follows the isolation level of a PostgreSQL or MariaDB session in its SQL. Neither protocol reports the level. */
+import { maskSql, POSTGRES } from '../../../kernel/services/sql/dialect.ts';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../../../kernel/services/statement.ts';
-import { collapse, type Execution, LITERAL_OR_COMMENT } from './sql-statement.ts';
+import { collapse, type Execution } from './sql-statement.ts';
 
 /** Each pattern matches a command in lowercase and without quotes, and captures the text that begins with the level. */
 export interface IsolationSyntax {
@@ -73,12 +74,11 @@ export function levelOf(value = 'default'): IsolationLevel | undefined {
   return ISOLATION_LEVELS.find((level) => words.startsWith(level)) ?? 'unknown';
 }
 
-function commandsOf({ sql, values }: Execution): string[] {
+function commandsOf({ sql, values, dialect = POSTGRES }: Execution): string[] {
   if (!MAY_CHANGE_LEVEL.test(sql)) return [];
   const plain = (value = ''): string => (/^[\w -]*$/.test(value) ? value : '_');
   let next = 0;
-  return sql
-    .replace(LITERAL_OR_COMMENT, (match) => (match.startsWith("'") ? plain(match.slice(1, -1)) : ' '))
+  return maskSql(sql, dialect, (quoted) => plain(quoted.replace(/^e/i, '').slice(1, -1)))
     .replaceAll(/\$(\d+)|\?/g, (_, number?: string) => plain(values[number ? Number(number) - 1 : next++]))
     .replaceAll('"', '')
     .toLowerCase()

@@ -1,4 +1,5 @@
 /** Classifies the SQL of a round trip. SQL that no rule recognizes is held, which costs schedules but hides no bug. */
+import { type Dialect, maskSql, POSTGRES } from '../../../kernel/services/sql/dialect.ts';
 import type { IsolationLevel, Meaning, Statement } from '../../../kernel/services/statement.ts';
 import { TextCache } from '../../../kernel/services/text-cache.ts';
 import type { Request } from '../proxy/protocol.ts';
@@ -8,6 +9,8 @@ import { meaningOf } from './sql-meaning.ts';
 export interface Execution {
   readonly sql: string;
   readonly values: readonly string[];
+  /** That of the session. The default is PostgreSQL's. */
+  readonly dialect?: Dialect;
 }
 
 /** The result of a dialect's parser for one SQL text. */
@@ -42,7 +45,8 @@ export const ADVISORY_LOCKS = 'advisory locks';
 const NO_EFFECT: Analysis = { ...NO_ACCESS, effect: 'none', mayModifyRows: false };
 /** Longer SQL is bulk data, which is not parsed. */
 export const SQL_LENGTH_MAX = 50_000;
-export const LITERAL_OR_COMMENT = /'[^']*'(?:'[^']*')*|--.*|\/\*[\s\S]*?\*\//g;
+/** The parsers know no modes, so they get only the strings that every mode reads in the same way. */
+const PLAIN_STRING = /^'[^'\\]*'$/;
 const SESSION_COMMAND =
   /^(?:begin|start transaction|set|reset|show|unlisten|savepoint|release|deallocate|close|use)\b|^discard (?!all)|^select @@/i;
 const PING =
@@ -73,7 +77,7 @@ export class SqlClassifier {
     expectsReply = true,
     isolation?: IsolationLevel,
   ): SqlRequest {
-    const parts = executions.map(({ sql }) => this.byText.get(sql, () => this.classify(sql)));
+    const parts = executions.map((execution) => this.classificationOf(execution));
     const text = executions
       .map(
         ({ values }, index) =>
@@ -110,20 +114,26 @@ export class SqlClassifier {
     };
   }
 
-  isHeld(sql: string): boolean {
-    return this.byText.get(sql, () => this.classify(sql)).held.length > 0;
+  isHeld(execution: Execution): boolean {
+    return this.classificationOf(execution).held.length > 0;
   }
 
-  private classify(sql: string): Classification {
-    const masked = sql.replace(LITERAL_OR_COMMENT, (match) => (match.startsWith("'") ? '?' : ' '));
+  private classificationOf({ sql, dialect = POSTGRES }: Execution): Classification {
+    const key = `${Number(dialect.hasEscapes)}${Number(dialect.hasDoubleQuotedStrings)}${sql}`;
+    return this.byText.get(key, () => this.classify(sql, dialect));
+  }
+
+  private classify(sql: string, dialect: Dialect): Classification {
+    const masked = maskSql(sql, dialect);
     const commands = masked.split(';').map(collapse).filter(Boolean);
     const held = commands.filter((each) => !this.unheld.some((pattern) => pattern.test(each)));
-    // An escaped quote misleads the masking, so that different statements could share a template.
-    const template = sql.includes("\\'") ? sql : masked.replaceAll(/\b\d+\b/g, '?');
+    const template = masked.replaceAll(/\b\d+\b/g, '?');
     const meanings = held.map((each) => this.byCommand.get(each, () => meaningOf(each)));
     const analysis = meanings.every(({ verb }) => verb === 'commit' || verb === 'rollback')
       ? NO_EFFECT
-      : this.byTemplate.get(template, () => this.tryAnalyze(sql));
+      : this.byTemplate.get(template, () =>
+          this.tryAnalyze(maskSql(sql, dialect, (text) => (PLAIN_STRING.test(text) ? text : "''"))),
+        );
     return { ...analysis, commands, held, meanings, text: collapse(sql) };
   }
 

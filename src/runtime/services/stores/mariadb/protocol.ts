@@ -1,5 +1,6 @@
 /** MySQL's wire protocol. A round trip is a `COM_QUERY` or a `COM_STMT_EXECUTE`, or a reset that releases something. */
 
+import { type Dialect, MYSQL } from '../../../../kernel/services/sql/dialect.ts';
 import type { DeferredCommit, Protocol, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
 import { Isolation, MYSQL_ISOLATION } from '../isolation.ts';
 import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier, type SqlRequest } from '../sql-statement.ts';
@@ -17,7 +18,14 @@ const RESETS = new Map([
 ]);
 const UNANSWERED = [COM.quit, COM.sendLongData, COM.close];
 const PACKET = { ok: 0, fileRequest: 0xfb, eof: 0xfe, error: 0xff };
-const STATUS = { inTransaction: 1, autocommit: 2, moreResults: 8, cursorExists: 64 };
+const STATUS = {
+  inTransaction: 1,
+  autocommit: 2,
+  moreResults: 8,
+  cursorExists: 64,
+  noBackslashEscapes: 1 << 9,
+  ansiQuotes: 1 << 15,
+};
 const CAPABILITY = { compress: 1 << 5, deprecateEof: 1 << 24 };
 /** A lock wait timeout undoes only its statement, as this does. */
 const FAILING = query(
@@ -78,6 +86,12 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     return (this.status & STATUS.autocommit) !== 0;
   }
 
+  /** Each reply reports the two modes that change the reading of a string. */
+  private get dialect(): Dialect {
+    const hasEscapes = (this.status & STATUS.noBackslashEscapes) === 0;
+    return { ...MYSQL, hasEscapes, hasDoubleQuotedStrings: (this.status & STATUS.ansiQuotes) === 0 };
+  }
+
   readRequest(bytes: Buffer): SqlRequest | undefined {
     const packet = packetIn(bytes);
     if (packet === undefined) return undefined;
@@ -102,7 +116,7 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     const sql = packet.toString('utf8', 1);
     this.shared.usesRowCount ||= /\brow_count\s*\(/i.test(sql);
     if (command === COM.prepare) return { bytes: own, expectsReply: true, description: collapse(sql) };
-    return requestOf([{ sql, values: [] }]);
+    return requestOf([{ sql, values: [], dialect: this.dialect }]);
   }
 
   readMessage(bytes: Buffer, request: SqlRequest | undefined): ServerMessage | undefined {
@@ -154,7 +168,7 @@ class MysqlProtocol implements Protocol<SqlRequest> {
     reader.bytes(5);
     const nulls = reader.bytes(Math.ceil(statement.types.length / 8));
     if (reader.unsigned(1) === 1) statement.types = statement.types.map(() => reader.unsigned(2) & 0xff);
-    return [{ sql: statement.sql, values: reader.binaryValues(statement.types, nulls, 0) }];
+    return [{ sql: statement.sql, values: reader.binaryValues(statement.types, nulls, 0), dialect: this.dialect }];
   }
 
   private *readReply(command: number, body: Buffer): ReplyReader {

@@ -57,7 +57,7 @@ export class BatchSplitter {
 
   /** Statements that concern only their own session need no preemption. */
   private pointsOf(executions: readonly Execution[]): number[] {
-    return executions.flatMap(({ sql }, index) => (this.classifier.isHeld(sql) ? index + 1 : [])).slice(0, -1);
+    return executions.flatMap((each, index) => (this.classifier.isHeld(each) ? index + 1 : [])).slice(0, -1);
   }
 
   /** A `Flush` does not end the transaction. After an error, the server itself skips the tail up to its `Sync`. */

@@ -6,6 +6,7 @@
 
 import { serialize } from 'pg-protocol';
 import type { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
+import { POSTGRES } from '../../../../kernel/services/sql/dialect.ts';
 import type { IsolationLevel } from '../../../../kernel/services/statement.ts';
 import { BINARY, printable } from '../../proxy/printable.ts';
 import type { Batch, DeferredCommit, Protocol, Result, ServerMessage, StandbyFilter } from '../../proxy/protocol.ts';
@@ -105,6 +106,7 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
   private readonly portals = new Map<string, Execution>();
   /** The reply to a `Sync` includes the error of a `Parse` that was flushed earlier. */
   private lastParsed = '';
+  private dialect = POSTGRES;
   private reply = new PartialReply();
   /** The `Execute` messages since the last `Sync`, and their completions since the last `ReadyForQuery`. */
   private readonly pipeline = { sent: 0, completed: 0, hasFailed: false };
@@ -137,6 +139,8 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     if (frame === undefined) return undefined;
     const { type, end: length, body } = frame;
     if (type === 'K') this.backend = body.int32();
+    if (type === 'S' && body.cstring() === 'standard_conforming_strings')
+      this.dialect = { ...POSTGRES, hasEscapes: body.cstring() === 'off' };
     this.addToReply(frame);
     const endsEarly =
       request?.lacksSync && (type === 'E' || this.pipeline.completed === request.executes?.at(-1)?.ordinal);
@@ -177,7 +181,9 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
 
   private requestOf(bytes: Buffer, frames: readonly Frame[], lastType: string): PostgresRequest {
     const executes = frames.flatMap((frame) =>
-      this.executionsOf(frame).map((each): Execute => ({ ...each, end: frame.end, ordinal: ++this.pipeline.sent })),
+      this.executionsOf(frame).map(
+        (each): Execute => ({ ...each, dialect: this.dialect, end: frame.end, ordinal: ++this.pipeline.sent }),
+      ),
     );
     const expectsReply = ANSWERED.includes(lastType) && !(lastType === 'S' && this.lastSync === 'ignored');
     if (ANSWERED.includes(lastType)) this.pipeline.sent = 0;

@@ -3,8 +3,9 @@
  * transaction. They have no `Sync`, so they join that transaction, and they are named, so the unnamed statement survives.
  */
 import { serialize } from 'pg-protocol';
+import { editCode, maskSql, POSTGRES } from '../../../../kernel/services/sql/dialect.ts';
 import type { Request, StandbyFilter } from '../../proxy/protocol.ts';
-import { collapse, LITERAL_OR_COMMENT } from '../sql-statement.ts';
+import { collapse } from '../sql-statement.ts';
 import { frameAt, HEADER_BYTES, typeAt } from './messages.ts';
 
 export interface StandbyPolicy {
@@ -34,10 +35,11 @@ const FUNCTIONS: Readonly<Record<string, string>> = {
   pg_last_xact_replay_timestamp:
     "coalesce(nullif(current_setting('quorate.replay_time', true), '')::timestamptz, clock_timestamp())",
 };
-const CALL = outsideLiterals(
+const CALL = new RegExp(
   String.raw`(\bfrom\s+)?\b(?:pg_catalog\.)?(${Object.keys(FUNCTIONS).join('|')})\s*\(\s*\)(?:(\s*;?\s*$)|)`,
+  'gi',
 );
-const WEAK_ISOLATION = outsideLiterals(String.raw`\b(isolation\s+level\s+)read\s+(?:un)?committed`);
+const WEAK_ISOLATION = /\b(isolation\s+level\s+)read\s+(?:un)?committed/gi;
 
 export class PostgresStandby implements StandbyFilter {
   private readonly policy: StandbyPolicy;
@@ -117,13 +119,16 @@ export class PostgresStandby implements StandbyFilter {
     // A query that begins with BEGIN cannot change the isolation level after a snapshot has been imported.
     const sql =
       prefix.length > 0 && this.policy.prefix !== READ_ONLY
-        ? first.replace(WEAK_ISOLATION, (match, start?: string) => (start ? `${start}repeatable read` : match))
+        ? editCode(first, POSTGRES, (code) => code.replace(WEAK_ISOLATION, '$1repeatable read'))
         : first;
     return [...prefix, messageOf(type, `${emulateFunctions(sql)}\0`)];
   }
 
   private prefixFor(sql: string, isExecuted: boolean): Buffer[] {
-    const commands = sql.replace(LITERAL_OR_COMMENT, ' ').split(';').map(collapse).filter(Boolean);
+    const commands = maskSql(sql, POSTGRES, () => ' ')
+      .split(';')
+      .map(collapse)
+      .filter(Boolean);
     const isQuery = !commands.every((command) => PREAMBLE.test(command));
     const statements = isQuery && this.prefix === undefined ? this.policy.prefix : [];
     if (isQuery) {
@@ -145,16 +150,12 @@ export class PostgresStandby implements StandbyFilter {
 
 /** A subquery keeps the name of the column. In FROM, it needs an alias. */
 function emulateFunctions(sql: string): string {
-  return sql.replace(CALL, (match, from?: string, name?: string, end?: string) =>
-    name === undefined
-      ? match
-      : `${from ?? ''}(select ${FUNCTIONS[name.toLowerCase()]} as ${name})${from && end !== undefined ? ` ${name}` : ''}`,
+  return editCode(sql, POSTGRES, (code, start) =>
+    code.replace(CALL, (_, from: string | undefined, name: string, end?: string) => {
+      const isLast = end !== undefined && start + code.length === sql.length;
+      return `${from ?? ''}(select ${FUNCTIONS[name.toLowerCase()]} as ${name})${from && isLast ? ` ${name}` : ''}${isLast ? '' : (end ?? '')}`;
+    }),
   );
-}
-
-/** The expression also matches literals and comments, with undefined groups. */
-function outsideLiterals(pattern: string): RegExp {
-  return new RegExp(`${LITERAL_OR_COMMENT.source}|${pattern}`, 'gi');
 }
 
 function messageOf(type: string, body: string): Buffer {

@@ -6,13 +6,13 @@
  * `try-commit` is a commit that a reader could make fail. After PRAGMA foreign_keys, a kind has that value, as in `write=on`.
  */
 import { Transform } from 'node:stream';
+import { maskSql, SQLITE } from '../../../../kernel/services/sql/dialect.ts';
 import type { Statement } from '../../../../kernel/services/statement.ts';
 import type { Row, TableChanges } from '../../../../kernel/services/testbed.ts';
 import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { meaningOf } from '../sql-meaning.ts';
 import { collapse, ROWS_SHOWN } from '../sql-statement.ts';
 import { usesWal } from './database-file.ts';
-import { LITERAL_OR_COMMENT } from './query.ts';
 import { compareVersions, EMPTY_VERSION, type Version } from './tables.ts';
 
 const ERRORS: Readonly<Record<string, string>> = { 5: 'SQLITE_BUSY', 517: 'SQLITE_BUSY_SNAPSHOT' };
@@ -126,7 +126,7 @@ function parseMessage(bytes: Buffer): Record<'kind' | 'foreignKeys' | 'text', st
 
 /** Only the first statement of a transaction is visible, so a longer one may read any table. */
 function statementOf(kind: string, sql: string, { tables, views }: Version): Statement {
-  const template = collapse(sql.replace(LITERAL_OR_COMMENT, (match) => (/^x?'/i.test(match) ? '?' : ' '))) || kind;
+  const template = collapse(maskSql(sql, SQLITE).replaceAll(/\bx\?/gi, '?')) || kind;
   const words = new Set(template.toLowerCase().match(/[\p{L}\w]+/gu));
   const isMentioned = (name: string): boolean => words.has(name.toLowerCase());
   const mentioned = [...tables.keys()].filter(isMentioned);

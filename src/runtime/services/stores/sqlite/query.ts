@@ -2,12 +2,12 @@
 import { createContext, Script } from 'node:vm';
 import type { Database } from 'node-sqlite3-wasm';
 import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
+import { editCode, maskSql, SQLITE } from '../../../../kernel/services/sql/dialect.ts';
 import type { Observations, Row, TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { toRow } from './tables.ts';
 
-export const LITERAL_OR_COMMENT = /(?:\bx)?'(?:[^']|'')*(?:'|$)|--.*|\/\*[\s\S]*?\*\//gi;
-const EMPTY_SELECT = new RegExp(`${LITERAL_OR_COMMENT.source}|\\b(select)\\s+(?=from\\b|where\\b)`, 'gi');
+const EMPTY_SELECT = /\bselect\s+(?=from\b|where\b)/gi;
 const QUOTED_JSON_SCALAR = /(->>\s*'[^']*'\s*\)?\s*)(=|<>|!=)\s*'(true|false|-?\d+(?:\.\d+)?)'/g;
 
 /** Only a script's timeout can interrupt WebAssembly. */
@@ -71,20 +71,21 @@ function loadViews(database: Database, sql: string, observations: Observations, 
  * which in SQLite would silently never match.
  */
 function toSqlite(sql: string): string {
-  return sql
-    .replace(EMPTY_SELECT, (match, select: string | undefined, offset: number) =>
-      select === undefined ? match : `select ${hasHaving(sql.slice(offset)) ? 'count(*)' : '1'} `,
-    )
-    .replace(
-      QUOTED_JSON_SCALAR,
-      (_, field, operator, value) => `${field} ${operator === '=' ? 'in' : 'not in'} ('${value}', ${value})`,
-    );
+  return editCode(sql, SQLITE, (code, start) =>
+    code.replace(
+      EMPTY_SELECT,
+      (_, offset: number) => `select ${hasHaving(sql.slice(start + offset)) ? 'count(*)' : '1'} `,
+    ),
+  ).replace(
+    QUOTED_JSON_SCALAR,
+    (_, field, operator, value) => `${field} ${operator === '=' ? 'in' : 'not in'} ('${value}', ${value})`,
+  );
 }
 
 /** SQLite allows HAVING only if the query has an aggregate column or groups. */
 function hasHaving(select: string): boolean {
   let depth = 0;
-  const code = select.replace(LITERAL_OR_COMMENT, ' ').toLowerCase();
+  const code = maskSql(select, SQLITE).toLowerCase();
   for (const [token] of code.matchAll(/[()]|\b(?:having|union|except|intersect)\b/g)) {
     if (token === '(') depth += 1;
     else if (depth === 0) return token === 'having';
