@@ -97,7 +97,7 @@ export interface Statement extends Meaning {
   readonly template: string;
   /** The statement with its arguments. */
   readonly text: string;
-  /** The SQL with its line breaks. Present if it may have a line comment, whose end `text` does not show. */
+  /** The SQL with its line breaks and with standard quotes. Present if `text` has a line comment or an escaped quote. */
   readonly multiline?: string;
   readonly isRead: boolean;
   /** The level of its transaction. Absent if the store has only one. */

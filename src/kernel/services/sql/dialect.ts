@@ -137,3 +137,15 @@ export function editCode(sql: string, dialect: Dialect, edit: (code: string, sta
     })
     .join('');
 }
+
+/** Doubles the escaped quotes, and drops the comments that only some servers know, for code that has no dialect. */
+export function toPortableSql(sql: string, dialect: Dialect): string {
+  return piecesOf(sql, dialect)
+    .map(({ kind, text }) => {
+      if (kind === 'comment') return text.startsWith('#') || /^\/\*.*\/\*/s.test(text) ? ' ' : text;
+      const [quote = ''] = text;
+      if (kind !== 'string' || !dialect.hasEscapes || !`'"`.includes(quote)) return text;
+      return text.replaceAll(/\\(.)/gs, (pair, escaped) => (escaped === quote ? quote + quote : pair));
+    })
+    .join('');
+}

@@ -5,6 +5,7 @@ import sqlite from 'node-sqlite3-wasm';
 import { expect, onTestFinished, test } from 'vitest';
 import { createPrng } from '../../../kernel/prng.ts';
 import { maskSql, SQLITE } from '../../../kernel/services/sql/dialect.ts';
+import { tokenize } from '../../../kernel/services/sql/tokens.ts';
 import type { Statement } from '../../../kernel/services/statement.ts';
 import type { Protocol, Request } from '../proxy/protocol.ts';
 import { CODECS } from './testdata/recordings.ts';
@@ -108,6 +109,8 @@ test.each(['postgres', 'mysql'] as const)(
           if (!(await isValid(probe)) || !(await isValid(sql))) continue;
           accepted++;
           expect(factsOfLast(), `${mode}: ${sql}`).toEqual(expected);
+          const tokens = tokenize(last?.multiline ?? last?.text ?? '').map(({ value }) => value);
+          expect(tokens.slice(-8).join(' '), `${mode}: ${sql}`).toBe('where id = 1 and n > 0');
         }
         expect(accepted > TEXTS / 4, `${mode}: ${form}`).toBe(form !== '"%"' || !mode.includes('ANSI'));
       }

@@ -1,5 +1,5 @@
 /** Classifies the SQL of a round trip. SQL that no rule recognizes is held, which costs schedules but hides no bug. */
-import { type Dialect, maskSql, POSTGRES } from '../../../kernel/services/sql/dialect.ts';
+import { type Dialect, maskSql, POSTGRES, toPortableSql } from '../../../kernel/services/sql/dialect.ts';
 import type { IsolationLevel, Meaning, Statement } from '../../../kernel/services/statement.ts';
 import { TextCache } from '../../../kernel/services/text-cache.ts';
 import type { Request } from '../proxy/protocol.ts';
@@ -34,6 +34,8 @@ interface Classification extends Analysis {
   readonly held: readonly string[];
   readonly meanings: readonly Meaning[];
   readonly text: string;
+  /** Present if a tokenizer without a dialect would misread `text`. */
+  readonly portable: string | undefined;
 }
 
 /** The number of rows in the summary of a reply. */
@@ -94,7 +96,9 @@ export class SqlClassifier {
     const statement: Statement = {
       template: held.join('; '),
       text,
-      ...(text.includes('--') && { multiline: executions.map(({ sql }) => sql).join('\n;') }),
+      ...(parts.some((part) => part.portable !== undefined) && {
+        multiline: executions.map(({ sql }, index) => parts[index]?.portable ?? sql).join('\n;'),
+      }),
       isRead: access.writes?.length === 0 && meaning.verb !== 'commit',
       canFail: expectsReply && !endsTransaction && meaning.verb !== 'subscribe',
       ...access,
@@ -134,7 +138,9 @@ export class SqlClassifier {
       : this.byTemplate.get(template, () =>
           this.tryAnalyze(maskSql(sql, dialect, (text) => (PLAIN_STRING.test(text) ? text : "''"))),
         );
-    return { ...analysis, commands, held, meanings, text: collapse(sql) };
+    const portable = toPortableSql(sql, dialect);
+    const isMisread = portable !== sql || sql.includes('--');
+    return { ...analysis, commands, held, meanings, text: collapse(sql), portable: isMisread ? portable : undefined };
   }
 
   private tryAnalyze(sql: string): Analysis {
