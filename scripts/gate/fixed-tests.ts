@@ -51,6 +51,8 @@ const FEATURES: readonly Selection[] = [
   service('long-search', 'changed code starts over'),
   service('redirect', 'a MySQL client reaches'),
   { file: 'tools/test-service/scan/variants.long.test.ts' },
+  { file: 'tools/test-service/scan/process-cache.long.test.ts' },
+  { file: 'src/runtime/services/stores/quoting.long.test.ts' },
   { file: 'tools/test-implementation/modes/simulated/module-workload.long.test.ts' },
   service('trial/trial', 'the draft gets the command'),
   service('upgrade/migrations', 'a column can be dropped'),
