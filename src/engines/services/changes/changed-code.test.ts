@@ -56,22 +56,15 @@ test.each<[string, string, Partial<ChangedFunction & ChangedFile>, string[]]>([
 });
 
 test.each([
-  [401, undefined],
-  [undefined, undefined],
-  [201, 'addNote runs at startup, in the background or only once'],
-])('a function that a repetition with the status %s does not run', (status, reason) => {
-  const addNote = { file: 'app.js', name: 'addNote', from: 1, to: 9, parent: undefined, isNew: false, edit: EDIT };
+  [[], 'getLock may run only once, and a repetition of the requests failed'],
+  [[{ calls: [] }], 'getLock runs at startup, in the background or only once'],
+])('a function that no warm process has run counts for every request: case %#', (repetition, reason) => {
+  const getLock = { file: 'app.js', name: 'getLock', from: 1, to: 9, parent: undefined, isNew: false, edit: EDIT };
   const coverage = new CodeCoverage();
   coverage.files.add('app.js');
-  coverage.called.add(addNote);
-  const files = [{ path: 'app.js', kind: 'code', syntax: { edit: undefined, functions: [addNote] } }] as const;
-  const replays = [
-    [{ number: 1, status: 201, calls: [addNote] }],
-    status === undefined ? [] : [{ number: 1, status, calls: [] }],
-  ];
-  const code = new ChangedCode(
-    { files, coverage, startup: [], replays },
-    { used: [], importable: [], unloaded: [], unread: [] },
-  );
-  expect(code.shared?.reason).toBe(reason);
+  coverage.called.add(getLock);
+  const files = [{ path: 'app.js', kind: 'code', syntax: { edit: undefined, functions: [getLock] } }] as const;
+  const replays = [[{ calls: [getLock] }], repetition];
+  const usage = { used: [], importable: [], unloaded: [], unread: [] };
+  expect(new ChangedCode({ files, coverage, startup: [], replays }, usage).shared?.reason).toBe(reason);
 });

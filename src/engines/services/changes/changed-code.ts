@@ -17,7 +17,7 @@ export interface CodeObservation {
   /** The functions that ran before the first request. */
   readonly startup: readonly ChangedFunction[];
   /** The replay, and its repetitions on the same processes. */
-  readonly replays: readonly (readonly (Calls & Partial<Pick<Step, 'number' | 'status'>>)[])[];
+  readonly replays: readonly (readonly Calls[])[];
 }
 
 /** A change that may affect every request. */
@@ -40,14 +40,7 @@ export class ChangedCode {
   constructor(observation: CodeObservation, { used, importable, dormant = [] }: FileUsage) {
     const { files, coverage, replays } = observation;
     this.observation = observation;
-    const [first = []] = replays;
-    // A cache can make a request of a repetition fail, and the later ones with it. Such a request shows nothing.
-    this.calls = replays.map((steps) => {
-      const copies = first.map(
-        (step) => steps.find(({ number, status }) => number === step.number && status === step.status) ?? step,
-      );
-      return new Set(copies.flatMap(({ calls = [] }) => calls));
-    });
+    this.calls = replays.map((steps) => new Set(steps.flatMap(({ calls = [] }) => calls)));
     this.edited = files.flatMap(({ syntax }) => syntax?.functions.filter(({ edit }) => edit) ?? []);
     const unfollowed = (paths: readonly string[], reason: string): SharedChange[] =>
       paths.flatMap((path) => (coverage.files.has(path) ? [] : { path, reason }));
@@ -122,7 +115,14 @@ export class ChangedCode {
       // A process may keep the result of a function that it runs only once.
       return startup.includes(owner) || this.calls.length < 2 || this.calls.some((calls) => !calls.has(owner));
     });
-    return once && `${once.name || 'a function'} runs at startup, in the background or only once`;
+    if (once === undefined) return undefined;
+    // A failed repetition cannot show whether a warm process runs the function again, so the function may be memoized.
+    const [first = [], ...repetitions] = this.observation.replays;
+    const hasFailed = repetitions.some(({ length }) => length < first.length);
+    const name = once.name || 'a function';
+    return hasFailed
+      ? `${name} may run only once, and a repetition of the requests failed`
+      : `${name} runs at startup, in the background or only once`;
   }
 
   private editedIn({ calls = [] }: Calls): ChangedFunction[] {
