@@ -52,6 +52,7 @@ test('the page has a lane for each service', async () => {
   const { page_html = '' } = await interpret(BAD_DEPLOYMENT, { include: ['page_html'] });
   expect(page_html).toContain('checkout · 11 of 116 requests failed');
   expect(page_html).toMatch(/<title>[^<]*2\.15\.0/);
+  expect(page_html).toMatch(/<title>[^<]*Exception on \/quote/);
 });
 
 test('a rollout with routine 4xx, startup warnings and a rare error is no change', async () => {

@@ -95,6 +95,15 @@ test("the first error is the callee's, even if its clock is late", async () => {
   expect(summary).toMatch(/requests to prices failed.*In 120 of 120 traces, the first error is "error no rate for EUR/);
 });
 
+test.each<[string, (request: number) => object, RegExp]>([
+  ['a slowdown in most of the logs', (at) => served(200, at < 100 ? 5 : 200), /500 of 500 requests to front were slow/],
+  ['a slowdown at their beginning', (at) => served(200, at < 200 ? 200 : 5), /200 of 200 requests to front were slow/],
+  ['a route that disappears', (at) => served(at < 300 ? 200 : 404, 5), /300 of 300 requests to front were rejected/],
+  ['rejections throughout', () => served(401, 5), /Throughout, 600 of 600 requests to front were rejected/],
+])('%s is reported', async (_, fieldsOf, expected) => {
+  expect((await interpret((_isBad, request) => [['front', 0, fieldsOf(request)]])).summary).toMatch(expected);
+});
+
 test('failures in most of the logs have their window', async () => {
   const { outages } = await interpret((_, request) => [['front', 0, served(request < 80 ? 200 : 503, 5)]]);
   expect(outages).toMatchObject([{ started_at: '2026-05-04T10:00:20.000Z', requests: { failed: 520, of: 520 } }]);

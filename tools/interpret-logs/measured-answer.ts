@@ -196,7 +196,7 @@ function describeEarlier(lead: Subject, { analysis, quotes }: Measured): Text | 
     )
     // Every rare kind of request logs its own messages, and every caller of a failed request its own error.
     .filter((each) => each.message.level === 1 || !analysis.measurements.table.hasTrace(each));
-  // Where traffic begins, everything is logged for the first time.
+  // Many messages are new when traffic begins, so none of them stands out.
   if (bursts.length > NOVEL_MESSAGES_MAX) return undefined;
   const burst = analysis.digest
     .filter(isMessageRow)

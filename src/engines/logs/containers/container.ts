@@ -64,7 +64,7 @@ function* first<Item>(items: Iterable<Item>): Generator<Item> {
   }
 }
 
-/** What a conversion has seen so far. */
+/** The state of a conversion, which grows with each entry. */
 export interface Conversion extends TableState {
   /** The line at which a document is cut off or invalid. */
   damagedLine: number | undefined;

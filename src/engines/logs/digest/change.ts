@@ -5,7 +5,7 @@ import type { Comparison, Share } from './compare.ts';
 import type { Message } from './message-groups.ts';
 
 /**
- * - `failed`, `rejected`, `slow`: requests with a status from 500, with one from 400 other than 404, or far above the
+ * - `failed`, `rejected`, `slow`: requests with a status from 500, with one from 400, or far above the
  *   usual duration of their route
  * - `missing`: traces that lack a step which follows `after` in the others
  * - `slow_hop`: traces in which far more time than usual passes between `after` and the next record
@@ -26,7 +26,7 @@ export interface Change extends Span, Comparison {
   /** The median durations of the counted and of the other requests or hops. */
   readonly medianMs?: number | undefined;
   readonly usualMs?: number | undefined;
-  /** What separates the counted requests from the others of the period. */
+  /** The field value that separates the counted requests from the others of the period. */
   readonly only?: Separator | undefined;
   /** The error that is most often the first in the traces of the counted requests. */
   readonly firstError?: FirstError | undefined;

@@ -18,7 +18,7 @@ export interface Comparison extends Share {
   readonly isSignificant: boolean;
 }
 
-/** The best of n periods scores about ln n by chance. This margin leaves a chance of about 1 in 3,000. */
+/** The best of n periods scores about ln n by chance. A score must exceed that by this margin. */
 const SCORE_MARGIN = 8;
 /** Events come in bunches, which the model does not know, so a change must also be large. */
 const RATIO_MIN = 3;

@@ -84,7 +84,7 @@ export function rankBursts(
     );
 }
 
-/** Of the messages that begin together, a server's own error says most, and a report about a peer less. */
+/** A server's own error ranks above a report about a peer that begins at the same time. */
 function severityOf({ isAlarming, isAboutPeer, isRefusal, message }: RankedBurst): number {
   if (!isAlarming) return 0;
   if (isAboutPeer) return 1;

@@ -53,8 +53,7 @@ export function collectRequests(table: RecordTable): Requests {
   );
   const trendOf: Requests['trendOf'] = ({ status, service, route, durationMs }) => {
     if (status >= 500) return 'failed';
-    // A missing page says nothing about the service.
-    if (status >= 400 && status !== 404) return 'rejected';
+    if (status >= 400) return 'rejected';
     return durationMs > SLOW.marginMs && durationMs > (limits[service]?.get(route) as number) ? 'slow' : undefined;
   };
   const all = counts.map((count) => ({
@@ -86,12 +85,18 @@ export function collectRequests(table: RecordTable): Requests {
 }
 
 function slowLimitOf(histogram: Uint32Array): number {
-  let rest = histogram.reduce((sum, count) => sum + count, 0) / 4;
-  const bin = histogram.findIndex((count) => {
-    rest -= count;
-    return rest <= 0;
-  });
-  return SLOW.ratio * (2 ** ((bin + 1) / BINS_PER_OCTAVE) - 1) + SLOW.marginMs;
+  const total = histogram.reduce((sum, count) => sum + count, 0);
+  const quantileMs = (share: number): number => {
+    let rest = share * total;
+    const bin = histogram.findIndex((count) => {
+      rest -= count;
+      return rest <= 0;
+    });
+    return 2 ** ((bin + 1) / BINS_PER_OCTAVE) - 1;
+  };
+  const limitOf = (usualMs: number): number => SLOW.ratio * usualMs + SLOW.marginMs;
+  // The quartile is slow itself if a slowdown fills most of the logs.
+  return limitOf(quantileMs(quantileMs(0.25) > limitOf(quantileMs(0.1)) ? 0.1 : 0.25));
 }
 
 /** Each change takes a scan of its period. */
@@ -119,11 +124,14 @@ export function findRequestChanges(
   return groups.map((group) => withOrigin(group, table));
 }
 
-/** Failures that are no change still get a row, so that they are never reported as none. */
+/** Constant failures, and a constant majority of rejections, still get a row, so that they are never reported as none. */
 function windowsOf({ times, hits }: ServiceRequests, trend: RequestTrend): readonly Window[] {
   const own = hits[trend];
-  const windows = findWindows(times, own, trend !== 'failed');
-  if (windows.length > 0 || trend !== 'failed' || own.length === 0) return windows;
+  // A process is slow while it warms up.
+  const isWarmUp = ({ untilMs }: Span): boolean => trend !== 'failed' && untilMs - (times[0] as number) < DETECTION_MS;
+  const windows = findWindows(times, own, false).filter((window) => !isWarmUp(window));
+  const isListed = trend === 'failed' ? own.length > 0 : trend === 'rejected' && 2 * own.length > times.length;
+  if (windows.length > 0 || !isListed) return windows;
   const whole = compare({ count: own.length, of: times.length }, { count: 0, of: 0 });
   return [{ ...whole, fromMs: times[0] as number, untilMs: times.at(-1) as number, hits: [0, own.length] }];
 }

@@ -56,7 +56,17 @@ export function digestRows(
   outagesMs: readonly number[],
 ): readonly DigestRow[] {
   const listed = bursts.filter(({ isStartup, trend, isAlarming }) => !isStartup && (trend !== 'steady' || isAlarming));
-  const unplanned = listed.filter(({ maintenance }) => maintenance === undefined);
+  // The first error of the failed traces heads its row, instead of the errors of its callers.
+  const isFirstError = ({ message }: RankedBurst): number =>
+    Number(
+      changes.some(
+        ({ firstError }) =>
+          firstError?.message.text === message.text || message.text.startsWith(`${firstError?.message.text} `),
+      ),
+    );
+  const unplanned = listed
+    .filter(({ maintenance }) => maintenance === undefined)
+    .sort((a, b) => isFirstError(b) - isFirstError(a));
   const [best] = [...changes, ...unplanned]
     .filter((each) => isTrouble(each) && each.trend !== 'steady')
     .sort(compareSubjects);

@@ -15,7 +15,7 @@ export interface LineLayout {
   /** The field that holds the program's own line in most entries. */
   readonly lineField?: string | undefined;
   readonly sourceField?: string | undefined;
-  /** Where a program's own JSON lines have their `sourceField`. */
+  /** The position of `sourceField` in a program's own JSON lines. */
   readonly sourcePlace?: FieldPlace | undefined;
   /** The collector's clock contradicts the programs' own timestamps, as after a replay, so it dates no line. */
   readonly ignoresCollector?: boolean | undefined;

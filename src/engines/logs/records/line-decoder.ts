@@ -26,7 +26,7 @@ import { parseObject, textOf } from './fields.ts';
 import { type AssignedRoles, levelOfField, type RoleKeys } from './roles.ts';
 import { pairsIn } from './text-fields.ts';
 
-/** What the lines with one shape and the same words before their timestamp have in common. */
+/** The shared properties of lines with one shape and the same words before their timestamp. */
 export interface LineKind {
   readonly high: number;
   readonly low: number;
