@@ -124,9 +124,9 @@ export class Executor {
     return this.measure('run', 'replay', () => send(this.service().startingPoint));
   }
 
-  /** Whether a search of this run's requests counts only if it is repeated with `isFirstUse`. */
-  isProvisional({ events }: ServiceRun): boolean {
-    return this.context.memory.staleCache(exchangesOf(events)) !== undefined;
+  /** Whether the work changes data that processes cache, so that a later run on them can have a wrong result. */
+  changesCachedData(work: readonly Exchange[]): boolean {
+    return this.context.memory.staleCache(work) !== undefined;
   }
 
   /** Whether runs with this work are likely to cost a restart each. */

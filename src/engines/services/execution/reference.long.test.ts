@@ -52,6 +52,9 @@ const ALL = ['a test', 'a check', 'a scan'] as const;
 
 describe.each<[string, readonly (keyof typeof SEARCHES)[], StatementKind[], WorkerKind?]>([
   ['caches', ALL, ['cachedIncrement', 'cachedSetting']],
+  ['read-through caches', ALL, ['readThrough', 'cachedGuard']],
+  ['write-through caches', ALL, ['writeThrough', 'saveIfChanged', 'saveCached']],
+  ['both kinds of cache', ALL, ['readThrough', 'cachedGuard', 'writeThrough', 'saveIfChanged', 'saveCached']],
   ['first-use writes', ALL, ['firstUseWrite', 'guard']],
   ['rate limits', ALL, ['rateLimit']],
   ['quotas', ALL, ['quota']],
@@ -102,6 +105,13 @@ test.each<[string, keyof typeof SEARCHES, string, WorkerKind?]>([
   ],
 ])('%s', async (_, name, text, worker) => {
   expect(await SEARCHES[name](serviceOf(text, worker), false)).toBe('POST /p0,POST /p1');
+});
+
+test.each([
+  ['the setup', 'writeThrough a a | add b a; increment a b; increment a a'],
+  ['a route that never misses', 'writeThrough a a | saveCached a a; writeThrough a a; writeThrough a b'],
+])('a stale cache in %s hides no race', async (_, text) => {
+  expect(await SEARCHES['a scan'](serviceOf(text), false)).toBe(await SEARCHES['a scan'](serviceOf(text), true));
 });
 
 test('a timer that repeats an earlier write is deferred work', async () => {

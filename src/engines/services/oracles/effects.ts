@@ -8,6 +8,9 @@ import { isObject } from '../model/success.ts';
 import { hasRecordedFailure } from './jobs/failure.ts';
 import type { NoteReason } from './notes.ts';
 
+/** The reason why the calls of a request cannot be counted. */
+export const VARYING_CALLS = 'the outside calls of the request vary without any fault';
+
 const IDEMPOTENT_METHODS = ['PUT', 'DELETE'];
 const IDEMPOTENCY_KEY = /idempotency.?key/i;
 

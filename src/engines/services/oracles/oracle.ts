@@ -5,6 +5,11 @@ import type { Difference } from '../model/violation.ts';
 export interface Inquiry {
   /** Runs a serial schedule, which reaches `learn`. */
   readonly run: (schedule: ServiceSchedule) => Promise<unknown>;
+  /**
+   * Present if the judgment is final. Returns a run of the serial schedule on fresh processes, which reaches `learn` too.
+   * Each schedule costs at most one restart.
+   */
+  readonly runFresh?: ((schedule: ServiceSchedule) => Promise<ServiceRun>) | undefined;
   /** The scope of those runs. */
   readonly scope?: Scope | undefined;
   /** Jobs may still turn a minor difference into harm, so none becomes a note. */

@@ -16,7 +16,7 @@ import {
 } from '../model/schedule.ts';
 import type { SerialResult, ServicePlan } from '../model/service-plan.ts';
 import type { Mismatch, Violation } from '../model/violation.ts';
-import { noteOfEffect } from './effects.ts';
+import { noteOfEffect, VARYING_CALLS } from './effects.ts';
 import { findCompensation } from './jobs/compensation.ts';
 import { findInterruption } from './jobs/interruption.ts';
 import { findRetry } from './jobs/retry.ts';
@@ -72,7 +72,7 @@ export class RaceOracle implements Oracle {
 
   /** Measures the fields of `template` in a serial order. */
   async measure(order: ServiceSchedule, template: SerialResult, inquiry: Inquiry): Promise<SerialResult> {
-    const outcome = await this.referencesOf(inquiry).outcomes.normalized(order, { run: inquiry.run });
+    const outcome = await this.referencesOf(inquiry).outcomes.normalized(order, { ...inquiry, suspect: undefined });
     return outcome === undefined ? {} : measureResult(outcome, template);
   }
 
@@ -104,8 +104,9 @@ export class RaceOracle implements Oracle {
     const { schedule, unanswered, realTimePrograms } = run;
     const failing = (violation: Violation): ServiceRun => ({ ...run, violation, pending: undefined });
     const hasKnownError = schedule.waived?.includes(RACE_ERRORS) === true;
-    const error = hasKnownError ? undefined : this.raceErrors.judge(run);
-    const failure = run.violation ?? error ?? this.topologyErrors.judge(run);
+    if (plan.countsEffects && run.violation && (await this.failsWithoutFault(run, inquiry)))
+      return { ...run, violation: undefined, pendingCode: 'check/not_compared', pending: VARYING_CALLS };
+    const failure = run.violation ?? (await this.findError(run, inquiry, hasKnownError));
     if (failure !== undefined) return failing(failure);
     if (unanswered !== undefined && realTimePrograms.length === 0 && !schedule.deviations.some(isFault))
       return failing({ kind: 'hang', when: 'serial', actors: unanswered });
@@ -155,6 +156,21 @@ export class RaceOracle implements Oracle {
       pendingCode: 'check/not_compared',
       pending: `the final state depended on the timing of a webhook (${subjects}); add a check that says which states are right`,
     };
+  }
+
+  /** The expected calls were counted on used processes, and fresh ones may make more. */
+  private async failsWithoutFault({ schedule, violation }: ServiceRun, { runFresh }: Inquiry): Promise<boolean> {
+    const serial = await runFresh?.({ order: schedule.order, deviations: [] });
+    return serial !== undefined && serial.violation?.check === violation?.check;
+  }
+
+  /** An error counts only if the serial orders lack it on fresh processes too. */
+  private async findError(run: ServiceRun, inquiry: Inquiry, hasKnownError: boolean): Promise<Violation | undefined> {
+    const find = (): Violation | undefined =>
+      (hasKnownError ? undefined : this.raceErrors.judge(run)) ?? this.topologyErrors.judge(run);
+    for (const { schedule } of [...this.referencesOf(run).runs.values()])
+      if (inquiry.runFresh && find()) await inquiry.runFresh(schedule);
+    return find();
   }
 
   /** Returns a comparison only if a request has overtaken an acknowledged commit, and that made a difference. */

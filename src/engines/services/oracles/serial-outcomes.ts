@@ -37,7 +37,7 @@ export interface Comparison {
   readonly isUnrepeatable?: boolean;
 }
 
-export interface Experiments extends Pick<Inquiry, 'established'> {
+export interface Experiments extends Pick<Inquiry, 'established' | 'runFresh'> {
   /** Runs a serial schedule, and passes it to `add`. */
   readonly run: (schedule: ServiceSchedule) => Promise<unknown>;
   /** Present for a confirming run: the outcome that it should reproduce. */
@@ -133,12 +133,13 @@ export class SerialOutcomes {
   }
 
   /** The outcome of a serial schedule, without its incidental values. */
-  async normalized(schedule: ServiceSchedule, { run }: Experiments): Promise<Outcome | undefined> {
+  async normalized(schedule: ServiceSchedule, { run, runFresh }: Experiments): Promise<Outcome | undefined> {
     if (!this.samplesOf(schedule).some((each) => each.schedule.shiftMs)) await run({ ...schedule, shiftMs: SHIFT_MS });
     if (this.samplesOf(schedule).length < 2) await run(schedule);
+    const fresh = await runFresh?.(schedule);
     const outcomes = this.outcomesOf([schedule]);
-    const last = outcomes.at(-1);
-    return last && new Normalizer(this.learn(), outcomes, last).normalize(last);
+    const outcome = fresh?.outcome ?? outcomes.at(-1);
+    return outcome && new Normalizer(this.learn(), outcomes, outcome).normalize(outcome);
   }
 
   /** Such a difference must not hide another. */
@@ -200,7 +201,7 @@ export class SerialOutcomes {
   private async refine(
     sample: Sample,
     orders: readonly ServiceSchedule[],
-    { run, suspect, isSuspectConfirmed, established = [] }: Experiments,
+    { run, runFresh, suspect, isSuspectConfirmed, established = [] }: Experiments,
     compare: Compare,
     isComparable: (outcome: Outcome) => boolean = () => true,
   ): Promise<Comparison | undefined> {
@@ -223,6 +224,12 @@ export class SerialOutcomes {
     for (const schedule of this.experimentsFor(sample, orders, mayBeChance, isEstablished)) {
       if (!isOpen()) break;
       await run(schedule);
+      comparison = evaluate();
+    }
+    // A used process may have given each sample so far a wrong result.
+    for (const order of orders) {
+      if (runFresh === undefined || comparison?.mismatch === undefined) break;
+      await runFresh(order);
       comparison = evaluate();
     }
     const isUnrepeatable = isOpen() && this.repetitions(orders.flatMap((order) => this.samplesOf(order))).length === 0;

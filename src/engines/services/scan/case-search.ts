@@ -12,7 +12,7 @@ import { subjectsOf } from '../model/outcome.ts';
 import { type Exchange, effectsOf, isFault, type ServiceRun, type ServiceSchedule, workOf } from '../model/schedule.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { baseName } from '../oracles/check-inputs.ts';
-import { effectChecks, promisesIdempotency } from '../oracles/effects.ts';
+import { effectChecks, promisesIdempotency, VARYING_CALLS } from '../oracles/effects.ts';
 import { planOfCase } from '../plans/case-plan.ts';
 import { isRaceWithItself, type ScanCase } from '../plans/cases.ts';
 import { isGet, type Step } from '../recording/step.ts';
@@ -124,8 +124,7 @@ export class CaseSearch {
       Boolean(search.plan.prelude?.length) ||
       (hasSucceeded(run, 'A') && (effectsOf(workOf(run)).length > 0 || effectsOf(subject.first.work).length === 0));
     const first = await search.runFirst(executor, { isExpected: (run) => !run.violation && isAsRecorded(run) });
-    if (first.violation !== undefined)
-      throw new Undecided('search/diverged', 'the outside calls of the request vary without any fault');
+    if (first.violation !== undefined) throw new Undecided('search/diverged', VARYING_CALLS);
     if (first.pending !== undefined) throw new Undecided(incompleteCode(first), `without any race, ${first.pending}`);
     if (!isAsRecorded(first))
       throw new Undecided('search/diverged', 'the request did not behave as it did in the recording');

@@ -61,6 +61,42 @@ test('a write that another state explains needs no deployment', async () => {
   expect(scan.testbed.deployments).toBe(1);
 });
 
+describe('another route has left memory that no repetition reveals', () => {
+  const warmUp: Program = function* ({ memory }) {
+    memory.isWarm = 1;
+    yield ['push', 'visits'];
+  };
+  /** A conflict has the same result as a second request on a cold process, so a serial order explains it. */
+  const handlerWith = (finish: (isPlain: boolean) => Routine): Program =>
+    function* ({ memory }) {
+      const [seen, earlier] = [yield ['get', 'n'], yield ['push', 'n']];
+      const isPlain = seen !== earlier || !memory.isWarm;
+      memory.isWarm = 1;
+      return earlier ? yield* finish(isPlain) : 200;
+    };
+
+  test.each<[string, (isPlain: boolean) => Routine]>([
+    [
+      'data',
+      function* (isPlain) {
+        yield ['set', 'format', isPlain ? 1 : 2];
+      },
+    ],
+    [
+      'error',
+      function* (isPlain) {
+        yield ['get', 'format'];
+        return isPlain ? 500 : 200;
+      },
+    ],
+  ])('no violation rests on the %s of a used process', async (_, finish) => {
+    for (const isReference of [true, false]) {
+      const scan = await prepareScan([warmUp, handlerWith(finish)], { only: 'twice', isReference });
+      expect(await scan()).toEqual({ symptoms: [], undecided: [] });
+    }
+  });
+});
+
 describe('a process writes once, and only after a conflict', () => {
   /** The repair is harmless in the schedules in which its `total` is not stale. */
   const auditWith = (reads: string[]): Program =>

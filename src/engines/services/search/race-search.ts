@@ -11,6 +11,7 @@ import type { Executor } from '../execution/executor.ts';
 import type { DeviationKind, Exchange, ServiceRun, ServiceSchedule } from '../model/schedule.ts';
 import { isFault, isPassed, topologyFaultOf } from '../model/schedule.ts';
 import { canShareReplica, type SerialResult, type ServicePlan, serialOrders } from '../model/service-plan.ts';
+import type { Mismatch } from '../model/violation.ts';
 import { type OracleContext, RaceOracle } from '../oracles/race-oracle.ts';
 import { fieldsToRemember, findRegression, orderName } from '../oracles/remembered-results.ts';
 import { Equivalence } from './equivalence.ts';
@@ -52,8 +53,7 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
 
   /** The options with which the search must be repeated, because its processes had cached data that some run writes. */
   successor(executor: Executor): Repetition | undefined {
-    const { shown } = this.record;
-    return !this.options.isFirstUse && shown && executor.isProvisional(shown) ? { isFirstUse: true } : undefined;
+    return !this.options.isFirstUse && this.runner.isProvisional(executor) ? { isFirstUse: true } : undefined;
   }
 
   async runFirst(executor: Executor, options: AttemptOptions = {}): Promise<JudgedRun> {
@@ -153,7 +153,7 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
         results[orderName(order)] = await this.oracle.measure(
           order,
           template,
-          this.runner.inquiry(executor, {}, failing),
+          this.runner.inquiry(executor, { use: 'report' }, failing),
         );
     }
     return results;
@@ -162,10 +162,13 @@ export class RaceSearch extends Search<RaceOracle, RaceOptions> {
   private async checkRemembered(executor: Executor, run: ServiceRun): Promise<ServiceRun> {
     const remembered = this.plan.serialResults?.[orderName(run.schedule)];
     if (remembered === undefined || run.schedule.isShared || run.outcome === undefined || !isPassed(run)) return run;
-    const mismatch = findRegression(
-      await this.oracle.measure(run.schedule, remembered, this.runner.inquiry(executor)),
-      remembered,
-    );
+    const compare = async (options: AttemptOptions): Promise<Mismatch | undefined> =>
+      findRegression(
+        await this.oracle.measure(run.schedule, remembered, this.runner.inquiry(executor, options)),
+        remembered,
+      );
+    // Only a difference is worth a restart.
+    const mismatch = (await compare({})) && (await compare({ use: 'report' }));
     return mismatch === undefined ? run : { ...run, violation: { ...mismatch, when: 'serial' } };
   }
 

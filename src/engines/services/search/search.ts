@@ -149,7 +149,7 @@ export class Search<Judge extends Oracle = Oracle, Options extends SearchOptions
     if (run.violation !== undefined && options.isKnown !== undefined) {
       if (!options.isKnown(run)) await this.report(executor, run);
       // A recurrence is not confirmed, so it must not come from a provisional run.
-      else if (options.isFirstUse || !executor.isProvisional(run)) this.emit({ type: 'recurrence', run });
+      else if (options.isFirstUse || !this.runner.isProvisional(executor)) this.emit({ type: 'recurrence', run });
     }
     frontier.remove(candidate);
     if (run.replacement) return this.replace(candidate, run.replacement);

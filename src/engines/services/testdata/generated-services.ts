@@ -35,6 +35,30 @@ const STATEMENTS = {
   *cachedSetting({ memory }, _, __, slot) {
     memory[slot] ??= yield ['get', 'setting'];
   },
+  /** The next five share one cache in the process, whose entries have the keys of the store. */
+  *readThrough({ memory }, from, to) {
+    memory[from] ??= yield ['get', from];
+    yield ['set', to, 1 + memory[from]];
+  },
+  *cachedGuard({ memory }, from) {
+    memory[from] ??= yield ['get', from];
+    return memory[from] ? 200 : undefined;
+  },
+  *writeThrough({ memory }, from, to) {
+    const value = 1 + (memory[from] ??= yield ['get', from]);
+    yield ['set', to, value];
+    memory[to] = value;
+  },
+  /** Like an ORM, it sends no update for a value that the cached row already has. */
+  *saveIfChanged({ memory }, _, to) {
+    if (memory[to] === 1) return;
+    yield ['set', to, 1];
+    memory[to] = 1;
+  },
+  /** A miss gives the default value, so no read reveals the cache. */
+  *saveCached({ memory }, from, to) {
+    yield ['set', to, memory[from] ?? 0];
+  },
   *firstUseWrite(process, from, to, slot) {
     if (!(yield ['get', from]) && countUse(process, slot) === 1) yield ['push', to];
   },

@@ -86,6 +86,11 @@ export class Runner {
   private readonly states: StateMerging<JudgedRun>;
   /** The serial orders that have run, each with its scope. */
   private readonly serialOrders = new Set<string>();
+  /** The first run of each serial schedule on fresh processes, by the schedule and its scope. */
+  private readonly freshRuns = new Map<string, ServiceRun>();
+  /** One exchange for each write of any run. */
+  private readonly writes = new Map<string, Exchange>();
+  private hasReusedProcesses = false;
   /** The longest quiet period after which one of them changed data. */
   private delayMs = 0;
   /** The serial orders whose requests behave alike under both clocks. */
@@ -161,27 +166,26 @@ export class Runner {
   }
 
   /** A confirming run is compared with one run of each order without the shortcuts that could explain a difference. */
-  inquiry(executor: Executor, { purpose, suspect }: AttemptOptions = {}, judged?: ServiceRun): Inquiry {
+  inquiry(executor: Executor, { purpose, suspect, use }: AttemptOptions = {}, judged?: ServiceRun): Inquiry {
     const seen = new Counter();
-    return {
-      scope: judged?.scope,
-      run: (schedule) => {
-        const isFirst =
-          suspect !== undefined &&
-          judged !== undefined &&
-          !schedule.shiftMs &&
-          seen.add(JSON.stringify(schedule)) === 1;
-        return this.attempt(
-          executor,
-          isFirst && this.hasRareJob(executor, judged) ? { ...schedule, isExact: true } : schedule,
-          {
-            purpose: purpose === 'reduction' ? purpose : 'comparison',
-            scope: judged?.scope,
-            isFirstUse: isFirst && executor.isProvisional(judged),
-          },
-        );
-      },
+    const scope = judged?.scope;
+    const options = { purpose: purpose === 'reduction' ? purpose : 'comparison', scope } as const;
+    const withClock = (schedule: ServiceSchedule): ServiceSchedule =>
+      suspect && judged && this.hasRareJob(executor, judged) ? { ...schedule, isExact: true } : schedule;
+    const run: Inquiry['run'] = (schedule) => {
+      const isFirst = !schedule.shiftMs && seen.add(JSON.stringify(schedule)) === 1;
+      return this.attempt(executor, isFirst ? withClock(schedule) : schedule, options);
     };
+    const runFresh: Inquiry['runFresh'] = async (schedule) =>
+      this.freshRuns.get(this.orderKeyOf(schedule, scope)) ??
+      this.attempt(executor, withClock(schedule), { ...options, isFirstUse: true });
+    const isFinal = purpose !== 'reduction' && (suspect !== undefined || use === 'report');
+    return { scope, run, runFresh: isFinal ? runFresh : undefined };
+  }
+
+  /** Whether the passes so far may be the result of a cache that an earlier run has changed. */
+  isProvisional(executor: Executor): boolean {
+    return this.hasReusedProcesses && executor.changesCachedData([...this.writes.values()]);
   }
 
   /** Runs a scenario as it is written, on fresh processes. */
@@ -225,7 +229,7 @@ export class Runner {
   ): Promise<JudgedRun> {
     const { oracle } = this.options;
     const { result, all, isFresh } = await this.executeFaithfully(executor, schedule, options);
-    if (schedule.deviations.length === 0) for (const serial of all) this.learn(serial);
+    if (schedule.deviations.length === 0) for (const serial of all) this.learn(serial, isFresh && serial === all[0]);
     else if (this.options.merging) await this.runSerialOrdersOf(executor, result);
     const isPreliminary = options.isPreliminary && result.scope !== undefined;
     const judged = await oracle.judge(result, {
@@ -239,12 +243,13 @@ export class Runner {
     return { ...judged, isFresh, stoppedBy, ...(all[0] && all[0] !== result && { coldEvents: all[0].events }) };
   }
 
-  private learn(serial: ServiceRun): void {
+  private learn(serial: ServiceRun, isFresh: boolean): void {
     const { schedule, scope, longestDelayMs } = serial;
+    const key = this.orderKeyOf(schedule, scope);
     this.options.oracle.learn?.(serial);
     this.states.learn(serial);
-    if (!schedule.requestCounts) this.serialOrders.add(this.orderKeyOf(schedule, scope));
-
+    this.serialOrders.add(key);
+    if (isFresh && !this.freshRuns.has(key)) this.freshRuns.set(key, serial);
     if (this.options.merging) this.delayMs = Math.max(this.delayMs, longestDelayMs);
     if (!schedule.isExact)
       for (const write of effectsOf(workOf(serial))) this.serialWrites.add(keyOf(write)).add(write.name);
@@ -258,7 +263,8 @@ export class Runner {
   }
 
   private orderKeyOf(schedule: ServiceSchedule, scope: Scope | undefined): string {
-    return JSON.stringify([this.states.orderOf(schedule), schedule.isShared, schedule.isSpaced, scope]);
+    const { isShared, isSpaced, requestCounts, hasLateWebhooks } = schedule;
+    return JSON.stringify([this.states.orderOf(schedule), isShared, isSpaced, requestCounts, hasLateWebhooks, scope]);
   }
 
   /** The spare testbed saves a restart, once. */
@@ -320,6 +326,8 @@ export class Runner {
       return this.execute(executor, wanted, options);
     }
     if (restartReason) emit({ type: 'restart', reason: restartReason });
+    this.hasReusedProcesses ||= !executed.isFresh || run !== executed.all[0];
+    for (const write of effectsOf(workOf(run))) this.writes.set(write.name, write);
     return executed;
   }
 

@@ -11,6 +11,7 @@ import { localResultOf } from '../../model/local-results.ts';
 import { maskValues } from '../../model/masks.ts';
 import { onlyEndsTransaction } from '../../model/meaning.ts';
 import { laterRounds } from '../../model/recurring-jobs.ts';
+import { routeKeyOf } from '../../model/routes.ts';
 import { type Exchange, labelOf } from '../../model/schedule.ts';
 import type { ServicePlan } from '../../model/service-plan.ts';
 import type { Housekeeping } from '../time/housekeeping.ts';
@@ -58,6 +59,12 @@ interface Memory {
   readonly isInSender: boolean;
 }
 
+interface CachedRead {
+  readonly exchange: Exchange;
+  /** Without it, the run does not use its store or stub. */
+  readonly isSole: boolean;
+}
+
 /** Makes the slots of two runs comparable. */
 interface Alignment {
   /** Their requests overlap. */
@@ -84,8 +91,7 @@ export class ProcessMemory {
   private readonly firstUse = new Set<string>();
   /** The statements of those steps. Their numbers shift as a process warms up, so they identify no write. */
   private readonly varying = new Set<string>();
-  /** `isSole` marks a read without which the run does not use its store or stub. */
-  private readonly cachedReads = new Map<string, Step & { readonly isSole: boolean }>();
+  private readonly cachedReads = new Map<string, CachedRead>();
   /** The statements that a repetition has sent to an embedded store. */
   private readonly recurring = new Set<string>();
   private readonly writes = new Map<string, Exchange>();
@@ -177,7 +183,7 @@ export class ProcessMemory {
       this.varying.add(step.statement);
       // A rollback names the tables of its locks, but has no result to keep.
       const exchange = step.exchange.isRead && step.exchange.reads ? { ...step.exchange, writes: [] } : step.exchange;
-      if (!step.isWrite) this.cachedReads.set(step.id, { ...step, exchange, isSole });
+      if (!step.isWrite) this.cachedReads.set(step.id, { exchange, isSole });
     }
     // The branches leave out the first-use steps, which have just changed.
     const steps = this.stepsOf(first.exchanges, plan, alignment);
@@ -229,19 +235,28 @@ export class ProcessMemory {
     return [...copies.map((exchange) => ({ exchange })), ...unexamined].map(processOf);
   }
 
-  /** A clause, if a process keeps a result that another run would not get. `work` limits the answer to its routes. */
-  staleCache(work?: readonly Exchange[]): string | undefined {
-    const writes = [...this.writes.values()];
-    const routes = work?.flatMap((each) => (each.role === 'request' ? routeKeyOf(each) : []));
-    const stale = [...this.cachedReads.values()]
-      .filter(({ route }) => route === '' || (routes?.includes(route) ?? true))
-      .find(({ exchange, isSole }) => (isSole && !work) || writes.some((write) => affects(write, exchange)));
-    return stale && `they keep the result of ${quote(stale.exchange)} in memory`;
+  /**
+   * A clause, if a process keeps the result of a read that this work changes, or by default any known write. The route of
+   * the read does not matter, because a hit in the cache is invisible in every other route.
+   */
+  staleCache(work: readonly Exchange[] = [...this.writes.values()]): string | undefined {
+    const writes = work.filter((each) => each.hasEffect && !isOpaque(each));
+    return this.describeCache(({ exchange }) => writes.some((write) => affects(write, exchange)));
+  }
+
+  /** A clause, if a cache keeps a warm process from using a store or a stub at all. */
+  hiddenTarget(): string | undefined {
+    return this.describeCache(({ isSole }) => isSole);
   }
 
   /** A guess from the statements alone, which may only order a search. */
   resemblesMemory(work: readonly Exchange[]): boolean {
     return [...this.remembered.values()].some(({ exchange }) => work.some(({ name }) => name === exchange.name));
+  }
+
+  private describeCache(isWanted: (read: CachedRead) => boolean): string | undefined {
+    const read = [...this.cachedReads.values()].find(isWanted);
+    return read && `they keep the result of ${quote(read.exchange)} in memory`;
   }
 
   private memoriesOf(work: readonly Exchange[], plan: ServicePlan): Memory[] {
@@ -338,10 +353,6 @@ function hasOverlappingRequests({ exchanges }: Trace): boolean {
     if (role === 'response') open.delete(actor);
     return role === 'request' && open.add(actor).size > 1;
   });
-}
-
-function routeKeyOf({ name }: Exchange): string {
-  return maskValues(name.replace(/\?.*/s, ''));
 }
 
 function onlyIn(steps: readonly Step[], others: readonly Step[]): Step[] {

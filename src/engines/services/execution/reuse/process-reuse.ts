@@ -2,10 +2,12 @@
  * Runs work on the processes of earlier runs, after a reset of the stores.
  *
  * Invariant: a process begins a run only if it has forgotten all work that the reset undid. A repetition on the same
- * processes shows that once for each step. A process that has made a remembered or unexamined write restarts.
+ * processes shows that once for each step. A process that has made a remembered or unexamined write restarts. If processes
+ * cache data that any request writes, each case of a scan also begins on fresh ones.
  */
 
 import { type Exchange, isFault } from '../../model/schedule.ts';
+import type { ServicePlan } from '../../model/service-plan.ts';
 import type { Deployment, ExecutorContext, RunRequest } from '../deployment/deployment.ts';
 import { PreludeError } from '../deployment/service-deployment.ts';
 import type { LedgerEvent, Purpose } from '../ledger.ts';
@@ -55,6 +57,7 @@ export class ProcessReuse {
   /** The work that the next reset undoes. */
   private undone: readonly Exchange[] = [];
   private discardReason: string | undefined;
+  private previousPlan: ServicePlan | undefined;
 
   constructor(deployment: Deployment, context: ExecutorContext, unused?: 'plain' | 'traced') {
     this.deployment = deployment;
@@ -92,7 +95,7 @@ export class ProcessReuse {
   whyNoReuse(): string | undefined {
     const { options, memory } = this.context;
     if (options.isReference) return 'this is the reference mode';
-    return options.isScan ? undefined : memory.staleCache();
+    return options.isScan ? undefined : (memory.staleCache() ?? memory.hiddenTarget());
   }
 
   /** Whether the last run is known to cost a restart. */
@@ -103,8 +106,9 @@ export class ProcessReuse {
   /** Reaches the start of a run. The `suspects` restart in any case. */
   prepare(request: Request, suspects: readonly string[] = []): Promise<Start> {
     const { plan, purpose, isFirstUse, use, scope } = request;
-    const { deployment, unused, undone, discardReason } = this;
+    const { deployment, unused, undone } = this;
     const { memory, options } = this.context;
+    const discardReason = this.discardReason ?? (plan === this.previousPlan ? undefined : memory.staleCache());
     const { journal } = deployment;
     const needsFresh = (isFirstUse || options.isReference === true) && unused !== 'traced';
     const obstacle = unused ? undefined : (this.whyNoReuse() ?? discardReason ?? memory.obstacleOf(undone, plan));
@@ -112,7 +116,7 @@ export class ProcessReuse {
     // A suspended worker has no part in the run, so it need not be fresh.
     const candidates = needsFresh || this.whyNoReuse() ? (scope?.suspended ?? []) : [...plan.processes.keys()];
     const kept = discardReason === undefined ? candidates.filter((process) => !unfit.includes(process)) : [];
-    [this.unused, this.undone, this.discardReason] = [undefined, [], undefined];
+    [this.unused, this.undone, this.discardReason, this.previousPlan] = [undefined, [], undefined, plan];
     // The caller of a replay decides whether its statements get source lines.
     if (purpose !== 'replay') deployment.testbed.traceSources(use === 'report');
     return this.measure('preparation', purpose, async () => {
