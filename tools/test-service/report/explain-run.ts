@@ -2,9 +2,16 @@
 
 import { type Conflict, checkedResources, findConflict } from '../../../src/engines/services/findings/conflict.ts';
 import { damageOf } from '../../../src/engines/services/findings/damage.ts';
-import type { Exchange, RowChanges, ServiceEvent, ServiceRun } from '../../../src/engines/services/model/schedule.ts';
+import { statementsByRoute } from '../../../src/engines/services/model/routes.ts';
+import {
+  type Exchange,
+  exchangesOf,
+  type RowChanges,
+  type ServiceEvent,
+  type ServiceRun,
+} from '../../../src/engines/services/model/schedule.ts';
 import type { Check } from '../../../src/engines/services/model/service-plan.ts';
-import { distinctiveLines } from '../../../src/engines/services/model/source-lines.ts';
+import { distinctiveLines, wrapperLines } from '../../../src/engines/services/model/source-lines.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { Row } from '../../../src/kernel/services/testbed.ts';
@@ -25,7 +32,18 @@ export interface Explanation {
   readonly check: Check | undefined;
   /** The part that each statement of the conflict has in it. */
   readonly parts: ReadonlyMap<ServiceEvent, string>;
+  /** The line of the application to name for a statement. Empty if it is uncertain. */
+  readonly sourceOf: (exchange: Exchange) => string;
 }
+
+export const NO_EXPLANATION: Explanation = {
+  all: [],
+  key: [],
+  conflict: undefined,
+  check: undefined,
+  parts: new Map(),
+  sourceOf: () => '',
+};
 
 export function explainRun(run: ServiceRun, checks: readonly Check[]): Explanation {
   const all = stepsOf(run);
@@ -36,7 +54,14 @@ export function explainRun(run: ServiceRun, checks: readonly Check[]): Explanati
     check !== undefined && (!('sql' in check) || readsView(check, 'responses') || readsView(check, 'attempts'));
   if (conflict?.staleRead) checked.add(conflict.staleRead.resource);
   const key = keySteps(all, { conflict, checked, needsAllActors });
-  return { all, key, check, conflict: conflict && describeConflict(conflict, all), parts: new Map(partsOf(conflict)) };
+  const sourceOf = sourcesOf(run);
+  const parts = new Map(partsOf(conflict));
+  return { all, key, check, conflict: conflict && describeConflict(conflict, { all, sourceOf }), parts, sourceOf };
+}
+
+export function sourcesOf({ events, wrappers }: Pick<ServiceRun, 'events' | 'wrappers'>): Explanation['sourceOf'] {
+  const exchanges = exchangesOf(events);
+  return distinctiveLines(exchanges, wrappers ?? wrapperLines(statementsByRoute(exchanges)));
 }
 
 /** The rows of the violation, those of its conflict first. */
@@ -80,15 +105,14 @@ export function describeRace(run: ServiceRun, checks: readonly Check[]): string 
 
 function describeConflict(
   { anomaly, statements, staleRead, earlyResponse }: Conflict,
-  steps: readonly Step[],
+  { all, sourceOf }: Pick<Explanation, 'all' | 'sourceOf'>,
 ): TestReport['conflict'] {
-  const numberOf = (exchange: Exchange): number => steps.find(({ event }) => event === exchange)?.number ?? 0;
+  const numberOf = (exchange: Exchange): number => all.find(({ event }) => event === exchange)?.number ?? 0;
   const [first, second] = statements;
-  const sourceOf = sourcesOf(steps);
   const describe = (exchange: Exchange): NonNullable<TestReport['conflict']>['statements'][number] => ({
     step: numberOf(exchange),
     text: describeEvent(exchange, LENGTHS.conflict),
-    ...(exchange.source && { source: sourceOf(exchange) }),
+    ...(sourceOf(exchange) !== '' && { source: sourceOf(exchange) }),
   });
   let text = `step ${numberOf(second)} repeated the effect of step ${numberOf(first)}`;
   if (second.role === 'response')
@@ -121,8 +145,7 @@ export function conflictLines({ text, statements, write }: NonNullable<TestRepor
   ];
 }
 
-export function pageSteps({ all, key, conflict }: Explanation): PageStep[] {
-  const sourceOf = sourcesOf(all);
+export function pageSteps({ all, key, conflict, sourceOf }: Explanation): PageStep[] {
   return all.map((step) => {
     const { number, event } = step;
     return {
@@ -134,10 +157,6 @@ export function pageSteps({ all, key, conflict }: Explanation): PageStep[] {
       changes: event.kind === 'exchange' ? (event.changes ?? []).flatMap(describeChanges) : [],
     };
   });
-}
-
-export function sourcesOf(steps: readonly Step[]): (exchange: Exchange) => string {
-  return distinctiveLines(steps.flatMap(({ event }) => (event.kind === 'exchange' ? event : [])));
 }
 
 /** An update of a row with an id or key shows only the columns that changed. */

@@ -4,13 +4,12 @@ import { framesOf } from '../../../src/engines/services/model/source-lines.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { FindingStep } from '../../testing/finding-schema.ts';
 import { actorOf, describeEvent, participantOf } from './describe-run.ts';
-import { type Explanation, sourcesOf } from './explain-run.ts';
+import type { Explanation } from './explain-run.ts';
 
 const LENGTH_MAX = { statement: 20_000, reply: 2_000 };
 const CALLERS_MAX = 6;
 
-export function findingSteps({ all, key, conflict, parts }: Explanation): FindingStep[] {
-  const sourceOf = sourcesOf(all);
+export function findingSteps({ all, key, conflict, parts, sourceOf }: Explanation): FindingStep[] {
   const isContext = (event: Exchange): boolean =>
     conflict === undefined ||
     event.role !== 'round-trip' ||
@@ -42,7 +41,8 @@ export function findingSteps({ all, key, conflict, parts }: Explanation): Findin
       text,
       reply: event.reply === undefined ? 'blocks' : delay + oneLine(event.reply, LENGTH_MAX.reply),
       part: parts.get(event),
-      ...(event.source && { source: sourceOf(event), stack: stack.map(({ file, line }) => `${file}:${line}`) }),
+      ...(sourceOf(event) !== '' && { source: sourceOf(event) }),
+      ...(event.source && { stack: stack.map(({ file, line }) => `${file}:${line}`) }),
     };
   });
 }

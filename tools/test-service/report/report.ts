@@ -15,13 +15,12 @@ import type { TestReport, TestRequest } from '../../testing/schema.ts';
 import { toScenario } from '../scenario.ts';
 import { describeViolation, type ServiceResult, serviceAnswer } from './answer.ts';
 import { describeDeviation, describeEvent, sequenceOf } from './describe-run.ts';
-import { conflictLines, explainRows, explainRun, pageSteps } from './explain-run.ts';
+import { conflictLines, explainRows, explainRun, NO_EXPLANATION, pageSteps } from './explain-run.ts';
 import { loggedException } from './logged-exception.ts';
 
 const ROW_LENGTH_MAX = 300;
 const LOG_LINES_MAX = 8;
 const NO_STEPS = { steps: [], sequence_diagram: 'sequenceDiagram' };
-const NO_EXPLANATION = { all: [], key: [], conflict: undefined, check: undefined, parts: new Map() };
 
 export function reportService(result: ServiceResult, request: TestRequest): TestReport {
   const { plan, record, isSearch } = result;

@@ -9,7 +9,7 @@ import { touches, writesOf } from '../../../src/engines/services/upgrade/races.t
 import { MIGRATION } from '../../../src/kernel/services/service-names.ts';
 import type { TestReport } from '../../testing/schema.ts';
 import { describeEvent, type Step, stepsOf } from '../report/describe-run.ts';
-import type { Explanation } from '../report/explain-run.ts';
+import { type Explanation, sourcesOf } from '../report/explain-run.ts';
 
 const KEY_STEPS_MAX = 14;
 
@@ -43,9 +43,11 @@ export function explainFailure(run: RolloutRun): Explanation {
     .slice(0, end < 0 ? undefined : end + 1)
     .filter(isKey)
     .slice(-KEY_STEPS_MAX);
+  const sourceOf = sourcesOf(run);
   return {
     all,
     key,
+    sourceOf,
     check: undefined,
     parts: new Map(pair?.map((event, index) => [event, index === 0 ? 'Change' : error ? 'Fails on it' : 'Uses it'])),
     conflict:
@@ -53,6 +55,7 @@ export function explainFailure(run: RolloutRun): Explanation {
       describeConflict(
         all.filter(({ event }) => pair.includes(event)),
         error !== undefined,
+        sourceOf,
       ),
   };
 }
@@ -72,6 +75,7 @@ function explainOverwrite(
     key: all.filter(({ event }) => key.has(event)).slice(0, KEY_STEPS_MAX),
     check: undefined,
     parts: new Map(),
+    sourceOf: sourcesOf({ events }),
     conflict: undefined,
   };
 }
@@ -94,14 +98,18 @@ function causeOf(symptom: ServiceEvent, earlier: readonly Exchange[]): Exchange 
     .at(-1);
 }
 
-function describeConflict(steps: readonly Step[], hasFailed: boolean): TestReport['conflict'] {
+function describeConflict(
+  steps: readonly Step[],
+  hasFailed: boolean,
+  sourceOf: Explanation['sourceOf'],
+): TestReport['conflict'] {
   const [cause, symptom] = steps.map(({ number }) => number);
   return {
     text: `Step ${symptom} ${hasFailed ? 'failed on' : 'used'} the table or key that step ${cause} had changed.`,
     statements: steps.map(({ number, event }) => ({
       step: number,
       text: describeEvent(event),
-      ...(event.kind === 'exchange' && event.source && { source: `${event.source.file}:${event.source.line}` }),
+      ...(event.kind === 'exchange' && sourceOf(event) !== '' && { source: sourceOf(event) }),
     })),
   };
 }

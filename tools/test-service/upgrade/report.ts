@@ -16,7 +16,7 @@ import { migrationListings } from '../../testing/migration-listings.ts';
 import type { TestReport, TestRequest } from '../../testing/schema.ts';
 import type { MigrationDetails, UpgradeFinding } from '../../testing/upgrade-schema.ts';
 import { describeEvent, sequenceOf } from '../report/describe-run.ts';
-import { conflictLines, pageSteps } from '../report/explain-run.ts';
+import { conflictLines, NO_EXPLANATION, pageSteps } from '../report/explain-run.ts';
 import { findingSteps } from '../report/finding-steps.ts';
 import { findException } from '../report/logged-exception.ts';
 import type { SavedTest } from '../scan/save-finding.ts';
@@ -144,13 +144,11 @@ function evidenceOf(
   migration: MigrationDetails | undefined,
 ): Partial<Omit<TestReport, keyof Verdict>> {
   const explanation = {
-    all: [],
-    check: undefined,
-    parts: new Map(),
+    ...NO_EXPLANATION,
     ...(run && explainFailure(run)),
     ...(!finding && { key: [], conflict: undefined }),
   };
-  const { all, key = [], conflict } = explanation;
+  const { all, key, conflict } = explanation;
   const shown = trace === undefined ? key : all;
   const diagram = sequenceOf(shown, conflict?.statements.map(({ step }) => step) ?? []);
   const { rows = [], exception } = finding ?? {};
@@ -177,7 +175,7 @@ function evidenceOf(
         title: 'Upgrade test',
         verdict: banner,
         diagram,
-        steps: pageSteps({ ...explanation, key, conflict }),
+        steps: pageSteps(explanation),
         log,
         listings,
       }),

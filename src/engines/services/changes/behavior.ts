@@ -7,7 +7,7 @@ import { ANY_DATA, isOpaque, unqualified } from '../model/conflicts.ts';
 import { statementName } from '../model/masks.ts';
 import { clausesOf, insertsConstants, lockingClauseOf, mentions, onlyEndsTransaction } from '../model/meaning.ts';
 import { type Exchange, effectsOf } from '../model/schedule.ts';
-import { distinctiveLines } from '../model/source-lines.ts';
+import { distinctiveLines, wrapperLines } from '../model/source-lines.ts';
 import { unlocked } from '../plans/locks.ts';
 import type { Step } from '../recording/step.ts';
 import { type ColumnChange, TIME, type ValueReader, type Values, valueReaderOf } from './replay-values.ts';
@@ -74,7 +74,10 @@ export function behaviorOf(
   const tables = new Set([...catalog.keys()].map(unqualified));
   const dataOf = (resource: string): string =>
     tables.has(unqualified(resource)) ? unqualified(resource) : statementName({ template: mask(resource) });
-  const lineOf = distinctiveLines(steps.flatMap(({ work }) => work));
+  const lineOf = distinctiveLines(
+    steps.flatMap(({ work }) => work),
+    wrapperLines(steps.map(({ work, jobs }) => work.filter((each) => !jobs.includes(each)))),
+  );
   const columns = [...catalog].flatMap(([name, relation]) =>
     relation.columns.map((each) => ({ data: unqualified(name), column: each.name })),
   );

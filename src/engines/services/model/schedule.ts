@@ -218,6 +218,8 @@ export interface ServiceRun {
   readonly snapshot?: object | undefined;
   /** The data before and after the run, if the caller asked for it. */
   readonly samples?: readonly (DataSample | undefined)[];
+  /** For a reported run: the source lines through which all requests pass, also those of the setup. */
+  readonly wrappers?: readonly string[];
   /** The time of day at which `atMs` is zero. */
   readonly startMs?: number;
   /** The time that passed while a request was being handled. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { distinctiveLines, isSentAt, linesIn, parseLine } from './source-lines.ts';
+import { distinctiveLines, isSentAt, linesIn, parseLine, wrapperLines } from './source-lines.ts';
 
 const sent = (name: string, ...lines: string[]) => {
   const [source, ...callers] = lines.map((line) => parseLine(line)!);
@@ -19,6 +19,16 @@ test('a query helper is skipped, and a function that sends the same statements f
     'orders.py:10',
     'audit.py:3',
   ]);
+});
+
+test('a line that passes every route on is not named, unlike the query of a middleware', () => {
+  const session = sent('select session', 'auth.py:3', 'locale.py:9');
+  const signup = [session, sent('insert user', 'views.py:5', 'auth.py:4', 'locale.py:9')];
+  const generic = [session, sent('select tags', 'auth.py:4', 'locale.py:9')];
+  const linesOf = (...routes: (typeof signup)[]) => routes.flat().map(distinctiveLines([], wrapperLines(routes)));
+  expect(linesOf(signup, generic)).toEqual(['auth.py:3', 'views.py:5', 'auth.py:3', '']);
+  const getOrCreate = ['select', 'insert'].map((name) => sent(name, 'tags.py:7'));
+  expect(linesOf(getOrCreate, getOrCreate.slice(0, 1))).toEqual(Array(3).fill('tags.py:7'));
 });
 
 test('a line names any frame, by whole parts of its path', () => {

@@ -3,6 +3,7 @@ import { groupBy } from '../../../kernel/group-by.ts';
 import type { SourceLocation, Statement } from '../../../kernel/services/statement.ts';
 
 type Traced = Pick<Statement, 'source' | 'callers' | 'packageFrames'>;
+type Named = Traced & { readonly name: string };
 
 export function parseLine(text: string): SourceLocation | undefined {
   const [, file, line] = /^(?:\.\/)?(\S+\.\w+):(\d+)$/.exec(text) ?? [];
@@ -25,35 +26,49 @@ export function linesIn(file: string, statements: readonly Traced[]): number[] {
 
 /**
  * Returns a function that gives the line to report for one of the statements. That is its innermost frame outside the
- * query helpers. A helper has two callers that send no common statement through it.
+ * query helpers and the `wrappers`, or else none. A helper has two callers that send no common statement through it.
  */
-export function distinctiveLines<Each extends Traced & { readonly name: string }>(
-  statements: readonly Each[],
-): (statement: Each) => string {
+export function distinctiveLines(
+  statements: readonly Named[],
+  wrappers: readonly string[] = [],
+): (statement: Named) => string {
   const uses = statements.flatMap((statement) =>
-    framesOf(statement)
-      .map(formatLine)
-      .flatMap((line, depth, lines) => {
-        const caller = lines[depth + 1];
-        return caller === undefined ? [] : { line, caller, name: statement.name };
-      }),
+    linesOf(statement).flatMap((line, depth, lines) => {
+      const caller = lines[depth + 1];
+      return caller === undefined ? [] : { line, caller, name: statement.name };
+    }),
   );
   const helpers = [...groupBy(uses, ({ line }) => line)].flatMap(([line, own]) => {
-    const names = [...groupBy(own, ({ caller }) => caller).values()].map(
-      (same) => new Set(same.map(({ name }) => name)),
-    );
+    const names = [...groupBy(own, ({ caller }) => caller).values()].map(namesOf);
     return names.some((a) => names.some((b) => [...a].every((name) => !b.has(name)))) ? line : [];
   });
   return (statement) => {
-    const lines = framesOf(statement).map(formatLine);
+    const lines = linesOf(statement).filter((line) => !wrappers.includes(line));
     return lines.find((line) => !helpers.includes(line)) ?? lines.at(-1) ?? '';
   };
+}
+
+/**
+ * The lines that only pass requests on, as a middleware does. Every route sends statements through such a line, and two
+ * routes each send one that the other lacks. A middleware's own query is the same for all routes.
+ */
+export function wrapperLines(statementsByRoute: readonly (readonly Named[])[]): string[] {
+  const routes = statementsByRoute.filter((statements) => statements.some(({ source }) => source));
+  const hasOwn = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean => [...a].some((name) => !b.has(name));
+  return [...new Set(routes[0]?.flatMap(linesOf))].filter((line) => {
+    const names = routes.map((statements) => namesOf(statements.filter((each) => linesOf(each).includes(line))));
+    return names.every(({ size }) => size > 0) && names.some((a) => names.some((b) => hasOwn(a, b) && hasOwn(b, a)));
+  });
 }
 
 export function framesOf({ source, callers = [] }: Traced): SourceLocation[] {
   return source === undefined ? [] : [source, ...callers];
 }
 
-function formatLine({ file, line }: SourceLocation): string {
-  return `${file}:${line}`;
+function linesOf(statement: Traced): string[] {
+  return framesOf(statement).map(({ file, line }) => `${file}:${line}`);
+}
+
+function namesOf(statements: readonly { readonly name: string }[]): Set<string> {
+  return new Set(statements.map(({ name }) => name));
 }

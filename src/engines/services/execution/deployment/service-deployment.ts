@@ -4,8 +4,10 @@ import { FailureError, fail } from '../../../../kernel/failure.ts';
 import type { Revert, Testbed } from '../../../../kernel/services/testbed.ts';
 import { isOutage } from '../../model/deviations.ts';
 import type { StoredData } from '../../model/outcome.ts';
+import { statementsByRoute } from '../../model/routes.ts';
 import { type Exchange, exchangesOf, type ServiceRun, senderOf } from '../../model/schedule.ts';
 import type { ClientRequest, ServicePlan } from '../../model/service-plan.ts';
+import { wrapperLines } from '../../model/source-lines.ts';
 import { hasBroker } from '../../model/store-views.ts';
 import { sampleData } from '../../oracles/data-changes.ts';
 import { readStoredData } from '../../oracles/read-outcome.ts';
@@ -190,7 +192,15 @@ export class ServiceDeployment implements Deployment {
       ...run,
       snapshot: state.snapshot,
       ...(request.use === 'samples' && { samples: [before, await sampleData(testbed)] }),
+      ...(request.use === 'report' && { wrappers: this.wrappersOf(run) }),
     };
+  }
+
+  private wrappersOf({ events }: ServiceRun): string[] {
+    const exchanges = [...(this.state.prelude?.work ?? []), ...exchangesOf(events)];
+    for (let each: Snapshot | undefined = this.state.snapshot; each; each = each.previous?.snapshot)
+      exchanges.unshift(...(each.work ?? []));
+    return wrapperLines(statementsByRoute(exchanges));
   }
 
   /** A broker needs too many steps for a day, and a program with real timers would not notice it. */
@@ -250,10 +260,12 @@ export class ServiceDeployment implements Deployment {
   }
 
   private async setUp(supervisor: Supervisor): Promise<void> {
+    const earlier = this.journal.exchanges.length;
     const session = await runSetup(supervisor);
+    const work = this.journal.exchanges.slice(earlier);
     this.state = {
       supervisor,
-      snapshot: await takeSnapshot(this.testbed, { requests: supervisor.plan.setup, session }),
+      snapshot: await takeSnapshot(this.testbed, { requests: supervisor.plan.setup, session, work }),
     };
   }
 
