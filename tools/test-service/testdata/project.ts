@@ -1,8 +1,8 @@
 /** Runs test files for `service.cjs` with real stores. */
 import type { Rendered } from '../../../src/kernel/render-answer.ts';
-import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 import type { Programs } from '../../../src/kernel/programs.ts';
@@ -26,7 +26,10 @@ export function projectWith(document: object, files: Readonly<Record<string, str
   cpSync(new URL('service.cjs', import.meta.url), join(root, 'service.cjs'));
   symlinkSync(fileURLToPath(new URL('../../../node_modules', import.meta.url)), join(root, 'node_modules'));
   const texts = { ...FILES, ...files, 'quorate.yaml': JSON.stringify({ service: 'node service.cjs', ...document }) };
-  for (const [name, text] of Object.entries(texts)) writeFileSync(join(root, name), text);
+  for (const [name, text] of Object.entries(texts)) {
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), text);
+  }
   return root;
 }
 

@@ -170,6 +170,10 @@ function reportTrials(
     tables > 0 ? `the database has ${plural(tables, 'table')}` : [],
   ].flat();
   const caveat = idle.length > 0 ? `It has not connected to ${formatList(idle)} yet.` : '';
+  const unmigrated =
+    tables > 0 && !trial.hasMigration
+      ? 'The test file names no migration, so only the tables that the service creates itself exist.'
+      : '';
   const failure = isStopped
     ? {
         cause: 'the trial was stopped',
@@ -180,7 +184,10 @@ function reportTrials(
   const answer =
     problem && failure
       ? { outcome: `Not ready: ${failure.cause}.` }
-      : { outcome: `Ready: ${formatList(facts)}.`, conditions: [caveat, describeUnconsumed(trial.unconsumed ?? [])] };
+      : {
+          outcome: `Ready: ${formatList(facts)}.`,
+          conditions: [caveat, unmigrated, describeUnconsumed(trial.unconsumed ?? [])],
+        };
   const nextSteps = [
     (problem && failure?.remedy) ?? 'Scan a recorded session, or add actions to the test file.',
     ...hints,

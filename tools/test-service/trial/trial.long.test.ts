@@ -102,6 +102,21 @@ test.each([
   expect(report.next_steps.join()).toMatch(remedy);
 });
 
+test('a table that the startup creates does not make an unmigrated database ready', async () => {
+  const server = (query: string) => `const pool = new (require('pg').Pool)();
+    pool.query('create table if not exists sessions (id text)').catch(() => {})
+      .then(() => pool.query('${query}')).catch(() => {}).then(() => { ${listen()} });`;
+  const summaryOf = async (query: string, files = {}) => {
+    const directory = projectOf({ 'server.cjs': server(query), ...files });
+    writeFileSync(join(directory, 'quorate.yaml'), 'service: node server.cjs\npostgres: true\n');
+    return (await tryIn(directory)).summary;
+  };
+  expect(await summaryOf('select * from users')).toMatch(/^Not ready: the postgres database lacks users/);
+  expect(await summaryOf('select 1')).toMatch(/^Ready.*names no migration/);
+  const files = { 'migrations/1_users.sql': 'create table users (name text)' };
+  expect(await summaryOf('select * from users', files)).toMatch(/^Ready.*has 2 tables\.$/);
+});
+
 test('a confined call drafts nothing outside its folder, and copies nothing from there', async () => {
   const outside = projectOf({ 'server.cjs': '', '.env.example': 'A=private' });
   const directory = projectOf({ 'server.cjs': '' });

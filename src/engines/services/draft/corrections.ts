@@ -48,7 +48,7 @@ export function correctionsOf(file: Fields, trial: Trial, project: Project): Cor
     ...forMissingSettings(subject),
     ...(trial.stage === 'request' ? forSetting(/ALLOWED_HOSTS$/, '127.0.0.1', 'it rejected the request', subject) : []),
     ...(trial.tables === 0 && trial.stores.length > 0
-      ? forSetting(MIGRATION_SWITCH, 'true', 'it found no table', subject)
+      ? forSetting(MIGRATION_SWITCH, 'true', `it found no table ${trial.missingTables?.[0] ?? ''}`.trim(), subject)
       : []),
     ...otherMigrations(file, trial, project),
     ...otherServices(file, trial, project),
@@ -181,9 +181,11 @@ function forSetting(pattern: RegExp, value: string, reason: string, { file, tria
 /** Some services create their tables themselves, so no migration is tried before a folder of SQL files. */
 function otherMigrations(file: Fields, trial: Trial, project: Project): Correction[] {
   const kind = databaseOf(file, project);
-  if (kind === undefined || trial.tables > 0) return [];
+  const isMigrated = ({ tables, missingTables = [] }: Trial): boolean => tables > 0 && missingTables.length === 0;
+  if (kind === undefined || isMigrated(trial)) return [];
   if (trial.stage === 'startup' && !trial.stores.includes(kind.name)) return [];
   const current = migrationOf(file, kind);
+  if (current !== undefined && trial.tables > 0) return [];
   const guesses = guessMigrations(project);
   if (current !== undefined && !guesses.some(({ value }) => value === current)) return [];
   const commands = current === undefined ? [] : [...alternativesTo(current, guesses), undefined];
@@ -193,7 +195,7 @@ function otherMigrations(file: Fields, trial: Trial, project: Project): Correcti
     reason: current === undefined ? 'it found no table' : `${JSON.stringify(current)} ${outcome}`,
     edits: [hasPath ? [[kind.name, 'schema'], value] : [[kind.name], value ?? true]],
     isAlternative: true,
-    isConfirmedBy: (next) => next.tables > 0,
+    isConfirmedBy: isMigrated,
   }));
 }
 

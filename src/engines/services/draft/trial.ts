@@ -24,6 +24,7 @@ import { Supervisor } from '../execution/deployment/supervisor.ts';
 import { Journal } from '../execution/ledger.ts';
 import { Scheduler } from '../execution/scheduling/scheduler.ts';
 import { IDLE_JUMPS_MS } from '../execution/time/housekeeping.ts';
+import { resourcesOf, unqualified } from '../model/conflicts.ts';
 import { readableBody } from '../model/html.ts';
 import type { ServicePlan } from '../model/service-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
@@ -52,6 +53,10 @@ export interface Trial extends Usage {
   readonly refusals: readonly Escape[];
   /** The number of tables in the SQL stores. */
   readonly tables: number;
+  /** The test file names the schema of a SQL store. */
+  readonly hasMigration?: boolean;
+  /** The tables that a failed statement names, and that still do not exist. */
+  readonly missingTables?: readonly string[];
   /** The response to the request, such as `GET / returned 200`. */
   readonly response?: string | undefined;
   /** The queues that got jobs, but have no consumer. */
@@ -85,8 +90,10 @@ export async function runTrial(
     outcome = { problem: problemOf(error) };
   }
   if (outcome.problem) outcome = { problem: withEvidence(outcome.problem, testbed, journal) };
-  const tables = await countTables(testbed);
-  const trial = { ...testbeds.usage(), ...outcome, stage, tables, refusals: refusalsOf(testbeds.escapes()) };
+  const names = await tableNamesOf(testbed);
+  const hasMigration = Object.values(plan.testbed.stores).some(({ schema }) => schema !== undefined);
+  const schema = { tables: names.length, hasMigration, missingTables: findMissingTables(plan, journal, names) };
+  const trial = { ...testbeds.usage(), ...outcome, ...schema, stage, refusals: refusalsOf(testbeds.escapes()) };
   const refusal = findEscapeObstacle(trial.refusals)?.message;
   const problem = refusal ? trial.problem : explain(plan, trial);
   if (refusal === undefined) return problem === undefined ? { ...trial, stage: 'ready' } : { ...trial, problem };
@@ -147,13 +154,20 @@ function isServed(status: number): boolean {
   return status === 501 || (status < 500 && status !== 400);
 }
 
-async function countTables(testbed: Testbed | undefined): Promise<number> {
+async function tableNamesOf(testbed: Testbed | undefined): Promise<string[]> {
   try {
-    return testbed === undefined || (await testbed.isLocked()) ? 0 : Object.keys(await testbed.changes()).length;
+    return testbed === undefined || (await testbed.isLocked()) ? [] : Object.keys(await testbed.changes());
   } catch (error) {
-    if (error instanceof Inconclusive) return 0;
+    if (error instanceof Inconclusive) return [];
     throw error;
   }
+}
+
+/** A service may hide such an error behind a successful response. */
+function findMissingTables({ testbed }: ServicePlan, { exchanges }: Journal, tables: readonly string[]): string[] {
+  const existing = new Set(tables.map(unqualified));
+  const failed = exchanges.filter((each) => each.isError && testbed.stores[each.target]?.isSql);
+  return [...new Set(failed.flatMap(resourcesOf))].filter((name) => !existing.has(unqualified(name)));
 }
 
 /** A lookup is refused too, but the connection that follows it has the port. */
@@ -174,11 +188,13 @@ function explain(plan: ServicePlan, trial: Trial): Problem | undefined {
   const unused = storeProblem(plan, trial);
   if (problem === undefined) return unused;
   if (unused === undefined || !mayBeUsed) return problem;
+  const lack = trial.tables > 0 ? `lacks ${formatList(trial.missingTables ?? [])}` : 'has no table';
   const remedy = text`If its output is about a missing table: ${unused.remedy} Otherwise: ${problem.remedy}`;
-  return { ...problem, cause: `${problem.cause}, and its database has no table`, remedy };
+  return { ...problem, cause: `${problem.cause}, and its database ${lack}`, remedy };
 }
 
-function storeProblem({ testbed }: ServicePlan, { stores, tables, databaseFiles }: Trial): Problem | undefined {
+function storeProblem({ testbed }: ServicePlan, trial: Trial): Problem | undefined {
+  const { stores, tables, missingTables = [], databaseFiles } = trial;
   const exposed = Object.entries(testbed.stores).filter(([, { isExposed }]) => isExposed);
   const [name, database] = exposed.find(([, { isSql }]) => isSql) ?? [];
   const problem = (cause: string, remedy: string): Problem => ({ cause, output: '', remedy });
@@ -189,11 +205,15 @@ function storeProblem({ testbed }: ServicePlan, { stores, tables, databaseFiles 
       'the service used no store',
       `${onRequest} A database inside the process, such as H2, cannot be tested: select a server with env.`,
     );
-  if (name === undefined || database === undefined || tables > 0) return undefined;
+  if (name === undefined || database === undefined) return undefined;
+  const migrate = `Name the command, .sql file or folder/ of .sql files that creates its tables, as in ${name}: ${database.path ? `{ path: ${database.path}, schema: COMMAND }` : 'COMMAND'}.`;
+  if (tables > 0)
+    return missingTables.length === 0 || database.schema !== undefined
+      ? undefined
+      : problem(`the ${name} database lacks ${formatList(missingTables)}, which the service tried to use`, migrate);
   const files = databaseFiles.length > 0 ? ` It opened the SQLite file ${formatList(databaseFiles)}.` : '';
   const select = `Under env, set the variable with which it selects ${name}; the address is in ${database.urlVariable}.${files}`;
   if (database.schema !== undefined) return problem(`the migration succeeded, but created no table in ${name}`, select);
-  const migrate = `Name the command, .sql file or folder/ of .sql files that creates its tables, as in ${name}: ${database.path ? `{ path: ${database.path}, schema: COMMAND }` : 'COMMAND'}.`;
   return stores.includes(name) || database.path !== undefined
     ? problem(`the ${name} database has no table`, migrate)
     : problem(
