@@ -34,8 +34,11 @@ export interface CodeChange {
   readonly files: readonly ChangedFile[];
   /** `FILE:LINE`, in the source of a build if that has a source map. */
   locate(each: ChangedFunction): string;
-  /** Parses the project's files among the `used` paths. Undefined if one of them cannot be parsed. */
-  readNames(used: readonly string[]): Promise<NameGraph | undefined>;
+  /**
+   * Parses the project's files among the `used` paths that have the language of one of the `targets`. Undefined if such
+   * a file cannot be parsed.
+   */
+  readNames(used: readonly string[], targets: readonly ChangedFunction[]): Promise<NameGraph | undefined>;
   /** `used` is undefined without a trace. `hasBase` is false if the revision does not run. */
   usageOf(used: readonly string[] | undefined, hasBase: boolean): Promise<FileUsage>;
 }
@@ -67,14 +70,12 @@ export interface Edit {
 export interface FileUsage extends Pick<VersionComparison, 'unbuilt'> {
   /** The changed files on which a process or the migration depends. */
   readonly used: readonly string[];
-  /** The changed code of the service that nothing has loaded. */
+  /** The untested files: the changed code and data of the service that no process has read. */
   readonly unloaded: readonly string[];
-  /** The unloaded files that the loaded code names, so that a rare branch may import them. */
-  readonly importable: readonly string[];
-  /** The other changed files. */
+  /** The changed or deleted files that no process has read, but that the loaded code names. A race may still read them. */
+  readonly named: readonly string[];
+  /** The other changed files, such as documentation. */
   readonly unread: readonly string[];
-  /** The unread files of the service that are neither documentation nor hidden. A retry or a race may still read them. */
-  readonly dormant?: readonly string[];
 }
 
 export interface FunctionRange {
@@ -120,7 +121,8 @@ export interface NamedFunction extends ChangedFunction {
 export interface NameGraph {
   /** By file. */
   readonly functions: ReadonlyMap<string, readonly NamedFunction[]>;
-  mentionsOf(name: string): readonly Site[];
+  /** The uses of a name in the language of `file`. */
+  mentionsOf(name: string, file: string): readonly Site[];
   find(changed: ChangedFunction): NamedFunction | undefined;
 }
 

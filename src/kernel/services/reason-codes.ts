@@ -162,8 +162,8 @@ export const REASON_CODES = {
     fix: 'Record an HTTP request that changes data or runs the function, or use fewer shards.',
   },
   'scan/not_loaded': {
-    cause: 'With `since`, no process loaded a changed source file.',
-    fix: 'Add the request or worker that runs it. List tests and scripts under `scan.unrelated`.',
+    cause: 'With `since`, no process loaded a changed code or data file.',
+    fix: 'Add the request or worker that uses it. List tests, scripts and pages for the browser under `scan.unrelated`.',
   },
   'scan/lost_guard': {
     cause:

@@ -78,7 +78,7 @@ const since = z.object({
   revision: z.string().describe('The value of since.'),
   differences: z.array(difference).optional().describe('How the replay differs from that of the merge base.'),
   lost_guards: z.array(guard).optional().describe('The lost locks, conditions, constraints and transactions.'),
-  not_loaded: lines.optional().describe('The changed source files that no process loaded.'),
+  not_loaded: lines.optional().describe('The changed code and data files that no process loaded.'),
   existing: listed.describe('The findings that the revision has too.'),
   not_compared: listed.describe('The violations whose comparison has not finished.'),
   not_run: lines.describe('The changed functions that no request ran.'),

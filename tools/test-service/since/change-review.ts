@@ -103,15 +103,14 @@ export class ChangeReview {
     all: readonly ScanCase[],
     { replays, catalog, names, executor }: Replayed,
   ): Promise<readonly ScanCase[]> {
-    const { coverage, startup } = this;
     const { isBrief, mask, revision, accepted } = this.context;
     const comparison = await this.compare(behaviorOf(replays, catalog, mask));
     const usage = await this.readUsage();
-    const code = new ChangedCode({ files: this.change?.files ?? [], coverage, startup, replays }, usage);
+    const code = await this.attribute(replays, usage, executor);
     if (comparison !== undefined && code.shared === undefined && code.unreached.length > 0)
       code.setReach(await this.traceCallers(code.unreached, replays[0] ?? [], executor));
     const hasAllPairs = !isBrief || comparison === undefined;
-    const isUntouched = comparison === undefined && usage.used.length + usage.unloaded.length === 0;
+    const isUntouched = comparison === undefined && [usage.used, usage.unloaded, usage.named].flat().length === 0;
     const bound = boundOfChange(isUntouched ? [] : all, comparison, code, hasAllPairs);
     this.code = code;
     if (comparison !== undefined) {
@@ -166,7 +165,7 @@ export class ChangeReview {
   /** A race, a fault or a late job may have run code that the replay did not. */
   async onSearched(executor: Executor): Promise<void> {
     await this.readCoverage(executor);
-    const usage = this.result?.unloaded.length || this.result?.dormant?.length ? await this.readUsage() : undefined;
+    const usage = this.result?.unloaded.length ? await this.readUsage() : undefined;
     this.result &&= { ...this.result, ...usage, ...this.untested(usage ?? this.result) };
   }
 
@@ -192,6 +191,30 @@ export class ChangeReview {
     this.isComparingGuards = !options.hasBudget() && this.guards.some(({ state }) => state.kind === 'not-searched');
   }
 
+  /**
+   * A repetition shows which functions a warm process runs again. If a cache has made it fail, one further replay sends
+   * the callers of the changed functions twice instead.
+   */
+  private async attribute(replays: Replayed['replays'], usage: FileUsage, executor: Executor): Promise<ChangedCode> {
+    const { coverage, startup } = this;
+    const codeOf = (all: Replayed['replays']): ChangedCode =>
+      new ChangedCode({ files: this.change?.files ?? [], coverage, startup, replays: all }, usage);
+    const [code, [first = [], ...repetitions]] = [codeOf(replays), replays];
+    const callers = code.firstCallers(first);
+    const statusesOf = (steps: readonly Step[]): string => steps.map(({ status }) => status).join();
+    if (callers.length === 0 || repetitions.every((each) => statusesOf(each) === statusesOf(first))) return code;
+    const warm = await executor.play(async (start) => {
+      const [player, steps]: [Player, Step[]] = [new Player(start), []];
+      for (const each of first) {
+        const send = async (): Promise<Step> => (await player.send(each.number, each.request)).step;
+        const step = await send();
+        steps.push(callers.includes(each) ? await send() : step);
+      }
+      return steps;
+    }, true);
+    return codeOf([first, warm]);
+  }
+
   /** Following all functions slows the startup down, so it gets a replay of its own. */
   private async traceCallers(
     targets: readonly ChangedFunction[],
@@ -200,7 +223,7 @@ export class ChangeReview {
   ): Promise<Set<number> | SharedChange> {
     const unknown = { path: itemAt(targets, 0).file, reason: 'its callers could not be traced' };
     const { changeTracer: tracer } = executor.testbed;
-    const graph = await this.change?.readNames(this.context.testbeds.usedFiles() ?? []);
+    const graph = await this.change?.readNames(this.context.testbeds.usedFiles() ?? [], targets);
     if (graph === undefined || tracer === undefined) return unknown;
     await tracer.takeCalls();
     tracer.watch(graph.functions);

@@ -97,7 +97,7 @@ function codeRequirements(change: ChangeResult): CodedRequirement[] {
       isMet: allowsUntested || unloaded.length === 0 || unbuilt !== undefined,
       code: 'scan/not_loaded',
       missing: `No process loaded the changed ${shortList(unloaded)}`,
-      remedy: 'add the request or worker that runs it, or list it in the test file, as in scan: { unrelated: [tests] }',
+      remedy: 'add the request or worker that uses it, or list it in the test file, as in scan: { unrelated: [tests] }',
     },
   ];
 }

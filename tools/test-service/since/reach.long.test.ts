@@ -117,7 +117,7 @@ describe.each([
   test.each([
     ['a handler that the startup registers', 'ERROR', 'a framework may call'],
     ['a function that only a framework could call', 'UNUSED', 'a framework may call'],
-    ['a file that a branch imports', 'LAZY', 'a rare branch may import it'],
+    ['a file that a branch imports', 'LAZY', 'the loaded code names it'],
   ])('%s counts for every request', async (_, word, reason) => {
     expect((await review(word, { schedules: 1 })).scan.remarks.join()).toMatch(
       RegExp(`Any request .*because ${reason}`),

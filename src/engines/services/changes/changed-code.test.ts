@@ -43,7 +43,7 @@ test.each<[string, string, Partial<ChangedFunction & ChangedFile>, string[]]>([
       startup: named('routes'),
       replays: [[cold], [warm]],
     },
-    { used: ['app.js'], unloaded: [], importable: [], unread: [] },
+    { used: ['app.js'], unloaded: [], named: [], unread: [] },
   );
   const effects = [
     code.shared && 'shared',
@@ -55,16 +55,21 @@ test.each<[string, string, Partial<ChangedFunction & ChangedFile>, string[]]>([
   expect(effects.filter(Boolean)).toEqual(expected);
 });
 
-test.each([
-  [[], 'getLock may run only once, and a repetition of the requests failed'],
-  [[{ calls: [] }], 'getLock runs at startup, in the background or only once'],
-])('a function that no warm process has run counts for every request: case %#', (repetition, reason) => {
+test('a function that a repetition lacks counts for every request, until a warm process runs it', () => {
   const getLock = { file: 'app.js', name: 'getLock', from: 1, to: 9, parent: undefined, isNew: false, edit: EDIT };
   const coverage = new CodeCoverage();
   coverage.files.add('app.js');
   coverage.called.add(getLock);
   const files = [{ path: 'app.js', kind: 'code', syntax: { edit: undefined, functions: [getLock] } }] as const;
-  const replays = [[{ calls: [getLock] }], repetition];
-  const usage = { used: [], importable: [], unloaded: [], unread: [] };
-  expect(new ChangedCode({ files, coverage, startup: [], replays }, usage).shared?.reason).toBe(reason);
+  const steps = [{ calls: [] }, { calls: [getLock] }, { calls: [getLock] }];
+  const usage = { used: [], named: [], unloaded: [], unread: [] };
+  const codeWith = (warm: typeof steps) =>
+    new ChangedCode({ files, coverage, startup: [], replays: [steps, warm] }, usage);
+  expect(codeWith([]).shared?.reason).toMatch(/^no process ran getLock a second time/);
+  expect(
+    codeWith([])
+      .firstCallers(steps)
+      .map((each) => steps.indexOf(each)),
+  ).toEqual([1]);
+  expect([codeWith(steps).shared, codeWith(steps).firstCallers(steps)]).toEqual([undefined, []]);
 });

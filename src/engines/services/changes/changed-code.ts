@@ -37,22 +37,20 @@ export class ChangedCode {
   readonly unreached: readonly ChangedFunction[];
   private reaching: ReadonlySet<number> = new Set();
 
-  constructor(observation: CodeObservation, { used, importable, dormant = [] }: FileUsage) {
+  constructor(observation: CodeObservation, { used, named }: FileUsage) {
     const { files, coverage, replays } = observation;
     this.observation = observation;
     this.calls = replays.map((steps) => new Set(steps.flatMap(({ calls = [] }) => calls)));
     this.edited = files.flatMap(({ syntax }) => syntax?.functions.filter(({ edit }) => edit) ?? []);
     const unfollowed = (paths: readonly string[], reason: string): SharedChange[] =>
       paths.flatMap((path) => (coverage.files.has(path) ? [] : { path, reason }));
-    const data = files.flatMap(({ path, kind }) => (kind === 'data' && dormant.includes(path) ? path : []));
     [this.shared] = [
       ...files.flatMap((file) => {
         const reason = coverage.files.has(file.path) && this.whyShared(file);
         return reason ? { path: file.path, reason } : [];
       }),
       ...unfollowed(used, UNFOLLOWED),
-      ...unfollowed(importable, 'a rare branch may import it'),
-      ...unfollowed(data, 'a rare branch may read it'),
+      ...unfollowed(named, 'the loaded code names it, and a rare branch may read it'),
     ];
     this.unreached = files
       .filter(({ path, kind }) => coverage.files.has(path) && kind !== 'unrelated')
@@ -64,6 +62,15 @@ export class ChangedCode {
   setReach(reach: ReadonlySet<number> | SharedChange): void {
     if ('reason' in reach) this.shared ??= reach;
     else this.reaching = reach;
+  }
+
+  /** The first request that has run each changed function which a repetition lacks. */
+  firstCallers<Each extends Calls>(steps: readonly Each[]): Each[] {
+    const { startup } = this.observation;
+    const owners = this.edited
+      .flatMap((each) => this.ownerOf(each) ?? [])
+      .filter((each) => !startup.includes(each) && !this.isRepeated(each));
+    return [...new Set(owners.flatMap((each) => steps.find(({ calls }) => calls?.includes(each)) ?? []))];
   }
 
   isReachedBy({ number }: Pick<Step, 'number'>): boolean {
@@ -108,21 +115,19 @@ export class ChangedCode {
     if (syntax === undefined || kind === 'migration') return UNFOLLOWED;
     if (syntax.edit?.onlyDeclares === false) return 'it edits code outside a function';
     const { startup, coverage } = this.observation;
-    const once = syntax.functions.find((each) => {
-      if (each.edit === undefined || (each.edit.onlyDeclares && coverage.called.has(each))) return false;
-      const owner = this.ownerOf(each);
-      if (owner === undefined) return coverage.called.has(each);
-      // A process may keep the result of a function that it runs only once.
-      return startup.includes(owner) || this.calls.length < 2 || this.calls.some((calls) => !calls.has(owner));
-    });
-    if (once === undefined) return undefined;
-    // A failed repetition cannot show whether a warm process runs the function again, so the function may be memoized.
-    const [first = [], ...repetitions] = this.observation.replays;
-    const hasFailed = repetitions.some(({ length }) => length < first.length);
-    const name = once.name || 'a function';
-    return hasFailed
-      ? `${name} may run only once, and a repetition of the requests failed`
-      : `${name} runs at startup, in the background or only once`;
+    for (const each of syntax.functions) {
+      if (each.edit === undefined || (each.edit.onlyDeclares && coverage.called.has(each))) continue;
+      const [owner, name] = [this.ownerOf(each), each.name || 'a function'];
+      if (owner === undefined ? coverage.called.has(each) : startup.includes(owner))
+        return `${name} runs at startup or in the background`;
+      if (owner !== undefined && !this.isRepeated(owner))
+        return `no process ran ${name} a second time, so a process may keep its result`;
+    }
+    return undefined;
+  }
+
+  private isRepeated(each: ChangedFunction): boolean {
+    return this.calls.length > 1 && this.calls.every((calls) => calls.has(each));
   }
 
   private editedIn({ calls = [] }: Calls): ChangedFunction[] {

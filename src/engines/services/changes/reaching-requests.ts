@@ -50,9 +50,10 @@ export function requestsReaching(
 
 /** Follows the imports, exports and assignments of the startup. */
 function usesOf(subject: NamedFunction, graph: NameGraph, runsAtStartup: (site: Site) => boolean): Site[] {
-  const sites = new Set([...subject.sites, ...graph.mentionsOf(subject.name)]);
+  const sites = new Set([...subject.sites, ...graph.mentionsOf(subject.name, subject.file)]);
   const isAlias = (site: Site): boolean => site.alias !== undefined && runsAtStartup(site);
-  for (const site of sites) if (isAlias(site)) for (const each of graph.mentionsOf(site.alias ?? '')) sites.add(each);
+  for (const site of sites)
+    if (isAlias(site)) for (const each of graph.mentionsOf(site.alias ?? '', subject.file)) sites.add(each);
   return [...sites].filter((site) => !isAlias(site) && site.owner !== subject);
 }
 

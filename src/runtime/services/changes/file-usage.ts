@@ -10,10 +10,9 @@ import { PACKAGES } from '../inputs/traced-files.ts';
 import { findUnbuilt } from '../upgrade/compare-versions.ts';
 import { LOCK_FILE, MANIFEST } from '../upgrade/old-version.ts';
 import { INCIDENTAL, VersionPair } from '../upgrade/version-pair.ts';
-import { importableAmong } from './importable-files.ts';
+import { languageOf } from './languages.ts';
+import { namedAmong } from './named-files.ts';
 
-/** The languages whose programs load their sources at run time, and may do so only in a rare branch. */
-const LANGUAGES = [/\.py$/, /\.[cm]?jsx?$/, /\.[cm]?tsx?$/, /\.rb$/, /\.php$/, /\.p[lm]$/, /\.lua$/, /\.sh$/];
 const HIDDEN = /(?:^|\/)\./;
 
 /** The names are relative to `root`. */
@@ -31,7 +30,7 @@ export interface ChangedNames {
 
 export async function usageOf(change: ChangedNames, paths: readonly string[] | undefined): Promise<FileUsage> {
   const { root, directory, old, sources, outputs, unrelated } = change;
-  if (paths === undefined) return { used: [...sources, ...outputs], unloaded: [], importable: [], unread: [] };
+  if (paths === undefined) return { used: [...sources, ...outputs], unloaded: [], named: [], unread: [] };
   const versions = new VersionPair({ directory, root, newRoot: root, changedFiles: sources });
   const traced = new Set(paths.map((path) => resolve(path) + (path.endsWith('/') ? '/' : '')));
   const files = [...traced]
@@ -47,37 +46,45 @@ export async function usageOf(change: ChangedNames, paths: readonly string[] | u
   const used = [...sources, ...outputs].filter((name) => isUsed(name));
   const unread = sources.filter((name) => !used.includes(name) && !unrelated.has(name));
 
-  // A source of a build has run if its output has. The sources of a bundle cannot be told apart.
-  const languages = LANGUAGES.filter((each) =>
-    [...loaded].some((name) => each.test(name) && !PACKAGES.test(`/${name}`)),
-  );
-  const isCode = (name: string): boolean => languages.some((each) => each.test(name));
-  const built = outputs.filter(isCode);
-  const isUnloaded = (name: string): boolean => {
-    const own = built.filter((output) => stemOf(output) === stemOf(name));
-    return (own.length > 0 || isCode(name)) && !(own.length > 0 ? own : built).some((each) => loaded.has(each));
-  };
-  const unloaded = unread.filter(
-    (name) => isFile(join(root, name)) && isUnloaded(name) && isInUsedProject(join(root, name), directory, traced),
-  );
-  const others = unloaded.length === 0 ? [] : [...unloaded, ...(await change.projectFiles()).filter(isCode)];
   const project = [...loaded].filter((name) => !PACKAGES.test(`/${name}`));
+  const languages = new Set(project.flatMap((name) => languageOf(name) ?? []));
+  const isScript = (name: string): boolean => languages.has(languageOf(name) ?? '');
+  const own = unread.filter(
+    (name) => !MARKDOWN.test(name) && !HIDDEN.test(name) && isInUsedProject(join(root, name), directory, traced),
+  );
+  const unloaded = own.filter((name) => isFile(join(root, name)) && !isBuiltIn(name, change, loaded, isScript));
+  // The output of a script is compared by its syntax, but a process may also read a data file beside its build.
+  const candidates = own.filter((name) => unloaded.includes(name) || !isScript(name) || !isFile(join(root, name)));
+  const others = candidates.length === 0 ? [] : (await change.projectFiles()).filter(isScript);
 
   const loads = { oldService: old ? loaded : new Set<string>(), newService: loaded, notServed: unread, unread };
   const shown = (name: string): string => relative(directory, join(root, name));
-  const unbuilt = await findUnbuilt(old ?? versions.old, loads, used.length > 0, shown);
   const runsBuild = outputs.some((name) => loaded.has(name));
-  const dormant = unread.filter(
-    (name) => !MARKDOWN.test(name) && !HIDDEN.test(name) && isInUsedProject(join(root, name), directory, traced),
-  );
   return {
     used,
     unloaded,
-    importable: importableAmong(unloaded, root, { loaded: project, others }),
-    dormant,
+    named: namedAmong(candidates, root, { loaded: project.filter(isScript), others }),
     unread: runsBuild ? [] : unread.filter((name) => !unloaded.includes(name)),
-    unbuilt,
+    unbuilt: await findUnbuilt(old ?? versions.old, loads, used.length > 0, shown),
   };
+}
+
+/**
+ * A source of a build has run if its output has. The sources of a bundle or a compiled program cannot be told apart. A
+ * compiler that writes one script for each script includes no other file.
+ */
+function isBuiltIn(
+  name: string,
+  { sources, outputs }: ChangedNames,
+  loaded: ReadonlySet<string>,
+  isScript: (name: string) => boolean,
+): boolean {
+  const isOutputOf = (source: string, output: string): boolean => isScript(output) && stemOf(output) === stemOf(source);
+  const own = outputs.filter((output) => isOutputOf(name, output));
+  const shared = outputs.filter((output) =>
+    isScript(name) ? isScript(output) : !sources.some((source) => isOutputOf(source, output)),
+  );
+  return (own.length > 0 ? own : shared).some((output) => loaded.has(output));
 }
 
 /** A monorepo has other projects beside the folder of the test. One counts if a process has used any path in it. */

@@ -1,6 +1,7 @@
 /** Joins the functions and names of the loaded files. */
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { NamedFunction, NameGraph, Site } from '../../../kernel/services/code-change.ts';
+import { languageOf } from './languages.ts';
 import type { ModuleReferences, SiteSyntax } from './syntax/syntax.ts';
 
 export function nameGraphOf(modules: ReadonlyMap<string, ModuleReferences>): NameGraph {
@@ -20,13 +21,18 @@ export function nameGraphOf(modules: ReadonlyMap<string, ModuleReferences>): Nam
     });
     for (const [index, { sites }] of module.functions.entries()) own[index]?.sites.push(...sites.map(resolve));
     functions.set(file, own);
-    return module.mentions.map(resolve);
+    return module.mentions.map((each) => ({ ...resolve(each), key: keyOf(each.name, file) }));
   });
-  const byName = groupBy(mentions, ({ name }) => name);
+  const byName = groupBy(mentions, ({ key }) => key);
   return {
     functions,
-    mentionsOf: (name) => byName.get(name) ?? [],
+    mentionsOf: (name, file) => byName.get(keyOf(name, file)) ?? [],
     find: ({ file, from, offsets }) =>
       functions.get(file)?.find((each) => each.from === from && each.offsets?.start === offsets?.start),
   };
+}
+
+/** A script that a Python service only serves to browsers cannot call its functions. */
+function keyOf(name: string, file: string): string {
+  return `${languageOf(file)} ${name}`;
 }

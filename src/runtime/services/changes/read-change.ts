@@ -12,6 +12,7 @@ import { packageFolders } from '../upgrade/old-version.ts';
 import type { Repository } from '../upgrade/repository.ts';
 import { haveSameContent } from '../upgrade/version-pair.ts';
 import { usageOf } from './file-usage.ts';
+import { languageOf } from './languages.ts';
 import { nameGraphOf } from './name-graph.ts';
 import { isGoProgram } from './syntax/go-code.ts';
 import { readReferences, readSyntax } from './syntax/read-syntax.ts';
@@ -78,9 +79,10 @@ export async function readChange(request: Request): Promise<CodeChange> {
       kind: unrelated.has(path) ? 'unrelated' : kindOf(root, path),
     })),
     locate: (each) => locate(each, root, maps),
-    readNames: async (used) => {
+    readNames: async (used, targets) => {
+      const languages = targets.map(({ file }) => languageOf(file));
       const names = used
-        .filter((path) => TRACEABLE.test(path) && isFile(path))
+        .filter((path) => TRACEABLE.test(path) && languages.includes(languageOf(path)) && isFile(path))
         .map((path) => realpathSync.native(path))
         .filter((path) => isWithin(root, path) && !packages.some((name) => isWithin(join(root, name), path)))
         .map((path) => relative(root, path));

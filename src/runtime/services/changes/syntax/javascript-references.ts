@@ -2,7 +2,7 @@
 import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
 import { asHttpMethod } from '../../../../kernel/services/code-change.ts';
 import { childrenOf } from '../../../sandboxes/javascript/loader/syntax-tree.ts';
-import { moduleNameOf } from '../importable-files.ts';
+import { moduleNameOf } from '../named-files.ts';
 import { isFunction, isLoad, nameOf, rangeOf } from './javascript-declarations.ts';
 import type { ModuleReferences, SiteSyntax } from './syntax.ts';
 
