@@ -60,6 +60,11 @@ export function mergeAdditions(...all: readonly (Additions | undefined)[]): Addi
   };
 }
 
+/** The limits of a check that passes cannot change another verdict, so they may then give way to the length limit. */
+export function asFacts({ conditions, facts, ...others }: Additions): Additions {
+  return { ...others, facts: [...present(conditions), ...present(facts)] };
+}
+
 export function withoutMinorNotes(answer: Answer): Answer {
   const major = (notes: Items<Note>): Note[] => present(notes).filter((note) => !isMinor(note));
   return { ...answer, details: major(answer.details), nextSteps: major(answer.nextSteps) };

@@ -12,7 +12,7 @@ import { escapeRequirements, findEscapeObstacle } from '../../../src/engines/ser
 import { STAGE } from '../../../src/engines/services/search/frontier.ts';
 import { incompleteCode } from '../../../src/engines/services/search/incomplete.ts';
 import type { SearchRecord } from '../../../src/engines/services/search/search-record.ts';
-import { addToAnswer } from '../../../src/kernel/answer.ts';
+import { type Additions, addToAnswer } from '../../../src/kernel/answer.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import {
   type CodedRequirement,
@@ -112,8 +112,9 @@ function serviceVerdict(result: ServiceResult): CodedVerdict {
   if (!levels[isSearch ? 1 : 0]?.isExhausted) {
     const undecided = levels.find((level) => level?.firstIncomplete)?.firstIncomplete;
     const conditions = [undecided && `One schedule gave no result: ${describeIncomplete(undecided)}.`];
-    const share = `${schedules}${planned === undefined ? '' : ` of ${planned}`}`;
-    const message = text`The test stopped after ${share} schedules, without a ${undecided ? 'confirmed ' : ''}violation: ${STOP_REMEDIES[isInterrupted ? 'interrupt' : 'budget']}.`;
+    const share =
+      planned === undefined ? plural(schedules, 'schedule') : `${schedules} of ${plural(planned, 'schedule')}`;
+    const message = text`The test stopped after ${share}, without a ${undecided ? 'confirmed ' : ''}violation: ${STOP_REMEDIES[isInterrupted ? 'interrupt' : 'budget']}.`;
     return unknownBecause(
       { code: 'search/stopped', message },
       { ...evidence, conditions },
@@ -141,14 +142,8 @@ function serviceVerdict(result: ServiceResult): CodedVerdict {
     ],
     unused: unusedServiceInput(plan, record),
   });
-  return addToAnswer(verdict, {
-    conditions: [
-      ...(verdict.verdict === 'holds' ? limits : []),
-      ...coverageNotes(plan, record.coverage),
-      ...topologyNotes(plan, record.coverage),
-      ...notesOf(record),
-    ],
-  });
+  const conditions = [...(verdict.verdict === 'holds' ? limits : []), ...topologyNotes(plan, record.coverage)];
+  return addToAnswer(verdict, { conditions }, coverageNotes(plan, record.coverage), notesOf(record));
 }
 
 export function describeViolation(run: ServiceRun, checks: ServicePlan['checks']): string {
@@ -224,7 +219,6 @@ function describeBound({ plan, record, shard }: ServiceResult): [string, ...stri
       ? `${claim} in the ${count} quick schedules of ${actors}, which have at most one ${nouns} at a request boundary, a conflicting statement, a durable write or an outside call${beyond}.`
       : `${claim} in all ${count} schedules of ${actors} with at most one ${nouns}${beyond}.`,
     remaining > 0 ? `A full search adds at least ${remaining} at the other round trips.` : '',
-    'The serial orders ran for a virtual day.',
     plan.isReplicaCountAssumed ? ONE_PROCESS : '',
     plan.checks.length > 0 || plan.isAtomic
       ? ''
@@ -232,7 +226,7 @@ function describeBound({ plan, record, shard }: ServiceResult): [string, ...stri
   ];
 }
 
-function notesOf(record: SearchRecord): Text[] {
+function notesOf(record: SearchRecord): Additions {
   const {
     levels: [, , second],
     artifacts,
@@ -241,22 +235,13 @@ function notesOf(record: SearchRecord): Text[] {
     restarts,
   } = record;
   const exit = shown?.events.find((event) => event.kind === 'exit' || event.kind === 'sigterm');
-  return [
+  const conditions = [
     ...[...record.notes].map(
       ([reason, violation]) => text`Note, which fails only with ${arg('strict')}: ${describeNote(reason, violation)}.`,
     ),
     exit?.kind === 'exit' ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
-    second?.firstIncomplete
-      ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
-      : '',
-    ...[...restarts].map(
-      ([reason, count]) => `The processes restarted for ${plural(count, 'run')}, because ${reason}.`,
-    ),
     record.missedPolls > 0
       ? `In ${plural(record.missedPolls, 'schedule')}, the heartbeat, empty poll or repeated job that was to get the deviation did not recur.`
-      : '',
-    record.clockArtifacts > 0
-      ? `${plural(record.clockArtifacts, 'schedule')} failed when the clock jumped over timers, and passed when each timer fired on time.`
       : '',
     artifacts > 0
       ? `${plural(artifacts, 'schedule')} failed on processes that had run earlier schedules, and passed twice on fresh ones.`
@@ -265,6 +250,18 @@ function notesOf(record: SearchRecord): Text[] {
       ? `The timers of ${formatList([...realTimePrograms])} run in real time, so only the short ones fired.`
       : '',
   ];
+  const details = [
+    second?.firstIncomplete
+      ? `With one more preemption, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
+      : '',
+    ...[...restarts].map(
+      ([reason, count]) => `The processes restarted for ${plural(count, 'run')}, because ${reason}.`,
+    ),
+    record.clockArtifacts > 0
+      ? `${plural(record.clockArtifacts, 'schedule')} failed when the clock jumped over timers, and passed when each timer fired on time.`
+      : '',
+  ];
+  return { conditions, details };
 }
 
 function assumptionsOf({ plan, record }: ServiceResult): string[] {

@@ -14,6 +14,7 @@ import {
   sqlCheck,
   statement,
 } from '../../../src/engines/services/testdata/runs.ts';
+import { present } from '../../../src/kernel/answer.ts';
 import { tablesOf } from '../../../src/kernel/services/sql/check-query.ts';
 import type { Row } from '../../../src/kernel/services/testbed.ts';
 import { spellText, text } from '../../../src/kernel/text.ts';
@@ -46,6 +47,11 @@ function recordOf(plan: ServicePlan, runs: readonly ServiceRun[], isCompared = t
     });
   for (const run of runs) record.apply({ type: 'schedule', run, cost: 0, index: 0 });
   return record;
+}
+
+function notesOf(...input: Parameters<typeof coverageNotes>): string[] {
+  const { facts, conditions } = coverageNotes(...input);
+  return [...present(facts), ...present(conditions)].map((each) => spellText(each));
 }
 
 function describeInput(input: UnusedInput): string {
@@ -90,7 +96,7 @@ test('a trigger exercises a check, and one exercised check is enough', () => {
   const record = recordOf(plan, [PASSED]);
   record.coverage.addData(sample([]), sample([{ n: 1 }]));
   expect(unmet(plan, record)).toBe('');
-  expect(coverageNotes(plan, record.coverage)).toEqual([
+  expect(notesOf(plan, record.coverage)).toEqual([
     'Responses without faults: A 200; B 422.',
     'The data of "idle" never changed.',
   ]);
@@ -172,10 +178,10 @@ test('the notes have statuses, calls and near literals, also after a checkpoint'
   const { coverage } = recordOf(plan, [run, { ...write('t'), attempts: [attempt('A', 500)] }]);
   coverage.addData(sample([]), sample([{ states: ['paid', 'SENT', null], a: { total: "it's" } }]));
   const resumed = new Coverage(plan);
-  expect(coverageNotes(planWith(), resumed)).toEqual([]);
+  expect(notesOf(planWith(), resumed)).toEqual([]);
   resumed.restore(JSON.parse(JSON.stringify(coverage.state())));
   expect(resumed).toMatchObject({ roundTrips: 2, responses: { ok: 1, failed: 2, unknown: 1 } });
-  expect(coverageNotes(plan, resumed)).toEqual([
+  expect(notesOf(plan, resumed)).toEqual([
     'Responses without faults: A 200 (failed), 409; B failed, ok.',
     'Stub calls: api POST /v1/charges.',
     `The check "c" has '/charges', but the data has '/v1/charges'.`,
@@ -183,7 +189,7 @@ test('the notes have statuses, calls and near literals, also after a checkpoint'
     `The check "c" has 'PAID', but the data has 'paid'.`,
   ]);
   resumed.add(runWith([], { calls: ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => ({ ...CALL, path: `/${name}/7` })) }));
-  expect(coverageNotes(plan, resumed)[1]).toMatch(/\/e\/\?, api POST \/f\/\? and 1 more\.$/);
+  expect(notesOf(plan, resumed)[1]).toMatch(/\/e\/\?, api POST \/f\/\? and 1 more\.$/);
 });
 
 test.each([
@@ -261,7 +267,7 @@ test.each<[Partial<Exchange>, string | undefined, boolean]>([
       choice: { rivals: ['B'], siblings: [], isFree: false },
     }),
   ]);
-  expect(coverageNotes(plan, record.coverage).find((each) => each.startsWith('Races'))).toEqual(
+  expect(notesOf(plan, record.coverage).find((each) => each.startsWith('Races'))).toEqual(
     note && expect.stringContaining(note),
   );
   expect(unmet(plan, record).includes('had committed')).toBe(isWithheld);

@@ -3,6 +3,7 @@
 import { type Check, programOf, type ServicePlan } from '../../../src/engines/services/model/service-plan.ts';
 import { literalsOf, readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
 import { ANY_TABLE, type Coverage } from '../../../src/engines/services/oracles/coverage.ts';
+import type { Additions } from '../../../src/kernel/answer.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
@@ -58,7 +59,7 @@ export function standbyWorkers(plan: ServicePlan, coverage: Coverage): string[] 
 }
 
 /** Sentences for the summary of a test without a violation. */
-export function coverageNotes(plan: ServicePlan, coverage: Coverage): string[] {
+export function coverageNotes(plan: ServicePlan, coverage: Coverage): Additions {
   const statusesOf = (actor: string): string =>
     coverage
       .find('status', actor)
@@ -73,15 +74,19 @@ export function coverageNotes(plan: ServicePlan, coverage: Coverage): string[] {
 
   const webhooks = coverage.find('webhook').map(([, event]) => event);
   const idle = plan.checks.filter((check) => !isExercised(check, plan, coverage)).map(({ name }) => `"${name}"`);
-  return [
-    ...(statuses.length > 0 ? [`Responses without faults: ${statuses.join('; ')}.`] : []),
-    ...(calls.length > 0 ? [`Stub calls: ${formatList([...calls.slice(0, CALLS_MAX), ...more])}.`] : []),
-    ...(webhooks.length > 0 ? [`Webhooks: ${formatList(webhooks.sort())}.`] : []),
-    ...singleStepNotes(coverage.find('singleStep').flat()),
-    ...(standby.length > 0 ? [`${formatList(standby)} worked only after a fault: ${STANDBY_REMEDY}.`] : []),
-    ...(idle.length > 0 ? [`The data of ${formatList(idle)} never changed.`] : []),
-    ...new Set(plan.checks.flatMap((check) => literalNotes(check, coverage))),
-  ];
+  return {
+    facts: [
+      statuses.length > 0 ? `Responses without faults: ${statuses.join('; ')}.` : '',
+      calls.length > 0 ? `Stub calls: ${formatList([...calls.slice(0, CALLS_MAX), ...more])}.` : '',
+      webhooks.length > 0 ? `Webhooks: ${formatList(webhooks.sort())}.` : '',
+    ],
+    conditions: [
+      ...singleStepNotes(coverage.find('singleStep').flat()),
+      standby.length > 0 ? `${formatList(standby)} worked only after a fault: ${STANDBY_REMEDY}.` : '',
+      idle.length > 0 ? `The data of ${formatList(idle)} never changed.` : '',
+      ...new Set(plan.checks.flatMap((check) => literalNotes(check, coverage))),
+    ],
+  };
 }
 
 export function singleStepNotes(names: readonly string[]): string[] {

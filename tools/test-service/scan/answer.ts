@@ -46,9 +46,10 @@ export function scanAnswer(result: ScanResult, scan: ScanDetails, observations: 
     isSaved ? text`After a fix, scan with ${arg('verify', 'ID')}.` : 'After a fix, scan again.',
     'To accept a finding, list its id under scan.accepted in the test file.',
   ];
+  const untested = result.change ? describeUntested(result.change) : [];
   const additions = {
-    conditions: result.change && describeUntested(result.change),
-    details: ASSUMPTIONS,
+    conditions: verdict.verdict === 'holds' ? untested : [],
+    details: [...(verdict.verdict === 'holds' ? [] : untested), ...ASSUMPTIONS],
     nextSteps: scan.findings.length === 0 ? [] : nextSteps,
   };
   return { verdict: addToAnswer(verdict, additions), remarks };

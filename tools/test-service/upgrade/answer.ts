@@ -10,7 +10,7 @@ import {
   type Trial,
   type UpgradeRecord,
 } from '../../../src/engines/services/upgrade/upgrade-record.ts';
-import { addToAnswer } from '../../../src/kernel/answer.ts';
+import { type Additions, addToAnswer, asFacts, mergeAdditions } from '../../../src/kernel/answer.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { summaryOf } from '../../../src/kernel/render-answer.ts';
 import {
@@ -22,8 +22,8 @@ import {
 import type { Reason } from '../../../src/kernel/services/reason-codes.ts';
 import type { Escape } from '../../../src/kernel/services/testbed.ts';
 import type { VersionComparison } from '../../../src/kernel/services/versions.ts';
-import { arg, joinText, type Text, text } from '../../../src/kernel/text.ts';
-import { type VerdictStatus, violated } from '../../../src/kernel/verdict.ts';
+import { arg, joinText, text } from '../../../src/kernel/text.ts';
+import { violated } from '../../../src/kernel/verdict.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { describeIncomplete } from '../report/describe-run.ts';
 import {
@@ -41,11 +41,6 @@ import { buildRequirement, upgradeNotes, upgradeRequirements } from './requireme
 import { acceptedIds, type MigrationReview, openRisks } from './review-migration.ts';
 import { type Advice, joinModes, type Outcome } from './transaction-modes.ts';
 
-const ROLLBACKS: Readonly<Record<VerdictStatus, string>> = {
-  holds: 'The code can be rolled back.',
-  violated: 'The code cannot be rolled back after the upgrade.',
-  unknown: '',
-};
 const ERROR_LENGTH_MAX = 160;
 const SPLIT =
   'Split the change into releases that are each compatible with the previous one, or state your order in upgrade.order.';
@@ -149,30 +144,33 @@ function verdictOfMode(result: ObservedResult): CodedVerdict {
   if (escaped !== undefined) return unknownBecause(escaped, evidence);
   if (record === undefined) return obstacle ? unknownBecause(obstacle, evidence) : unchangedVerdict(result, evidence);
   const failures = failuresOf(record.deployment, record).map((failure) => failure.text);
-  const notes = [...migrationNotes(record, review), ...rollbackNotes(result, record)];
+  const hasTraffic = record.plan.roundLength > 0;
+  const notes = mergeAdditions(
+    rollbackNotes(result, record),
+    migrationNotes(record, review),
+    ...(hasTraffic
+      ? [upgradeNotes(record), { conditions: [describeUnread(result.versions)] }]
+      : [{ conditions: [UNTESTED_CODE] }]),
+  );
   if (failures.length > 0 || blocking.some(({ isFailure }) => isFailure)) {
     const [outcome = '', ...others] = [...failures, ...warnings];
-    const conditions = [
-      ...others,
-      record.plan.roundLength === 0 ? UNTESTED_CODE : describeSafeOrder(adviceOf(result, record).safeOrder),
-      ...describeRisks(review.risks.filter(({ isAccepted }) => !isAccepted)),
-      ...notes,
-    ];
-    return violated({ ...evidence, outcome, conditions });
+    const risks = describeRisks(review.risks.filter(({ isAccepted }) => !isAccepted));
+    const remedy = hasTraffic ? describeSafeOrder(adviceOf(result, record).safeOrder) : undefined;
+    // A loss of data matters more than a further lock.
+    const facts = [...failures.slice(1), ...risks, ...others];
+    return addToAnswer(violated({ ...evidence, outcome }), { facts, remedy }, asFacts(notes));
   }
   if (obstacle && statusOf(record.deployment) === 'unknown')
-    return unknownBecause(obstacle, { ...evidence, conditions: warnings });
+    return addToAnswer(unknownBecause(obstacle, evidence), { facts: warnings });
   const verdict = holdsOrUnknown({
     ...evidence,
-    basis: record.plan.roundLength === 0 ? 'observed' : 'exhaustive',
+    basis: hasTraffic ? 'exhaustive' : 'observed',
     outcome: describeCoverage(result, record),
-    conditions: warnings,
     requires: [...requirementsOf(result, record, record.plan.order), ...undecidedRollouts(record.deployment, record)],
     unused: [],
   });
-  const codeNotes =
-    record.plan.roundLength === 0 ? [UNTESTED_CODE] : [...upgradeNotes(record), describeUnread(result.versions)];
-  return addToAnswer(verdict, { conditions: [...notes, ...codeNotes] });
+  const limits = mergeAdditions({ conditions: warnings }, notes);
+  return addToAnswer(verdict, verdict.verdict === 'holds' ? limits : asFacts(limits));
 }
 
 function unchangedVerdict(result: ObservedResult, evidence: Parameters<typeof unknownBecause>[1]): CodedVerdict {
@@ -203,15 +201,24 @@ function describeUnread(versions: VersionComparison | undefined): string {
   return unread.length === 0 || runsBuild ? '' : `No process read the changed ${listOf(unread)}.`;
 }
 
-function rollbackNotes(result: ObservedResult, record: UpgradeRecord): Text[] {
+/** The verdict concerns only the deployment, but a rollback that fails changes how to deploy. */
+function rollbackNotes(result: ObservedResult, record: UpgradeRecord): Additions {
   const accepted = acceptedIds(record, result.review);
-  return [
-    ROLLBACKS[adviceOf(result, record).rollback],
-    ...failuresOf(record.rollback, record).map((failure) => failure.text),
-    ...undecidedRollouts(record.rollback, record).map(({ missing }) => text`${missing}, so the rollback is undecided.`),
-    accepted.length > 0 ? `The verdict leaves out ${plural(accepted.length, 'accepted finding')}.` : '',
-    result.obstacle?.message ?? '',
-  ];
+  const { rollback } = adviceOf(result, record);
+  return {
+    conditions: [
+      rollback === 'violated' ? 'The code cannot be rolled back after the upgrade.' : '',
+      accepted.length > 0 ? `The verdict leaves out ${plural(accepted.length, 'accepted finding')}.` : '',
+      result.obstacle?.message,
+    ],
+    facts: [
+      rollback === 'holds' ? 'The code can be rolled back.' : '',
+      ...failuresOf(record.rollback, record).map((failure) => failure.text),
+      ...undecidedRollouts(record.rollback, record).map(
+        ({ missing }) => text`${missing}, so the rollback is undecided.`,
+      ),
+    ],
+  };
 }
 
 /** With an unknown tool, only the advice that is right in both modes remains. */

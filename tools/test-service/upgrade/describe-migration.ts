@@ -4,6 +4,7 @@ import type { Order } from '../../../src/engines/services/model/upgrade-plan.ts'
 import type { LockReport } from '../../../src/engines/services/oracles/lock-reports.ts';
 import type { OpenRule } from '../../../src/engines/services/upgrade/check-rows.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import type { Additions } from '../../../src/kernel/answer.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
@@ -199,9 +200,9 @@ export function safeFormsOf({ locks }: Blocking): string[] {
   return isEarlier ? [SAFE_FORMS.query] : operations.map((each) => SAFE_FORMS[each]);
 }
 
-export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview): string[] {
+export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview): Additions {
   const { effects, plan, migration, rows } = record;
-  if (effects === undefined) return [];
+  if (effects === undefined) return {};
   const trace = rows?.locks ?? effects.locks;
   const undecided = rulesOf(record).filter(({ error }) => error === undefined);
   const tightened = undecided.filter(({ kind }) => kind !== 'value');
@@ -224,23 +225,29 @@ export function migrationNotes(record: UpgradeRecord, { locks }: MigrationReview
     trace === undefined && migration.size > 0
       ? 'Locks were not judged: that needs PostgreSQL, and a migration that runs with added queries.'
       : '',
-    unknown.length === 0 ? '' : `The database has no ${listOf(unknown)} of upgrade.large_tables.`,
   ];
-  return [
+  const isOnline = plan.order.migration !== 'offline';
+  const conditions = [
     overwritten.length === 0 ? '' : `The migration overwrites ${listOf(overwritten.map(nameOf))}.`,
-    replaced.length === 0 ? '' : `The migration redefines ${listOf(replaced)}.`,
     tightened.length === 0
       ? ''
       : `The migration can fail on existing rows, because it tightens ${listOf(tightened.map(targetOf))}: run the queries of this report on production data.`,
     failing.length === 0
       ? ''
       : `The migration fails on a row with ${listOf(failing)}: run the queries of this report on production data.`,
-    rows?.history.length ? `The migration tool's own state in ${listOf(rows.history)} was not judged.` : '',
     rows?.hasHiddenStatements
       ? 'On SQLite, the statements inside a transaction of a command are judged only by their effect on the rows.'
       : '',
-    ...(plan.order.migration === 'offline' ? [] : lockNotes),
+    isOnline && unknown.length > 0 ? `The database has no ${listOf(unknown)} of upgrade.large_tables.` : '',
   ];
+  return {
+    conditions,
+    facts: [
+      replaced.length === 0 ? '' : `The migration redefines ${listOf(replaced)}.`,
+      ...(isOnline ? lockNotes : []),
+    ],
+    details: [rows?.history.length ? `The migration tool's own state in ${listOf(rows.history)} was not judged.` : ''],
+  };
 }
 
 function rulesOf({ effects, rows }: UpgradeRecord): readonly OpenRule[] {

@@ -6,6 +6,7 @@ import { httpStatusOf, isServerError } from '../../../src/engines/services/oracl
 import { touches } from '../../../src/engines/services/upgrade/races.ts';
 import { boundariesOf, servingVersions } from '../../../src/engines/services/upgrade/references.ts';
 import type { UpgradeRecord } from '../../../src/engines/services/upgrade/upgrade-record.ts';
+import type { Additions } from '../../../src/kernel/answer.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import type { CodedRequirement } from '../../../src/kernel/services/coded-verdict.ts';
@@ -91,7 +92,7 @@ export function buildRequirement(unbuilt: NonNullable<VersionComparison['unbuilt
   return { code: 'upgrade/stale_build', isMet: false, missing, remedy };
 }
 
-export function upgradeNotes(record: UpgradeRecord): string[] {
+export function upgradeNotes(record: UpgradeRecord): Additions {
   const { references, migration } = record;
   const hasRaced = record.deployment.results.some(({ direction }) => direction === 'live-migration');
   const writes = [...migration.values()];
@@ -101,20 +102,23 @@ export function upgradeNotes(record: UpgradeRecord): string[] {
   const routines = new Set(
     writes.flatMap((write) => write.routines ?? (write.isBatch && !write.splitPoints ? 'a batch' : [])),
   );
-  return [
+  const facts = [
     ...VERSIONS.map((version) => {
       const own = firstRound(record).filter((index) => servingVersions(record.references, index).join() === version);
       return own.length === 0
         ? ''
         : `Only the ${version} version serves ${formatList([...new Set(own.map((index) => nameOf(record, index)))])}.`;
     }),
-    migration.size === 0 && record.plan.migrations.length > 0 ? 'The migration changed nothing.' : '',
     migration.size > 0 && !hasRaced && record.plan.order.migration !== 'offline'
       ? `No request raced with the migration, which ${record.isPlainSchemaChange ? 'changes no row of their tables, and locks at most one' : 'changes none of their tables'}.`
       : '',
+  ];
+  const conditions = [
+    migration.size === 0 && record.plan.migrations.length > 0 ? 'The migration changed nothing.' : '',
     small.length === 0 ? '' : `The requests left fewer than two rows for the migration in ${formatList(small)}.`,
     routines.size === 0 ? '' : `No request ran inside ${formatList([...routines])} of the migration.`,
   ];
+  return { facts, conditions };
 }
 
 function requestRequirement(record: UpgradeRecord, index: number): CodedRequirement | undefined {
