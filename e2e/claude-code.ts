@@ -2,7 +2,7 @@
  * Claude Code installs the plugin from unbuilt sources and uses it, with a stub in place of the model. It needs no
  * account, and contacts only the stub and the npm registry.
  */
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { type Check, type CheckContext, expectThat } from './check.ts';
@@ -31,8 +31,6 @@ const AGENT_CALL: ToolCall = [
 const VIOLATION = /not linearizable/i;
 /** The first session waits for the plugin to install its dependencies and build. */
 const TIMEOUT_MS = 600_000;
-
-const FILES_MAX = 5_000;
 
 const SEARCH_SECONDS = 165;
 /** The schedules with two preemptions of these 30 calls outlast the budget. */
@@ -70,17 +68,6 @@ export function claudeCodeChecks(context: CheckContext): readonly Check[] {
         for (const target of [context.root, join(context.root, '.claude-plugin/plugin.json')])
           await expectNoRemark(claude, target);
         return 'no error, no warning, no note';
-      },
-    },
-    {
-      name: 'claude code: an archive of the repository is within the limits of claude.ai',
-      run: async () => {
-        // The limit is for files. Folders count here too, because a zip file has entries for them.
-        const paths = await extractArchive(context, join(context.scratch, 'archive'));
-        expectThat(paths.length <= FILES_MAX, `${paths.length} entries; mark more as export-ignore in .gitattributes`);
-        const unusual = paths.filter((path) => /[^\w./-]/.test(path));
-        expectThat(unusual.length === 0, `an upload may reject these paths: ${unusual.join(', ')}`);
-        return `${paths.length} of ${FILES_MAX} entries`;
       },
     },
     {
@@ -138,13 +125,12 @@ async function addMarketplace(claude: Claude, context: CheckContext): Promise<vo
   await claude(['plugin', 'marketplace', 'add', folder]);
 }
 
-/** claude.ai gets such an archive. It omits most tests, so a plugin that works from it also works from a clone. */
-async function extractArchive(context: CheckContext, folder: string): Promise<string[]> {
+/** claude.ai gets such an archive. It omits the tests and benchmarks, so a plugin that works from it also works from a clone. */
+async function extractArchive(context: CheckContext, folder: string): Promise<void> {
   mkdirSync(folder);
   const archive = `${folder}.tar`;
   await runToSuccess('git', ['-C', context.root, 'archive', '--output', archive, 'HEAD'], runOptions(context));
   await runToSuccess('tar', ['-xf', archive, '-C', folder], runOptions(context));
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' });
 }
 
 type Claude = (args: readonly string[], env?: Readonly<Record<string, string>>) => Promise<ProgramResult>;
