@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 20
           cache: npm
@@ -40,10 +40,22 @@ jobs:
         run: |
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           unshare --user --map-root-user --net --pid --fork --mount-proc true
+      # The folder is outside the work tree, which .ci/run must leave unchanged.
+      - name: Create the folder for test reports
+        run: |
+          mkdir "$RUNNER_TEMP/test-reports"
+          echo "TEST_REPORTS=$RUNNER_TEMP/test-reports" >>"$GITHUB_ENV"
       - if: matrix.shard == 0
         run: .ci/run ${{ inputs.all && '--all' || '' }}
       - if: matrix.shard != 0
         run: .ci/run --shard ${{ matrix.shard }}/8
+      - name: Upload the JUnit reports
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-reports-${{ matrix.shard }}-attempt-${{ github.run_attempt }}
+          path: ${{ runner.temp }}/test-reports
+          retention-days: 14
 
   platforms:
     strategy:
@@ -57,7 +69,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
