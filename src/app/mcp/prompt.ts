@@ -15,7 +15,7 @@ export interface PromptDefinition {
   readonly arguments: readonly PromptArgument[];
   /** The text, with `{{argument}}` where an argument goes. */
   readonly template: string;
-  /** Set if the prompt needs a tool that is not served. Its template then names the setting that enables the tool. */
+  /** Set if the prompt needs a tool that `--tools` leaves out. A client can still request the prompt by name. */
   readonly isUnlisted?: true;
 }
 

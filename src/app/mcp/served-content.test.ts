@@ -22,13 +22,16 @@ describe.each([
   ['without --run', WITHOUT_RUN],
 ])('%s', (_, full) => {
   test.each([undefined, ...Object.keys(TOOL_GROUPS), 'read_run'])(
-    'and --tools %s, no text mentions an unserved tool',
+    'and --tools %s, only a prompt mentions an unserved tool, and says that it is missing',
     (group) => {
       const content = restrictToTools(full, group === undefined ? undefined : [group]);
       const served = content.registry.tools.map(({ name }) => name);
       const descriptions = content.registry.tools.map(describeTool);
-      const texts = JSON.stringify([INSTRUCTIONS, content.agentCard, servedPrompts(content.prompts), descriptions]);
+      const texts = JSON.stringify([INSTRUCTIONS, content.agentCard, descriptions]);
       expect(NAMES.filter((name) => !served.includes(name) && texts.includes(name))).toEqual([]);
+      for (const { template } of content.prompts)
+        for (const name of NAMES.filter((each) => !served.includes(each) && template.includes(each)))
+          expect(template).toContain(`does not offer the tool ${name}.`);
       expect(content.agentCard).toContain('You are a distributed-systems engineer.');
     },
   );
@@ -46,10 +49,21 @@ test.each([
   expect(message.match(/--\w+/g)).toEqual(flags);
 });
 
-test('a request for a prompt that needs an unserved tool names the setting', () => {
-  const { prompts } = restrictToTools(WITHOUT_RUN, undefined);
-  expect(findPrompt(prompts, 'test_a_service').template).toMatch(/needs the tool test_service.*--run/);
-});
+test.each([
+  ['test_a_service', undefined, true],
+  ['test_a_service', ['verify'], true],
+  ['test_a_service', ['design'], false],
+  ['review_change', undefined, true],
+])(
+  'without --run, the prompt %s keeps its steps and names the setting; with --tools %j, listed is %s',
+  (name, tools, isListed) => {
+    const { prompts } = restrictToTools(WITHOUT_RUN, tools);
+    const prompt = findPrompt(prompts, name);
+    expect(prompt.template).toContain(findPrompt(PROMPTS, name).template.trimEnd());
+    expect(prompt.template).toMatch(/does not offer the tool test_service.*--run.*quorate test/);
+    expect(servedPrompts(prompts).includes(prompt)).toBe(isListed);
+  },
+);
 
 test('only whole rows, items and paragraphs are removed', () => {
   const agentCard =

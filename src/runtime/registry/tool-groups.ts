@@ -59,14 +59,20 @@ export function withoutPrograms<Tool extends ListedTool>(
 
 /** `registry` restricted to the selected tools, in registry order. Fails if a name is neither a tool nor a group. */
 export function selectTools(registry: ToolListing, selection: readonly string[]): ToolListing {
-  const all = [...registry.tools.map(({ name }) => name), ...(registry.unserved?.keys() ?? [])];
-  const chosen = new Set([ALWAYS_SERVED, ...selection.flatMap((name) => expandName(name, all))]);
   return withoutTools(
     registry,
-    all.flatMap((name) =>
-      chosen.has(name) ? [] : [[name, `The operator must add ${name} to --tools of quorate serve.`]],
-    ),
+    unselectedTools(registry, selection).map((name) => [
+      name,
+      `The operator must add ${name} to --tools of quorate serve.`,
+    ]),
   );
+}
+
+/** The names of the tools that `selection` leaves out. */
+export function unselectedTools(registry: ToolListing, selection: readonly string[]): string[] {
+  const all = [...registry.tools.map(({ name }) => name), ...(registry.unserved?.keys() ?? [])];
+  const chosen = new Set([ALWAYS_SERVED, ...selection.flatMap((name) => expandName(name, all))]);
+  return all.filter((name) => !chosen.has(name));
 }
 
 /** A tool that is left out for two reasons gets the advice for both. */
