@@ -176,6 +176,9 @@ function failOnMissingKey(): never {
     message: 'no API key is set',
     path: 'ANTHROPIC_API_KEY',
     expected: 'an Anthropic API key in the environment',
-    nextStep: 'Set the variable, or work without a model: quorate solve consensus --nodes 5 --failures 2',
+    nextStep:
+      'Set the variable. For a local model or a gateway with the Anthropic Messages API, also set ANTHROPIC_BASE_URL; if that server needs no key, any value works. ' +
+      'For any other model, quorate setup adds the tools to its MCP host, and quorate eval export writes the eval questions to a folder. ' +
+      'Without a model: quorate solve consensus --nodes 5 --failures 2',
   });
 }

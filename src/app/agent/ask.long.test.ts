@@ -192,7 +192,7 @@ describe('an interrupted conversation', () => {
     expect(second.requests).toHaveLength(1);
   });
 
-  test('keeps the thinking of its turn, unless a new question ends that turn', async () => {
+  test('keeps its thinking under the same prompt and tools, also after a new question', async () => {
     const thinking = { type: 'thinking', thinking: 'Hm.', signature: 'signed' } as const;
     const history = (await interrupted()).entries.map((entry) =>
       entry.kind === 'turn' ? { ...entry, turn: { ...entry.turn, blocks: [thinking, ...entry.turn.blocks] } } : entry,
@@ -200,7 +200,7 @@ describe('an interrupted conversation', () => {
     const resumed = await session([{}, {}, TRUE_DESIGN], { history });
     expect(JSON.stringify(resumed.requests[0]?.messages).match(/signed/g)).toHaveLength(2);
     const asked = await session([{}, {}, ANSWER], { history }, 'Just the quorum, please.');
-    expect(JSON.stringify(asked.requests[0]?.messages)).not.toContain('signed');
+    expect(JSON.stringify(asked.requests[0]?.messages)).toContain('signed');
   });
 
   test('continues with a new question and skips the interrupted call', async () => {

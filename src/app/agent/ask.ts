@@ -6,7 +6,7 @@
  * interrupted conversation can be resumed. Every exit is reported as an {@link Ending}; the loop never gives up
  * silently.
  */
-import { canonicalJson } from '../../kernel/canonical-json.ts';
+import { canonicalJson, fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
 import { attempt, type Failure, FailureError, fail, type Result } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
@@ -18,6 +18,7 @@ import {
   callsOf,
   type Entry,
   type ModelTurn,
+  proseOf,
   type StopReason,
   type TokenUsage,
   type ToolCall,
@@ -97,6 +98,8 @@ export interface AskResult {
   readonly ending: Ending;
   /** The accepted answer, which matches the requested schema. */
   readonly answer?: ToolResult;
+  /** Without an accepted answer: what the model replied in turns without a call. No tool has reviewed it. */
+  readonly prose?: string;
   /** Why there is no answer, if the reason is known. */
   readonly failure?: Failure;
   /** Why the model refused, according to the API. */
@@ -139,7 +142,7 @@ export async function ask(question: string | undefined, options: AskOptions): Pr
   const state = createState(options);
   if (question !== undefined) {
     abandonCalls(state);
-    add(state, { kind: 'question', text: question, ...(state.resumedEntries > 0 && { isResumed: true }) });
+    add(state, { kind: 'question', text: question });
   }
   let end: End | undefined;
   while (end === undefined) end = await step(state).catch((error: unknown) => endOf(state, error));
@@ -186,24 +189,28 @@ async function step(state: AgentState): Promise<End | undefined> {
   if (state.signal.aborted) return interruption(state.signal);
   if (last.kind === 'turn') return handleTurn(state, last.turn);
   const end = acceptedAnswer(last) === undefined ? reachedLimit(state) : { ending: 'answered' as const };
-  if (end === undefined) add(state, { kind: 'turn', turn: await requestTurn(state) });
+  if (end === undefined) add(state, await requestTurn(state));
   return end;
 }
 
-async function requestTurn(state: AgentState): Promise<ModelTurn> {
+async function requestTurn(state: AgentState): Promise<Entry> {
   const { backend, system, tools, form, entries, limits, signal, watch } = state;
   checkQuestions(entries, limits.contextTokens);
+  const offered = [...tools, finalAnswerTool(form)];
+  const specifications = offered.map(({ name, description, inputSchema }) => ({ name, description, inputSchema }));
+  const setup = fingerprint({ system, tools: specifications, contextTokens: limits.contextTokens });
   const request = {
     system,
-    tools: [...tools, finalAnswerTool(form)],
-    messages: messagesWithin(entries, limits.contextTokens),
+    tools: offered,
+    messages: messagesWithin(entries, limits.contextTokens, setup),
     turnsTaken: turnsOf(entries).length,
   };
-  return backend.respond(request, {
+  const turn = await backend.respond(request, {
     signal,
     onText: (text, kind) => watch({ kind, text }),
     onRemark: (text) => watch({ kind: 'remark', text }),
   });
+  return { kind: 'turn', turn, setup };
 }
 
 /** Questions are never truncated, so they must leave enough context for tool calls. */
@@ -336,6 +343,7 @@ function buildResult({ entries, backend }: AgentState, { ending, failure }: End)
     usage: totalUsage(turns),
     ...defined({
       answer: ending === 'answered' ? acceptedAnswer(entries.at(-1)) : undefined,
+      prose: ending === 'answered' ? undefined : proseOf(entries),
       failure,
       refusal: ending === 'refused' && Object.keys(refusal).length > 0 ? refusal : undefined,
       stopReason: last?.stopReason,

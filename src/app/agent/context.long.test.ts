@@ -13,7 +13,7 @@ const FOLLOW_UP: Entry = { kind: 'question', text: 'And for 7?' };
 const SCENARIOS = [{ scenario: '3 of 5 nodes down', behavior: 'Stops accepting writes.', recovery: 'Restart one.' }];
 
 /** A turn that thinks and calls a tool, whose result has `length` characters of detail. */
-function round(index: number, length: number, extraFields: object = {}): Entry[] {
+function round(index: number, length: number, extraFields: object = {}, setup = 'first'): Entry[] {
   const id = `call${index}`;
   const call = { id, name: 'analyze_quorum', input: { node_count: index } };
   const blocks = [
@@ -22,7 +22,7 @@ function round(index: number, length: number, extraFields: object = {}): Entry[]
   ];
   const value = { summary: `Summary ${index}.`, ...extraFields, details: 'quorum of nodes '.repeat(length / 16) };
   return [
-    { kind: 'turn', turn: { blocks, stopReason: 'tool_use', model: 'm', usage: USAGE } },
+    { kind: 'turn', turn: { blocks, stopReason: 'tool_use', model: 'm', usage: USAGE }, setup },
     { kind: 'results', calls: [{ ...call, outcome: { ok: true, value }, run: `${index}`.padStart(32, '0'), ms: 0 }] },
   ];
 }
@@ -32,8 +32,8 @@ function conversation(rounds: number, length: number): Entry[] {
   return [QUESTION, ...proposal, ...Array.from({ length: rounds }, (_, index) => round(index + 1, length)).flat()];
 }
 
-function send(entries: readonly Entry[], tokensMax = 2_000): Message[] {
-  return messagesWithin(entries, tokensMax);
+function send(entries: readonly Entry[], tokensMax = 2_000, setup = 'first'): Message[] {
+  return messagesWithin(entries, tokensMax, setup);
 }
 
 describe('the context', () => {
@@ -94,13 +94,17 @@ describe('the context', () => {
     expect(JSON.stringify(send([...conversation(2, 160), FOLLOW_UP])).match(/signature/g)).toHaveLength(3);
   });
 
-  test('omits the thinking before a resumed question, also when its turn is resumed again', () => {
-    const asked = [...conversation(1, 160), { ...FOLLOW_UP, isResumed: true } as const];
-    expect(JSON.stringify(send(asked))).not.toContain('signature');
-    const continued = send([...asked, ...round(2, 160)]);
-    expect(continued.slice(0, -2)).toEqual(send(asked));
-    expect(JSON.stringify(continued).match(/signature/g)).toHaveLength(1);
-  });
+  test.each(['first', 'second'])(
+    'omits thinking from before a change of the setup, also under the %s setup',
+    (setup) => {
+      const earlier = [...conversation(1, 160), ...round(2, 160, {}, 'other')];
+      const resumed = send(earlier, 2_000, setup);
+      expect(JSON.stringify(resumed)).not.toContain('signature');
+      const continued = send([...earlier, ...round(3, 160, {}, setup)], 2_000, setup);
+      expect(continued.slice(0, -2)).toEqual(resumed);
+      expect(JSON.stringify(continued).match(/signature/g)).toHaveLength(1);
+    },
+  );
 });
 
 test('does not underestimate the tokens in tool results', () => {

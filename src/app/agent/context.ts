@@ -10,8 +10,8 @@
  * which is every round since the last question. Compaction therefore waits for the next question while that turn has
  * thinking. It then drops all earlier thinking, and frees enough space to happen rarely.
  *
- * A question in a resumed conversation drops the earlier thinking too, because the prompt or the tools may have
- * changed. A turn that is resumed without a question keeps its thinking.
+ * A conversation may be resumed with another system prompt, other tools or another context limit. That invalidates all
+ * earlier thinking, even that of the current turn, so it is dropped too.
  */
 import { renderFailure } from '../../kernel/failure.ts';
 import type { ToolResult } from '../../runtime/registry/define-tool.ts';
@@ -44,14 +44,18 @@ interface Compaction {
   readonly thinkingFrom: number;
 }
 
-export function messagesWithin(entries: readonly Entry[], tokensMax: number): Message[] {
+/** `setup` identifies the system prompt, tools and context limit of the next request. */
+export function messagesWithin(entries: readonly Entry[], tokensMax: number, setup: string): Message[] {
+  let previousSetup: string | undefined;
   let compaction: Compaction = { levels: [], thinkingFrom: 0 };
   // Replay all earlier requests, so that content compacted by an earlier request stays compacted.
   for (const [index, entry] of [...entries, undefined].entries()) {
-    if (entry?.kind === 'question' && entry.isResumed === true)
-      compaction = { ...compaction, thinkingFrom: turnsOf(entries.slice(0, index)).length };
     if (entry !== undefined && entry.kind !== 'turn') continue;
-    compaction = compactIfNeeded(entries.slice(0, index), compaction, tokensMax);
+    const earlier = entries.slice(0, index);
+    const requestSetup = entry === undefined ? setup : entry.setup;
+    if (requestSetup !== previousSetup) compaction = { ...compaction, thinkingFrom: turnsOf(earlier).length };
+    previousSetup = requestSetup;
+    compaction = compactIfNeeded(earlier, compaction, tokensMax);
   }
   return render(entries, compaction, tokensMax);
 }

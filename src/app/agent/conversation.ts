@@ -69,9 +69,9 @@ export interface ToolCall {
 }
 
 export type Entry =
-  /** `isResumed` marks the first question of a later process. */
-  | { readonly kind: 'question'; readonly text: string; readonly isResumed?: true }
-  | { readonly kind: 'turn'; readonly turn: ModelTurn }
+  | { readonly kind: 'question'; readonly text: string }
+  /** `setup` is a hash of the system prompt, tools and context limit of the turn's request. Old transcripts lack it. */
+  | { readonly kind: 'turn'; readonly turn: ModelTurn; readonly setup?: string }
   | { readonly kind: 'results'; readonly calls: readonly ToolCall[] }
   /** A message to the model after a turn without a call. */
   | { readonly kind: 'remark'; readonly text: string };
@@ -88,4 +88,20 @@ export function turnsOf(entries: readonly Entry[]): ModelTurn[] {
 
 export function callsOf(entries: readonly Entry[]): ToolCall[] {
   return entries.flatMap((entry) => (entry.kind === 'results' ? entry.calls : []));
+}
+
+/** The distinct replies to the last question that call no tool. Text before a call or a refusal is no reply. */
+export function proseOf(entries: readonly Entry[]): string | undefined {
+  const replies = turnsOf(entries.slice(entries.findLastIndex(({ kind }) => kind === 'question')))
+    .filter(
+      (turn) => !['refusal', 'schema_enforcement_failed'].includes(turn.stopReason) && toolUsesOf(turn).length === 0,
+    )
+    .map(({ blocks }) =>
+      blocks
+        .map((block) => (block.type === 'text' ? block.text : ''))
+        .join('')
+        .trim(),
+    )
+    .filter((text) => text !== '');
+  return replies.length === 0 ? undefined : [...new Set(replies)].join('\n\n');
 }

@@ -1,4 +1,5 @@
 /** Computes the cost of a conversation: tokens as reported by the API, and dollars if the model's price is known. */
+import type { ModelBackend } from './backend.ts';
 import type { ModelTurn, TokenUsage } from './conversation.ts';
 import { BATCH_SHARE, type Price, priceOf } from './models.ts';
 
@@ -18,4 +19,10 @@ export function costUsd(turns: readonly ModelTurn[], assumed?: Price): number | 
     micros += (promptCost + usage.output * price.output) * (isBatched === true ? BATCH_SHARE : 1);
   }
   return micros / 1e6;
+}
+
+/** Whether the user has priced the model at 0. A known model keeps its list price. */
+export function isFree({ name, assumedPrice }: ModelBackend): boolean {
+  const price = priceOf(name) ?? assumedPrice;
+  return price?.input === 0 && price.output === 0;
 }

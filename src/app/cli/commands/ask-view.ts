@@ -65,13 +65,13 @@ function resultText({ name, outcome }: ToolCall): string {
 
 /** Why there is no answer; undefined if there is one. */
 export function describeEnding(result: AskResult, limits: Pick<AskLimits, 'turns'>): string | undefined {
-  const { ending, failure, refusal, stopReason } = result;
+  const { ending, failure, refusal, stopReason, prose } = result;
   const reasons: Readonly<Record<Ending, string | undefined>> = {
     answered: undefined,
     refused: `the model refused to answer${formatRefusal(refusal)}`,
     not_accepted:
       failure === undefined
-        ? `the model kept ending its turns without an answer (${stopReason})`
+        ? `the model kept ending its turns without ${prose === undefined ? 'an answer' : `calling ${FINAL_ANSWER}`} (${stopReason})`
         : 'the review rejected every answer, and the model has no attempts left',
     turn_limit: `the model did not finish within ${limits.turns} turns; raise --max-turns to allow more`,
     going_round: 'the model kept repeating the same call',
@@ -82,9 +82,11 @@ export function describeEnding(result: AskResult, limits: Pick<AskLimits, 'turns
   };
   const reason = reasons[ending];
   if (reason === undefined) return undefined;
-  return [`No answer: ${reason.replace(/\.$/, '')}.`, ...(failure === undefined ? [] : [renderFailure(failure)])].join(
-    '\n',
-  );
+  return [
+    ...(prose === undefined ? [] : ['The model replied in prose, which the tools have not reviewed.']),
+    `No ${prose === undefined ? '' : 'reviewed '}answer: ${reason.replace(/\.$/, '')}.`,
+    ...(failure === undefined ? [] : [renderFailure(failure)]),
+  ].join('\n');
 }
 
 /** One line: the model, its turns and calls, and the cost. */

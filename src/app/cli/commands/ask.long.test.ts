@@ -2,12 +2,12 @@
  * Tests the whole command against a local Messages API server: requests, tool calls, output, the transcript and
  * resuming.
  */
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LLMock } from '@copilotkit/aimock';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { errorReply, startMessagesApi, streamed } from '../../agent/testdata/messages-api.ts';
+import { calling, errorReply, saying, startMessagesApi, streamed } from '../../agent/testdata/messages-api.ts';
 import { runQuorate } from './testdata/run-quorate.ts';
 
 const api = new LLMock({ port: 0, strict: true });
@@ -102,6 +102,50 @@ describe('quorate ask', () => {
     );
   });
 
+  test.each<[string, string[], boolean, ((transcript: string) => string)?]>([
+    ['nothing has changed', [], true],
+    ['only a question is added', ['And 7?'], true],
+    ['the prompt and the tools have changed', ['--run', folder], false],
+    ['the context limit has changed', ['--context-tokens', '9000'], false],
+    ['the transcript is from an older release', [], false, (text) => text.replaceAll(/,"setup":"\w+"/g, '')],
+  ])('resumes when %s (%j); sends the thinking: %s', async (name, args, sendsThinking, edit = (text) => text) => {
+    const thinking = { type: 'thinking', thinking: 'Count.', signature: 'signed' } as const;
+    const { url, bodies } = await startMessagesApi(
+      calling('analyze_quorum', { node_count: 5 }, thinking),
+      calling('final_answer', { answer: 'Two.' }),
+    );
+    const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: url };
+    const path = join(folder, `${name}.jsonl`);
+    await runQuorate(['ask', 'How many?', '--max-turns', '1', '--transcript', path], '', 80, { environment });
+    writeFileSync(path, edit(readFileSync(path, 'utf8')));
+    expect(await runQuorate(['ask', '--resume', path, ...args], '', 80, { environment })).toMatchObject({
+      out: 'Two.\n',
+    });
+    const sent = JSON.stringify(bodies[1]?.messages);
+    expect([sent.includes('signed'), sent.includes('call_analyze_quorum')]).toEqual([sendsThinking, true]);
+  });
+
+  test('prints the replies of a model that answers only in prose, and says that they were not reviewed', async () => {
+    const { url } = await startMessagesApi(saying('Two \u001b[2Jfailures.'), saying('As I said.'));
+    const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: url };
+    const path = join(folder, 'prose.jsonl');
+    const { exitCode, out, err } = await runQuorate(['ask', 'How many?', '--transcript', path], '', 80, {
+      environment,
+    });
+    expect({ exitCode, out }).toEqual({ exitCode: 3, out: 'Two \ufffd[2Jfailures.\n\nAs I said.\n' });
+    expect(err).toMatch(/^The model replied in prose.*not reviewed/m);
+    expect(err).not.toContain('No answer');
+    const next = await runQuorate(['ask', '--resume', path, 'And 7?', '--json'], '', 80, { environment });
+    expect(JSON.parse(next.out)).toMatchObject({ ending: 'not_accepted', prose: 'As I said.' });
+  });
+
+  test('prints only the accepted answer if it follows prose', async () => {
+    const { url } = await startMessagesApi(saying('Maybe three.'), calling('final_answer', { answer: 'Two.' }));
+    const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: url };
+    const { out } = await runQuorate(['ask', 'How many?', '--json'], '', 80, { environment });
+    expect([out.includes('Two.'), out.includes('Maybe')]).toEqual([true, false]);
+  });
+
   test('gives the model brief results by default', async () => {
     const first: Calls = [['analyze_quorum', { node_count: 5 }]];
     const concise: Calls = [['analyze_quorum', { node_count: 5, response_format: 'concise' }]];
@@ -163,6 +207,11 @@ describe('quorate ask', () => {
     );
     expect(exitCode).toBe(2);
   });
+});
+
+test('names the alternatives to an API key', async () => {
+  const { err } = await runQuorate(['ask', 'Why?']);
+  expect(err).toMatch(/agent\/no_key.*ANTHROPIC_BASE_URL.*quorate setup.*quorate eval export.*quorate solve/s);
 });
 
 test.each<[string, string[], string]>([

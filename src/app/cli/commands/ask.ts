@@ -52,8 +52,8 @@ export function addAskCommand(program: Command, cli: CommandContext): void {
     summary: 'ask a model that can call these tools',
     description:
       'Asks a model that can call the tools. If the model proposes a design, the tools review it before you see the answer. ' +
-      'Requires ANTHROPIC_API_KEY; `quorate solve` works without a model.\n\n' +
-      'Exit codes: 0 answered, 2 bad input, or the API rejected the request or stayed unavailable, 3 the model gave no answer; ' +
+      'Requires ANTHROPIC_API_KEY, and ANTHROPIC_BASE_URL for another server with the Messages API; `quorate solve` works without a model.\n\n' +
+      'Exit codes: 0 answered, 2 bad input, or the API rejected the request or stayed unavailable, 3 the model gave no answer, or only unreviewed prose; ' +
       '--resume continues from the transcript.',
     examples: [
       ['quorate ask "Do 4 Raft nodes survive 2 failures?"', 'ask a question'],
@@ -185,11 +185,12 @@ function transcriptWriter(path: string): TranscriptWriter {
 }
 
 function writeAnswer({ terminal }: CliContext, outcome: AskResult, { name }: ModelBackend, json: boolean): void {
+  const text = outcome.answer === undefined ? outcome.prose : String(outcome.answer.answer);
   if (json) {
     terminal.out.write(`${JSON.stringify({ backend: name, ...outcome })}\n`);
-  } else if (outcome.answer !== undefined) {
+  } else if (text !== undefined) {
     const label = name.startsWith(SCRIPTED) ? `[${name}; no model was called]\n\n` : '';
-    terminal.out.write(`${label}${withoutControls(String(outcome.answer.answer)).trimEnd()}\n`);
+    terminal.out.write(`${label}${withoutControls(text).trimEnd()}\n`);
   }
 }
 
