@@ -22,6 +22,8 @@ const fieldGradeSchema = z.object({
 const resultSchema = z.object({
   key: z.string(),
   arm: z.string(),
+  /** The id of the model, if quorate called one. Older files lack it. */
+  model: z.string().optional(),
   case: z.string(),
   topic: z.string(),
   /** The family of a generated question, or else the topic. */
@@ -52,6 +54,11 @@ const resultSchema = z.object({
 });
 
 export type EvalResult = z.output<typeof resultSchema>;
+
+/** The name that tells the models of one arm apart, such as `model+tools@claude-haiku-5-5`. */
+export function armWithModel({ arm, model }: Pick<EvalResult, 'arm' | 'model'>): string {
+  return model === undefined || arm.endsWith(`@${model}`) ? arm : `${arm}@${model}`;
+}
 
 export interface ResultStore {
   /**

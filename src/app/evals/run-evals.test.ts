@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -67,7 +68,7 @@ test('with a limit of zero nothing is sent, and the skipped questions are report
   const arm = armOf('model', CORRECT);
   expect(await run({ arms: [arm], spendUsdMax: 0 })).toEqual({
     results: [],
-    skipped: ['spent', 'spent', 'spent'],
+    skipped: ['no_budget', 'no_budget', 'no_budget'],
     spentUsd: 0,
   });
   expect(arm.asked).toEqual([]);
@@ -80,6 +81,51 @@ test('spending stays below the limit, even with several questions at a time', as
     expect(outcome.results).toHaveLength(4);
     expect(outcome.skipped).toHaveLength(5);
   }
+});
+
+test('the cost of a cheap model does not admit many questions to an expensive one', async () => {
+  const cheap = {
+    ...armOf('model', { one: { costUsd: 0.01 }, two: { costUsd: 0.01 }, three: { costUsd: 0.01 } }),
+    model: 'cheap',
+  };
+  const slow = armOf('model', CORRECT);
+  const events = new EventEmitter();
+  const whenCheapAnswered = once(events, 'result');
+  const answer: Arm['answer'] = (...args) => whenCheapAnswered.then(() => slow.answer(...args));
+  const arms = [cheap, { ...slow, identity: 'expensive', model: 'expensive', answer }];
+  const outcome = await run({
+    arms,
+    spendUsdMax: 1.5,
+    concurrency: 6,
+    watch: () => void setImmediate(() => events.emit('result')),
+  });
+  expect(slow.asked).toEqual(['one']);
+  expect(outcome.spentUsd).toBeLessThanOrEqual(1.5);
+});
+
+test('a free model needs no budget and answers concurrently, until an answer has a cost', async () => {
+  let started = 0;
+  const events = new EventEmitter();
+  const allStarted = once(events, 'started');
+  const answer: Arm['answer'] = async () => {
+    started += 1;
+    if (started === CASES.length) events.emit('started');
+    await allStarted;
+    return { steps: [], costUsd: 0 };
+  };
+  const free = { ...armOf('model', CORRECT), model: 'local', isFree: true };
+  expect((await run({ arms: [{ ...free, answer }], spendUsdMax: 0, concurrency: 3 })).results).toHaveLength(3);
+  expect((await run({ arms: [free], spendUsdMax: 0 })).skipped).toEqual(['no_budget', 'no_budget']);
+});
+
+test('a paid judge of a free model needs a budget', async () => {
+  const cases = CASES.map((each): EvalCase => ({ ...each, grading: { n: 'prose' } }));
+  const arms = [
+    { ...armOf('model', { one: { costUsd: 0 }, two: { costUsd: 0 }, three: { costUsd: 0 } }), isFree: true },
+  ];
+  const judge: Judge = { name: 'judge', review: async (_, __, fields) => ({ fields, costUsd: 0 }) };
+  expect((await run({ arms, cases, judge, spendUsdMax: 0 })).skipped).toHaveLength(3);
+  expect((await run({ arms, cases, judge: { ...judge, isFree: true }, spendUsdMax: 0 })).skipped).toEqual([]);
 });
 
 test('an arm with an unknown price is asked once', async () => {

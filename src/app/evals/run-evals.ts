@@ -16,8 +16,8 @@ import { familyOf } from './effort.ts';
 import { type FieldGrade, gradeAnswer } from './grading/grade-answer.ts';
 import { numbersWithoutSource, trajectoryDeviations } from './grading/grade-trajectory.ts';
 import { type Judge, proseFields } from './grading/judge.ts';
-import type { EvalResult, ResultStore } from './result-store.ts';
-import { createSpendLimiter, type SpendLimiter } from './spend-limiter.ts';
+import { armWithModel, type EvalResult, type ResultStore } from './result-store.ts';
+import { createSpendLimiter, type SpendLimiter, type SpendRefusal } from './spend-limiter.ts';
 
 export interface EvalRun {
   readonly cases: readonly EvalCase[];
@@ -27,7 +27,7 @@ export interface EvalRun {
   readonly directory: string;
   readonly repeats: number;
   readonly concurrency: number;
-  /** Spending limit for all paid arms together; at 0 nothing is sent. */
+  /** Spending limit for all paid arms together; at 0 only free models are asked. */
   readonly spendUsdMax: number;
   readonly signal: AbortSignal;
   readonly nowMs: () => number;
@@ -39,9 +39,10 @@ export interface EvalRun {
 }
 
 /** The reason why a question was skipped. */
-export type SkipReason = 'spent' | 'price_unknown' | 'interrupted' | 'arm_failed';
+export type SkipReason = SpendRefusal | 'interrupted' | 'arm_failed';
 
 export interface EvalOutcome {
+  /** If the run has several models, `arm` includes the model, so that every report tells them apart. */
   readonly results: readonly EvalResult[];
   /** One entry per skipped question. */
   readonly skipped: readonly SkipReason[];
@@ -72,6 +73,7 @@ export async function runEvals(run: EvalRun): Promise<EvalOutcome> {
   const skipped: SkipReason[] = [];
   const limiter = createSpendLimiter(run.spendUsdMax);
   const consecutiveErrors = new Map<Arm, number>();
+  const hasSeveralModels = new Set(run.arms.flatMap(({ model }) => model ?? [])).size > 1;
   let next = 0;
   let done = 0;
   const ask = async (question: Question): Promise<EvalResult | SkipReason> => {
@@ -89,19 +91,29 @@ export async function runEvals(run: EvalRun): Promise<EvalOutcome> {
   const worker = async (): Promise<void> => {
     for (let index = next++; index < questions.length; index = next++) {
       const question = questions[index] as Question;
-      const stored = store.find(question.key);
+      const stored = findStored(store, question);
       const result = stored === undefined ? await ask(question) : await regrade(stored, limiter, question, run);
       if (typeof result === 'string') {
         skipped.push(result);
         continue;
       }
-      results[index] = result;
+      const reported = hasSeveralModels ? { ...result, arm: armWithModel(result) } : result;
+      results[index] = reported;
       done += 1;
-      watch?.(result, done, questions.length);
+      watch?.(reported, done, questions.length);
     }
   };
   await Promise.all(Array.from({ length: concurrency }, worker));
   return { results: results.filter((result) => result !== undefined), skipped, spentUsd: limiter.spentUsd() };
+}
+
+/** Adds the model to a result of an older release, which stored it only in the key. */
+function findStored(store: ResultStore, { key, arm: { model } }: Question): EvalResult | undefined {
+  const stored = store.find(key);
+  if (stored === undefined || stored.model === model) return stored;
+  const result = { ...stored, model };
+  store.add(result);
+  return result;
 }
 
 /**
@@ -119,9 +131,10 @@ async function regrade(
   if (stored.answer === undefined || (stored.outcome !== 'error' && !lacksJudge)) return stored;
   const fields = await gradeAnswer(stored.answer as Answer, evalCase, run.simulator);
   let result: EvalResult = { ...stored, fields, outcome: outcomeOf(fields, stored.trajectory_faults, evalCase) };
-  if (judge !== undefined && (await limiter.reserve()) === 'open') {
+  const settle = judge === undefined ? undefined : await limiter.reserve(judge.name, judge.isFree === true);
+  if (typeof settle === 'function') {
     const judged = await withJudgment(result, question, run);
-    limiter.settle(judged.costUsd);
+    settle(judged.costUsd);
     result = judged.result;
   }
   if (result.outcome !== stored.outcome) run.store.add(result);
@@ -162,11 +175,16 @@ async function askWithinLimit(
   question: Question,
   run: EvalRun,
 ): Promise<EvalResult | SkipReason> {
-  if (!question.arm.isPaid) return askAndGrade(question, run);
-  const state = await limiter.reserve();
-  if (state !== 'open') return state;
+  const { arm, judge } = question;
+  if (!arm.isPaid) return askAndGrade(question, run);
+  // A free model may have a paid judge, whose cost must not count as the model's.
+  const isOnlyJudgePaid = arm.isFree === true && judge !== undefined && judge.isFree !== true;
+  const settle = await (isOnlyJudgePaid
+    ? limiter.reserve(judge.name, false)
+    : limiter.reserve(arm.model ?? '', arm.isFree === true));
+  if (typeof settle === 'string') return settle;
   const { result, costUsd } = await withJudgment(await askAndGrade(question, run), question, run);
-  limiter.settle(result.cost_usd === undefined || costUsd === undefined ? undefined : result.cost_usd + costUsd);
+  settle(result.cost_usd === undefined || costUsd === undefined ? undefined : result.cost_usd + costUsd);
   return result;
 }
 
@@ -201,6 +219,7 @@ async function askAndGrade({ arm, evalCase, repeat, key }: Question, run: EvalRu
     const question = {
       key,
       arm: arm.name,
+      ...defined({ model: arm.model }),
       case: evalCase.id,
       topic: evalCase.topic,
       family,

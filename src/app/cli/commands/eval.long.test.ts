@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LLMock } from '@copilotkit/aimock';
 import { afterAll, expect, test } from 'vitest';
-import { errorReply, startMessagesApi } from '../../agent/testdata/messages-api.ts';
+import { calling, errorReply, type MessagesApi, saying, startMessagesApi } from '../../agent/testdata/messages-api.ts';
 import { runQuorate } from './testdata/run-quorate.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-eval-command-'));
@@ -23,6 +23,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const evaluate = (...args: readonly string[]) => runQuorate(['eval', ...args], '', 100);
 
 const CASES = ['--cases', fileURLToPath(new URL('../../../../evals/cases', import.meta.url))];
+
+const CORRECT = calling('final_answer', { quorum: 2, tolerated: 0, availability: 0.9801 });
+
+/** Asks the arm `model` one question. */
+function askModel({ url }: MessagesApi, ...args: readonly string[]) {
+  const environment = { ANTHROPIC_API_KEY: 'dummy', ANTHROPIC_BASE_URL: url };
+  return runQuorate(['eval', 'quorum-two-nodes', ...CASES, '-a', 'model', ...args], '', 200, { environment });
+}
 
 test('uses the offline arm by default, and results can be stored and compared', async () => {
   const results = join(folder, 'results.jsonl');
@@ -43,10 +51,11 @@ test('uses the offline arm by default, and results can be stored and compared', 
 
 test('skips model questions without a budget, and fails without a key', async () => {
   const args = ['eval', 'quorum-two-nodes', '--arm', 'model+tools', ...CASES];
-  const environment = { ANTHROPIC_API_KEY: 'none', ANTHROPIC_BASE_URL: 'http://127.0.0.1:9' };
+  const api = await startMessagesApi(CORRECT);
+  const environment = { ANTHROPIC_API_KEY: 'none', ANTHROPIC_BASE_URL: api.url };
   const { exitCode, out } = await runQuorate(args, '', 100, { environment });
-  expect(exitCode).toBe(3);
-  expect(out).toBe('1 question was skipped: the --spend-usd budget is exhausted.\n');
+  expect([exitCode, api.requests()]).toEqual([3, 0]);
+  expect(out).toMatch(/^1 question was skipped: --spend-usd is 0, which is its default\./);
   expect((await runQuorate(args)).err).toContain('ANTHROPIC_API_KEY');
 });
 
@@ -88,6 +97,46 @@ test('with a spending limit, rejects a model with an unknown price before sendin
   expect(err).toMatch(/price of this model is unknown.*--price-usd.*"new-model".*--price-usd 10\/50/s);
   await runQuorate([...args, '--price-usd', '10/50'], '', 100, { environment });
   expect(api.requests()).toBe(1);
+});
+
+test('runs each model once, reuses the results of a single model, and compares the models', async () => {
+  const api = await startMessagesApi(
+    CORRECT,
+    calling('final_answer', { quorum: 1, tolerated: 0, availability: 0.9801 }),
+  );
+  const results = join(folder, 'models.jsonl');
+  const options = ['--spend-usd', '1', '--results', results];
+  expect((await askModel(api, '-m', 'sonnet', ...options)).out).toMatch(/^model +1 +1 /m);
+  // Older releases did not store the model.
+  writeFileSync(results, readFileSync(results, 'utf8').replace('"model":"claude-sonnet-5-6",', ''));
+  const models = ['-m', 'sonnet', '-m', 'org/local', '-m', 'claude-sonnet-5-6', '--price-usd', '0/0'];
+  const { out, err, exitCode } = await askModel(api, '-a', 'offline', ...models, ...options);
+  expect(api.bodies.map(({ model }) => model)).toEqual(['claude-sonnet-5-6', 'org/local']);
+  expect(out).toMatch(/^model@claude-sonnet-5-6 +1 +1 .*\nmodel@org\/local +0 +1 .*\noffline +1 +1 /m);
+  expect([err, exitCode]).toEqual(['', 1]);
+
+  const compared = await evaluate('compare', `${results}#model@sonnet`, `${results}#model@org/local`);
+  expect([compared.out, compared.err]).toEqual([expect.stringMatching(/both: 1 correctly in.*,\s0\sin/s), '']);
+  const mixed = await evaluate('compare', `${results}#model`, `${results}#offline`);
+  expect([mixed.err, mixed.exitCode]).toEqual([expect.stringMatching(/several models.*#model@org\/local/), 0]);
+});
+
+test('a model that is priced at 0 needs no budget, but a known model keeps its price', async () => {
+  const api = await startMessagesApi(CORRECT);
+  expect(await askModel(api, '-m', 'local', '--price-usd', '0/0')).toMatchObject({ exitCode: 0, err: '' });
+  const known = await askModel(api, '-m', 'haiku', '--price-usd', '0/0');
+  expect([known.exitCode, known.err]).toEqual([3, expect.stringContaining('does not replace the price')]);
+  expect(api.bodies.map(({ model }) => model)).toEqual(['local']);
+});
+
+test('quotes a model that answers in prose', async () => {
+  const { out, exitCode } = await askModel(await startMessagesApi(saying('Both nodes.')), '--spend-usd', '1');
+  expect([out, exitCode]).toEqual([expect.stringMatching(/replied in prose: .*Both nodes\./), 1]);
+});
+
+test('warns that the offline arm does not use a model', async () => {
+  const { err, exitCode } = await evaluate('quorum-two-nodes', ...CASES, '-m', 'haiku');
+  expect([err, exitCode]).toEqual([expect.stringMatching(/--model has no effect.*--arm model/), 0]);
 });
 
 test('a question can be generated in any size, with its files', async () => {

@@ -11,9 +11,10 @@ import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
+import { modelId, priceOf } from '../../agent/models.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import type { Arm } from '../../evals/arms/arm.ts';
-import { ARM_NAMES, type ArmServices, createArm, MODEL_ALONE, OFFLINE } from '../../evals/arms/catalog.ts';
+import { ARM_NAMES, type ArmServices, createArms, MODEL_ALONE, OFFLINE } from '../../evals/arms/catalog.ts';
 import { limitConcurrency } from '../../evals/arms/limit-concurrency.ts';
 import { readCases } from '../../evals/cases/read-cases.ts';
 import { createJudge, type Judge } from '../../evals/grading/judge.ts';
@@ -49,8 +50,9 @@ const QUESTION_MS_MAX = 15 * 60 * 1000;
 /** A batch expires after a day, and each rejected answer needs another batch. */
 const BATCHED_QUESTION_MS_MAX = 3 * 24 * 60 * 60 * 1000;
 
-interface EvalFlags extends ModelFlags {
+interface EvalFlags extends Omit<ModelFlags, 'model'> {
   readonly arm: readonly string[];
+  readonly model: readonly string[];
   readonly cases: string;
   readonly large?: true;
   readonly repeats: string;
@@ -90,6 +92,7 @@ function addRunCommand(command: Command, cli: CommandContext): void {
       ['quorate eval', 'all questions, answered by the tools alone'],
       ['quorate eval quorum --html report.html', 'one topic, with a report'],
       ['quorate eval headline -a model+code -a model+tools --spend-usd 20 --results all.jsonl', 'do the tools help?'],
+      ['quorate eval quorum -a model -m sonnet -m haiku --spend-usd 1', 'compare two models'],
       ['quorate eval run --large --results large.jsonl', 'include slow questions; run it again to resume'],
     ],
   })
@@ -100,14 +103,17 @@ function addRunCommand(command: Command, cli: CommandContext): void {
       repeatable,
       [],
     )
-    .option('-m, --model <name>', `for arms with a model: ${MODEL_HELP}`)
+    .option('-m, --model <name>', `for arms with a model: ${MODEL_HELP}; repeatable`, repeatable, [])
     .option('--effort <level>', EFFORT_HELP)
     .option('--cases <folder>', 'folder of YAML case files', CASES)
     .option('--large', 'include slow questions, and use the large size for generated questions')
     .option('--repeats <count>', 'repetitions of each question for arms with a model', '1')
     .option('--concurrency <count>', 'number of concurrent questions', '1')
-    .option('--spend-usd <amount>', 'spending limit for all models together; 0 sends nothing', '0')
-    .option('--price-usd <in/out>', 'dollars per million tokens, for models with an unknown price, e.g. 10/50')
+    .option('--spend-usd <amount>', 'spending limit for all models together; at 0, only free models are asked', '0')
+    .option(
+      '--price-usd <in/out>',
+      'dollars per million tokens, for models with an unknown price, e.g. 10/50; 0/0 for a free local model',
+    )
     .option('--batch', `use the batch API for the arm ${MODEL_ALONE}: half the price, but takes up to a day`)
     .option('--judge <model>', 'use this model to grade prose answers, which are otherwise ungraded')
     .option('--results <file>', 'store the results in this file, and skip questions that it already contains')
@@ -131,7 +137,9 @@ async function run(cli: CliContext, names: readonly string[], flags: EvalFlags):
   const isLarge = flags.large === true;
   let outcome: EvalOutcome;
   try {
-    const arms = await createArms(services, flags);
+    const arms = await createSelectedArms(services, flags);
+    const judge = flags.judge === undefined ? undefined : await createNamedJudge(flags.judge, services);
+    for (const warning of unusedModelOptions(flags, arms, judge)) services.onRemark(warning);
     outcome = await runEvals({
       cases,
       arms,
@@ -139,11 +147,11 @@ async function run(cli: CliContext, names: readonly string[], flags: EvalFlags):
       ...limits,
       nowMs: terminal.nowMs,
       // A batch has room for all questions; the spending limit still applies.
-      concurrency: flags.batch === true ? cases.length * limits.repeats : limits.concurrency,
+      concurrency: flags.batch === true ? cases.length * limits.repeats * arms.length : limits.concurrency,
       // Large calls block this thread, so it could not handle an interrupt. Without a listener, Ctrl-C terminates the
       // process.
       signal: isLarge && !arms.some(({ isPaid }) => isPaid) ? new AbortController().signal : cli.interruption(),
-      judge: flags.judge === undefined ? undefined : await createNamedJudge(flags.judge, services),
+      judge,
       simulator: services.offlineExecutor,
       store: openResultStore(flags.results),
       watch: ({ arm, case: id }, done, total) => bar.report?.(done, total, `${arm}: ${id}`),
@@ -166,6 +174,7 @@ async function run(cli: CliContext, names: readonly string[], flags: EvalFlags):
 }
 
 interface EvalServices extends ArmServices {
+  readonly createBackends: () => Promise<ModelBackend[]>;
   readonly createJudgeBackend: (model: string) => Promise<ModelBackend>;
   readonly close: () => Promise<void>;
 }
@@ -194,6 +203,10 @@ function createServices(
   // Programs start slowly on a busy machine, so those tools also get the long time limit.
   const startsPrograms = (name: string): boolean =>
     registry.tools.some((tool) => tool.name === name && tool.startsPrograms === true);
+  const { effort, priceUsd } = flags;
+  const models = flags.model.length === 0 ? [undefined] : [...new Set(flags.model.map(modelId))];
+  // The models can share a ledger, because the id of a request depends on its model.
+  const ledger = isBatched ? `${flags.results}.batches` : undefined;
   const createPricedBackend = async (model: ModelFlags, batchLedger?: string): Promise<ModelBackend> => {
     const backend = await createModelBackend(terminal, model, batchLedger);
     if (Number(flags.spendUsd) > 0) requirePrice(backend);
@@ -210,17 +223,39 @@ function createServices(
       call: (tool, ...rest) => (isLarge || startsPrograms(tool) ? longRunning : executor).call(tool, ...rest),
       close: () => longRunning.close(),
     },
-    createBackend: () => createPricedBackend(flags, isBatched ? `${flags.results}.batches` : undefined),
-    createJudgeBackend: (model) => createPricedBackend({ ...defined({ priceUsd: flags.priceUsd }), model }),
+    createBackends: () =>
+      Promise.all(models.map((model) => createPricedBackend(defined({ effort, priceUsd, model }), ledger))),
+    createJudgeBackend: (model) => createPricedBackend(defined({ priceUsd, model })),
     timeLimitMs: isBatched ? BATCHED_QUESTION_MS_MAX : QUESTION_MS_MAX,
     close: async () => void (await Promise.all([pool.close(), longRunning.close()])),
   };
 }
 
-async function createArms(services: EvalServices, { arm, batch, results }: EvalFlags): Promise<Arm[]> {
+async function createSelectedArms(services: EvalServices, { arm, batch, results }: EvalFlags): Promise<Arm[]> {
   const names = arm.length === 0 ? [OFFLINE] : [...new Set(arm)];
   if (batch === true && (results === undefined || names.some((name) => name !== MODEL_ALONE))) failOnBatch();
-  return Promise.all(names.map((name) => createArm(name, services)));
+  return (await Promise.all(names.map((name) => createArms(name, services, services.createBackends)))).flat();
+}
+
+function unusedModelOptions(flags: EvalFlags, arms: readonly Arm[], judge: Judge | undefined): string[] {
+  const models = arms.flatMap(({ model }) => model ?? []);
+  if (models.length === 0) {
+    const options = defined({
+      '--model': flags.model[0],
+      '--effort': flags.effort,
+      '--judge': flags.judge,
+      '--price-usd': flags.priceUsd,
+    });
+    return Object.keys(options).map(
+      (flag) => `Warning: ${flag} has no effect without an arm that has a model, such as --arm ${MODEL_ALONE}.`,
+    );
+  }
+  const areAllPriced = [...models, ...(judge === undefined ? [] : [judge.name])].every(
+    (model) => priceOf(model) !== undefined,
+  );
+  return flags.priceUsd !== undefined && areAllPriced
+    ? ['Warning: --price-usd does not replace the price of a known model.']
+    : [];
 }
 
 function failOnBatch(): never {
@@ -246,6 +281,6 @@ function parseUsd(text: string): number {
     path: '--spend-usd',
     received: JSON.stringify(text),
     expected: 'dollars, 0 or more',
-    nextStep: 'For example: --spend-usd 5, or 0 to send nothing.',
+    nextStep: 'For example: --spend-usd 5, or 0 to ask only free models.',
   });
 }

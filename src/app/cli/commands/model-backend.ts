@@ -53,14 +53,15 @@ export function requirePrice({ name, assumedPrice }: ModelBackend): void {
     path: '--price-usd',
     received: JSON.stringify(name.slice(0, 80)),
     expected: `a model whose price was known on ${PRICES_AS_OF}, or a price for it`,
-    nextStep: 'Specify dollars per million input and output tokens, rounded up, e.g. --price-usd 10/50.',
+    nextStep:
+      'Specify dollars per million input and output tokens, rounded up, e.g. --price-usd 10/50, or 0/0 for a free local model.',
   });
 }
 
 /** An upper bound: cache reads never cost more than input, and cache writes at most twice as much. */
 function parseUpperBoundPrice(text: string): Price {
   const [, input, output] = /^(\d+(?:\.\d+)?)\/(\d+(?:\.\d+)?)$/.exec(text.trim()) ?? [];
-  if (Number(input) > 0 && Number(output) > 0) {
+  if (input !== undefined && output !== undefined) {
     return { input: Number(input), output: Number(output), cacheWrite: 2 * Number(input), cacheRead: Number(input) };
   }
   return fail('input/invalid', {
@@ -68,7 +69,7 @@ function parseUpperBoundPrice(text: string): Price {
     path: '--price-usd',
     received: JSON.stringify(text.slice(0, 80)),
     expected: 'dollars per million tokens, input/output',
-    nextStep: 'For example: --price-usd 10/50',
+    nextStep: 'For example: --price-usd 10/50, or 0/0 for a free local model',
   });
 }
 

@@ -127,6 +127,8 @@ function repeatsOf({ arm, repeats, passAtK, passHatK }: ArmSummary): string[] {
 }
 
 const REASONS: Readonly<Record<SkipReason, string>> = {
+  no_budget:
+    '--spend-usd is 0, which is its default. Set a spending limit, e.g. --spend-usd 5, or --price-usd 0/0 for a free local model',
   spent: 'the --spend-usd budget is exhausted',
   price_unknown: 'the price of the model is unknown, so --spend-usd cannot be enforced',
   interrupted: 'interrupted',

@@ -7,7 +7,7 @@ import { createMemoryRunStore } from '../../../runtime/store/memory-run-store.ts
 import { createInProcessExecutor } from '../../../runtime/threads/in-process-executor.ts';
 import type { ModelBackend, ModelRequest } from '../../agent/backend.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
-import { ARM_NAMES, createArm } from './catalog.ts';
+import { ARM_NAMES, createArms } from './catalog.ts';
 import { createCodeTool } from './code-tool.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-arm-'));
@@ -44,10 +44,10 @@ function modelThatCalls(...calls: readonly (readonly [name: string, input: unkno
   return { requests, backend };
 }
 
-function services(backend: ModelBackend) {
+async function createArm(name: string, backend: ModelBackend) {
   const runs = createMemoryRunStore();
   const executor = createInProcessExecutor({ registry, runs, nowMs: () => 0 });
-  return {
+  const services = {
     registry,
     runs,
     executor,
@@ -56,15 +56,16 @@ function services(backend: ModelBackend) {
     persona: 'You are quorate.',
     timeLimitMs: 60_000,
     onRemark: () => {},
-    createBackend: async () => backend,
   };
+  const [arm] = await createArms(name, services, async () => [backend]);
+  return arm!;
 }
 
 const context = { directory, signal: new AbortController().signal };
 
 test('a model without tools gets the text of the files, and only names and types from the answer key', async () => {
   const { requests, backend } = modelThatCalls(['final_answer', { sum: 42 }]);
-  const arm = await createArm('model', services(backend));
+  const arm = await createArm('model', backend);
   expect(await arm.answer(CASE, context)).toMatchObject({
     answer: { sum: 42 },
     tokens: { input: 10, output: 5 },
@@ -80,7 +81,7 @@ test('a model with code computes from the files', async () => {
   const code =
     "import { readFileSync } from 'node:fs'; console.log(readFileSync('numbers.txt', 'utf8').split('\\n').reduce((a, b) => a + Number(b), 0))";
   const { requests, backend } = modelThatCalls(['run_code', { code }], ['final_answer', { sum: 42 }]);
-  const arm = await createArm('model+code', services(backend));
+  const arm = await createArm('model+code', backend);
   const { steps } = await arm.answer(CASE, context);
   expect(steps).toMatchObject([{ tool: 'run_code', output: { output: '42\n', exit_code: 0 } }]);
   expect(JSON.stringify(requests[0]?.messages)).not.toContain(String.raw`2\n39`);
@@ -110,7 +111,7 @@ test('a refusal is recorded with its reason', async () => {
     name: 'test',
     respond: async () => ({ blocks: [], model: 'test', usage, ...refusal }),
   };
-  const arm = await createArm('model', services(backend));
+  const arm = await createArm('model', backend);
   expect(await arm.answer(CASE, context)).toMatchObject({
     failure: 'refused (cyber): This could help an attack.',
     isInfrastructure: false,
@@ -121,7 +122,7 @@ test('only the persona arm uses the persona prompt, and each arm gets its own to
   const armConfigs = await Promise.all(
     ARM_NAMES.slice(1).map(async (name) => {
       const { requests, backend } = modelThatCalls(['final_answer', { sum: 1 }]);
-      await (await createArm(name, services(backend))).answer(CASE, context);
+      await (await createArm(name, backend)).answer(CASE, context);
       return [name, requests[0]?.system === 'You are quorate.', requests[0]?.tools.length];
     }),
   );
@@ -135,7 +136,7 @@ test('only the persona arm uses the persona prompt, and each arm gets its own to
 
 test('if the files exceed the prompt, a model without tools fails, and nothing is sent', async () => {
   const { requests, backend } = modelThatCalls(['final_answer', { sum: 42 }]);
-  const arm = await createArm('model', services(backend));
+  const arm = await createArm('model', backend);
   const long = { ...CASE, files: { 'numbers.txt': '1\n'.repeat(300_000) } };
   expect(await arm.answer(long, context)).toMatchObject({
     isInfrastructure: false,
@@ -146,7 +147,7 @@ test('if the files exceed the prompt, a model without tools fails, and nothing i
 });
 
 test('a missing answer counts against the model, but a connection failure does not', async () => {
-  const silent = await createArm('model', services(modelThatCalls().backend));
+  const silent = await createArm('model', modelThatCalls().backend);
   expect(await silent.answer(CASE, context)).toMatchObject({
     isInfrastructure: false,
     failure: expect.any(String),
@@ -155,7 +156,7 @@ test('a missing answer counts against the model, but a connection failure does n
   const respond = () => {
     throw new FailureError({ code: 'call/cancelled', message: 'broken', nextStep: 'Try again.' });
   };
-  const disconnected = await createArm('model', services({ name: 'test', respond }));
+  const disconnected = await createArm('model', { name: 'test', respond });
   expect(await disconnected.answer(CASE, context)).toMatchObject({ isInfrastructure: true });
 });
 

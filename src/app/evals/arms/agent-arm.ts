@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { defined } from '../../../kernel/defined.ts';
-import { renderFailure } from '../../../kernel/failure.ts';
+import { renderFailure, renderReceived } from '../../../kernel/failure.ts';
 import type { RunReader, RunWriter } from '../../../runtime/registry/define-tool.ts';
 import type { AgentTool } from '../../agent/agent-tools.ts';
 import { type AskLimits, type AskResult, ask, formatRefusal } from '../../agent/ask.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
 import type { Entry } from '../../agent/conversation.ts';
+import { isFree } from '../../agent/cost.ts';
 import { FINAL_ANSWER } from '../../agent/final-answer.ts';
 import type { AnswerFields } from '../cases/case-schema.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
@@ -37,6 +38,8 @@ export function createAgentArm(options: AgentArmOptions): Arm {
     name,
     identity: { model: backend.name, limits, system: fingerprint(system), tools: fingerprint(tools) },
     isPaid: true,
+    model: backend.name,
+    isFree: isFree(backend),
     recordsCalls: tools.some(({ tool }) => tool !== CODE_TOOL),
     answer: async (evalCase, { directory, signal }) => {
       const caseTools = toolsIn(directory);
@@ -79,9 +82,11 @@ function schemaOf(value: unknown): z.ZodType {
   return z.string();
 }
 
-function answerOf({ ending, answer, failure, refusal, usage, costUsd }: AskResult, steps: readonly Step[]): ArmAnswer {
+function answerOf(result: AskResult, steps: readonly Step[]): ArmAnswer {
+  const { ending, answer, prose, failure, refusal, usage, costUsd } = result;
+  const reply = prose === undefined ? '' : `; the model replied in prose: ${renderReceived(prose)}`;
   const reason =
-    failure === undefined ? `${ending.replace('_', ' ')}${formatRefusal(refusal)}` : renderFailure(failure);
+    failure === undefined ? `${ending.replace('_', ' ')}${formatRefusal(refusal)}${reply}` : renderFailure(failure);
   return {
     steps,
     tokens: { input: usage.input + usage.cacheRead + usage.cacheWrite, output: usage.output },

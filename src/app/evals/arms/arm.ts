@@ -10,8 +10,12 @@ export interface Arm {
   readonly name: string;
   /** Everything besides the question that the answers depend on. Stored results are reused only if this matches. */
   readonly identity: unknown;
-  /** Whether answering costs money. */
+  /** Whether answering can cost money, so that the spending limit applies. */
   readonly isPaid: boolean;
+  /** The id of the model that answers, if quorate calls one. */
+  readonly model?: string;
+  /** Whether the model is priced at 0. */
+  readonly isFree?: boolean;
   /** Whether the steps contain the arm's calls of quorate's tools. Only then are they compared with the expected calls. */
   readonly recordsCalls: boolean;
   readonly answer: (evalCase: EvalCase, context: ArmContext) => Promise<ArmAnswer>;

@@ -28,8 +28,6 @@ export interface ArmServices {
   readonly version: string;
   /** The system prompt of the product's own agent. */
   readonly persona: string;
-  /** Only called for arms that have a model. */
-  readonly createBackend: () => Promise<ModelBackend>;
   /** Time limit per question, for model arms. */
   readonly timeLimitMs: number;
   /** Receives notices that explain delays. */
@@ -65,20 +63,27 @@ const MODEL_ARMS: Readonly<Record<string, ModelArmConfig>> = {
 
 export const ARM_NAMES: readonly string[] = [OFFLINE, ...Object.keys(MODEL_ARMS)];
 
-export async function createArm(name: string, services: ArmServices): Promise<Arm> {
-  if (name === OFFLINE) return createOfflineArm(services.offlineExecutor, services.version);
+/** Creates one arm per model. The offline arm has none, and does not call `createBackends`. */
+export async function createArms(
+  name: string,
+  services: ArmServices,
+  createBackends: () => Promise<readonly ModelBackend[]>,
+): Promise<Arm[]> {
+  if (name === OFFLINE) return [createOfflineArm(services.offlineExecutor, services.version)];
   const config = Object.hasOwn(MODEL_ARMS, name) ? MODEL_ARMS[name] : undefined;
   const { toolsIn, limits, hasPersona } = config ?? failUnknownArm(name);
-  return createAgentArm({
-    name,
-    backend: await services.createBackend(),
-    system: hasPersona === true ? services.persona : PLAIN_SYSTEM,
-    toolsIn: (directory) => toolsIn(directory, services),
-    runs: services.runs,
-    limits,
-    timeLimitMs: services.timeLimitMs,
-    onRemark: services.onRemark,
-  });
+  return (await createBackends()).map((backend) =>
+    createAgentArm({
+      name,
+      backend,
+      system: hasPersona === true ? services.persona : PLAIN_SYSTEM,
+      toolsIn: (directory) => toolsIn(directory, services),
+      runs: services.runs,
+      limits,
+      timeLimitMs: services.timeLimitMs,
+      onRemark: services.onRemark,
+    }),
+  );
 }
 
 function failUnknownArm(name: string): never {

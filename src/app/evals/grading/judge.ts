@@ -9,6 +9,7 @@ import * as z from 'zod';
 import type { RunReader, RunWriter } from '../../../runtime/registry/define-tool.ts';
 import { ask } from '../../agent/ask.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
+import { isFree } from '../../agent/cost.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
 import { type FieldGrade, isProse, textOf } from './grade-answer.ts';
 
@@ -23,6 +24,8 @@ type Answer = Readonly<Record<string, unknown>>;
 
 export interface Judge {
   readonly name: string;
+  /** Whether its model is priced at 0. */
+  readonly isFree?: boolean;
   /** Decides the unchecked prose fields in `grades`. The cost is undefined if the model's price is unknown. */
   readonly review: (
     evalCase: EvalCase,
@@ -52,6 +55,7 @@ export function createJudge(options: JudgeOptions): Judge {
   const calibrations = new Map<string, Promise<boolean>>();
   return {
     name: options.backend.name,
+    isFree: isFree(options.backend),
     review: async (evalCase, answer, grades, signal) => {
       const costs: (number | undefined)[] = [];
       const decide = async (field: string, text: unknown): Promise<Verdict | undefined> => {
