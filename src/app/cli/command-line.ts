@@ -15,6 +15,7 @@ import type { CliContext } from './context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from './exit-code.ts';
 import { type Examples, examples } from './help.ts';
 import { pageFor } from './render/page.ts';
+import { warnAboutOverrides } from './repeated-options.ts';
 import { addSynonymFlags } from './synonym-flags.ts';
 import { runningCommandOf } from './tool-binding.ts';
 
@@ -108,6 +109,7 @@ export async function createProgram(
     }
   }
   program.helpCommand('help [command]', 'print the help for a command');
+  warnAboutOverrides(program, terminal);
   addSynonymFlags(program);
   // With their arguments, the commands would not fit 80 columns. The subcommands have already copied their settings.
   return program.configureHelp({ ...program.configureHelp(), subcommandTerm: (command) => command.name() });

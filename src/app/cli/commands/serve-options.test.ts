@@ -60,8 +60,6 @@ test.each<[string[], string[] | undefined]>([
     ['--run', one, '--tools', 'design'],
     ['--run has no effect: --tools does not include test_implementation or test_service'],
   ],
-  [['--run', one, '--run', two], [`--run ${one} has no effect: only the last --run counts`]],
-  [['--tools', 'debug', '--tools', 'design'], ['--tools debug has no effect: only the last --tools counts']],
 ])('serve %j warns about options without effect', async (args, warnings) => {
   const options = quickServeOptions(['serve', ...args], registry) ?? (await parseFully(['serve', ...args]));
   expect((options as ServeOptions).warnings).toEqual(warnings);

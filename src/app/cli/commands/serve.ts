@@ -47,12 +47,6 @@ const PORT_MAX = 65_535;
 export function addServeCommand(program: Command, cli: CliContext): void {
   const collect = (value: string, earlier: readonly string[] | true = []): readonly string[] =>
     earlier === true ? [value] : [...earlier, value];
-  const overridden: string[] = [];
-  // These look repeatable, like --files, but only the last value counts.
-  const last = (flag: string) => (value: string, earlier: string | undefined) => {
-    if (earlier !== undefined) overridden.push(`${flag} ${earlier} has no effect: only the last ${flag} counts`);
-    return value;
-  };
   addCommand(program, 'serve', {
     summary: 'run the MCP server over stdio or HTTP',
     description:
@@ -78,7 +72,6 @@ export function addServeCommand(program: Command, cli: CliContext): void {
     .option(
       '--tools <names>',
       `serve only these tools or groups: ${Object.keys(TOOL_GROUPS).join(', ')}; separated by commas`,
-      last('--tools'),
     )
     .option(
       '--files [folder...]',
@@ -88,9 +81,8 @@ export function addServeCommand(program: Command, cli: CliContext): void {
     .option(
       '--run <folder>',
       'let the test tools start the programs in this folder; without this option, they are not served',
-      last('--run'),
     )
-    .option('--stores <names>', 'with --run, also let it run these recipes, e.g. etcd,redis', last('--stores'))
+    .option('--stores <names>', 'with --run, also let it run these recipes, e.g. etcd,redis')
     .option(
       '--limit <name=number>',
       'set a limit, e.g. threads=4; repeatable; docs/reference/serving.md lists the limits',
@@ -102,16 +94,12 @@ export function addServeCommand(program: Command, cli: CliContext): void {
     )
     .option('--token-env <name>', `environment variable that holds the bearer token, default ${TOKEN_VARIABLE}`)
     .option('--public-url <url>', 'URL of the endpoint as clients see it, when it is behind a proxy')
-    .option('--issuer <url>', 'accept access tokens from this OAuth issuer', last('--issuer'))
+    .option('--issuer <url>', 'accept access tokens from this OAuth issuer')
     .option('--jwks-url <url>', "URL of the issuer's key set, if its metadata does not provide one")
-    .option('--audience <name>', 'audience that access tokens must have, default the public URL', last('--audience'))
+    .option('--audience <name>', 'audience that access tokens must have, default the public URL')
     .option('--allowed-host <host>', 'accept requests with this Host header; repeatable', collect)
     .option('--allowed-origin <host>', 'let web pages from this host call the server; repeatable', collect)
-    .action((flags: ServeFlags) => {
-      const options = serveOptions(flags, cli);
-      const warnings = [...(options.warnings ?? []), ...overridden];
-      return cli.serve(warnings.length === 0 ? options : { ...options, warnings });
-    });
+    .action((flags: ServeFlags) => cli.serve(serveOptions(flags, cli)));
 }
 
 function serveOptions(flags: ServeFlags, { registry, terminal }: CliContext): ServeOptions {
