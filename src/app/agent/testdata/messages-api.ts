@@ -1,7 +1,6 @@
 /** A fake Messages API on loopback. It sends the given replies in order and then repeats the last. */
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import type { ModelBlock } from '../conversation.ts';
 
@@ -21,14 +20,16 @@ export interface MessagesApi {
 
 export async function startMessagesApi(...replies: readonly Reply[]): Promise<MessagesApi> {
   const bodies: TurnRequest[] = [];
-  const server = createServer(async (request, response) => {
-    const body = await text(request).catch(() => undefined);
-    if (body === undefined) return;
-    // The model info endpoint is optional.
-    if (request.url?.includes('/models/') === true) return errorReply(404, 'not_found_error', 'no model')(response);
-    const reply = replies[Math.min(bodies.length, replies.length - 1)];
-    bodies.push(JSON.parse(body) as TurnRequest);
-    return reply?.(response, bodies.at(-1));
+  const server = createServer((request, response) => {
+    let body = '';
+    request.setEncoding('utf8').on('data', (chunk: string) => (body += chunk));
+    request.on('end', () => {
+      // The model info endpoint is optional.
+      if (request.url?.includes('/models/') === true) return errorReply(404, 'not_found_error', 'no model')(response);
+      const reply = replies[Math.min(bodies.length, replies.length - 1)];
+      bodies.push(JSON.parse(body) as TurnRequest);
+      return reply?.(response, bodies.at(-1));
+    });
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => {
