@@ -39,21 +39,11 @@ test.each([
 });
 
 test.each([
-  ['test a.mjs --faults crash,cut --faults cut,pause', { faults: 'crash,cut,pause' }],
-  ['test a.mjs --faults none --faults crash', { faults: 'crash' }],
-  ['test a.mjs --skip-faults duplicate --skip-faults pause', { skipFaults: 'duplicate,pause' }],
-  ['scan --faults a --faults b', { faults: 'a,b' }],
-  ['maelstrom test --bin a --nemesis partition --nemesis kill', { nemesis: 'partition,kill' }],
-  ['container up --stores redis --stores mysql', { stores: 'redis,mysql' }],
   ['spec A.tla --trace a b --trace c', { trace: ['a', 'b', 'c'] }],
   ['sweep run_simulation --each nodes=3 --each nodes=5', { each: ['nodes=3', 'nodes=5'] }],
   ['test --seed 1 --seed 1 --json --json -- ./node a=1 a=2', { seed: '1' }],
 ])('quorate %s drops no value', async (line, flags) => {
   expect(await parse(line)).toMatchObject({ flags, err: '' });
-});
-
-test('none clears a list', async () => {
-  expect((await parse('scan --faults a --faults none')).flags).toMatchObject({ faults: 'none' });
 });
 
 test('a call with an overridden option keeps its result', async () => {

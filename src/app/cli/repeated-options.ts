@@ -3,7 +3,6 @@
  * aliases append options to replace their defaults.
  */
 import type { Command, Option } from 'commander';
-import { repeatableList } from './input/repeatable.ts';
 import { withoutControls } from './render/wrap.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -35,9 +34,8 @@ function recordValues(command: Command, given: Map<Option, string[]>): void {
 }
 
 function overriddenValues(option: Option, values: readonly string[]): string[] {
-  const isCleared = option.parseArg === repeatableList && values.at(-1) === 'none';
   // Every parser except that of `choices` combines the values, or refuses a second one.
-  const keepsAll = option.variadic || (option.parseArg !== undefined && option.argChoices === undefined && !isCleared);
+  const keepsAll = option.variadic || (option.parseArg !== undefined && option.argChoices === undefined);
   if (keepsAll && !ASSIGNMENT.test(option.flags)) return [];
   const spell = (value: string): string => `${option.long} ${value}`.trimEnd();
   return overridden(values, keepsAll ? nameOf : () => '').map(([earlier, last]) =>

@@ -3,7 +3,6 @@ import type { Command } from 'commander';
 import type { ContainerFlags } from '../container/plan.ts';
 import type { CliContext } from '../context.ts';
 import { addCommand } from '../help.ts';
-import { repeatableList } from '../input/repeatable.ts';
 
 export function addContainerCommand(program: Command, cli: CliContext): void {
   const container = addCommand(program, 'container', {
@@ -24,11 +23,7 @@ export function addContainerCommand(program: Command, cli: CliContext): void {
       '--base <image>',
       'a Debian-based image with your toolchain, e.g. python:3.13; default Debian with the Node and Python that the project names',
     )
-    .option(
-      '--stores <names>',
-      'the stores to install; default those of quorate.yaml, or postgres,mysql,redis',
-      repeatableList,
-    )
+    .option('--stores <names>', 'the stores to install; default those of quorate.yaml, or postgres,mysql,redis')
     .action(async (flags: ContainerFlags) => (await import('../container/lifecycle.ts')).containerUp(cli, flags));
   addCommand(container, 'down', {
     summary: 'remove the container, its volumes and its image',

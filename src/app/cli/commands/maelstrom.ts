@@ -11,7 +11,6 @@ import { command, type Text, text } from '../../../kernel/text.ts';
 import { addToReport } from '../../../runtime/registry/tool-report.ts';
 import type { CommandContext } from '../context.ts';
 import { addCommand, DETAILED } from '../help.ts';
-import { repeatableList } from '../input/repeatable.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
 import { runCall } from './run-call.ts';
@@ -79,7 +78,7 @@ export function addMaelstromCommand(program: Command, cli: CommandContext): void
     .option('--concurrency <count>', 'number of clients; 4n means four per node', '1n')
     .option('--latency <ms>', 'mean latency between nodes', '0')
     .option('--latency-dist <name>', 'constant, uniform or exponential; default constant')
-    .option('--nemesis <kinds>', Object.keys(NEMESES).join(', '), repeatableList)
+    .option('--nemesis <kinds>', Object.keys(NEMESES).join(', '))
     .option('--nemesis-interval <seconds>', 'ignored; each fault lasts long enough for an election')
     .option('--topology <name>', 'topology sent to the nodes: grid, line, total, tree2, tree3, tree4; default grid')
     .option('--availability <share>', 'total, or the fraction of requests that must succeed')
