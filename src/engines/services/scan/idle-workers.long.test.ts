@@ -69,7 +69,8 @@ test('a race is searched and confirmed with only the workers that read its data'
   expect((await finish()).symptoms).toHaveLength(1);
   expect(polls.reader! - before.reader!).toBeGreaterThan(30);
   expect(polls.other).toBe(before.other);
-  expect(finish.testbed.starts.slice(starts)).toEqual(['A', 'B', 'reader']);
+  // The confirmation and the two serial orders, each with and without a pause for jobs, get fresh processes.
+  expect(finish.testbed.starts.slice(starts)).toEqual(Array(5).fill(['A', 'B', 'reader']).flat());
 });
 
 test('a confirmation beside a suspended worker keeps what the startup of its fresh processes writes', async () => {

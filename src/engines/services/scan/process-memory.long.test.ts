@@ -61,37 +61,29 @@ test('a write that another state explains needs no deployment', async () => {
   expect(scan.testbed.deployments).toBe(1);
 });
 
-describe('another route has left memory that no repetition reveals', () => {
+describe('earlier runs have left memory that no repetition reveals', () => {
   const warmUp: Program = function* ({ memory }) {
     memory.isWarm = 1;
     yield ['push', 'visits'];
   };
-  /** A conflict has the same result as a second request on a cold process, so a serial order explains it. */
-  const handlerWith = (finish: (isPlain: boolean) => Routine): Program =>
-    function* ({ memory }) {
-      const [seen, earlier] = [yield ['get', 'n'], yield ['push', 'n']];
-      const isPlain = seen !== earlier || !memory.isWarm;
-      memory.isWarm = 1;
-      return earlier ? yield* finish(isPlain) : 200;
-    };
+  /** In both, a conflict has the same result as a second request on a cold process, so a serial order explains it. */
+  const store: Program = function* ({ memory }) {
+    const { isWarm } = memory;
+    memory.isWarm = 1;
+    const [seen, earlier] = [yield ['get', 'n'], yield ['push', 'n']];
+    if (earlier) yield ['set', 'format', seen === earlier && isWarm ? 2 : 1];
+  };
+  const fail: Program = function* ({ memory }) {
+    const [seen, earlier] = [yield ['get', 'n'], yield ['push', 'n']];
+    return !earlier || (seen === earlier && memory.isWarm) ? 200 : 500;
+  };
 
-  test.each<[string, (isPlain: boolean) => Routine]>([
-    [
-      'data',
-      function* (isPlain) {
-        yield ['set', 'format', isPlain ? 1 : 2];
-      },
-    ],
-    [
-      'error',
-      function* (isPlain) {
-        yield ['get', 'format'];
-        return isPlain ? 500 : 200;
-      },
-    ],
-  ])('no violation rests on the %s of a used process', async (_, finish) => {
+  test.each([
+    ['data', store],
+    ['responses', fail],
+  ])('no violation rests on the %s of a used process', async (_, handler) => {
     for (const isReference of [true, false]) {
-      const scan = await prepareScan([warmUp, handlerWith(finish)], { only: 'twice', isReference });
+      const scan = await prepareScan([warmUp, handler], { only: 'twice', isReference });
       expect(await scan()).toEqual({ symptoms: [], undecided: [] });
     }
   });

@@ -18,8 +18,9 @@ test.each([
   const result = await scan();
   expect(result).toEqual(await plain());
   expect(result.symptoms).toHaveLength(symptoms);
-  expect(scan.testbed.deployments).toBe(1 + symptoms);
-  expect(plain.testbed.deployments).toBeGreaterThan(1 + symptoms);
+  // A finding needs fresh processes for its schedule and for its serial order.
+  expect(scan.testbed.deployments).toBe(1 + 2 * symptoms);
+  expect(plain.testbed.deployments).toBeGreaterThan(scan.testbed.deployments);
 });
 
 function* counters(): Routine {

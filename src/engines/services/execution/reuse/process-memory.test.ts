@@ -40,7 +40,10 @@ test.each<[string, Exchange[], Exchange[], string?]>([
   const memory = new ProcessMemory(() => new Housekeeping());
   memory.compare({ exchanges: first, end: '' }, { exchanges: second, end: '' }, plan, true);
   expect(
-    memory.obstacleOf(first, plan) ?? memory.staleCache() ?? (memory.isCold(first, plan) ? 'cold' : 'warm'),
+    memory.obstacleOf(first, plan) ??
+      memory.staleCache() ??
+      memory.hiddenTarget() ??
+      (memory.isCold(first, plan) ? 'cold' : 'warm'),
   ).toContain(expected);
 });
 
