@@ -9,6 +9,7 @@ import { invariant } from '../src/kernel/invariant.ts';
 import type { CallOutcome } from '../src/runtime/registry/call-tool.ts';
 import type { ToolResult } from '../src/runtime/registry/define-tool.ts';
 import { createProject, writeFiles } from '../src/runtime/sweeps/testdata/project.ts';
+import type { JobLimits } from '../src/runtime/threads/jobs.ts';
 import { type FrozenPool, frozenPool } from '../src/runtime/threads/testdata/frozen-pool.ts';
 import { createShop, LOCK, TOKEN } from './test-service/testdata/shop.ts';
 
@@ -17,11 +18,11 @@ beforeAll(async () => {
   workerScript = join(await builtProgram(), 'quorate.mjs');
 });
 
-function open(folder?: string): FrozenPool {
+function open(folder?: string, limits: Partial<JobLimits> = {}): FrozenPool {
   const stateDirectory = mkdtempSync(join(tmpdir(), 'quorate-jobs-'));
   onTestFinished(() => rmSync(stateDirectory, { recursive: true }));
   const tools = { warmTools: ['test_service'], longTools: ['check_model', 'check_specification', 'test_service'] };
-  return frozenPool({ workerScript, stateDirectory, programsFolder: folder, ...tools });
+  return frozenPool({ workerScript, stateDirectory, programsFolder: folder, ...tools, ...limits });
 }
 
 async function resultOf(call: Promise<CallOutcome>): Promise<ToolResult> {
@@ -58,6 +59,16 @@ describe.each([
       expect(statesOf((await begin(name, next)).message)).toBeGreaterThanOrEqual(Object(exercised).states);
   });
 
+  test('with jobs=0, ends with a checkpoint at the deadline, and the same call resumes it', async () => {
+    const { begin, passDeadline } = open(undefined, { jobsMax: 0 });
+    const call = { ...args, time_limit_ms: 3_600_000 };
+    const { outcome } = await begin(name, call, { until: /^\d{4,} states/ });
+    await passDeadline();
+    const { summary, checkpoint, exercised } = await resultOf(outcome);
+    expect([summary, checkpoint]).toEqual([expect.stringContaining('(jobs=0)'), expect.any(String)]);
+    expect(statesOf((await begin(name, call)).message)).toBeGreaterThanOrEqual(Object(exercised).states);
+  });
+
   test('gives the same result again after its state limit', async () => {
     const { pool } = open();
     const call = { ...args, max_states: 500 };
@@ -67,17 +78,42 @@ describe.each([
 
 describe('a service', () => {
   const SCAN = { scan: 'requests.yaml', threads: 1 };
+  const actions = [{ post: '/like', headers: { Authorization: `Bearer ${TOKEN}` }, times: 2 }];
   const AFTER_STARTUP = { until: /^0 of \d+ cases/ };
   const verdictOf = async ({ pool }: FrozenPool, args: object): Promise<unknown> =>
     (await resultOf(pool.call('test_service', args))).verdict;
 
   test('whose startup outlasts a call gets its verdict from the same call, also with restart', async () => {
     const server = open(createShop().root);
-    const actions = [{ post: '/like', headers: { Authorization: `Bearer ${TOKEN}` }, times: 2 }];
     const call = { actions, restart: true };
-    const { result } = await server.outlive('test_service', call);
+    const { result } = await server.outlive('test_service', call, { client: 'an earlier session' });
     expect(result).toMatchObject({ verdict: 'unknown', running: { progress: 'starting the stores and the service' } });
     expect(await verdictOf(server, call)).toBe('violated');
+  });
+
+  test('has the fields of a stopped test while it continues', async () => {
+    const { root } = createShop();
+    const { result } = await open(root).outlive('test_service', { actions });
+    expect(result).toMatchObject({ reason_codes: ['search/stopped'], findings: [], statistics: {}, basis: 'observed' });
+    const { begin, passDeadline } = open(root, { jobsMax: 0 });
+    const { outcome } = await begin('test_service', { actions });
+    await passDeadline();
+    const stopped = await resultOf(outcome);
+    expect(stopped).toMatchObject({ verdict: 'unknown', summary: expect.stringContaining('(jobs=0)') });
+    expect(Object.keys(result)).toEqual(expect.arrayContaining(Object.keys(stopped)));
+  });
+
+  test('keeps its verdict until its code or another file of its project changes', async () => {
+    const { root, edit, write } = createShop();
+    const server = open(root);
+    await server.outlive('test_service', { actions });
+    const first = await server.pool.call('test_service', { actions });
+    expect(await server.pool.call('test_service', { actions })).toBe(first);
+    write('unloaded.cjs', '');
+    await server.outlive('test_service', { actions });
+    expect(await verdictOf(server, { actions })).toBe('violated');
+    edit('likes.cjs', 'from likes', `from likes${LOCK}`);
+    expect(await verdictOf(server, { actions })).toBe('holds');
   });
 
   test('is scanned across calls, unless its code changes', async () => {
@@ -88,8 +124,9 @@ describe('a service', () => {
     const finished = await resultOf(server.pool.call('test_service', SCAN));
     expect(finished).toMatchObject({ scan: { findings: [{}] } });
     expect(Object(finished.cost).purposes).toContainEqual(expect.objectContaining({ purpose: 'replay', runs: 1 }));
-    await server.outlive('test_service', SCAN, AFTER_STARTUP);
+    await server.outlive('test_service', { ...SCAN, restart: true }, AFTER_STARTUP);
     edit('likes.cjs', 'from likes', `from likes${LOCK}`);
+    expect(await verdictOf(server, { ...SCAN, restart: true })).toBe('holds');
     expect(await verdictOf(server, SCAN)).toBe('holds');
   });
 

@@ -37,6 +37,7 @@ export const interpretLogs = defineTool({
     'roles',
   ],
   mainList: 'outages',
+  readsGrowingFiles: true,
   showsPage: true,
   diagram: PAGE_HTML_FIELD,
   choices: {

@@ -16,6 +16,7 @@ import { runServiceTest } from '../test-service/service-test.ts';
 import { requireServers, type TestContext } from '../testing/context.ts';
 import { rejectUnsupportedFaults, requestedFaults } from '../testing/driver-support.ts';
 import type { TestReport, TestRequest } from '../testing/schema.ts';
+import { unfinishedTest } from '../testing/unfinished-test.ts';
 import type { CheckedRun } from './check-run.ts';
 import { ignoredWithFile } from './ignored-arguments.ts';
 import { loadWorkload } from './load-workload.ts';
@@ -43,6 +44,7 @@ const PROBE_MS = 15_000;
 const SCHEDULES_SUFFICIENT = 30;
 
 export async function handleTestImplementation(input: TestRequest, context: TestContext): Promise<TestReport> {
+  context.offerPartialResult?.((status) => unfinishedTest(status, 'real', context.seed));
   const { file, program, server, client, store } = input;
   const isFileOnly = file !== undefined && (program ?? server ?? client ?? store) === undefined;
   const { servers, simulationOnly } = context.programs;
@@ -152,6 +154,7 @@ async function simulate(input: NodeRequest, context: TestContext, isAutomatic: b
   if (request.scenario !== undefined) validateScenario(request.scenario.steps, plan);
   progress(0, 1_000 * request.runs, 'preparing the simulation');
   const { program: command = [], invariants, threads } = request;
+  context.offerPartialResult?.((status) => unfinishedTest(status, 'simulated', context.seed));
   const pool = await programs.openSimulator({
     toolName: 'test_implementation',
     command,

@@ -11,6 +11,7 @@ import { type Scenario, type TestReport, testRequestSchema } from '../testing/sc
 import { describeNoEffect } from './describe-no-effect.ts';
 import { type ResolvedFile, withEnvironment } from './file/load-environment.ts';
 import { withMailLogin } from './mail-login.ts';
+import { unfinishedServiceTest } from './report/unfinished.ts';
 import type { VerifyReport } from './review/verify.ts';
 import type { ScanReport } from './scan/report.ts';
 import { INLINE_ARGUMENTS, type ServiceRequest } from './schema.ts';
@@ -32,6 +33,7 @@ export async function handleTestService(
     return [describeNoEffect(mode, unused)];
   };
   if (INLINE_DOCUMENT.test(file)) failOnInlineFile(file);
+  context.offerPartialResult?.((status) => unfinishedServiceTest(status, context.seed));
   if (input.try)
     return addToAnswer(await (await import('./trial/run-trials.ts')).runTrials(file, context), {
       conditions: ignoring(['try'], 'trial'),

@@ -11,6 +11,8 @@ import type { TestContext } from '../testing/context.ts';
 import type { TestRequest } from '../testing/schema.ts';
 import { maskSecrets } from './isolation.ts';
 import type { ServiceResult } from './report/answer.ts';
+import { withCost } from './report/cost.ts';
+import { unfinishedServiceTest } from './report/unfinished.ts';
 import type { SavedSearch } from './saved-search.ts';
 import { SearchProgress } from './search-progress.ts';
 
@@ -58,6 +60,9 @@ export async function runSearch(
       ''
     );
   };
+  context.offerPartialResult?.((status) =>
+    withCost(unfinishedServiceTest(status, context.seed, latest), execution.ledger, false),
+  );
   const stopListening = onInterrupt(context, () => {
     void save();
     isInterrupted = true;

@@ -15,7 +15,7 @@ export const TEST_ANNOTATIONS = {
 
 export interface TestContext
   extends HistoryContext,
-    Partial<Pick<ToolContext, 'checkpoints' | 'notice' | 'offerPartialResult' | 'outputPaths'>> {
+    Partial<Pick<ToolContext, 'checkpoints' | 'notice' | 'offerPartialResult' | 'outputPaths' | 'seed'>> {
   readonly programs: Programs;
   readonly signal: AbortSignal;
   /** Makes Ctrl-C abort the signal, so that the test can report a partial result. */

@@ -46,7 +46,7 @@ export const SERVER_LIMITS: Readonly<Record<string, ServerLimit>> = {
     target: { pool: 'callTimeMaxMs', unit: 1000 },
   },
   jobs: {
-    description: 'Jobs that run in the background, each on a further thread',
+    description: 'Jobs that run in the background, each on a further thread; with 0, work stops at `call_seconds`',
     range: [0, 256],
     defaultValue: JOB_LIMITS.jobsMax,
     target: { pool: 'jobsMax' },
@@ -58,7 +58,7 @@ export const SERVER_LIMITS: Readonly<Record<string, ServerLimit>> = {
     target: { pool: 'jobsPerClientMax' },
   },
   job_idle_seconds: {
-    description: 'Time without a call after which a job stops, or its result is dropped',
+    description: 'Time without a call after which a job stops, and for which its result is kept',
     range: [1, 86_400],
     defaultValue: JOB_LIMITS.jobIdleMs / 1000,
     target: { pool: 'jobIdleMs', unit: 1000 },

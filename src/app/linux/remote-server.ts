@@ -37,7 +37,7 @@ export class RemoteServer {
   async call(
     name: string,
     args: object,
-    { client, signal, progress, showPage }: CallOptions,
+    { client, credential, signal, progress, showPage }: CallOptions,
   ): Promise<Result<ToolResult>> {
     const heartbeat = setInterval(() => {
       this.client.ping({ timeout: REPLY_TIMEOUT_MS }).catch(() => this.isConnected && this.session.timeOut());
@@ -45,7 +45,7 @@ export class RemoteServer {
     const params = {
       name,
       arguments: { ...args },
-      _meta: { [FORWARDED_KEY]: { client, showsPages: showPage !== undefined } },
+      _meta: { [FORWARDED_KEY]: { client, credential, showsPages: showPage !== undefined } },
     };
     try {
       const { structuredContent, _meta: meta = {} } = await this.client.request(

@@ -26,11 +26,9 @@ import { SESSION_HEADER } from './http/cancellations.ts';
 import { pageReceiver, showsPages, withViews } from './mcp-apps.ts';
 import type { ServerDependencies, ServerLogger } from './server-dependencies.ts';
 
-/**
- * Carries the client identity over HTTP. The server overwrites it on every forwarded request, so clients cannot spoof
- * it.
- */
+/** These headers carry the sender of an HTTP request. The server overwrites them, so clients cannot spoof them. */
 export const CLIENT_HEADER = 'x-quorate-client';
+export const CREDENTIAL_HEADER = 'x-quorate-credential';
 
 /** Keys of `_meta`. A quorate that forwards a call describes its own client, and receives a failure as data. */
 export const FORWARDED_KEY = 'quorate/forwarded';
@@ -39,6 +37,7 @@ export const FAILURE_KEY = 'quorate/failure';
 interface Forwarded {
   readonly showsPages?: boolean;
   readonly client?: string;
+  readonly credential?: string;
 }
 
 /** The `tools/list` entries, in registry order. */
@@ -67,10 +66,11 @@ export function serveTools(
     if (!tool.ok) throw new ProtocolError(ProtocolErrorCode.InvalidParams, renderFailure(tool.failure));
     const startMs = performance.now();
     const forwarded = context.mcpReq._meta?.[FORWARDED_KEY] as Forwarded | undefined;
-    const client = httpClientOf(context) ?? forwarded?.client ?? '';
+    const { client = '', credential = '' } = httpSenderOf(context) ?? forwarded ?? {};
     const wantsPage = forwarded?.showsPages ?? showsPages(server, context);
     const view = tool.value.showsPage === true && wantsPage ? pageReceiver() : undefined;
-    const options = { client, signal: context.mcpReq.signal, ...progressOf(context, logger), showPage: view?.showPage };
+    const { signal } = context.mcpReq;
+    const options = { client, credential, signal, ...progressOf(context, logger), showPage: view?.showPage };
     const roots = usesClientRoots === true && { fileRoots: await requestClientRoots(server, logger) };
     const outcome = await executor.call(params.name, params.arguments ?? {}, { ...options, ...roots });
     const code = outcome.ok ? 'ok' : outcome.failure.code;
@@ -87,18 +87,15 @@ export function serveTools(
   });
 }
 
-/**
- * Identifies the owner of a job. Protocol 2026-07-28 has no sessions, so the credentials and the name of the client
- * tell apart the clients at one address.
- */
-function httpClientOf({ http, mcpReq }: ServerContext): string | undefined {
+/** Protocol 2026-07-28 has no sessions, so the credential and the name of a client also count for fair scheduling. */
+function httpSenderOf({ http, mcpReq }: ServerContext): Required<Pick<Forwarded, 'client' | 'credential'>> | undefined {
   const headers = http?.req?.headers;
   if (headers === undefined) return undefined;
+  const credential = headers.get(CREDENTIAL_HEADER) ?? '';
   const envelope: Readonly<Record<string, unknown>> = mcpReq.envelope ?? {};
-  const details = headers.has(SESSION_HEADER) ? [] : [headers.get('authorization'), envelope[CLIENT_INFO_META_KEY]];
-  return createHash('sha256')
-    .update(JSON.stringify([headers.get(CLIENT_HEADER), ...details]))
-    .digest('base64');
+  const name = headers.has(SESSION_HEADER) ? undefined : envelope[CLIENT_INFO_META_KEY];
+  const client = JSON.stringify([headers.get(CLIENT_HEADER), credential, name]);
+  return { client: createHash('sha256').update(client).digest('base64'), credential };
 }
 
 /**

@@ -4,7 +4,7 @@
  * only here, and reported as `internal/invariant` with the input fingerprint and the seed.
  */
 
-import { type Additions, addToAnswer } from '../../kernel/answer.ts';
+import { type Additions, type Answer, addToAnswer } from '../../kernel/answer.ts';
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
 import { type Failure, FailureError, type Result, renderFailure, spellFailure } from '../../kernel/failure.ts';
@@ -37,19 +37,27 @@ export type ResultForm = 'limited' | 'whole' | 'report';
 /** `storeFailure` is for the operator: it says why details of a successful call could not be stored. */
 export type CallOutcome = Result<ToolResult> & { readonly storeFailure?: Failure };
 
-/** Returns the result so far of a running tool, with `notes` in its answer. Never rejects. */
-export type PartialResult = (notes: Additions) => Promise<CallOutcome>;
+/** Returns the result so far of a running tool, with the notes of `status` in its answer. Never rejects. */
+export type PartialResult = (status: Answer) => Promise<CallOutcome>;
+
+/** Connects a call to the server's job that runs it. */
+export interface JobHooks {
+  /** Called if the tool offers a result before it ends. */
+  onPartialResult(partialResult: PartialResult): void;
+  /** Says why the server has interrupted the tool, if it has. */
+  interruptionNotes(): Additions | undefined;
+}
 
 /**
  * Calls a tool with the unvalidated arguments `given`. `makeContext` receives the validated input, for its `seed` and
- * `time_limit_ms`. `onPartialResult` is called if the tool offers a result before it ends.
+ * `time_limit_ms`.
  */
 export async function callTool(
   definition: AnyTool,
   given: unknown,
   makeContext: (input: { readonly seed?: number; readonly time_limit_ms?: number }) => ToolContext,
   form: ResultForm = 'limited',
-  onPartialResult?: (partialResult: PartialResult) => void,
+  job?: JobHooks,
 ): Promise<CallOutcome> {
   const tool = toolForArguments(definition, given);
   let seed: number | undefined;
@@ -80,9 +88,11 @@ export async function callTool(
       return { ok: true, value: form === 'report' ? report : value, ...defined({ storeFailure }) };
     };
     const offerPartialResult: ToolContext['offerPartialResult'] =
-      onPartialResult &&
-      ((report) => onPartialResult((notes) => finish(() => addToAnswer(report(), notes)).catch(failed)));
-    return await finish(() => runWithPage(tool, input, { ...context, offerPartialResult }));
+      job &&
+      ((report) =>
+        job.onPartialResult((status) => finish(() => addToAnswer(report(status.outcome), status)).catch(failed)));
+    const report = await runWithPage(tool, input, { ...context, offerPartialResult });
+    return await finish(() => addToAnswer(report, job?.interruptionNotes()));
   } catch (error) {
     return failed(error);
   }

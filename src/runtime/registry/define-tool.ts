@@ -102,9 +102,11 @@ export interface ToolContext {
   readonly checkpointKeeper?: CheckpointKeeper | undefined;
   /**
    * Registers a function that returns the result so far, for a call that has to answer while the tool continues. Absent
-   * if the caller waits for the end.
+   * if the caller waits for the end. `status` is a sentence with the elapsed time and the progress.
    */
-  readonly offerPartialResult?: ((report: () => { readonly answer: Answer }) => void) | undefined;
+  readonly offerPartialResult?:
+    | ((report: (status: Answer['outcome']) => { readonly answer: Answer }) => void)
+    | undefined;
   /** File access for path arguments. */
   readonly files: TextFiles;
   /** Absent if the process serves only one call. */
@@ -172,6 +174,8 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
   readonly startsPrograms?: true;
   /** An exhausted budget makes the tool save a checkpoint, so the server gives a canceled call time for that. */
   readonly savesCheckpoints?: true;
+  /** A result describes the bytes that the tool has read, so text that is appended to a file does not restart a job. */
+  readonly readsGrowingFiles?: true;
   /** A typical call takes seconds, so the server schedules it in the long lane. */
   readonly isLongRunning?: true;
   /** The tool can display an HTML page: either its diagram field or a page that `run` passes to `showPage`. */

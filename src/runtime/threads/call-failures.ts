@@ -48,16 +48,34 @@ export function notStartedCall(toolName: string, queuedMs: number): FailedCall {
   });
 }
 
-/** `limit` is the operator's setting, and `ownJobs` has the tools of the client's running jobs. */
-export function jobLimitCall(toolName: string, limit: string, ownJobs: readonly string[]): FailedCall {
+/** Why a job cannot continue in the background, and what helps. */
+export interface JobLimit {
+  readonly cause: string;
+  readonly nextStep: string;
+}
+
+/** `setting` is the operator's option, and `ownJobs` has the tools of the client's running jobs. */
+export function jobLimit(setting: 'jobs' | 'jobs_per_client', value: number, ownJobs: readonly string[]): JobLimit {
+  if (value === 0)
+    return {
+      cause: 'the server runs no background jobs (jobs=0)',
+      nextStep: 'The operator can raise jobs or call_seconds with --limit.',
+    };
   const wait =
     ownJobs.length === 0
       ? 'Retry later'
       : `Repeat your unfinished calls (${ownJobs.join(', ')}) until one ends, then retry`;
+  return {
+    cause: `the server is at its limit of background jobs (${setting}=${value})`,
+    nextStep: `${wait}. The operator can raise the limit with --limit.`,
+  };
+}
+
+export function jobLimitCall(toolName: string, { cause, nextStep }: JobLimit): FailedCall {
   return failed({
     code: 'call/job_limit',
-    message: `${toolName} did not finish within the call, and was stopped: the server is at its limit of background jobs (${limit})`,
-    nextStep: `${wait}. The operator can raise the limit with --limit.`,
+    message: `${toolName} did not finish within the call, and was stopped: ${cause}`,
+    nextStep,
   });
 }
 

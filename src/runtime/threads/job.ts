@@ -1,7 +1,7 @@
 /** One execution of a tool, as the main thread sees it. `job-worker.ts` is its counterpart in the worker thread. */
 import { performance } from 'node:perf_hooks';
 import { BroadcastChannel } from 'node:worker_threads';
-import type { Additions } from '../../kernel/answer.ts';
+import type { Additions, Answer } from '../../kernel/answer.ts';
 import type { Progress } from '../../kernel/budget.ts';
 import type { CallOutcome } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
@@ -10,8 +10,10 @@ import type { JobCommand, JobEvent, JobTraits } from './job-worker.ts';
 import type { WatchedInput } from './watched-inputs.ts';
 
 export interface JobRequest {
-  /** Equal for the same call of the same client. */
+  /** Equal for the same call with the same credential. */
   readonly key: string;
+  readonly credential: string;
+  /** The client that started the job, for fair scheduling and the limits per client. */
   readonly client: string;
   readonly toolName: string;
   /** The arguments as JSON; absent if the call has none. */
@@ -37,6 +39,8 @@ export class Job {
   /** False while the job is in the queue. */
   hasThread = false;
   isStopped = false;
+  /** Whether a call has returned the outcome. */
+  isDelivered = false;
   latestProgress: Parameters<Progress> | undefined;
   /** The tool's result so far, if it offers one. */
   partialResult: ToolResult | undefined;
@@ -49,6 +53,8 @@ export class Job {
   private readonly inputs = new Map<string, WatchedInput>();
   private readonly statusListeners = new Set<() => void>();
   private traits: JobTraits | undefined;
+  /** The further inputs of a result that can answer more than one call. */
+  private finalInputs: readonly WatchedInput[] | undefined;
 
   constructor(request: JobRequest, run: (job: Job) => Promise<CallOutcome>) {
     this.request = request;
@@ -83,6 +89,11 @@ export class Job {
     return this.traits?.startsPrograms === true;
   }
 
+  /** A failure or `unknown` may have a cause outside the inputs, such as a busy machine, so it answers only one call. */
+  get isReusable(): boolean {
+    return this.finalInputs !== undefined && this.outcome?.ok === true && this.outcome.value.verdict !== 'unknown';
+  }
+
   get elapsedMs(): number {
     return performance.now() - this.startMs;
   }
@@ -103,6 +114,13 @@ export class Job {
     this.aborting.abort(outcome);
   }
 
+  /** Asks the tool to end early with its result so far, whose answer gets the `notes`. */
+  interrupt(notes: Additions): void {
+    // The notes must be in the channel before the tool sees its exhausted budget.
+    this.send({ type: 'interrupt', notes });
+    this.interrupting.abort();
+  }
+
   /** Lets the tool save its checkpoint and stop its programs, and aborts it if that takes too long. */
   stop(): void {
     if (this.isStopped) return;
@@ -120,11 +138,13 @@ export class Job {
   }
 
   /**
-   * Updates the inputs and, with `notes` for its answer, the partial result. Only a tool that starts programs is asked,
-   * because a search blocks its thread.
+   * Updates the inputs and, with a `status` for its answer, the partial result. Waits only for a tool that starts
+   * programs, because a search blocks its thread.
    */
-  requestStatus(timeoutMs: number, notes?: Additions): Promise<void> {
-    if (!this.startsPrograms || this.outcome !== undefined) return Promise.resolve();
+  requestStatus(timeoutMs: number, status?: Answer): Promise<void> {
+    if (this.outcome !== undefined) return Promise.resolve();
+    this.send({ type: 'status', status });
+    if (!this.startsPrograms) return Promise.resolve();
     return new Promise((resolve) => {
       const finish = (): void => {
         clearTimeout(timer);
@@ -133,15 +153,15 @@ export class Job {
       };
       const timer = setTimeout(finish, timeoutMs);
       this.statusListeners.add(finish);
-      this.send({ type: 'status', notes });
     });
   }
 
   /** Names an input that has changed since the job used it. Never rejects. */
   async findChangedInput(timeoutMs: number): Promise<string | undefined> {
     await this.requestStatus(timeoutMs);
+    const inputs = [...this.inputs.values(), ...(this.isDelivered ? (this.finalInputs ?? []) : [])];
     return import('./watched-inputs.ts')
-      .then(({ findChangedInput }) => findChangedInput([...this.inputs.values()]))
+      .then(({ findChangedInput }) => findChangedInput(inputs))
       .catch(() => 'an input that cannot be read');
   }
 
@@ -156,6 +176,7 @@ export class Job {
       this.inputs.clear();
       this.traits = event.traits;
     } else if (event.type === 'checkpoint') this.checkpoint = event.id;
+    else if (event.type === 'reusable') this.finalInputs = event.inputs;
     else if (event.type === 'inputs')
       for (const each of event.inputs) this.inputs.set(`${each.kind} ${each.path}`, each);
     else {

@@ -1,5 +1,5 @@
 /** The main thread's clock is frozen and advanced by hand, and the tests wait for events, never for a duration. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BroadcastChannel } from 'node:worker_threads';
@@ -21,15 +21,16 @@ beforeAll(async () => {
 
 function open(
   options: Partial<PooledExecutorOptions> = {},
-): FrozenPool & { write: (name: string, text: string) => void } {
+): FrozenPool & Record<'write' | 'append', (name: string, text: string) => void> {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-jobs-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const write = (name: string, text: string): void => writeFileSync(join(folder, name), text, { mode: 0o755 });
+  const append = (name: string, text: string): void => appendFileSync(join(folder, name), text);
   mkdirSync(join(folder, 'data'));
   write('data/a.txt', 'first');
   write('wait.sh', '#!/bin/sh\nexec /bin/sleep 600\n');
   const places = { stateDirectory: folder, fileRoots: [folder], programsFolder: folder };
-  return { ...frozenPool({ workerScript, workersMax: 1, ...places, ...options }), write };
+  return { ...frozenPool({ workerScript, workersMax: 1, ...places, ...options }), write, append };
 }
 
 function finishTools(): void {
@@ -53,7 +54,102 @@ test('a call answers with its progress, and the same call joins the work and get
   finishTools();
   expect(await joined.outcome).toMatchObject({ value: { summary: 'first' } });
   expect(showPage).toHaveBeenCalledWith('<p>page</p>');
-  expect((await begin(...READ, { showPage })).message).not.toBe(message);
+});
+
+describe('a finished result', () => {
+  /** Returns the progress message that identifies the run. */
+  async function deliver({ begin, outlive }: FrozenPool, name: string, args: object): Promise<string> {
+    const { message } = await outlive(name, args);
+    const { outcome } = await begin(name, args);
+    finishTools();
+    expect((await outcome).ok).toBe(true);
+    return message;
+  }
+
+  test('answers the same call until it expires, and no call postpones that', async () => {
+    const server = open();
+    const message = await deliver(server, ...READ);
+    await vi.advanceTimersByTimeAsync(JOB_LIMITS.jobIdleMs - 1);
+    expect(await server.pool.call(...READ, { client: 'other' })).toMatchObject({ value: { summary: 'first' } });
+    await vi.advanceTimersByTimeAsync(1);
+    expect((await server.begin(...READ)).message).not.toBe(message);
+  });
+
+  test('does not answer another credential', async () => {
+    const server = open();
+    const message = await deliver(server, ...READ);
+    expect((await server.begin(...READ, { credential: 'other' })).message).not.toBe(message);
+  });
+
+  test.each(['read_and_wait', 'read_log'])('of %s is dropped when its file grows', async (name) => {
+    const server = open();
+    const message = await deliver(server, name, READ[1]);
+    server.append('data/a.txt', ' and more');
+    const next = await server.outlive(name, READ[1]);
+    expect(next.message).not.toBe(message);
+    expect(next.result.running).not.toHaveProperty('changed_input');
+  });
+
+  test('answers only once if the same call would continue its saved progress', async () => {
+    const server = open();
+    const [complete, stopped] = [{ is_complete: true }, { is_complete: false }];
+    const summary = await deliver(server, 'save_and_wait', complete);
+    expect(await server.pool.call('save_and_wait', complete)).toMatchObject({ value: { summary } });
+    const message = await deliver(server, 'save_and_wait', stopped);
+    expect((await server.begin('save_and_wait', stopped)).message).not.toBe(message);
+  });
+
+  test('answers only once if its program may have read unknown files', async () => {
+    const server = open();
+    const message = await deliver(server, 'run_program', {});
+    expect((await server.begin('run_program', {})).message).not.toBe(message);
+  });
+});
+
+describe('a job that reads a log', () => {
+  const LOG = ['read_log', { path: 'data' }] as const;
+
+  test('continues while the log grows, and describes the bytes that it read', async () => {
+    const { begin, outlive, append } = open();
+    const { message } = await outlive(...LOG);
+    append('data/a.txt', ' and more');
+    const joined = await begin(...LOG);
+    expect(joined.message).toBe(message);
+    finishTools();
+    expect(await joined.outcome).toMatchObject({ value: { summary: 'first' } });
+  });
+
+  test.each(['a longer, different log', 'cut'])('starts again if the log is overwritten with "%s"', async (content) => {
+    const { outlive, write } = open();
+    await outlive(...LOG);
+    write('data/a.txt', content);
+    expect((await outlive(...LOG)).result.running).toHaveProperty('changed_input', expect.stringMatching(/a\.txt$/));
+  });
+});
+
+test('a client that reconnects joins its job', async () => {
+  const { begin, outlive } = open();
+  const { message } = await outlive(...READ, { client: 'one', credential: 'same' });
+  expect((await begin(...READ, { client: 'two', credential: 'same' })).message).toBe(message);
+});
+
+test('another credential does not cancel a job with the same call', async () => {
+  const { begin, outlive } = open();
+  const { message } = await outlive(...READ);
+  const controller = new AbortController();
+  const { outcome } = await begin(...READ, { credential: 'other', signal: controller.signal });
+  controller.abort();
+  expect(await outcome).toMatchObject({ failure: { code: 'call/cancelled' } });
+  expect((await begin(...READ)).message).toBe(message);
+});
+
+test('with jobs=0, a search returns its result so far at the deadline, and says why', async () => {
+  const { begin, passDeadline } = open({ jobsMax: 0 });
+  const { outcome } = await begin('compute_slowly', { million_steps: 1_000_000, time_limit_ms: 45_000 });
+  await passDeadline();
+  expect(await outcome).toMatchObject({
+    value: { summary: expect.stringMatching(/^stopped: interrupted.* runs no background jobs \(jobs=0\)\.$/) },
+  });
 });
 
 test('a search gets all of a time limit that is longer than a call', async () => {
@@ -70,7 +166,7 @@ test('a job in the background leaves its thread to other calls', async () => {
 });
 
 test.each([
-  ['another client', { path: 'data' }, { client: 'other' }],
+  ['another credential', { path: 'data' }, { credential: 'other' }],
   ['other arguments', { path: 'data/a.txt' }, {}],
 ])('a call with %s starts its own work', async (_, args, options) => {
   const { begin, outlive } = open();
@@ -94,23 +190,37 @@ test.each([
   expect(await outcome).toMatchObject({ value: { summary } });
 });
 
-test.each([
+describe.each([
   [{ jobsMax: 1 }, 'other', 'jobs=1', 'Retry later'],
   [{ jobsPerClientMax: 1 }, '', 'jobs_per_client=1', 'Repeat your unfinished calls (read_and_wait)'],
-])('with the limit %o, further work is stopped and refused', async (limits, client, setting, advice) => {
-  const { begin, outlive, passDeadline } = open({ ...limits, callTimeMaxMs: 1_000 });
-  const { message } = await outlive(...READ);
-  const refused = await begin('run_program', {}, { client });
-  await passDeadline();
-  expect(await refused.outcome).toMatchObject({
-    failure: {
-      code: 'call/job_limit',
-      message: expect.stringContaining(setting),
-      nextStep: expect.stringContaining(advice),
-    },
+])('with the limit %o, further work', (limits, client, setting, advice) => {
+  test('stops and returns its outcome', async () => {
+    const { begin, outlive, passDeadline } = open({ ...limits, callTimeMaxMs: 1_000 });
+    const { message } = await outlive(...READ);
+    const stopped = await begin('run_program', {}, { client });
+    await passDeadline();
+    const outcome = await stopped.outcome;
+    expect(outcome).toMatchObject({ value: { summary: expect.stringMatching(`^finished .*${setting}`) } });
+    expect(outcome).not.toHaveProperty('value.running');
+    await untilEnded(Number(stopped.message));
+    expect((await begin(...READ)).message).toBe(message);
   });
-  await untilEnded(Number(refused.message));
-  expect((await begin(...READ)).message).toBe(message);
+
+  test('fails if it does not stop within the call', async () => {
+    const { begin, outlive } = open({ ...limits, callTimeMaxMs: 1_000 });
+    await outlive(...READ);
+    const refused = await begin('run_program', { ignores_signal: true }, { client });
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(await refused.outcome).toMatchObject({
+      failure: {
+        code: 'call/job_limit',
+        message: expect.stringContaining(setting),
+        nextStep: expect.stringContaining(advice),
+      },
+    });
+    await vi.advanceTimersByTimeAsync(5_000);
+    await untilEnded(Number(refused.message));
+  });
 });
 
 describe('a job with a program', () => {

@@ -1,18 +1,20 @@
 /**
  * Lets work outlive its call. Every call starts a job or joins one, and waits for it until the call's deadline. An
- * unfinished job then continues in the background, and the same call of the same client joins it.
+ * unfinished job then continues in the background, and the same call with the same credential joins it. The connection
+ * does not count, because many clients open a new session for each call, and some change their address.
  *
  * A job stops when its last caller cancels, when nobody has asked for it for `jobIdleMs`, or when one of its inputs has
- * changed. The same call then starts a new job, which resumes from the checkpoint of the old one.
+ * changed. The same call then starts a new job, which resumes from the checkpoint of the old one. A finished result
+ * answers the same call until it expires or an input changes. A job that the limits refuse returns its result so far.
  */
 import { createHash } from 'node:crypto';
 import { canonicalJson } from '../../kernel/canonical-json.ts';
 import { attempt, fail } from '../../kernel/failure.ts';
 import type { CallOutcome } from '../registry/call-tool.ts';
 import { INPUT_DEPTH_MAX } from '../registry/check-input.ts';
-import { cancelledCall, jobLimitCall, notStartedCall, reasonOf } from './call-failures.ts';
+import { cancelledCall, type JobLimit, jobLimit, jobLimitCall, notStartedCall, reasonOf } from './call-failures.ts';
 import { Job, type JobRequest, type JobRunner } from './job.ts';
-import { runningNotes, runningResult } from './running-result.ts';
+import { runningAnswer, runningResult } from './running-result.ts';
 import { requestedTimeLimitMs } from './tool-context.ts';
 import type { CallOptions } from './tool-executor.ts';
 
@@ -22,7 +24,7 @@ export interface JobLimits {
   /** Maximum number of jobs that run in the background, in total and per client. */
   readonly jobsMax: number;
   readonly jobsPerClientMax: number;
-  /** Time without a call after which a job stops, or its result is dropped. */
+  /** Time without a call after which a job stops, and for which its result is kept. */
   readonly jobIdleMs: number;
 }
 
@@ -37,14 +39,18 @@ export const JOB_LIMITS: JobLimits = {
 /** The share of a call's time that a busy job gets to report its status. */
 const STATUS_SHARE = 0.05;
 const STATUS_WAIT_MAX_MS = 5_000;
-/** Maximum number of results that wait for their call. */
+/** Without background jobs, all long work stops at the deadline. Stopping takes this many times longer than a status. */
+const STOP_WAIT_FACTOR = 3;
+/** Maximum number of results that are kept. */
 const RESULTS_MAX = 32;
 const CHECKPOINTS_MAX = 1_000;
 
 interface Caller {
   readonly options: CallOptions;
-  /** Resolves when the call has to answer. */
+  /** Resolves when the call has to prepare its answer. */
   readonly deadline: Promise<void>;
+  /** Resolves when the call has to send it. */
+  readonly timeout: Promise<void>;
   readonly cancelled: Promise<void>;
 }
 
@@ -52,7 +58,7 @@ export class Jobs {
   private readonly limits: JobLimits;
   private readonly run: JobRunner;
   private readonly statusWaitMs: number;
-  /** The jobs that have outlived a call, by key. A finished one stays until a call collects its result. */
+  /** The jobs that have outlived a call, by key. A finished one stays until it expires. */
   private readonly joinable = new Map<string, Job>();
   private readonly unfinished = new Set<Job>();
   private readonly expiries = new Map<Job, NodeJS.Timeout>();
@@ -71,17 +77,21 @@ export class Jobs {
     const request = attempt(() => requestOf(toolName, args, options));
     if (!request.ok) return request;
     const cleanups: (() => void)[] = [];
-    const deadline = new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, this.limits.callTimeMaxMs - this.statusWaitMs);
-      cleanups.push(() => clearTimeout(timer));
-    });
+    const after = (ms: number): Promise<void> =>
+      new Promise((resolve) => {
+        const timer = setTimeout(resolve, ms);
+        cleanups.push(() => clearTimeout(timer));
+      });
+    const { callTimeMaxMs, jobsMax } = this.limits;
+    const deadline = after(callTimeMaxMs - this.statusWaitMs * (jobsMax === 0 ? STOP_WAIT_FACTOR : 1));
+    const timeout = after(callTimeMaxMs);
     const cancelled = new Promise<void>((resolve) => {
       const cancel = (): void => resolve();
       options.signal?.addEventListener('abort', cancel, { once: true });
       cleanups.push(() => options.signal?.removeEventListener('abort', cancel));
     });
     try {
-      return await this.joinOrStart(request.value, { options, deadline, cancelled });
+      return await this.joinOrStart(request.value, { options, deadline, timeout, cancelled });
     } finally {
       for (const cleanup of cleanups) cleanup();
     }
@@ -101,14 +111,16 @@ export class Jobs {
     const changedInput = await known.findChangedInput(this.statusWaitMs);
     if (this.isClosed) return cancelledCall(request.toolName);
     if (changedInput !== undefined) this.stop(known);
-    return this.wait(known.isStopped ? this.start(request) : known, caller, changedInput);
+    if (!known.isStopped) return this.wait(known, caller);
+    // After a delivered result, new work is no restart.
+    return this.wait(this.start(request), caller, known.isDelivered ? undefined : changedInput);
   }
 
   /** An agent that has edited the code usually makes another call, and never repeats the earlier one. */
-  private stopOutdatedJobs({ key, client, toolName }: JobRequest): void {
+  private stopOutdatedJobs({ key, credential, toolName }: JobRequest): void {
     for (const job of this.joinable.values()) {
       const other = job.request;
-      if (other.key === key || other.client !== client || other.toolName !== toolName || job.outcome) continue;
+      if (other.key === key || other.credential !== credential || other.toolName !== toolName || job.outcome) continue;
       void job.findChangedInput(this.statusWaitMs).then((changed) => {
         if (changed !== undefined && job.callers.size === 0) this.stop(job);
       });
@@ -128,10 +140,17 @@ export class Jobs {
     this.unfinished.add(job);
     void job.ended.then(() => {
       this.unfinished.delete(job);
-      const results = [...this.joinable.values()].filter(({ outcome }) => outcome !== undefined);
-      for (const oldest of results.slice(0, -RESULTS_MAX)) this.forget(oldest);
+      if (this.joinable.get(key) === job) this.keepResult(job);
     });
     return job;
+  }
+
+  /** Calls do not postpone the expiry of a result, so that a client that polls gets new work in the end. */
+  private keepResult(job: Job): void {
+    this.scheduleExpiry(job);
+    const results = [...this.joinable.values()].filter(({ outcome }) => outcome !== undefined);
+    results.sort((a, b) => Number(b.isDelivered) - Number(a.isDelivered));
+    for (const surplus of results.slice(0, -RESULTS_MAX)) this.forget(surplus);
   }
 
   private recordCheckpoint({ request: { key }, checkpoint, isStopped }: Job, outcome: CallOutcome): void {
@@ -141,50 +160,73 @@ export class Jobs {
     if (this.checkpoints.size > CHECKPOINTS_MAX) this.checkpoints.delete(oldest);
   }
 
-  private async wait(job: Job, { options, deadline, cancelled }: Caller, changedInput?: string): Promise<CallOutcome> {
-    const { toolName } = job.request;
+  private async wait(job: Job, caller: Caller, changedInput?: string): Promise<CallOutcome> {
+    const { options, deadline, cancelled } = caller;
+    const { toolName, key } = job.request;
+    const isWaiting = (): boolean => options.signal?.aborted !== true && job.outcome === undefined;
     const leave = job.addCaller(options.progress);
-    this.cancelExpiry(job);
+    if (job.outcome === undefined) this.cancelExpiry(job);
     await Promise.race([job.ended, cancelled, deadline]);
-    const status = (): Promise<unknown> => job.requestStatus(this.statusWaitMs, runningNotes(changedInput));
-    if (options.signal?.aborted !== true && job.outcome === undefined) await Promise.race([status(), cancelled]);
+    const refusal = isWaiting() ? await this.passDeadline(job, caller, changedInput) : undefined;
     leave();
     if (options.signal?.aborted === true) {
-      if (job.callers.size === 0) this.stop(job);
+      if (job.callers.size === 0 && job.outcome === undefined) this.stop(job);
       return cancelledCall(toolName);
     }
+    if (refusal !== undefined) {
+      this.stop(job);
+      return refusal;
+    }
     if (job.outcome !== undefined) {
-      this.forget(job);
+      job.isDelivered = true;
+      if (!job.isReusable) this.forget(job);
       if (job.page !== undefined) options.showPage?.(job.page);
       return job.outcome;
     }
-    const refusal = this.keep(job);
-    if (refusal !== undefined) this.stop(job);
-    return refusal ?? { ok: true, value: runningResult(job, changedInput) };
-  }
-
-  /** Lets the job continue without its call, or returns the reason why it cannot. */
-  private keep(job: Job): CallOutcome | undefined {
-    const { key, client, toolName } = job.request;
-    const { callTimeMaxMs, jobsMax, jobsPerClientMax, jobIdleMs } = this.limits;
-    // Another call has found a changed input, and has replaced the job.
-    if (job.isStopped) return undefined;
-    if (!job.hasThread) return notStartedCall(toolName, callTimeMaxMs);
-    const kept = this.joinable.get(key) ?? job;
+    const kept = this.joinable.get(key);
     // Two concurrent calls were identical, and one job serves both from now on.
     if (kept !== job) this.stop(job);
-    else if (!job.isInBackground) {
-      const running = [...this.unfinished].filter(({ isInBackground }) => isInBackground);
-      const own = running.filter(({ request }) => request.client === client).map(({ request }) => request.toolName);
-      if (own.length >= jobsPerClientMax) return jobLimitCall(toolName, `jobs_per_client=${jobsPerClientMax}`, own);
-      if (running.length >= jobsMax) return jobLimitCall(toolName, `jobs=${jobsMax}`, own);
+    if (kept?.callers.size === 0 && kept.outcome === undefined) this.scheduleExpiry(kept);
+    return { ok: true, value: runningResult(job, changedInput) };
+  }
+
+  /** Moves the job to the background and updates its status, or interrupts it. Returns a failure if neither works. */
+  private async passDeadline(
+    job: Job,
+    { timeout, cancelled }: Caller,
+    changedInput?: string,
+  ): Promise<CallOutcome | undefined> {
+    const { key, toolName } = job.request;
+    // Another call has found a changed input, and has replaced the job.
+    if (job.isStopped) return undefined;
+    if (!job.hasThread) return notStartedCall(toolName, this.limits.callTimeMaxMs);
+    if (!this.joinable.has(key)) {
+      const limit = this.reachedLimit(job.request);
+      if (limit !== undefined) {
+        const stopped = `The work was stopped at the time limit of the call, because ${limit.cause}.`;
+        job.interrupt({ conditions: [stopped], nextSteps: [limit.nextStep] });
+        await Promise.race([job.ended, timeout, cancelled]);
+        return job.outcome?.ok === true ? undefined : jobLimitCall(toolName, limit);
+      }
       job.moveToBackground();
       this.joinable.set(key, job);
     }
-    this.cancelExpiry(kept);
-    const expire = (): void => this.stop(kept);
-    if (kept.callers.size === 0) this.expiries.set(kept, setTimeout(expire, jobIdleMs));
+    await Promise.race([job.requestStatus(this.statusWaitMs, runningAnswer(job, changedInput)), cancelled]);
     return undefined;
+  }
+
+  private reachedLimit({ client }: JobRequest): JobLimit | undefined {
+    const { jobsMax, jobsPerClientMax } = this.limits;
+    const running = [...this.unfinished].filter(({ isInBackground }) => isInBackground);
+    const own = running.filter(({ request }) => request.client === client).map(({ request }) => request.toolName);
+    if (own.length >= jobsPerClientMax) return jobLimit('jobs_per_client', jobsPerClientMax, own);
+    return running.length >= jobsMax ? jobLimit('jobs', jobsMax, own) : undefined;
+  }
+
+  private scheduleExpiry(job: Job): void {
+    this.cancelExpiry(job);
+    const expire = (): void => this.stop(job);
+    this.expiries.set(job, setTimeout(expire, this.limits.jobIdleMs));
   }
 
   private stop(job: Job): void {
@@ -207,13 +249,28 @@ export class Jobs {
  * Arguments are sent as JSON, because a message that cannot be cloned (e.g. deeply nested) would block its thread
  * forever.
  */
-function requestOf(toolName: string, args: unknown, { client = '', fileRoots, showPage }: CallOptions): JobRequest {
+function requestOf(
+  toolName: string,
+  args: unknown,
+  { client = '', credential = '', fileRoots, showPage }: CallOptions,
+): JobRequest {
   const wantsPage = showPage !== undefined;
   try {
     const argsText = serialize(args);
-    const identity = canonicalJson({ client, toolName, fileRoots, wantsPage, args: argsText && JSON.parse(argsText) });
+    // The folders decide which file a path names, and a page makes the result brief, so both are part of the call.
+    const call = { toolName, args: argsText && JSON.parse(argsText), fileRoots, wantsPage };
+    const identity = canonicalJson({ credential, call });
     const key = createHash('sha256').update(identity).digest('base64');
-    return { key, client, toolName, argsText, fileRoots, wantsPage, timeLimitMs: requestedTimeLimitMs(args) };
+    return {
+      key,
+      credential,
+      client,
+      toolName,
+      argsText,
+      fileRoots,
+      wantsPage,
+      timeLimitMs: requestedTimeLimitMs(args),
+    };
   } catch (error) {
     return fail('input/too_large', {
       message: `the arguments cannot be serialized as JSON: ${reasonOf(error)}`,

@@ -1,5 +1,5 @@
 /** The result of a call whose job continues in the background. */
-import type { Additions } from '../../kernel/answer.ts';
+import type { Answer } from '../../kernel/answer.ts';
 import { defined } from '../../kernel/defined.ts';
 import { renderAnswer } from '../../kernel/render-answer.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
@@ -35,18 +35,21 @@ export function runningOf(result: ToolResult): Running | undefined {
   return result.running as Running | undefined;
 }
 
-export function runningNotes(changedInput: string | undefined): Additions {
+export function runningAnswer(job: Job, changedInput: string | undefined): Answer {
+  const { elapsed_seconds: seconds, progress } = progressOf(job);
   return {
+    outcome: `${job.request.toolName} has not finished after ${seconds} s${progress ? ` (${progress})` : ''}.`,
     remedy: 'The work continues: repeat the same call to wait for its result.',
     conditions: [changedInput && `This call started the work again, because ${changedInput} has changed.`],
   };
 }
 
 export function runningResult(job: Job, changedInput: string | undefined): ToolResult {
-  const progress = job.latestProgress?.[2] || undefined;
-  const seconds = Math.round(job.elapsedMs / 1000);
-  const running: Running = { elapsed_seconds: seconds, ...defined({ progress, changed_input: changedInput }) };
+  const running: Running = { ...progressOf(job), ...defined({ changed_input: changedInput }) };
   if (job.partialResult !== undefined) return { ...job.partialResult, running };
-  const outcome = `${job.request.toolName} has not finished after ${seconds} s${progress ? ` (${progress})` : ''}.`;
-  return { summary: renderAnswer({ outcome, ...runningNotes(changedInput) }).summary, verdict: 'unknown', running };
+  return { summary: renderAnswer(runningAnswer(job, changedInput)).summary, verdict: 'unknown', running };
+}
+
+function progressOf({ elapsedMs, latestProgress }: Job): Running {
+  return { elapsed_seconds: Math.round(elapsedMs / 1000), ...defined({ progress: latestProgress?.[2] || undefined }) };
 }

@@ -32,6 +32,8 @@ export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPat
   readonly signal: AbortSignal;
   /** Whether the caller canceled or interrupted the call. Unlike the signal, it can change while the tool computes. */
   readonly isCancelled: () => boolean;
+  /** Asks the tool for its partial result, as Ctrl-C does. */
+  readonly interruption?: AbortSignal | undefined;
   readonly listenForInterrupt?: (() => AbortSignal) | undefined;
   /** Runs the parts of a call; by default sequentially on the current thread. */
   readonly runParts?: PartRunner | undefined;
@@ -97,9 +99,10 @@ export function requestedTimeLimitMs(args: unknown): number | undefined {
 /** An interrupt aborts only the tool's signal. Simulators stay open, because the partial result needs them. */
 function interruptible({
   signal,
+  interruption: requested,
   listenForInterrupt,
 }: CallEnvironment): Pick<ToolContext, 'signal' | 'abortOnInterrupt'> {
-  if (listenForInterrupt === undefined) return { signal };
+  if (listenForInterrupt === undefined) return { signal: requested ? AbortSignal.any([signal, requested]) : signal };
   const interrupted = new AbortController();
   const abortOnInterrupt = (): void => {
     const interruption = listenForInterrupt();

@@ -2,8 +2,10 @@
 import type { CallOutcome } from '../registry/call-tool.ts';
 
 export interface CallOptions {
-  /** Client identity, for fair scheduling and the ownership of jobs. Calls without it count as a single client. */
+  /** Client identity, for fair scheduling and the limits per client. Calls without it count as a single client. */
   readonly client?: string;
+  /** An id of the caller's credential. Only a call with the same one joins a job. */
+  readonly credential?: string;
   /** Replaces the folders that a call in the server's pool may read. */
   readonly fileRoots?: readonly string[];
   /** Ends the call with `call/cancelled`. */

@@ -135,9 +135,8 @@ export function startToolWorker(findTool: FindTool): void {
     if (request.isWarm && scope) warm ??= createWarmStore({ ...scope, simulator });
     const programs = scope && { ...createPrograms({ ...scope, simulator }), warm };
     const files = createTextFiles(fileRoots, workingDirectory);
-    const sources = { files, programsDirectory: scope?.directory, isConfined: scope?.isConfined };
-    const recorder = request.wantsInputs ? new InputRecorder(sources) : undefined;
-    const places = { fileRoots, programsDirectory: scope?.directory };
+    const places = { files, fileRoots, programsDirectory: scope?.directory, isConfined: scope?.isConfined };
+    const recorder = request.wantsInputs ? new InputRecorder(places) : undefined;
     const job = request.job && new JobWorker(tool.value, request.job, places, emitJobEvent, () => controller.abort());
     const observer = recorder ?? job?.watcher;
     const memory = trackMemory(request);
@@ -145,13 +144,14 @@ export function startToolWorker(findTool: FindTool): void {
       cache: memory.cache,
       programs: programs && (observer?.watch(programs) ?? programs),
       runs,
-      checkpoints,
+      checkpoints: job?.watchCheckpoints(checkpoints) ?? checkpoints,
       files: observer?.files ?? files,
       checkpointKeeper: job?.keeper,
       nowMs: () => performance.now(),
       progress: request.wantsProgress ? emitProgress : undefined,
       showPage,
       signal,
+      interruption: job?.interrupted,
       isCancelled: () => Atomics.load(cancelled, 0) !== 0,
       runParts: createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall, cancelled),
       threads: { ...threadOptions, fileRoots, cancelled, onStart: memory.onThreadStart },
@@ -161,7 +161,7 @@ export function startToolWorker(findTool: FindTool): void {
     const contextOf = (input: object) => createToolContext(tool.value, input, environment);
     isTesting = job !== undefined && tool.value.startsPrograms === true;
     try {
-      return await callTool(tool.value, args, contextOf, start.form, job?.onPartialResult);
+      return await callTool(tool.value, args, contextOf, start.form, job);
     } finally {
       programs?.close();
       await job?.finish(signal.aborted);

@@ -4,11 +4,14 @@
  *
  * Every call pays for the recording, so a file costs one `stat`, and the files of programs are listed only by `flush`.
  */
+import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { TextFiles } from '../../kernel/call-services.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { Inputs } from '../../kernel/services/project-state.ts';
 import type { IsolatedTestbeds, TestbedServices } from '../../kernel/services/testbed.ts';
+import { prefixDigest } from '../files/file-prefix.ts';
+import { isFile } from '../files/find-program.ts';
 import { currentDigest, InputObserver, type NamedInput } from '../files/input-files.ts';
 import { isInside } from '../files/is-inside.ts';
 import { isOutputName } from '../files/output-names.ts';
@@ -17,10 +20,13 @@ import { createTextFiles } from '../files/text-files.ts';
 import { writableCache } from '../files/user-cache.ts';
 import { resolveUserPath } from '../files/user-path.ts';
 import { projectState } from '../programs/project-state.ts';
+import type { AnyTool } from '../registry/tool-registry.ts';
 import { findChanged, LOG, signaturesOf } from '../services/inputs/traced-files.ts';
 
 export type WatchedInput = { readonly path: string } & (
   | { readonly kind: 'file'; readonly signature: Inputs[number] }
+  /** The first `bytes` of a file that may grow. */
+  | { readonly kind: 'prefix'; readonly bytes: number; readonly digest: string | undefined }
   | { readonly kind: 'folder'; readonly fileRoots: readonly string[]; readonly digest: string }
   /** A file that the tool has written, which changes the list of no folder. */
   | { readonly kind: 'output' }
@@ -37,6 +43,7 @@ export interface WatchedPlaces {
 }
 
 export class InputWatcher extends InputObserver {
+  private readonly tool: Pick<AnyTool, 'startsPrograms' | 'readsGrowingFiles'>;
   private readonly fileRoots: readonly string[];
   private readonly report: (inputs: readonly WatchedInput[]) => void;
   private readonly project: ReturnType<typeof projectState> | undefined;
@@ -44,10 +51,17 @@ export class InputWatcher extends InputObserver {
   private readonly outputs: string[] = [];
   private readonly sourceRoots: string[] = [];
   private readonly testbeds = new Set<IsolatedTestbeds>();
+  private readonly growingFiles: Inputs[number][] = [];
+  private readonly findingFolders: string[] = [];
   private readonly pending: Promise<void>[] = [];
 
-  constructor({ fileRoots, programsDirectory }: WatchedPlaces, report: InputWatcher['report']) {
+  constructor(
+    tool: InputWatcher['tool'],
+    { fileRoots, programsDirectory }: WatchedPlaces,
+    report: InputWatcher['report'],
+  ) {
     super(createTextFiles(fileRoots), programsDirectory);
+    this.tool = tool;
     this.fileRoots = fileRoots;
     this.report = report;
     this.project = programsDirectory === undefined ? undefined : projectState(programsDirectory, []);
@@ -89,10 +103,19 @@ export class InputWatcher extends InputObserver {
     );
     const dependencies = this.project?.dependencies(added);
     if (dependencies !== undefined && 'inputs' in dependencies) this.reportFiles(dependencies.inputs);
-    if (traces.includes(undefined) && this.isNew('project')) {
-      const { directory: path, outputs } = this;
-      this.report([{ kind: 'project', path, outputs, fingerprint: projectState(path, outputs).code('repository') }]);
-    }
+    if (traces.includes(undefined) && this.isNew('project')) this.report([this.wholeProject()]);
+  }
+
+  /**
+   * What else must be unchanged before a result answers a second call. A running job ignores these inputs, because a
+   * growing log or an unrelated edit would restart it forever. Undefined if the programs may have read unknown files.
+   */
+  finalInputs(): WatchedInput[] | undefined {
+    if (this.tool.startsPrograms !== true) return fileInputs(this.growingFiles);
+    if (this.testbeds.size === 0 || [...this.testbeds].some((each) => each.usedFiles() === undefined)) return undefined;
+    const project = this.wholeProject();
+    if (project.fingerprint === undefined) return undefined;
+    return [project, ...fileInputs(signaturesOf([...this.outputs, ...this.findingFolders]))];
   }
 
   protected onInput({ kind, path }: NamedInput): void {
@@ -104,7 +127,7 @@ export class InputWatcher extends InputObserver {
       if (this.isNew(`sources ${absolute}`)) this.sourceRoots.push(absolute);
     } else if (kind === 'folder') {
       if (this.isNew(`folder ${absolute}`)) this.report([{ kind, path, fileRoots, digest: listing(path, fileRoots) }]);
-    } else if (this.isNew(absolute)) this.reportFiles(signaturesOf([absolute]));
+    } else if (this.isNew(absolute)) this.watchFile(absolute);
   }
 
   /** A trial corrects its own test file, and only a later edit is a change. A saved finding is no input. */
@@ -115,6 +138,20 @@ export class InputWatcher extends InputObserver {
     if (!this.isNew(path) || !path.split('/').some(isOutputName)) this.reportFiles(signaturesOf([path]));
   }
 
+  private watchFile(path: string): void {
+    const signatures = signaturesOf([path]);
+    if (this.tool.readsGrowingFiles === true && isFile(path)) {
+      const bytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+      this.growingFiles.push(...signatures);
+      this.report([{ kind: 'prefix', path, bytes, digest: prefixDigest(path, bytes) }]);
+    } else this.reportFiles(signatures);
+  }
+
+  private wholeProject(): Extract<WatchedInput, { kind: 'project' }> {
+    const { directory: path, outputs } = this;
+    return { kind: 'project', path, outputs, fingerprint: projectState(path, outputs).code('repository') };
+  }
+
   private watchServices(services: TestbedServices): TestbedServices {
     return {
       ...services,
@@ -122,6 +159,10 @@ export class InputWatcher extends InputObserver {
         const testbeds = await services.openTestbeds(spec);
         this.testbeds.add(testbeds);
         return testbeds;
+      },
+      listFindings: (folder) => {
+        this.findingFolders.push(`${resolve(this.directory, folder)}/`);
+        return services.listFindings(folder);
       },
       findBase: (spec, revision) => {
         this.watchRevision(spec.directory, revision);
@@ -140,7 +181,7 @@ export class InputWatcher extends InputObserver {
   }
 
   private reportFiles(signatures: Inputs): void {
-    this.report(signatures.map((signature) => ({ kind: 'file', path: signature[0], signature })));
+    this.report(fileInputs(signatures));
   }
 
   private isNew(key: string): boolean {
@@ -154,6 +195,7 @@ export async function findChangedInput(inputs: readonly WatchedInput[]): Promise
   const written = new Set(inputs.flatMap(({ kind, path }) => (kind === 'written' ? path : [])));
   for (const input of inputs) {
     const { kind, path } = input;
+    if (kind === 'prefix' && input.digest !== prefixDigest(path, input.bytes)) return path;
     if (kind === 'folder' && input.digest !== listing(path, input.fileRoots)) return `the folder ${path}`;
     if (kind === 'revision' && input.commits !== (await commitsOf(input.directory, path)))
       return `the revision ${path}`;
@@ -162,6 +204,10 @@ export async function findChangedInput(inputs: readonly WatchedInput[]): Promise
   }
   const files = inputs.flatMap((input) => (input.kind === 'file' && !written.has(input.path) ? [input.signature] : []));
   return findChanged(files, projectState('.', outputs).outputs);
+}
+
+function fileInputs(signatures: Inputs): WatchedInput[] {
+  return signatures.map((signature) => ({ kind: 'file', path: signature[0], signature }));
 }
 
 function listing(path: string, fileRoots: readonly string[]): string {

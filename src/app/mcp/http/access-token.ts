@@ -8,7 +8,7 @@
  * Connect Discovery). Scopes are ignored: a valid token grants access to every tool. Opaque tokens (RFC 7662) are not
  * supported.
  */
-import { createRemoteJWKSet, errors, jwtVerify, type RemoteJWKSet } from 'jose';
+import { createRemoteJWKSet, errors, type JWTPayload, jwtVerify, type RemoteJWKSet } from 'jose';
 import { fail } from '../../../kernel/failure.ts';
 import { isLoopback } from './host-guard.ts';
 import { rejectRequest } from './rejection.ts';
@@ -22,8 +22,8 @@ export interface IssuerOptions {
   readonly audience?: string;
 }
 
-/** Whether the token is valid for this server; rejects the request if that cannot be determined. */
-export type AccessTokenVerifier = (token: string) => Promise<boolean>;
+/** Returns the claims of a token that is valid for this server. Rejects the request if that cannot be determined. */
+export type AccessTokenVerifier = (token: string) => Promise<JWTPayload | undefined>;
 
 /** Symmetric algorithms are excluded, since the server would need the signing key. */
 const ALGORITHMS = [
@@ -48,19 +48,19 @@ export function accessTokenVerifier({ issuer, jwksUrl, audience }: IssuerOptions
   const configured = jwksUrl === undefined ? undefined : trustedUrl(jwksUrl, '--jwks-url');
   let keys: RemoteJWKSet | undefined;
   return async (token) => {
-    if (!/^[\w-]+\.[\w-]+\.[\w-]+$/.test(token)) return false;
+    if (!/^[\w-]+\.[\w-]+\.[\w-]+$/.test(token)) return undefined;
     try {
       keys ??= createRemoteJWKSet(configured ?? (await discoverKeys(issuer, issuerUrl)), {
         timeoutDuration: FETCH_TIMEOUT_MS,
       });
-      const { protectedHeader } = await jwtVerify(token, keys, {
+      const { protectedHeader, payload } = await jwtVerify(token, keys, {
         issuer,
         audience: audience ?? publicUrl.href,
         algorithms: ALGORITHMS,
         requiredClaims: ['exp'],
         clockTolerance: CLOCK_TOLERANCE_S,
       });
-      return isAccessToken(protectedHeader.typ);
+      return isAccessToken(protectedHeader.typ) ? payload : undefined;
     } catch (error) {
       return handleVerificationError(error);
     }
@@ -75,10 +75,10 @@ function isAccessToken(type: unknown): boolean {
   return type === undefined || (typeof type === 'string' && /^(?:application\/)?(?:at\+)?jwt$/i.test(type));
 }
 
-/** Returns false for an invalid token, and rejects the request with 503 if the issuer's keys are unavailable. */
-function handleVerificationError(error: unknown): boolean {
+/** Returns undefined for an invalid token, and rejects the request with 503 if the issuer's keys are unavailable. */
+function handleVerificationError(error: unknown): undefined {
   const unreachable = error instanceof errors.JWKSTimeout || error instanceof errors.JWKSInvalid;
-  if (error instanceof errors.JOSEError && !unreachable && error.code !== 'ERR_JOSE_GENERIC') return false;
+  if (error instanceof errors.JOSEError && !unreachable && error.code !== 'ERR_JOSE_GENERIC') return undefined;
   return rejectRequest(
     503,
     {

@@ -12,8 +12,8 @@ import type { AccessTokenVerifier } from './access-token.ts';
 import { isLoopback } from './host-guard.ts';
 import { rejectRequest } from './rejection.ts';
 
-/** Resolves if the `Authorization` header is valid; rejects the request otherwise. */
-export type Authenticate = (authorization: string | undefined) => Promise<void>;
+/** Returns an id of the credential in a valid `Authorization` header; rejects the request otherwise. */
+export type Authenticate = (authorization: string | undefined) => Promise<string>;
 
 export interface BearerAuthOptions {
   readonly host: string;
@@ -32,15 +32,23 @@ const GENERATE_TOKEN_HINT = `Generate a token: export ${TOKEN_VARIABLE}=$(openss
 
 export function bearerAuth({ host, bearerToken, verifyAccessToken, metadataUrl }: BearerAuthOptions): Authenticate {
   checkProtection(host, bearerToken, verifyAccessToken !== undefined);
-  if (bearerToken === undefined && verifyAccessToken === undefined) return () => Promise.resolve();
+  // A proxy may have authenticated the request, so an unchecked header still separates users.
+  if (bearerToken === undefined && verifyAccessToken === undefined)
+    return (authorization) => Promise.resolve(credentialId({ authorization }));
   const expected = bearerToken === undefined ? undefined : digest(bearerToken);
   return async (authorization) => {
     const token = /^Bearer +([\w.~+/=-]+)$/i.exec(authorization ?? '')?.[1];
     if (token === undefined)
       return rejectUnauthorized(metadataUrl, authorization === undefined ? undefined : 'invalid_request');
-    if (expected !== undefined && timingSafeEqual(digest(token), expected)) return;
-    if ((await verifyAccessToken?.(token)) !== true) rejectUnauthorized(metadataUrl, 'invalid_token');
+    if (expected !== undefined && timingSafeEqual(digest(token), expected)) return credentialId({ token });
+    const claims = (await verifyAccessToken?.(token)) ?? rejectUnauthorized(metadataUrl, 'invalid_token');
+    // A refreshed token has the same user and application, and must join the jobs of the expired one.
+    return credentialId(claims.sub ? { user: claims.sub, application: claims.client_id ?? claims.azp } : { token });
   };
+}
+
+function credentialId(credential: object): string {
+  return digest(JSON.stringify(credential)).toString('base64');
 }
 
 function checkProtection(host: string, bearerToken: string | undefined, hasIssuer: boolean): void {

@@ -3,8 +3,8 @@
  *
  * They send `notifications/cancelled` as a separate request, which a stateless server could not match to its call,
  * because ids are unique only within one client. So `initialize` returns a random session id, which such clients repeat
- * on every request. It also identifies the owner of a background job. Requests without one, or with one from another
- * process, work as well. Clients of 2026-07-28 cancel by closing the request.
+ * on every request. Requests without one, or with one from another process, work as well. Clients of 2026-07-28 cancel
+ * by closing the request.
  */
 import { randomUUID } from 'node:crypto';
 
@@ -13,8 +13,8 @@ export const SESSION_HEADER = 'mcp-session-id';
 export const SESSION_LENGTH = 36;
 
 export interface Cancellations {
-  /** Registers a new call, or applies a cancellation. */
-  begin(session: string | undefined, message: unknown): Cancellable;
+  /** Registers a new call, or applies a cancellation to a call with the same credential and session. */
+  begin(credential: string, session: string | undefined, message: unknown): Cancellable;
 }
 
 export interface Cancellable {
@@ -38,12 +38,12 @@ export const newSession = (): string => randomUUID();
 export function cancellations(): Cancellations {
   const running = new Map<string, AbortController>();
 
-  function begin(session: string | undefined, message: unknown): Cancellable {
+  function begin(credential: string, session: string | undefined, message: unknown): Cancellable {
     if (session === undefined || typeof message !== 'object' || message === null) return NOT_CANCELLABLE;
     const { method, id, params }: Message = message;
-    if (method === 'notifications/cancelled') running.get(keyOf(session, params?.requestId))?.abort();
+    if (method === 'notifications/cancelled') running.get(keyOf(credential, session, params?.requestId))?.abort();
     if (id === undefined) return NOT_CANCELLABLE;
-    const key = keyOf(session, id);
+    const key = keyOf(credential, session, id);
     const controller = new AbortController();
     running.set(key, controller);
     const end = (): void => {
@@ -56,6 +56,6 @@ export function cancellations(): Cancellations {
 }
 
 /** The ids 1 and "1" are different. */
-function keyOf(session: string, id: unknown): string {
-  return JSON.stringify([session, typeof id === 'number' || typeof id === 'string' ? id : null]);
+function keyOf(credential: string, session: string, id: unknown): string {
+  return JSON.stringify([credential, session, typeof id === 'number' || typeof id === 'string' ? id : null]);
 }

@@ -13,6 +13,7 @@ import { newSession, SESSION_HEADER, SESSION_LENGTH } from './cancellations.ts';
 import { handlePreflight, setCorsHeaders } from './cors.ts';
 import { checkHostAndOrigin } from './host-guard.ts';
 import type { Service } from './http-service.ts';
+import type { Sender } from './mcp-handler.ts';
 import { RejectionError, rejectRequest, sendRejection } from './rejection.ts';
 import { readJsonBody } from './request-body.ts';
 import { METADATA_PATH } from './resource-metadata.ts';
@@ -79,12 +80,12 @@ async function route(exchange: Exchange): Promise<void> {
   if (path === METADATA_PATH || path.startsWith(`${METADATA_PATH}/`)) return handleMetadata(exchange);
   if (path === AGENT_CARD_PATH) rejectAgentCard();
   if (path !== ENDPOINT_PATH) rejectUnknownPath();
-  await service.authenticate(request.headers.authorization);
+  const credential = await service.authenticate(request.headers.authorization);
   requireMethod(request, ['POST']);
-  await handleCall(exchange);
+  await handleCall(exchange, credential);
 }
 
-async function handleCall(exchange: Exchange): Promise<void> {
+async function handleCall(exchange: Exchange, credential: string): Promise<void> {
   const { service, request, logFields } = exchange;
   const body = await readJsonBody(request, service.limits, service.bodies);
   try {
@@ -94,7 +95,7 @@ async function handleCall(exchange: Exchange): Promise<void> {
     const client = clientOf(request);
     const leave = service.calls.enter(logFields.rpcMethod === 'subscriptions/listen' ? 'stream' : 'call', client);
     try {
-      await serveMessage(exchange, body.json, client);
+      await serveMessage(exchange, body.json, { client, credential });
     } finally {
       leave();
     }
@@ -104,13 +105,17 @@ async function handleCall(exchange: Exchange): Promise<void> {
 }
 
 /** Resolves when the response has been sent or the connection is lost. */
-async function serveMessage({ service, request, response }: Exchange, message: unknown, client: string): Promise<void> {
+async function serveMessage({ service, request, response }: Exchange, message: unknown, sender: Sender): Promise<void> {
   const { handler, cancellations } = service;
   const session = request.headers[SESSION_HEADER];
-  const cancellable = cancellations.begin(typeof session === 'string' ? session : undefined, message);
+  const cancellable = cancellations.begin(
+    sender.credential,
+    typeof session === 'string' ? session : undefined,
+    message,
+  );
   if (methodOf(message) === 'initialize') response.setHeader(SESSION_HEADER, newSession() + sessionSuffix(message));
   try {
-    await handler.serve(request, response, message, client, cancellable.signal);
+    await handler.serve(request, response, message, sender, cancellable.signal);
     await finished(response).catch(() => undefined);
   } finally {
     cancellable.end();

@@ -6,8 +6,14 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { type NodeIncomingMessageLike, toNodeHandler } from '@modelcontextprotocol/node';
 import { createMcpHandler, type McpHttpHandler, type McpServerFactory } from '@modelcontextprotocol/server';
 import type { Logger } from 'pino';
-import { CLIENT_HEADER } from '../tool-requests.ts';
+import { CLIENT_HEADER, CREDENTIAL_HEADER } from '../tool-requests.ts';
 import type { HttpLimits } from './http-limits.ts';
+
+/** See `CallOptions`. */
+export interface Sender {
+  readonly client: string;
+  readonly credential: string;
+}
 
 export interface McpHandler {
   /** Handles one message in its protocol version. The call is canceled if the client disconnects or `signal` aborts. */
@@ -15,7 +21,7 @@ export interface McpHandler {
     request: IncomingMessage,
     response: ServerResponse,
     message: unknown,
-    client: string,
+    sender: Sender,
     signal?: AbortSignal,
   ): Promise<void>;
   /** Ends streams, and calls of the current protocol. */
@@ -36,13 +42,14 @@ export function mcpHandler(factory: McpServerFactory, limits: HttpLimits, logger
     request: IncomingMessage,
     response: ServerResponse,
     message: unknown,
-    client: string,
+    sender: Sender,
     signal?: AbortSignal,
   ): Promise<void> {
     const fetch: McpHttpHandler['fetch'] = async (webRequest, options) => {
       const ended = signal === undefined ? webRequest.signal : AbortSignal.any([webRequest.signal, signal]);
       const headers = new Headers(webRequest.headers);
-      headers.set(CLIENT_HEADER, client);
+      headers.set(CLIENT_HEADER, sender.client);
+      headers.set(CREDENTIAL_HEADER, sender.credential);
       const webResponse = await handler.fetch(new Request(webRequest, { headers, signal: ended }), options);
       // The SDK sets `keep-alive` on streams, but that must be left to Node, which has the request and drain state.
       webResponse.headers.delete('connection');

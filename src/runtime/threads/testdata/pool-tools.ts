@@ -202,6 +202,25 @@ const readAndWait = defineTool({
   },
 });
 
+const readLog = defineTool({ ...readAndWait, name: 'read_log', readsGrowingFiles: true });
+
+const saveAndWait = defineTool({
+  ...common,
+  name: 'save_and_wait',
+  title: 'Save and wait',
+  description: 'Saves its progress, and waits until it is told to finish.',
+  input: z.strictObject({ is_complete: z.boolean().describe('Whether it removes its progress at the end.') }),
+  output: z.object({ summary: z.string().describe('Identifies the run.') }),
+  examples: [],
+  run: async ({ is_complete }, { checkpoints, progress, signal }) => {
+    const [slot, run] = [checkpoints.slot('search'), `run ${randomUUID()}`];
+    await slot.write({});
+    await untilFinish(signal, () => progress(0, 1, run));
+    if (is_complete) await slot.remove();
+    return { answer: { outcome: run } };
+  },
+});
+
 /** Starts a program that never ends, and reports its process id as progress. */
 const runProgram = defineTool({
   ...common,
@@ -231,4 +250,4 @@ function untilFinish(signal: AbortSignal | undefined, onListening: () => void): 
   }).finally(() => channel.close());
 }
 
-export const poolTools = createRegistry([computeSlowly, ignoreEverything, waitForAbort, misbehave, sumInParts, keepText, countCalls, readAndWait, runProgram]);
+export const poolTools = createRegistry([computeSlowly, ignoreEverything, waitForAbort, misbehave, sumInParts, keepText, countCalls, readAndWait, readLog, saveAndWait, runProgram]);
