@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { builtProgram } from '../scripts/build/testdata/built-program.ts';
 import { invariant } from '../src/kernel/invariant.ts';
@@ -161,5 +162,28 @@ describe('a service', () => {
       cwd: root,
     });
     expect((await outlive('test_service', call)).result.running).toHaveProperty('changed_input', 'the revision HEAD');
+  });
+});
+
+describe('a simulated test of nodes', () => {
+  const CALL = [
+    'test_implementation',
+    { program: ['./raft.mjs'], faults: [], mode: 'simulated', seconds: 3_600 },
+  ] as const;
+  const SEARCHING = { until: /^[1-9]\d* schedules/ };
+  const folder = fileURLToPath(new URL('../examples/raft', import.meta.url));
+
+  test('has the fields of a test while it continues', async () => {
+    const { result } = await open(folder).outlive(...CALL, SEARCHING);
+    expect(result).toMatchObject({ verdict: 'unknown', mode: 'simulated', findings: [], repeats: { runs: 0 } });
+  });
+
+  test('with jobs=0, reports the schedules that ran before the deadline', async () => {
+    const { begin, passDeadline } = open(folder, { jobsMax: 0 });
+    const { outcome } = await begin(...CALL, SEARCHING);
+    await passDeadline();
+    const { summary, exercised } = await resultOf(outcome);
+    expect(summary).toContain('(jobs=0)');
+    expect(Object(exercised).schedules).toBeGreaterThan(0);
   });
 });

@@ -77,12 +77,12 @@ test('the claims of an access token decide its credential, so a refresh keeps it
 });
 
 test('only its own credential cancels a call', () => {
-  const { begin } = cancellations();
+  const calls = cancellations();
   const cancel = { method: 'notifications/cancelled', params: { requestId: 1 } };
-  const { signal } = begin('owner', 'session', { method: 'tools/call', id: 1 });
-  begin('other', 'session', cancel);
+  const { signal } = calls.begin('owner', 'session', { method: 'tools/call', id: 1 });
+  calls.begin('other', 'session', cancel);
   expect(signal?.aborted).toBe(false);
-  begin('owner', 'session', cancel);
+  calls.begin('owner', 'session', cancel);
   expect(signal?.aborted).toBe(true);
 });
 
