@@ -1,6 +1,6 @@
 /**
- * No code matches, cuts or replaces the text of a summary, an assumption or a next step. Code that needs a fact reads
- * the data that the sentence was made from.
+ * No code matches, cuts or replaces the text of a summary, an assumption, a next step or a reason for stopping. Code
+ * that needs a fact reads the data that the sentence was made from.
  *
  * The check follows such text within a file: through variables, `String`, list items and the callbacks of list methods.
  */
@@ -10,9 +10,12 @@ import { transform } from 'sucrase';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 
-const FIELD = /^(?:summary|assumptions|next_steps?|nextSteps?|answer)$/;
+const FIELD = /^(?:summary|assumptions|next_steps?|nextSteps?|answer|stopped_by|stoppedBy|because)$/;
+/** The `reason` of a limit. Elsewhere, that name often holds the text of another program. */
+const LIMIT = /^(?:limit|exhausted)$/;
 const RENDERER = /^(?:spellText|summaryOf|renderAnswer)$/;
-const MENTION = /\b(?:summary|assumptions|next_steps?|nextSteps?|answer\.|spellText|summaryOf|renderAnswer)/;
+const MENTION =
+  /\\\.[$)]|\b(?:stopped_?[bB]y|because|(?:limit|exhausted)\??\.reason|summary|assumptions|next_steps?|nextSteps?|answer\.|spellText|summaryOf|renderAnswer)/;
 const ANSWER_PART = /^(?:outcome|facts|remedy|conditions|details|nextSteps)$/;
 const EDIT =
   /^(?:includes|startsWith|endsWith|indexOf|lastIndexOf|search|match|matchAll|split|slice|substring|replace|replaceAll|charAt|toLowerCase|toUpperCase)$/;
@@ -21,7 +24,12 @@ const MATCH = /^(?:test|exec|includes|startsWith|endsWith|replace|replaceAll)$/;
 const ITERATION = /^(?:map|flatMap|filter|find|findIndex|findLast|some|every|forEach)$/;
 const PASSING = /^(?:filter|find|findLast|at|join|flat|trim)$/;
 
+/** A pattern that cuts a final period, or splits after one, whatever the name of its text. */
+const SENTENCE_END = /^\\\.\$$|^\(\?<=\\\.\) /;
+
 const RENDERER_FILE = 'src/kernel/render-answer.ts';
+/** These embed a sentence that a model provider or the user's code has written. */
+const FOREIGN_TEXT_FILES = ['src/app/cli/commands/ask-view.ts', 'src/engines/harness/workloads/module-check.ts'];
 
 // biome-ignore lint/suspicious/noExplicitAny: the check reads a few fields of many kinds of node.
 type Node = any;
@@ -34,8 +42,9 @@ function isText(node: Node, names: Set<string>): boolean {
       return names.has(node.name) || (FIELD.test(node.name) && node.name !== 'answer');
     case 'MemberExpression': {
       if (node.computed) return isText(node.object, names);
-      const isAnswer = (node.object.name ?? node.object.property?.name) === 'answer';
-      return isAnswer
+      const owner = node.object.name ?? node.object.property?.name ?? '';
+      if (LIMIT.test(owner) && node.property.name === 'reason') return true;
+      return owner === 'answer'
         ? ANSWER_PART.test(node.property.name)
         : FIELD.test(node.property.name) && node.property.name !== 'answer';
     }
@@ -67,6 +76,7 @@ function editedLines(source: string): number[] {
     if (node.type === 'ObjectPattern')
       for (const { key, value } of node.properties) if (isText(key, new Set())) names.add((value.left ?? value).name);
     if (node.type === 'ForOfStatement' && isText(node.right, names)) names.add(node.left.declarations?.[0].id.name);
+    if (SENTENCE_END.test(node.regex?.pattern ?? '')) lines.add(node.loc.end.line);
     if (node.type === 'CallExpression') {
       const [method, isOnText] = [methodOf(node), isText(node.callee.object, names)];
       if ((EDIT.test(method) && isOnText) || (MATCH.test(method) && isText(node.arguments[0], names)))
@@ -89,6 +99,11 @@ test.each([
   'const sentence = spellText(failure.nextStep); sentence.slice(1)',
   'for (const step of result.next_steps ?? []) step.match(/x/)',
   'answer.outcome.slice(0, 1)',
+  "String(result.stopped_by).startsWith('time limit')",
+  "budget.exhausted?.reason.includes('time')",
+  "stop.limit.reason.startsWith('time limit')",
+  "anything.replace(/\\.$/, '')",
+  'anything.split(/(?<=\\.) (?=[A-Z])/)',
 ])('the check rejects %s', (source) => {
   expect(editedLines(source)).toEqual([1]);
 });
@@ -98,7 +113,7 @@ test('the check accepts code that only passes text on, or reads other data', () 
 });
 
 test('only the renderer reads the text of an answer', () => {
-  const ignore = ['**/*.{test,generated,d}.ts', '**/testdata/**', RENDERER_FILE];
+  const ignore = ['**/*.{test,generated,d}.ts', '**/testdata/**', RENDERER_FILE, ...FOREIGN_TEXT_FILES];
   const edits = globSync('{src,tools}/**/*.ts', { ignore }).flatMap((path) => {
     const source = readFileSync(path, 'utf8');
     return MENTION.test(source) ? editedLines(source).map((line) => `${path}:${line}`) : [];

@@ -4,7 +4,7 @@ import { createBudget, stepBudget, subBudget, withTimeReserve } from './budget.t
 test('a budget allows exactly its step limit and then stays exhausted', () => {
   const budget = stepBudget(3);
   expect([budget.spend(), budget.spend(2), budget.spend(), budget.spend(0)]).toEqual([true, true, false, false]);
-  expect(budget.exhausted).toBe('step limit of 3 reached');
+  expect(budget.exhausted).toEqual({ kind: 'steps', reason: 'step limit of 3 reached' });
 });
 
 test('a budget is not exhausted until its limit is exceeded', () => {
@@ -24,7 +24,7 @@ describe('the deadline', () => {
     const budget = createBudget({ steps: 1e9, deadline: { nowMs: clock([5, 10]), atMs: 10, limitMs: 10 } });
     expect(budget.spend(2048)).toBe(true);
     expect(budget.spend(2048)).toBe(false);
-    expect(budget.exhausted).toBe('time limit of 10 ms reached');
+    expect(budget.exhausted).toEqual({ kind: 'time', reason: 'time limit of 10 ms reached' });
   });
 
   test('is checked only every 2048 steps, so that spending stays cheap', () => {
@@ -44,7 +44,7 @@ describe('a sub-budget', () => {
     const parent = stepBudget(100);
     const child = subBudget(parent, 10);
     expect([child.spend(10), child.spend()]).toEqual([true, false]);
-    expect(child.exhausted).toBe('step limit of 10 reached');
+    expect(child.exhausted).toEqual({ kind: 'steps', reason: 'step limit of 10 reached' });
     expect(parent.exhausted).toBeUndefined();
     expect(parent.spend(90)).toBe(true);
   });
@@ -52,7 +52,7 @@ describe('a sub-budget', () => {
   test('is exhausted when its parent is', () => {
     const child = subBudget(stepBudget(5), 10);
     expect(child.spend(6)).toBe(false);
-    expect(child.exhausted).toBe('step limit of 5 reached');
+    expect(child.exhausted).toEqual({ kind: 'steps', reason: 'step limit of 5 reached' });
   });
 });
 
@@ -64,6 +64,9 @@ test('a budget that reserves time ends early, reports the limit of its parent, a
   expect(search.spend(10_000)).toBe(true);
   nowMs = 900;
   expect(search.spend(10_000)).toBe(false);
-  expect([search.exhausted, parent.exhausted]).toEqual(['time limit of 1000 ms reached', undefined]);
+  expect([search.exhausted, parent.exhausted]).toEqual([
+    { kind: 'time', reason: 'time limit of 1000 ms reached' },
+    undefined,
+  ]);
   expect(parent.spend(10_000)).toBe(true);
 });

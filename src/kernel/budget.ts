@@ -8,11 +8,19 @@
 export interface Budget {
   /** Spends `steps` (default 1). Returns false, permanently, once the budget is exhausted or the call is canceled. */
   spend(steps?: number): boolean;
-  /** Human-readable reason why the budget is exhausted; undefined until then. */
-  readonly exhausted: string | undefined;
+  /** Why the budget is exhausted; undefined until then. */
+  readonly exhausted: Exhaustion | undefined;
   readonly stepsSpent: number;
   /** The time limit and the fraction of it that had elapsed at the last clock check; undefined without a limit. */
   readonly time?: { readonly limitMs: number; readonly share: number } | undefined;
+}
+
+export const EXHAUSTION_KINDS = ['steps', 'time', 'interrupt'] as const;
+
+export interface Exhaustion {
+  readonly kind: (typeof EXHAUSTION_KINDS)[number];
+  /** A phrase for people. Code branches on `kind`. */
+  readonly reason: string;
 }
 
 /** Progress callback: `done` of `total` work units are finished, and `message` describes the next one. */
@@ -28,7 +36,7 @@ export interface BudgetOptions {
 }
 
 /** The value of `Budget.exhausted` after an interrupt. */
-export const INTERRUPTED = 'interrupted';
+export const INTERRUPTED: Exhaustion = { kind: 'interrupt', reason: 'interrupted' };
 
 const STEPS_PER_CLOCK_CHECK = 2048;
 
@@ -36,20 +44,20 @@ export function createBudget(options: BudgetOptions): Budget {
   const { steps, deadline, isInterrupted } = options;
   let spent = 0;
   let nextClockCheck = STEPS_PER_CLOCK_CHECK;
-  let exhausted: string | undefined;
+  let exhausted: Exhaustion | undefined;
   let time = deadline === undefined ? undefined : { limitMs: deadline.limitMs, share: 0 };
 
   const spend = (cost = 1): boolean => {
     if (exhausted !== undefined) return false;
     spent += cost;
     if (spent > steps) {
-      exhausted = `step limit of ${steps} reached`;
+      exhausted = { kind: 'steps', reason: `step limit of ${steps} reached` };
     } else if (deadline !== undefined && spent >= nextClockCheck) {
       nextClockCheck = spent + STEPS_PER_CLOCK_CHECK;
       const remainingMs = deadline.atMs - deadline.nowMs();
       time = { limitMs: deadline.limitMs, share: 1 - remainingMs / deadline.limitMs };
       if (isInterrupted?.() === true) exhausted = INTERRUPTED;
-      else if (remainingMs <= 0) exhausted = `time limit of ${deadline.limitMs} ms reached`;
+      else if (remainingMs <= 0) exhausted = outOfTime(deadline.limitMs);
     }
     return exhausted === undefined;
   };
@@ -99,10 +107,14 @@ export function withTimeReserve(parent: Budget, fraction: number | (() => number
   return {
     spend: (cost) => parent.spend(cost) && !isOver(),
     get exhausted() {
-      return parent.exhausted ?? (isOver() ? `time limit of ${parent.time?.limitMs} ms reached` : undefined);
+      return parent.exhausted ?? (isOver() ? outOfTime(parent.time?.limitMs) : undefined);
     },
     get stepsSpent() {
       return parent.stepsSpent;
     },
   };
+}
+
+function outOfTime(limitMs: number | undefined): Exhaustion {
+  return { kind: 'time', reason: `time limit of ${limitMs} ms reached` };
 }

@@ -40,3 +40,12 @@ export function formatViolation(property: string): string {
   const isClause = /^not? |\b(?:is|are)\b|[=<>]/.test(property) || property.split(' ').length > 3;
   return isClause ? `the property "${property}" is violated` : `${property} is violated`;
 }
+
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** Makes a sentence of a clause that begins with a word of quorate, not with a name. An empty clause stays empty. */
+export function toSentence(clause: string): string {
+  return clause && `${capitalize(clause)}.`;
+}

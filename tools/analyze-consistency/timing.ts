@@ -47,7 +47,7 @@ export function timingOf(config: ReplicationConfig, input: ConsistencyRequest, b
     estimate,
     source,
     isAssumed: input.latency === undefined,
-    stopReason: trials < requestedTrials ? budget.exhausted : undefined,
+    stopReason: trials < requestedTrials ? budget.exhausted?.reason : undefined,
     fields: {
       staleness: {
         p_consistent_at_0: round(immediateConsistency.value),

@@ -3,10 +3,10 @@
  * what the verdict leaves out. A weakness that was not asked about follows as a warning, together with its remedy.
  */
 import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
-import { formatList, plural } from '../../src/kernel/format.ts';
+import { formatList, plural, toSentence } from '../../src/kernel/format.ts';
 import { arg, joinText, listText, type Text, text } from '../../src/kernel/text.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
-import { listNames, toSentence, withAdjacentRemedy } from '../audit-cluster/wording.ts';
+import { listNames, withAdjacentRemedy } from '../audit-cluster/wording.ts';
 import { type DecidingDefault, formatSettings } from './alternatives.ts';
 import { describeSizes, describeTolerance, requestedFigures, strategyClause } from './describe-figures.ts';
 import {
@@ -14,12 +14,12 @@ import {
   describeAssumedSize,
   describeOutage,
   describeSingleFailure,
-  describeSiteLoss,
   evenSizeSentence,
   fatalSites,
   furtherSiteSentence,
   placementAdvice,
   promotionSentence,
+  siteLossClause,
 } from './describe-outage.ts';
 import { describeRecovery, describeRemedy } from './describe-remedy.ts';
 import { asksForStrategy, goalAssumptions } from './describe-strategy.ts';
@@ -142,7 +142,7 @@ function siteNotes({ request, findings, properties }: Analysis): Additions {
       properties.some(({ kind, holds }) => kind === 'site' && holds)
         ? undefined
         : furtherSiteSentence(request, findings),
-      isStated && findings.now === undefined && !isDetailed ? undefined : describeSiteLoss(request, findings),
+      isStated && findings.now === undefined && !isDetailed ? undefined : toSentence(siteLossClause(request, findings)),
     ],
     nextSteps: [placement && `The cluster should also survive the loss of any ${domainKind(request)}; ${placement}.`],
   };

@@ -2,18 +2,18 @@
 
 import { present } from '../../src/kernel/answer.ts';
 import { type Budget, stepBudget } from '../../src/kernel/budget.ts';
+import { toSentence } from '../../src/kernel/format.ts';
 import { spellText } from '../../src/kernel/text.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
-import { toSentence } from '../audit-cluster/wording.ts';
 import { modelOf } from './build-model.ts';
 import { currentState } from './current-state.ts';
 import {
   describeAssumed,
   describeAssumedSize,
   describeOutage,
-  describeSiteLoss,
   furtherSiteSentence,
   placementAdvice,
+  siteLossClause,
 } from './describe-outage.ts';
 import { describeStructure } from './describe-structure.ts';
 import { placementOf } from './remedy.ts';
@@ -40,8 +40,20 @@ export interface DeploymentAnalysis {
   readonly layout: string | undefined;
   /** An assumption about the product that decides these figures, such as its replication factor. */
   readonly scope: string | undefined;
+  /** The same assumption, as clauses. */
+  readonly scopeClauses: readonly string[];
+  readonly outage: Statement;
+  readonly siteLoss: Statement;
+  /** The outage and the loss of a site, as one text each. */
   readonly sentences: readonly string[];
   readonly assumptions: readonly string[];
+}
+
+export interface Statement {
+  /** Has no period, and is empty if the problem does not ask. */
+  readonly clause: string;
+  /** Whole sentences that qualify it. */
+  readonly remarks: readonly string[];
 }
 
 const DEFAULT_REQUEST = {
@@ -83,9 +95,14 @@ export function analyzeDeployment(
   const { remarks = [], assumptions } = model;
   const scope = describeAssumed(model.scope ?? []);
   const { clause, warnings, remark } = describeOutage(request, findings);
-  const outage = [clause && `${clause}${describeMargin(now)}.`, ...warnings];
+  const outage = { clause: clause && `${clause}${describeMargin(now)}`, remarks: warnings };
   const advice = toSentence(placementAdvice(request, model, placement));
-  const siteLoss = [furtherSiteSentence(request, findings), describeSiteLoss(request, findings), advice];
+  const further = furtherSiteSentence(request, findings);
+  const siteLoss = { clause: siteLossClause(request, findings), remarks: present([further, advice]) };
+  const paragraphs = [
+    [toSentence(outage.clause), ...warnings],
+    [further, toSentence(siteLoss.clause), advice],
+  ];
   return {
     sitesSurvived: structure.resilience.zones,
     failuresSurvived: structure.failure_tolerance,
@@ -99,7 +116,10 @@ export function analyzeDeployment(
     formula: model.product?.rules.formula ?? model.formula,
     layout: model.product?.rules.layout,
     scope,
-    sentences: present([outage, siteLoss].map((sentences) => present(sentences).join(' '))),
+    scopeClauses: model.scope ?? [],
+    outage,
+    siteLoss,
+    sentences: present(paragraphs.map((sentences) => present(sentences).join(' '))),
     assumptions: present([remark, ...remarks, scope, describeAssumedSize(model), ...assumptions]).map((each) =>
       spellText(each),
     ),

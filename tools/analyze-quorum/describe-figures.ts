@@ -1,16 +1,12 @@
 /** Clauses about the sizes, the tolerance, the strategy, the availability and the durability of a quorum system. */
+
 import { voters } from '../../src/catalog/products/voting.ts';
+import { formatDuration } from '../../src/kernel/duration.ts';
 import { formatAvailability, formatNumber, plural } from '../../src/kernel/format.ts';
 import { roundSignificant } from '../../src/kernel/rounding.ts';
 import { asksForLoad, asksForStrategy, hasCapacities, isStrategyOptional } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
 import type { QuorumRequest } from './schema.ts';
-
-const UNITS = [
-  [86_400, 'days'],
-  [3600, 'hours'],
-  [60, 'minutes'],
-] as const;
 
 /** The figures that the request asks for, which belong in the first sentence. */
 export function requestedFigures(request: QuorumRequest, findings: QuorumFindings): string[] {
@@ -81,12 +77,15 @@ function availabilityClause({ availability, model, now }: QuorumFindings): strin
   const scope = model.isPlaced !== true ? '' : ' for all replica groups at once, if every possible placement is in use';
   const clients = model.product?.rules.siteGroups === undefined ? '' : ' for the clients at all sites';
   const kind = reads === writes ? 'downtime' : 'write downtime';
-  return `${now === undefined ? 'its availability is' : 'after this outage, its long-term availability is'} ${bound}${sides} (${exact ? '' : 'up to '}${formatDuration(downtime.write)} of ${kind} per year)${clients}${scope}`;
+  return `${now === undefined ? 'its availability is' : 'after this outage, its long-term availability is'} ${bound}${sides} (${exact ? '' : 'up to '}${formatDowntime(downtime.write)} of ${kind} per year)${clients}${scope}`;
 }
 
-function formatDuration(seconds: number): string {
-  const [unit, name] = UNITS.find(([length]) => seconds >= 2 * length) ?? [1, 's'];
-  return seconds < 0.001 ? 'less than 1 ms' : `${formatNumber(roundSignificant(seconds / unit))} ${name}`;
+function formatDowntime(seconds: number): string {
+  if (seconds < 0.001) return 'less than 1 ms';
+  return formatDuration(1_000 * seconds, {
+    units: ['days', 'hours', 'minutes', 's'],
+    formatCount: (count) => formatNumber(roundSignificant(count)),
+  });
 }
 
 function durabilityClause({ durability, now }: QuorumFindings): string {

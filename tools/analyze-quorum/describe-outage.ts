@@ -5,8 +5,7 @@ import { isSatisfied } from '../../src/engines/quorum/expressions/expression.ts'
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
 import { present } from '../../src/kernel/answer.ts';
 import { attempt } from '../../src/kernel/failure.ts';
-import { formatList, plural } from '../../src/kernel/format.ts';
-import { toSentence } from '../audit-cluster/wording.ts';
+import { capitalize, formatList, plural } from '../../src/kernel/format.ts';
 import { modelOf } from './build-model.ts';
 import { availabilityOfGroups, statesOf } from './current-state.ts';
 import { describeSettings } from './describe-remedy.ts';
@@ -154,18 +153,18 @@ function lastCopySentence(
   return 'Those failures can leave only replicas that are behind, which lack the latest writes.';
 }
 
-/** States whether the healthy system survives the loss of any site. Empty without sites. */
-export function describeSiteLoss(request: QuorumRequest, findings: OutageFindings): string {
+/** States whether the healthy system survives the loss of any site, without a period. Empty without sites. */
+export function siteLossClause(request: QuorumRequest, findings: OutageFindings): string {
   const { model, structure, now } = findings;
   const { zones, fatal_outer_zones: fatalOuter = [] } = structure.resilience;
   if (zones === undefined) return '';
   const siteLoss = model.product?.rules.siteLoss;
-  if (siteLoss !== undefined) return now === undefined ? toSentence(siteLoss) : `With all nodes up, ${siteLoss}.`;
-  if (zones === 0) return `It does not survive the loss of ${fatalSites(request, findings)}.`;
+  if (siteLoss !== undefined) return now === undefined ? capitalize(siteLoss) : `With all nodes up, ${siteLoss}`;
+  if (zones === 0) return `It does not survive the loss of ${fatalSites(request, findings)}`;
   const kind = domainKind(request);
   const limit = fatalOuter.length === 0 ? '' : `, but not of the enclosing ${fatalOuter.join(' and ')}`;
   const subject = now === undefined ? 'It' : 'With all nodes up, it';
-  return `${subject} survives the loss of any ${zones === 1 ? kind : `${zones} ${kind}s`}${limit}.`;
+  return `${subject} survives the loss of any ${zones === 1 ? kind : `${zones} ${kind}s`}${limit}`;
 }
 
 /** E.g. "site a or b". */

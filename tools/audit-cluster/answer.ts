@@ -2,14 +2,14 @@
 
 import { DOMAIN_KINDS, type DomainKind, isOutage } from '../../src/engines/audit/impact.ts';
 import { type Answer, present } from '../../src/kernel/answer.ts';
-import { formatList, plural } from '../../src/kernel/format.ts';
+import { formatList, plural, toSentence } from '../../src/kernel/format.ts';
 import { call, type Text, text } from '../../src/kernel/text.ts';
 import { confirmationSteps, GAPS_QUOTED_MAX, gapsOf, harmlessInput, scopeOf } from './account.ts';
 import type { Audit } from './audit.ts';
 import { type Check, describeDecisiveSettings } from './checks.ts';
 import { describeNow, describeRestartPlan, namesIn, predictionsOf } from './describe-cluster.ts';
 import type { AuditRequest } from './schema.ts';
-import { toSentence, unusedSettings, withAdjacentRemedy } from './wording.ts';
+import { unusedSettings, withAdjacentRemedy } from './wording.ts';
 
 /** The first sentence, and what it covers, so that no fact repeats it. */
 interface Opening {

@@ -45,11 +45,6 @@ export function unusedSettings(names: readonly string[]): IgnoredInput[] {
   ];
 }
 
-/** Makes a sentence of a clause that begins with one of our own words. */
-export function toSentence(clause: string): string {
-  return clause && `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
-}
-
 /** A remedy refers to the outcome, so no fact may stand between them. */
 export function withAdjacentRemedy(answer: Answer): Answer {
   const { remedy, facts = [], details = [] } = answer;

@@ -6,7 +6,7 @@ import {
   type MessageAnomaly,
 } from '../../src/engines/histories/messages/find-anomalies.ts';
 import { lineOf } from '../../src/engines/histories/values.ts';
-import { plural } from '../../src/kernel/format.ts';
+import { capitalize, plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import type { MessagesPlan } from './check-plan.ts';
 import type { FindingsWithCoverage, HistoryCase } from './history-case.ts';
@@ -29,7 +29,7 @@ export function checkMessages({ history }: HistoryCase<MessagesPlan>): FindingsW
   const proof = (first?.operations ?? []).slice(0, LISTED_MAX);
   return {
     answer: {
-      outcome: `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}${describeRemaining(confirmed)}.`,
+      outcome: `${capitalize(sentence)}${describeRemaining(confirmed)}.`,
       nextSteps:
         first?.kind === 'unwritten-read'
           ? ['If the message is left over from an earlier run, use a new topic for each run.']

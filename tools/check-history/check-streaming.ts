@@ -66,7 +66,9 @@ export function checkStreaming(
   const { exhausted } = context.budget;
   const result = exhausted === undefined ? stream.finish() : stream.verdict;
   const verdict: StreamVerdict =
-    exhausted !== undefined && result.verdict !== 'violated' ? { verdict: 'unknown', reason: exhausted } : result;
+    exhausted !== undefined && result.verdict !== 'violated'
+      ? { verdict: 'unknown', reason: exhausted.reason }
+      : result;
   counts.open = counts.total - counts.ok - counts.failed;
   const remarks = [...source.remarks, ...(verdict.verdict === 'unknown' ? [] : watcher.remarks)];
   const draft: DraftReport = {

@@ -19,7 +19,7 @@ import { decideEveryModel, type Verdicts } from '../../src/engines/histories/tra
 import { show } from '../../src/engines/histories/values.ts';
 import { subBudget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { formatList, plural } from '../../src/kernel/format.ts';
+import { capitalize, formatList, plural } from '../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../src/kernel/text.ts';
 import type { TransactionsPlan } from './check-plan.ts';
 import type { Findings, HistoryCase } from './history-case.ts';
@@ -182,7 +182,7 @@ function outcomeOf(result: TransactionResult, witness: Anomaly | undefined): str
   const scope = plural(transactions.committed, 'committed transaction');
   if (verdict === 'holds') {
     const exception = result.not.length === 0 ? '' : `, but not ${formatList(result.not, 'or')}`;
-    return `${capitalized(consistency)}${exception}: no violation${exception === '' ? '' : ` of ${consistency}`} in ${scope}.`;
+    return `${capitalize(consistency)}${exception}: no violation${exception === '' ? '' : ` of ${consistency}`} in ${scope}.`;
   }
   if (verdict === 'unknown') {
     const [reason = '', ...others] = unknownBecause;
@@ -190,10 +190,6 @@ function outcomeOf(result: TransactionResult, witness: Anomaly | undefined): str
     return `Undecided whether ${scope} are ${consistency}: ${reason}${more}.`;
   }
   return `Not ${consistency}${witness === undefined ? '' : `, due to ${titleOf(witness)}: ${witness.text}`}.`;
-}
-
-function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function anomaliesOf(

@@ -315,7 +315,7 @@ function* withProgress({ progress }: HistoryContext, file: TextFile): Generator<
 
 function failOnTime({ exhausted }: Budget, { bytes, bytesRead }: TextFile): never {
   return fail('time/exceeded', {
-    message: `only the first ${Math.floor((100 * bytesRead) / bytes)}% of the file was read: ${exhausted}`,
+    message: `only the first ${Math.floor((100 * bytesRead) / bytes)}% of the file was read: ${exhausted?.reason}`,
     path: 'path',
     expected: 'a file that can be read within the time limit',
     nextStep: text`raise ${arg('time_limit_ms')}, or check a shorter part of the history`,

@@ -20,6 +20,7 @@ export function briefCheck(result: BriefSource<ModelCheckResult>): BriefFields<M
     states: states && { unique: states.unique, depth: states.depth },
     exhaustive: result.exhaustive,
     stopped_by: result.stopped_by,
+    limit_kind: result.limit_kind,
     // A counterexample is valid regardless of the bounds.
     bounds: counterexample === undefined ? result.bounds : undefined,
     sweep: result.sweep && briefSweep(result.sweep),

@@ -10,7 +10,7 @@ import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
 import { counterexampleFields } from './counterexample.ts';
 import { checkEvidence, checkReferences, describeBounds, describeReductions } from './evidence.ts';
 import type { ModelCheckReport } from './schema.ts';
-import { seededBugCalls, stopReasonOf, verdictOf } from './verdict.ts';
+import { seededBugCalls, stopOf, verdictOf } from './verdict.ts';
 
 export interface Resumption {
   readonly checkpoint?: string;
@@ -22,7 +22,7 @@ export interface Resumption {
 export function reportOf(check: Check, budget: Budget, { checkpoint, note }: Resumption): ModelCheckReport {
   const { finding, statistics } = check;
   const counterexample = finding === undefined ? undefined : counterexampleFields(check, finding);
-  const stoppedBy = stopReasonOf(check, budget);
+  const stop = stopOf(check, budget);
   const verdict = verdictOf(check, budget);
   const calls = [...resumeCalls(checkpoint), ...(verdict.verdict === 'unknown' ? seededBugCalls(check) : [])];
   return {
@@ -37,7 +37,7 @@ export function reportOf(check: Check, budget: Budget, { checkpoint, note }: Res
       ...check.properties.map((each) => propertyFields(each, counterexample)),
       ...uncheckedProperties(check),
     ],
-    ...defined({ stopped_by: stoppedBy, checkpoint, counterexample }),
+    ...defined({ stopped_by: stop?.reason, limit_kind: stop?.kind, checkpoint, counterexample }),
     evidence: [...checkEvidence(check)],
     references: [...checkReferences(check)],
     ...(calls.length > 0 && { next_calls: calls }),

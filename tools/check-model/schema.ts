@@ -1,5 +1,7 @@
 /** The input and output schemas of `check_model`. */
+
 import * as z from 'zod';
+import { EXHAUSTION_KINDS } from '../../src/kernel/budget.ts';
 import type { Answered, WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
@@ -174,6 +176,10 @@ export const modelCheckReportSchema = z.object({
   states: statesSchema.describe('Search statistics.'),
   exhaustive: z.boolean().describe('Whether every state within the bounds was explored.'),
   stopped_by: z.string().optional().describe('The limit that ended the search.'),
+  limit_kind: z
+    .enum(EXHAUSTION_KINDS)
+    .optional()
+    .describe('The kind of that limit; absent for a limit on the size of the search.'),
   bounds: z.array(z.string()).describe('Descriptions of the bounds.'),
   reductions: z.array(z.string()).describe('State-space reductions and abstractions that were applied.'),
   expected_collisions: z

@@ -5,7 +5,7 @@ import { CLIENT_GUARD } from '../../src/engines/model-checker/cluster/client-gua
 import type { ClusterRequest } from '../../src/engines/model-checker/cluster/cluster-request.ts';
 import { modelNamed } from '../../src/engines/model-checker/models/catalog.ts';
 import { addToAnswer } from '../../src/kernel/answer.ts';
-import type { Budget } from '../../src/kernel/budget.ts';
+import type { Budget, Exhaustion } from '../../src/kernel/budget.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { holdsIfExercised, type Requirement, unknown, type Verdict, violated } from '../../src/kernel/verdict.ts';
@@ -19,7 +19,7 @@ export function verdictOf(check: Check, budget: Budget): Verdict {
     ({ status }) => status === 'holds' || status === 'reached' || status === 'violated',
   );
   const evidence = {
-    ...checkAnswer(check, stopReasonOf(check, budget)),
+    ...checkAnswer(check, stopOf(check, budget)?.reason),
     basis: request.search.order === 'random_walk' ? 'sampled' : 'exhaustive',
     exercised: { states: statistics.unique, properties: decided.length },
   } as const;
@@ -48,9 +48,9 @@ export function verdictOf(check: Check, budget: Budget): Verdict {
 }
 
 /** The limit that ended the search, if one did. */
-export function stopReasonOf({ termination, livenessTimedOut }: Check, budget: Budget): string | undefined {
+export function stopOf({ termination, livenessTimedOut }: Check, budget: Budget): Partial<Exhaustion> | undefined {
   if (termination === undefined || livenessTimedOut) return budget.exhausted;
-  return termination.kind === 'stopped' ? termination.reason : undefined;
+  return termination.kind === 'stopped' ? { reason: termination.reason } : undefined;
 }
 
 /** The search found no violation, so a seeded bug counts as exercised only if a property excluded by `only` fails. */

@@ -55,7 +55,7 @@ export function nextStepsForLimit({ limit, at, largest }: Stop, canResume = fals
   if (canResume)
     steps.push(text`A search can run for an hour with ${command('quorate spec FILE --continue CHECKPOINT')}.`);
   else if (limit.kind === 'memory') steps.push(text`Or raise ${arg('max_memory_mb')}.`);
-  else if (limit.reason.startsWith('time limit')) steps.push(text`Or raise ${arg('time_limit_ms')}.`);
+  else if (limit.kind === 'time') steps.push(text`Or raise ${arg('time_limit_ms')}.`);
   return steps;
 }
 

@@ -9,7 +9,7 @@ import type { Counts } from '../../src/engines/tla/check/search.ts';
 import type { TraceStep } from '../../src/engines/tla/check/trace.ts';
 import { lanesOf, type TraceLanes } from '../../src/engines/tla/check/trace-lanes.ts';
 import type { Specification } from '../../src/engines/tla/names/specification.ts';
-import { LimitError } from '../../src/engines/tla/values/meter.ts';
+import { isBudgetLimit, LimitError } from '../../src/engines/tla/values/meter.ts';
 import { evaluationError } from '../../src/engines/tla/values/value-error.ts';
 import { addToAnswer } from '../../src/kernel/answer.ts';
 import { withTimeReserve } from '../../src/kernel/budget.ts';
@@ -126,7 +126,7 @@ async function searchExhaustively(
   };
   const simulation = await simulateAfterLimit(check, outcome, checkInput, context);
   const { report, ...others } = simulation === undefined ? result : withSimulation(result, simulation);
-  const isOutOfTime = outcome.stop?.limit.kind === 'budget' && report.verdict === 'unknown';
+  const isOutOfTime = isBudgetLimit(outcome.stop?.limit) && report.verdict === 'unknown';
   return { ...others, report: addToAnswer(report, isOutOfTime ? keepForSameCall(context, checkpoint) : {}) };
 }
 

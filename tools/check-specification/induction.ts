@@ -5,7 +5,6 @@ import { checkInduction, type InductionOutcome } from '../../src/engines/tla/ind
 import type { Specification } from '../../src/engines/tla/names/specification.ts';
 import type { Definition } from '../../src/engines/tla/syntax/syntax-tree.ts';
 import { addToAnswer } from '../../src/kernel/answer.ts';
-import { INTERRUPTED } from '../../src/kernel/budget.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { SPECIFICATION_STATES_MAX } from '../../src/kernel/limits.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
@@ -13,6 +12,7 @@ import { arg, type Text, text } from '../../src/kernel/text.ts';
 import { holdsIfExercised, type Requirement, unknown, type Verdict, violated } from '../../src/kernel/verdict.ts';
 import { constraintText, findingText, ignoredSource, RANDOM_OPERATORS, stopAnswer, withWarnings } from './answer.ts';
 import { BYTES_PER_MB, type CheckResult, type SpecificationContext } from './context.ts';
+import { limitFields } from './limit-fields.ts';
 import { actionFields, assumptionsOf, findingFields, neverFiredOf, withPrinted } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 import { quoteSource, sentence, truncate } from './summary.ts';
@@ -54,7 +54,7 @@ export function reportInduction(
     ...actionFields(model, generated),
     ...(verdict.verdict === 'holds' && { never_fired: neverFiredOf(model, generated) }),
     ...(failure && findingFieldsOf(failure)),
-    ...(stop && { stopped_by: stop.limit.reason }),
+    ...(stop && limitFields(stop.limit)),
     evidence: [
       {
         kind: 'exploration',
@@ -102,7 +102,7 @@ function verdictWithoutFailure(name: string, outcome: InductionOutcome, seed: nu
   const { model, states, initialStates, completed, stop, generated } = outcome;
   const { checked } = model.specification;
   const basis = basisOf(outcome);
-  if (stop !== undefined && (completed === undefined || stop.limit.reason === INTERRUPTED)) {
+  if (stop !== undefined && (completed === undefined || stop.limit.kind === 'interrupt')) {
     const extent = `No counterexample to induction was found in ${plural(states, 'state')}.`;
     return unknown({
       ...basis,

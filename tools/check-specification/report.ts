@@ -17,6 +17,7 @@ import { arg, text } from '../../src/kernel/text.ts';
 import { unknown } from '../../src/kernel/verdict.ts';
 import { nextStepsFor, nextStepsForLimit, resumeCall } from './advice.ts';
 import { RANDOM_OPERATORS, reductionNotes, stopAnswer, verdictOf, withWarnings } from './answer.ts';
+import { limitFields } from './limit-fields.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 import { QUOTED_MAX, quoteSource, sentence } from './summary.ts';
 
@@ -49,8 +50,9 @@ export function errorOf({
   message,
   expected,
   nextStep,
+  kind,
 }: Problem): NonNullable<SpecificationReport['errors']>[number] {
-  return { ...locationOf(at), message, line_text: lineText(at), ...defined({ expected, next_step: nextStep }) };
+  return { ...locationOf(at), message, line_text: lineText(at), ...defined({ kind, expected, next_step: nextStep }) };
 }
 
 export function locationOf(at: Span): { module: string; line: number; column: number } {
@@ -82,7 +84,7 @@ export function reportCompileLimit(specification: Specification, { limit, at }: 
   const answer = { ...stopAnswer(stop, 'No state was explored.'), nextSteps: nextStepsForLimit(stop) };
   return {
     ...withWarnings(unknown({ ...NOTHING_EXERCISED, ...answer }), specification),
-    stopped_by: limit.reason,
+    ...limitFields(limit),
     ...NO_CLAIMS,
   };
 }
@@ -119,6 +121,7 @@ export function reportOf(
     ...(finding && findingFields(finding)),
     ...defined({
       stopped_by: reason,
+      limit_kind: outcome.stop?.limit.kind,
       checkpoint,
       witnesses: witnesses.length === 0 ? undefined : witnesses,
     }),

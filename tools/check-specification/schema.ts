@@ -1,5 +1,7 @@
 /** Request and result schemas of `check_specification`. */
+
 import * as z from 'zod';
+import { LIMIT_KINDS } from '../../src/engines/tla/values/meter.ts';
 import {
   SPECIFICATION_MEMORY_MB_MAX as MEMORY_MB_MAX,
   SPECIFICATION_STATES_MAX as STATES_MAX,
@@ -369,6 +371,7 @@ export const specificationResultSchema = z.object({
       z.object({
         ...locationFields,
         message: z.string().describe('The error message.'),
+        kind: z.enum(['missing_constant']).optional().describe('Present if the configuration lacks a constant.'),
         expected: z.string().optional().describe('The expected input.'),
         line_text: z.string().describe('The source line, with a caret under the error.'),
         next_step: z.string().optional().describe('A suggested fix.'),
@@ -391,6 +394,7 @@ export const specificationResultSchema = z.object({
     .describe('The counterexample as an SVG timeline with the values of the variables.'),
   page_html: z.string().optional().describe('The counterexample as an HTML page.'),
   stopped_by: z.string().optional().describe('The reason why the check stopped early.'),
+  limit_kind: z.enum(LIMIT_KINDS).optional().describe('The kind of that reason, if it is a limit or an interrupt.'),
   next_calls: nextCallsField,
   checkpoint: z.string().optional().describe('Checkpoint id. Resume with check_specification {"continue": …}.'),
   ...trailingFields,

@@ -5,7 +5,7 @@ import type { Model } from '../../src/engines/tla/check/model.ts';
 import { hasSomethingToCheck } from '../../src/engines/tla/check/vacuity.ts';
 import type { SimulatedFinding } from '../../src/engines/tla/simulate/simulator.ts';
 import { addToAnswer } from '../../src/kernel/answer.ts';
-import { type Budget, INTERRUPTED } from '../../src/kernel/budget.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
 import { arg, type Text, text } from '../../src/kernel/text.ts';
@@ -13,6 +13,7 @@ import { holdsIfExercised, type Requirement, unknown, type Verdict, violated } f
 import { DEADLOCK_ADVICE } from './advice.ts';
 import { constraintText, findingText, ignoredSource, NO_PROPERTY, stopAnswer, withWarnings } from './answer.ts';
 import type { CheckResult, ModelBehavior } from './context.ts';
+import { limitFields } from './limit-fields.ts';
 import { actionFields, assumptionsOf, findingFields, neverFiredOf, stepOf, withPrinted } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 import type { Simulation } from './simulation.ts';
@@ -41,7 +42,7 @@ export function reportSimulation(simulation: Simulation, request: SpecificationR
     ...(neverFired && { never_fired: neverFired }),
     ...(found && findingFields(found.finding)),
     ...(witnesses.length > 0 && { witnesses }),
-    ...(stop && { stopped_by: stop.limit.reason }),
+    ...(stop && limitFields(stop.limit)),
     evidence: [evidenceOf(simulation, verdict)],
     references: [],
   };
@@ -61,7 +62,7 @@ export function withSimulation(result: CheckResult, simulation: Simulation): Che
       report: { ...addToAnswer(report, { facts: [note] }), simulation: simulationField(simulation) },
     };
   }
-  const { stopped_by: reason, next_calls: resume, ...rest } = report;
+  const { stopped_by: reason, limit_kind: _, next_calls: resume, ...rest } = report;
   const verdict = verdictOfFinding(simulation, found);
   const search = `The exhaustive search had stopped before: ${reason}.`;
   const purpose = 'For a shortest counterexample, resume the search';
@@ -89,7 +90,7 @@ function earlyStop({ totals: { ending, behaviors } }: Simulation, { count }: Spe
   const { limit } = ending.stop;
   // After the first behavior, the limit hits an arbitrary expression.
   if (behaviors === 0) return ending.stop;
-  const isRegular = count === undefined && limit.kind === 'budget' && limit.reason !== INTERRUPTED;
+  const isRegular = count === undefined && (limit.kind === 'time' || limit.kind === 'steps');
   return isRegular ? undefined : { limit, at: undefined, subject: undefined };
 }
 
@@ -235,7 +236,7 @@ function nextStepsOf({ totals, found, simulator }: Simulation, stop: Stop | unde
   if (found !== undefined) return found.finding.kind === 'deadlock' ? [DEADLOCK_ADVICE] : [];
   if (stop?.limit.kind === 'memory') return [text`Lower the depth, or raise ${arg('max_memory_mb')}.`];
   if (stop !== undefined)
-    return stop.limit.reason === INTERRUPTED
+    return stop.limit.kind === 'interrupt'
       ? []
       : [text`Lower the count or the depth, or raise ${arg('time_limit_ms')}.`];
   if (totals.steps === 0) return [];

@@ -5,7 +5,7 @@ import { hasReadLog } from '../../src/engines/tla/check/vacuity.ts';
 import type { Specification } from '../../src/engines/tla/names/specification.ts';
 import { type SimulatedFinding, Simulator } from '../../src/engines/tla/simulate/simulator.ts';
 import type { SimulationTotals } from '../../src/engines/tla/simulate/totals.ts';
-import { LimitError } from '../../src/engines/tla/values/meter.ts';
+import { isBudgetLimit, LimitError } from '../../src/engines/tla/values/meter.ts';
 import { type Budget, subBudget, withTimeReserve } from '../../src/kernel/budget.ts';
 import type { Text } from '../../src/kernel/text.ts';
 import type { CheckInput } from './checkpoint.ts';
@@ -60,7 +60,7 @@ export async function simulateAfterLimit(
   // A resumed search must not repeat the behaviors of the earlier call.
   const seed = counts.distinct;
   const steps = Math.max(FALLBACK_STEPS_MIN, Math.ceil(FALLBACK_WORK_SHARE * counts.generated));
-  const options = { seed, depth, count: Number.POSITIVE_INFINITY, ...(stop.limit.kind !== 'budget' && { steps }) };
+  const options = { seed, depth, count: Number.POSITIVE_INFINITY, ...(!isBudgetLimit(stop.limit) && { steps }) };
   try {
     return await simulateWith(search.model.specification, options, checkInput, context);
   } catch (error) {

@@ -82,6 +82,7 @@ export const checkSpecification = defineTool({
     values: result.values,
     printed: result.printed,
     stopped_by: stoppedBy,
+    limit_kind: result.limit_kind,
     references: [],
     next_calls: result.next_calls,
   }),

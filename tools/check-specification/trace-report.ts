@@ -23,6 +23,7 @@ import {
   violated,
 } from '../../src/kernel/verdict.ts';
 import { ignoredSource, withWarnings } from './answer.ts';
+import { limitFields } from './limit-fields.ts';
 import { errorOf, locationOf } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 import { sentence, truncate } from './summary.ts';
@@ -245,7 +246,9 @@ export function reasonFields(reason: Reason | undefined): Pick<Departure['lines'
   return { mismatch: { field, logged: truncate(JSON.stringify(logged)), possible: reason.possible } };
 }
 
-function detailsOf(outcome: RunOutcome): Pick<SpecificationReport, 'departure' | 'errors' | 'stopped_by'> {
+function detailsOf(
+  outcome: RunOutcome,
+): Pick<SpecificationReport, 'departure' | 'errors' | 'stopped_by' | 'limit_kind'> {
   const entry = (line: Line | undefined, reason: Reason | undefined): Departure['lines'][number] => ({
     ...defined({ file: line?.log, line: line?.event.line, action: line?.event.action }),
     ...reasonFields(reason),
@@ -273,7 +276,7 @@ function detailsOf(outcome: RunOutcome): Pick<SpecificationReport, 'departure' |
       return { errors: at === undefined ? [] : [errorOf({ at, message, ...defined({ nextStep: advice }) })] };
     }
     case 'limit':
-      return { stopped_by: outcome.limit.reason };
+      return limitFields(outcome.limit);
     case 'accepted':
       return {};
   }

@@ -70,6 +70,7 @@ export function reviewSolution(
   return addToAnswer(
     { ...findings, ...reviewVerdict(findings) },
     {
+      facts: claims.flatMap(({ remarks = [] }) => remarks),
       conditions: [
         ...unknownKindsNote(solution),
         ...uncheckedNote('references', solution.references, referenceChecks),

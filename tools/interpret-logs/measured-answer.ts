@@ -1,5 +1,5 @@
 /** Words the largest measured change, and where it began. It names no cause, and gives no advice. */
-import { formatDuration } from '../../src/engines/logs/detectors/wording.ts';
+import { formatSpan } from '../../src/engines/logs/detectors/wording.ts';
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
 import type { Change } from '../../src/engines/logs/digest/change.ts';
 import type { Denominators } from '../../src/engines/logs/digest/denominators.ts';
@@ -90,7 +90,7 @@ function describeCompared({ measurements: { table, requests }, situation }: Inte
     ...(served === 0 ? [] : [`with ${formatThousands(served)} ${served === 1 ? 'request' : 'requests'}`]),
   ];
   const baseline = situation.period === undefined ? '' : 'the selected period, compared with ';
-  return `${baseline}${parts.join(', ')}, over ${formatDuration((situation.untilMs ?? 0) - (situation.fromMs ?? 0))}`;
+  return `${baseline}${parts.join(', ')}, over ${formatSpan((situation.untilMs ?? 0) - (situation.fromMs ?? 0))}`;
 }
 
 const LEVEL_NAMES = ['message', 'message', 'error', 'error'] as const;
@@ -122,7 +122,7 @@ function describeChange(change: Change, { quotes, analysis }: Measured): Text {
   const took =
     medianMs === undefined || usualMs === undefined
       ? ''
-      : `, with a median of ${formatDuration(medianMs)} instead of ${formatDuration(usualMs)}`;
+      : `, with a median of ${formatSpan(medianMs)} instead of ${formatSpan(usualMs)}`;
   if (trend === 'started' || trend === 'ended') return text`the log of ${service} ${trend}: ${quoteLine(line, quotes)}`;
   if (trend === 'missing')
     return text`${formatShare(change)} traces lacked a step of ${service}${otherwise}: ${quoteLine(line, quotes)}`;

@@ -6,7 +6,7 @@
 import type { LeadershipPeriod } from '../../src/engines/logs/analysis/leadership.ts';
 import type { NodeFault } from '../../src/engines/logs/analysis/node-faults.ts';
 import type { Finding, Situation } from '../../src/engines/logs/detectors/finding.ts';
-import { formatDuration, formatNodes } from '../../src/engines/logs/detectors/wording.ts';
+import { formatNodes, formatSpan } from '../../src/engines/logs/detectors/wording.ts';
 import type { EventType } from '../../src/engines/logs/event.ts';
 import { DEDUPLICATION_MS, TIMELINE_DURATION_MIN_MS } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
@@ -120,12 +120,12 @@ export function describeFault(fault: NodeFault, { names, writers }: Incident): s
   const name = names.names[node] ?? 'a node';
   const hasLog = node < writers.length;
   const length = untilMs - fromMs;
-  const recovery = Number.isFinite(length) ? `back after ${formatDuration(length)}` : 'not back by the end of the logs';
+  const recovery = Number.isFinite(length) ? `back after ${formatSpan(length)}` : 'not back by the end of the logs';
   const duration =
     length < TIMELINE_DURATION_MIN_MS
       ? ''
       : Number.isFinite(length)
-        ? ` for ${formatDuration(length)}`
+        ? ` for ${formatSpan(length)}`
         : ' to the end of the logs';
   switch (kind) {
     case 'crash':

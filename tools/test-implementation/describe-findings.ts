@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../src/engines/harness/checks/finding.ts';
 import type { Answer } from '../../src/kernel/answer.ts';
-import { plural } from '../../src/kernel/format.ts';
+import { capitalize, plural } from '../../src/kernel/format.ts';
 import { text } from '../../src/kernel/text.ts';
 
 /** An answer states this many findings, and counts the rest. */
@@ -25,7 +25,7 @@ export function describeFindings(
     outcome,
     facts = [],
     conditions = [],
-  } = first.answer ?? { outcome: `${capitalize(first.text, nodes)}${doubt}.` };
+  } = first.answer ?? { outcome: `${capitalizeUnlessName(first.text, nodes)}${doubt}.` };
   return {
     outcome,
     facts: [
@@ -40,7 +40,7 @@ export function describeFindings(
 }
 
 /** The name of a node keeps its case. */
-function capitalize(clause: string, names: readonly string[]): string {
+function capitalizeUnlessName(clause: string, names: readonly string[]): string {
   const [word = ''] = clause.split(/[ :,]/, 1);
-  return names.includes(word) ? clause : `${clause.charAt(0).toUpperCase()}${clause.slice(1)}`;
+  return names.includes(word) ? clause : capitalize(clause);
 }

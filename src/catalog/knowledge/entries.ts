@@ -97,7 +97,8 @@ const plainCard = z.strictObject({
   performance,
   implementations: textList,
   /** Use cases for which the protocol is unsuitable. */
-  notFor: text,
+  /** Phrases that complete "not for …". */
+  notFor: z.array(text),
   references: z.array(reference),
 });
 

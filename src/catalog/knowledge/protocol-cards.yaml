@@ -122,7 +122,10 @@
     - CockroachDB
     - TiKV
     - hashicorp/raft
-  notFor: Byzantine nodes; more than f failures; writes at every site without a round trip to a majority.
+  notFor:
+    - Byzantine nodes
+    - more than f failures
+    - writes at every site without a round trip to a majority
   references: [ongaro2014, ongaro2014dissertation, howard2015, fischer1985]
 
 - id: multi-paxos
@@ -217,7 +220,9 @@
     - Google Spanner
     - OceanBase
     - Apache Cassandra lightweight transactions (single-decree Paxos)
-  notFor: Byzantine nodes; teams that need one fully specified protocol with membership changes and log compaction.
+  notFor:
+    - Byzantine nodes
+    - teams that need one fully specified protocol with membership changes and log compaction
   references: [lamport1998, lamport2001, howard2016, fischer1985]
 
 - id: viewstamped-replication
@@ -304,7 +309,9 @@
     availability: While f + 1 replicas are up; failover takes a view-change timeout and three message delays.
   implementations:
     - TigerBeetle
-  notFor: Byzantine nodes; correlated power loss when replicas keep nothing on disk.
+  notFor:
+    - Byzantine nodes
+    - correlated power loss when replicas keep nothing on disk
   references: [oki1988, liskov2012]
 
 - id: pbft
@@ -398,7 +405,9 @@
     - BFT-SMaRt
     - Hyperledger Fabric (SmartBFT orderer)
     - CometBFT (Tendermint consensus, descended from it)
-  notFor: Crash faults only, where 2f + 1 nodes and a linear number of messages suffice; large n.
+  notFor:
+    - crash faults only, where 2f + 1 nodes and a linear number of messages suffice
+    - large n
   references: [castro1999, castro2002, lamport1982, dwork1988, malkhi1998]
 
 - id: fab-paxos
@@ -492,7 +501,9 @@
     availability: While n − f correct nodes are up and connected.
   implementations:
     - ByzzBench (Java, a research simulator)
-  notFor: Deployments with only 3f + 1 nodes where three message delays are acceptable (use PBFT); crash faults only.
+  notFor:
+    - deployments with only 3f + 1 nodes where three message delays are acceptable (use PBFT)
+    - crash faults only
   references: [martin2006, abraham2017, abraham2018, castro1999, lamport2001]
 
 - id: paxos
@@ -577,7 +588,9 @@
   implementations:
     - Apache Cassandra lightweight transactions
     - Gryadka (CASPaxos)
-  notFor: A log of many commands, which Multi-Paxos or Raft replicate with one round trip each; Byzantine nodes.
+  notFor:
+    - a log of many commands, which Multi-Paxos or Raft replicate with one round trip each
+    - Byzantine nodes
   references: [lamport1998, lamport2001, fischer1985]
 
 - id: flexible-paxos
@@ -660,7 +673,9 @@
   implementations:
     - WPaxos
     - LogDevice
-  notFor: Clusters whose leader fails often; deployments where the disks of q₂ nodes may be lost together.
+  notFor:
+    - clusters whose leader fails often
+    - deployments where the disks of q₂ nodes may be lost together
   references: [howard2016, lamport2001, ailijiang2020]
 
 - id: zab
@@ -754,7 +769,9 @@
     availability: While a quorum is up and synchronized; failover takes the detection, an election, and two phases of recovery.
   implementations:
     - Apache ZooKeeper
-  notFor: Byzantine nodes; linearizable reads at followers without a sync first.
+  notFor:
+    - Byzantine nodes
+    - linearizable reads at followers without a sync first
   references: [junqueira2011, apache2022]
 
 - id: primary-backup
@@ -802,7 +819,8 @@
     - PostgreSQL streaming replication with Patroni
     - MySQL semi-synchronous replication
     - Redis with Sentinel (asynchronous)
-  notFor: Automatic failover without loss unless replication is synchronous and the primary is fenced.
+  notFor:
+    - automatic failover without loss unless replication is synchronous and the primary is fenced
   references: [budhiraja1993, schneider1990]
 
 - id: dynamo-quorums
@@ -873,7 +891,8 @@
     - Apache Cassandra
     - Riak
     - ScyllaDB
-  notFor: Compare-and-set, uniqueness, or anything that needs linearizability.
+  notFor:
+    - compare-and-set, uniqueness, or anything that needs linearizability
   references: [decandia2007, gifford1979, bailis2012]
 
 - id: two-phase-commit
@@ -917,7 +936,9 @@
     - XA transaction managers
     - PostgreSQL PREPARE TRANSACTION
     - Google Spanner (over Paxos groups)
-  notFor: Participants that may be unavailable for long; steps that cannot be prepared.
+  notFor:
+    - participants that may be unavailable for long
+    - steps that cannot be prepared
   references: [gray1978, skeen1981]
 
 - id: saga
@@ -954,7 +975,8 @@
     - Temporal
     - AWS Step Functions
     - Apache Camel Saga EIP
-  notFor: Work whose intermediate states must not be visible.
+  notFor:
+    - work whose intermediate states must not be visible
   references: [garciamolina1987]
 
 - id: try-confirm-cancel
@@ -990,7 +1012,8 @@
   implementations:
     - Apache Seata (TCC mode)
     - ByteTCC
-  notFor: Resources that cannot be reserved.
+  notFor:
+    - resources that cannot be reserved
   references: [helland2007]
 
 - id: chain-replication
@@ -1050,7 +1073,9 @@
     - HDFS write pipelines
     - Hibari
     - 3FS (CRAQ, with reads at every server)
-  notFor: Wide-area links, whose delays add up along the chain; deployments without a master that can fence servers.
+  notFor:
+    - wide-area links, whose delays add up along the chain
+    - deployments without a master that can fence servers
   references: [vanrenesse2004, schneider1990]
 
 - id: abd-register
@@ -1114,7 +1139,8 @@
   implementations:
     - Apache Cassandra with QUORUM reads, QUORUM writes and blocking read repair (up to last-writer-wins by clock)
     - Stateright's linearizable-register example
-  notFor: Compare-and-set or any read-modify-write, which need consensus.
+  notFor:
+    - compare-and-set or any read-modify-write, which need consensus
   references: [attiya1995, lynch1997, herlihy1990]
 
 - id: isr-log
@@ -1179,7 +1205,9 @@
     availability: Writes while min.insync.replicas are in sync, reads while one of the ISR is; f + 1 replicas tolerate f failures, whereas majorities need 2f + 1.
   implementations:
     - Apache Kafka
-  notFor: Durability with min.insync.replicas = 1; latency bounded by the fastest majority.
+  notFor:
+    - durability with min.insync.replicas = 1
+    - latency bounded by the fastest majority
   references: [wang2015, apache2017]
 
 - id: crdt-gossip
@@ -1250,7 +1278,8 @@
     - Redis Enterprise Active-Active
     - Akka Distributed Data
     - Automerge
-  notFor: Invariants over several replicas such as uniqueness or a balance that must not go below zero.
+  notFor:
+    - invariants over several replicas such as uniqueness or a balance that must not go below zero
   references: [shapiro2011, demers1987]
 
 - id: lease-lock
@@ -1313,7 +1342,9 @@
     - etcd leases
     - ZooKeeper ephemeral nodes
     - Redis Redlock
-  notFor: Correctness without fencing tokens; a lock that only avoids duplicate work needs just one store.
+  notFor:
+    - correctness without fencing tokens
+    - a lock that only avoids duplicate work needs just one store
   references: [gray1989, burrows2006, kleppmann2016]
 
 - id: three-phase-commit
@@ -1367,5 +1398,6 @@
     availability: Does not block on crashes; all participants are needed to commit.
   implementations:
     - Textbooks and teaching systems; production systems prefer two-phase commit over consensus groups
-  notFor: Networks that can partition or delay messages without bound, which includes most real networks.
+  notFor:
+    - networks that can partition or delay messages without bound, which includes most real networks
   references: [skeen1981, gray1978]

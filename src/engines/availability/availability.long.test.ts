@@ -217,7 +217,7 @@ describe('bounds', () => {
     const threshold = weighted(Math.floor(total / 2) + 1, nodes(1000), votesOfNode);
     const budget = stepBudget(50_000);
     const result = expressionAvailability(threshold, { availabilityOf: votesOfNode.map(() => 0.99), budget });
-    expect(budget.exhausted).toBe('step limit of 50000 reached');
+    expect(budget.exhausted?.reason).toBe('step limit of 50000 reached');
     expect(budget.stepsSpent).toBeLessThan(70_000);
     expect(result).toMatchObject({ exact: false, method: expect.stringContaining('vote counting stopped') });
     // The exact value is within 1e-100 of 1 (Hoeffding), so it lies between the Markov bound and the upper bound.

@@ -5,7 +5,7 @@
 import { groupBy } from '../../kernel/group-by.ts';
 import { indexByTimestamp, largest } from './analysis/time-index.ts';
 import { type Finding, type Situation, spanOf } from './detectors/finding.ts';
-import { formatDuration, formatNodes } from './detectors/wording.ts';
+import { formatNodes, formatSpan } from './detectors/wording.ts';
 import { type Explanation, lastRepeatMs, namesLeader, RESOLUTIONS } from './event.ts';
 import { ONE_INCIDENT_MS } from './thresholds.ts';
 import { type IncidentEvent, isEvent, isExcerpt } from './timeline/incident.ts';
@@ -88,7 +88,7 @@ function describe(explanation: Explanation, events: readonly IncidentEvent[], { 
     mode,
     basis: isAmbiguous ? 'hint' : 'line',
     isRestated: true,
-    cause: `${formatNodes(nodes, names)} ${cause}${longestMs > 0 ? ` (up to ${formatDuration(longestMs)})` : ''}`,
+    cause: `${formatNodes(nodes, names)} ${cause}${longestMs > 0 ? ` (up to ${formatSpan(longestMs)})` : ''}`,
     nodes,
     ...(isAmbiguous && { confirmWith: safetyCheck }),
   } as const;

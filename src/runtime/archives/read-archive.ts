@@ -201,7 +201,7 @@ class ArchiveBuilder {
     const { budget } = this.#options;
     if (!budget.spend(Math.ceil(bytes / BYTES_PER_STEP)))
       fail('input/too_large', {
-        message: `the archive could not be read in time (${budget.exhausted})`,
+        message: `the archive could not be read in time (${budget.exhausted?.reason})`,
         received: this.#received,
         nextStep: text`Raise ${arg('time_limit_ms')}, or extract the files that you need and pass their folder.`,
       });

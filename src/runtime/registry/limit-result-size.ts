@@ -6,7 +6,7 @@
  * By convention, a boolean `complete` next to a list says whether the list is complete; truncation sets it to false.
  */
 import { fail } from '../../kernel/failure.ts';
-import { arg, text } from '../../kernel/text.ts';
+import { arg, call, spellText, text } from '../../kernel/text.ts';
 import type { RunWriter, ToolResult } from './define-tool.ts';
 import { type SaveRunResult, trySaveRun } from './save-run.ts';
 import type { AnyTool } from './tool-registry.ts';
@@ -110,8 +110,8 @@ function withNotice(result: Record<string, unknown>, stored: SaveRunResult, path
   const hint =
     run === undefined
       ? stored.notice
-      : `Page through them with read_run ${JSON.stringify({ run_id: run.id, part: paths[0] })}.`;
-  const notice = `Shortened: ${listedPaths.join(', ')}${others}. ${hint}`;
+      : text`Page through them with ${call('read_run', { run_id: run.id, part: paths[0] })}`;
+  const notice = spellText(text`Shortened: ${listedPaths.join(', ')}${others}. ${hint}`);
   const steps = Array.isArray(result.next_steps) ? (result.next_steps as unknown[]) : [];
   return { ...result, next_steps: [notice, ...steps], ...(run === undefined ? {} : { run }) };
 }

@@ -69,7 +69,7 @@ function stallError({ place, reason }: Stall): Error {
   if (place === 'elsewhere') return new NotSimulatable('its simulation runs out of memory');
   return new FailureError({
     code: 'input/invalid',
-    message: `the invariant file ${reason.replace('waiting', 'returning')}`,
+    message: `the invariant file ${reason}`,
     path: 'invariants',
     expected: 'top-level code and hooks that return promptly',
     nextStep: 'Look for an endless loop in the invariant file.',

@@ -42,7 +42,10 @@ interface Sighting {
   polls: number;
 }
 
-const OUT_OF_MEMORY = 'ran out of memory without waiting';
+/** Words a stall. A step should wait soon, and a hook should return. */
+type Wording = (expected: 'waiting' | 'returning') => string;
+
+const OUT_OF_MEMORY: Wording = (expected) => `ran out of memory without ${expected}`;
 
 /** Watches one job. */
 export function startWatchdog(options: WatchdogOptions, onStall: (stall: Stall) => void): Watchdog {
@@ -50,11 +53,13 @@ export function startWatchdog(options: WatchdogOptions, onStall: (stall: Stall) 
   let first: Sighting | undefined;
   let polledHook = 0;
 
-  const locate = (cause: Stall['cause'], reason: string): Stall => {
+  const locate = (cause: Stall['cause'], wording: Wording): Stall => {
     const number = Atomics.load(activity, STEP_SLOT);
     const hook = Atomics.load(activity, HOOK_SLOT);
     // A step that sends messages endlessly is often inside a hook, but never in the same call twice.
-    if (hook !== 0 && (number === 0 || hook === polledHook)) return { place: 'hook', cause, reason };
+    if (hook !== 0 && (number === 0 || hook === polledHook))
+      return { place: 'hook', cause, reason: wording('returning') };
+    const reason = wording('waiting');
     if (number === 0) return { place: 'elsewhere', cause, reason };
     return { place: 'step', number, fingerprint: Atomics.load(activity, FINGERPRINT_SLOT), cause, reason };
   };
@@ -65,12 +70,13 @@ export function startWatchdog(options: WatchdogOptions, onStall: (stall: Stall) 
     const bytes = process.memoryUsage.rss();
     if (first?.step !== step || (step === 0 && first.hook !== hook)) first = { step, hook, cpuMs, bytes, polls: 0 };
     const usedMs = cpuMs - first.cpuMs;
-    if (usedMs >= stepCpuMaxMs) return locate('time', `ran for ${stepCpuMaxMs / 1000} s without waiting`);
+    if (usedMs >= stepCpuMaxMs)
+      return locate('time', (expected) => `ran for ${stepCpuMaxMs / 1000} s without ${expected}`);
     if (usedMs >= GROWTH_CPU_MIN_MS && bytes - first.bytes > STEP_GROWTH_MAX_BYTES) {
       return locate('memory', OUT_OF_MEMORY);
     }
     if (++first.polls < BLOCKED_POLLS_MAX) return undefined;
-    return locate('time', `was blocked for ${(BLOCKED_POLLS_MAX * POLL_MS) / 1000} s`);
+    return locate('time', () => `was blocked for ${(BLOCKED_POLLS_MAX * POLL_MS) / 1000} s`);
   };
 
   const timer = setInterval(() => {

@@ -63,6 +63,13 @@ const genericFields = z
 export const solutionSchema = z.object({
   summary: summaryField,
   ...fixedFields,
+  failure_scenarios: z
+    .array(
+      failureScenario.extend({
+        outcome: z.string().optional().describe('The conclusion of `behavior` alone, if it follows from the quorums.'),
+      }),
+    )
+    .describe('Effect of each failure, and how the system recovers.'),
   configuration: configurationSchema.describe('Settings.'),
   claims: z.array(claimSchema).describe('Claims of the design, in the form that review_solution checks.'),
   alternatives: z
@@ -118,6 +125,7 @@ export const proposedSolutionSchema = z.strictObject({
       .array(
         z.strictObject({
           scenario: sentence.default('').describe('The failure, e.g. "2 of 5 nodes down".'),
+          outcome: sentence.optional().describe('Claimed conclusion of `behavior`.'),
           behavior: sentence.default('').describe('Claimed behavior.'),
           recovery: sentence.default('').describe('Claimed recovery.'),
         }),

@@ -30,7 +30,7 @@ test.each([
   expect(budget.spend(1_000_000)).toBe(true);
   now += 1;
   expect(budget.spend(1_000_000)).toBe(false);
-  expect(budget.exhausted).toBe(`time limit of ${limitMs} ms reached`);
+  expect(budget.exhausted?.reason).toBe(`time limit of ${limitMs} ms reached`);
 });
 
 test.each([
@@ -43,5 +43,5 @@ test.each([
   expect(budget.spend(1_000_000)).toBe(true);
   now += 1;
   expect(budget.spend(1_000_000)).toBe(false);
-  expect(budget.exhausted).toBe('time limit of 2000 ms reached');
+  expect(budget.exhausted?.reason).toBe('time limit of 2000 ms reached');
 });

@@ -4,12 +4,14 @@
  * The pattern is chosen as in `plan_transaction`, for the isolation level that the consistency requirement implies.
  * With Byzantine faults, every replica executes the whole transaction as one command, so no commit protocol is needed.
  */
+
 import type { ProtocolId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
 import { protocolCard } from '../../../src/catalog/knowledge/protocol-cards.ts';
 import { choosePattern, type EvaluatedPattern } from '../../../src/engines/transactions/choice/choose-pattern.ts';
 import { titleOf } from '../../../src/engines/transactions/pattern.ts';
 import { NO_REQUIREMENTS } from '../../../src/engines/transactions/requirements.ts';
 import type { Step } from '../../../src/engines/transactions/step.ts';
+import { capitalize } from '../../../src/kernel/format.ts';
 import { alternativesTo } from '../solution/candidates.ts';
 import { describeRuns } from '../solution/describe-results.ts';
 import { precomputedExploration } from '../solution/explore.ts';
@@ -58,7 +60,7 @@ const COMPARED: ReadonlySet<string> = new Set(['2pc', 'paxos_commit', 'tcc', 'sa
 
 function whyNot({ pattern, objections, givesUp }: EvaluatedPattern): Plan['alternatives'][number] {
   const [objection] = objections;
-  const reason = objection === undefined ? givesUp : `${objection.charAt(0).toUpperCase()}${objection.slice(1)}.`;
+  const reason = objection === undefined ? givesUp : `${capitalize(objection)}.`;
   return { protocol: titleOf(pattern), why_not: reason };
 }
 

@@ -30,10 +30,12 @@ export interface CheckedClaim {
   readonly verdict: VerdictStatus;
   /** The computed fact, or the reason why the claim could not be checked. */
   readonly computed: string;
+  /** Whole sentences that qualify the computed fact. */
+  readonly remarks?: readonly string[];
   readonly evidence: string;
 }
 
-type ClaimResult = Pick<CheckedClaim, 'verdict' | 'computed' | 'evidence'>;
+type ClaimResult = Pick<CheckedClaim, 'verdict' | 'computed' | 'remarks' | 'evidence'>;
 type NumericCheck = (value: number, context: ReviewContext, protocol: string) => ClaimResult;
 
 /** Claim kinds that state a number, with the field that holds the number and the function that checks it. */
@@ -54,13 +56,16 @@ export function numberFieldOf(name: string): string | undefined {
 const TOPOLOGY_CLAIMS: Partial<Record<ClaimKind, (situation: DeploymentAnalysis | undefined) => ClaimResult>> = {
   survives_site_loss: (situation) => {
     if (situation?.sitesSurvived === undefined) return notChecked('set problem.sites, e.g. {"paris":3,"rome":2}');
-    const computed = situation.sentences.join(' ').replace(/\.$/, '');
-    return claimResult(situation.sitesSurvived > 0, computed, 'quorums that remain after the loss of each site');
+    const { clause, remarks } = situation.siteLoss;
+    return {
+      ...claimResult(situation.sitesSurvived > 0, clause, 'quorums that remain after the loss of each site'),
+      remarks,
+    };
   },
   writable_now: (situation) => {
     if (situation?.isWritable === undefined) return notChecked('set problem.down, e.g. ["n1"]');
-    const computed = (situation.sentences[0] ?? '').replace(/\.$/, '');
-    return claimResult(situation.isWritable, computed, 'quorums among the nodes that are up');
+    const { clause, remarks } = situation.outage;
+    return { ...claimResult(situation.isWritable, clause, 'quorums among the nodes that are up'), remarks };
   },
 };
 
@@ -180,7 +185,7 @@ function checkSurvival(failures: number, context: ReviewContext): ClaimResult {
   const { nodes, faultModel, isIndependent, settings, problem, situation } = context;
   if (nodes === undefined || nodes < 1) return NODES_UNKNOWN;
   if (problem.system !== undefined && situation?.failuresSurvived !== undefined) {
-    const scope = situation.scope === undefined ? '' : ` (${situation.scope.replace(/\.$/, '')})`;
+    const scope = situation.scopeClauses.length === 0 ? '' : ` (Assumed: ${situation.scopeClauses.join('; ')})`;
     const computed = `${problem.system} with ${plural(nodes, 'node')} and these settings survives ${plural(situation.failuresSurvived, 'failure')}${scope}`;
     const evidence = "the product's rules for votes and acknowledgments";
     return claimResult(failures <= situation.failuresSurvived, computed, evidence);

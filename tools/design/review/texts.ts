@@ -13,8 +13,8 @@ export function textsOf(solution: ProposedSolution): ClaimedText[] {
     { path: 'summary', text: solution.summary ?? '' },
     { path: 'correctness_proof', text: solution.correctness_proof },
     ...steps.map((text, index) => ({ path: `formal_proof[${index}]`, text })),
-    ...scenarios.flatMap(({ behavior, recovery }, index) =>
-      textsIn(`failure_scenarios[${index}]`, { behavior, recovery }),
+    ...scenarios.flatMap(({ outcome = '', behavior, recovery }, index) =>
+      textsIn(`failure_scenarios[${index}]`, { outcome, behavior, recovery }),
     ),
     ...textsIn('performance_characteristics', performance),
     ...checklist.map(({ answer }, index) => ({ path: `checklist[${index}].answer`, text: answer })),

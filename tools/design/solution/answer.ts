@@ -148,9 +148,7 @@ function describeUnmetConsistency(
     productFact('linearizable', '', problem, replicas) ?? productFact('loses_nothing', '', problem, replicas);
   if (fact === undefined || fact.holds) return [];
   const settings = problem.settings === undefined ? 'its default' : 'these';
-  return [
-    `With ${settings} settings, ${fact.title} does not meet the consistency requirement: ${fact.because.replace(/\.$/, '')}.`,
-  ];
+  return [`With ${settings} settings, ${fact.title} does not meet the consistency requirement: ${fact.because}.`];
 }
 
 /** True if the named product runs the protocol of the design. */

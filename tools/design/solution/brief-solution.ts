@@ -4,7 +4,8 @@ import type { SolutionResult } from '../../../src/runtime/schemas/solution.ts';
 import { lossScenario, sideScenario } from './scenarios.ts';
 
 export function briefSolution(solution: BriefSource<SolutionResult>): BriefFields<SolutionResult> {
-  const { protocol, correctness_proof, failure_scenarios: scenarios, performance_characteristics } = solution;
+  const { protocol, correctness_proof, performance_characteristics } = solution;
+  const scenarios = solution.failure_scenarios.map(({ outcome: _outcome, ...scenario }) => scenario);
   const { retry: _, ...configuration } = solution.configuration;
   const limits = limitsOf(configuration);
   return {

@@ -102,11 +102,6 @@ function whyNot(candidate: Candidate, chosen: Candidate, requirements: Requireme
     (criterion) => criterion(candidate, requirements).cost > criterion(chosen, requirements).cost,
   );
   if (worse !== undefined) return worse(candidate, requirements).reason;
-  const drawbacks = drawbacksOf(candidate).filter((drawback) => !drawbacksOf(chosen).includes(drawback));
+  const drawbacks = protocolCard(candidate.id).notFor.filter((each) => !protocolCard(chosen.id).notFor.includes(each));
   return ['Same quorums and costs', ...drawbacks.map((drawback) => `not for ${drawback}`)].join('; ').concat('.');
-}
-
-function drawbacksOf({ id }: Candidate): string[] {
-  const { notFor } = protocolCard(id);
-  return `${notFor.charAt(0).toLowerCase()}${notFor.slice(1)}`.replace(/\.$/, '').split('; ');
 }

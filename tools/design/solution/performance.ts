@@ -4,6 +4,7 @@
  */
 
 import type { ConsensusCard } from '../../../src/catalog/knowledge/entries.ts';
+import { formatDuration } from '../../../src/kernel/duration.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import { medianOf, rounded } from './describe-results.ts';
@@ -26,7 +27,7 @@ export function estimatePerformance(
     throughput: [messagesOf(group), layer?.throughput, group.card.performance.throughput].filter(Boolean).join(' '),
     availability:
       `${formatAvailability(up)} with each node reachable ${formatPercent(nodeAvailability)} of the time, independently ` +
-      `(${formatDuration(downtime.write)} a year without a quorum). ${group.card.performance.availability}`,
+      `(${formatDowntime(downtime.write)} a year without a quorum). ${group.card.performance.availability}`,
   };
 }
 
@@ -37,10 +38,8 @@ function formatAvailability(up: number): string {
   return up > AVAILABILITY_MAX ? `More than ${formatPercent(AVAILABILITY_MAX)}` : formatPercent(up);
 }
 
-function formatDuration(seconds: number): string {
-  if (seconds < 1) return 'less than a second';
-  if (seconds < 120) return `${Math.round(seconds)} s`;
-  return seconds < 7_200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3_600)} h`;
+function formatDowntime(seconds: number): string {
+  return seconds < 1 ? 'less than a second' : formatDuration(1_000 * seconds, { units: ['h', 'min', 's'] });
 }
 
 function latencyOf({ card, candidate, writeQuorum, replicas, oneWayMs }: ReplicaGroup): string {

@@ -5,7 +5,7 @@
 
 import type { ScenarioId } from '../../../src/catalog/knowledge/entries.ts';
 import { formatNumber, plural } from '../../../src/kernel/format.ts';
-import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
+import type { SolutionResult } from '../../../src/runtime/schemas/solution.ts';
 import { describeRuns, medianOf } from './describe-results.ts';
 import type { Observation } from './observe.ts';
 import type { ReplicaGroup } from './replica-group.ts';
@@ -19,7 +19,7 @@ import {
 } from './simulate-group.ts';
 import { lastNodes, slowNodeDelayMs } from './simulation-request.ts';
 
-type FailureScenario = DistributedSolution['failure_scenarios'][number];
+type FailureScenario = SolutionResult['failure_scenarios'][number];
 
 const OTHERS: readonly (readonly [keyof typeof OTHER_SCENARIOS, string])[] = [
   ['clock_skew', 'Clocks differ between nodes'],
@@ -60,14 +60,15 @@ export function lossScenario(down: number, nodes: number): string {
 }
 
 /** Names one side of a partition by its size. */
-export function sideScenario(count: number, replicas: number): string {
-  return `Partition: the side with ${count} of ${plural(replicas, 'node')}`;
+export function sideScenario(count: number, replicas: number, side = 'the side'): string {
+  return `Partition: ${side} with ${count} of ${plural(replicas, 'node')}`;
 }
 
 function nodeLoss(group: ReplicaGroup, down: number, observations: GroupObservations): FailureScenario {
   const { behavior = '', recovery = 'Restart the nodes.' } = group.card.behaviors[scenarioOf(down, group)] ?? {};
   return {
     scenario: lossScenario(down, group.nodes),
+    outcome: outcome(group, down),
     behavior: `${outcome(group, down)} ${behavior}${describeRuns(observations.get(nodesDown(down)))}`,
     recovery,
   };
@@ -122,10 +123,14 @@ function partition(group: ReplicaGroup, observations: GroupObservations): Failur
     const continues = sizes === undefined ? 'Continues' : 'Continues with quorum';
     const sideOutcome = `${count < writeQuorum ? 'Stops accepting writes' : continues}: ${needs}.`;
     const { behavior = '', recovery = 'None needed.' } = cardBehavior ?? {};
-    const name = sideScenario(count, replicas);
     return {
       // With an even number of nodes, both sides may have the same size.
-      scenario: count === failures && cardBehavior === majority ? name.replace('the side', 'the other side') : name,
+      scenario: sideScenario(
+        count,
+        replicas,
+        count === failures && cardBehavior === majority ? 'the other side' : undefined,
+      ),
+      outcome: sideOutcome,
       behavior: `${sideOutcome} ${behavior}${describeRuns(observation, isIn)}`,
       recovery,
     };

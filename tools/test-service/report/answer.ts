@@ -24,7 +24,7 @@ import type { Escape } from '../../../src/kernel/services/testbed.ts';
 import { arg, type Text, text } from '../../../src/kernel/text.ts';
 import { violated } from '../../../src/kernel/verdict.ts';
 import { SECONDS_MAX, type TestRequest } from '../../testing/schema.ts';
-import { describeCause, describeIncomplete, formatDuration } from './describe-run.ts';
+import { describeCause, describeIncomplete, formatVirtualTime } from './describe-run.ts';
 import { describeNote, rowsOf, titleOf } from './describe-violation.ts';
 import { describeRace } from './explain-run.ts';
 import { serviceRequirements, unusedServiceInput } from './requirements.ts';
@@ -273,10 +273,10 @@ function assumptionsOf({ plan, record }: ServiceResult): string[] {
     plan.hasOneReplica
       ? 'only one process of the service is deployed'
       : 'the service may have several processes, and faults are injected with one for each action',
-    `the serial orders continue for a virtual day after their last work; other schedules for ${formatDuration(Math.max(record.horizonMs, QUIET_MS.withoutFault.end))}, or ${formatDuration(Math.max(record.horizonMs, QUIET_MS.withFault.end))} after a fault`,
-    `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, an outage lasts ${formatDuration(plan.outageMs)}, and a pause lasts ${formatDuration(plan.pauseMs)}`,
+    `the serial orders continue for a virtual day after their last work; other schedules for ${formatVirtualTime(Math.max(record.horizonMs, QUIET_MS.withoutFault.end))}, or ${formatVirtualTime(Math.max(record.horizonMs, QUIET_MS.withFault.end))} after a fault`,
+    `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, an outage lasts ${formatVirtualTime(plan.outageMs)}, and a pause lasts ${formatVirtualTime(plan.pauseMs)}`,
     ...topology.map(
-      (kind) => `${TOPOLOGY_ASSUMPTIONS[kind]} ${formatDuration((plan.topologyMs ?? TOPOLOGY_MS)[kind])}`,
+      (kind) => `${TOPOLOGY_ASSUMPTIONS[kind]} ${formatVirtualTime((plan.topologyMs ?? TOPOLOGY_MS)[kind])}`,
     ),
     `the stores do not ${topology.includes('failover') ? '' : 'fail over or '}lose data, and a statement is one step`,
   ];

@@ -15,6 +15,7 @@ import {
 } from '../../../src/engines/services/model/schedule.ts';
 import { isWebhook } from '../../../src/engines/services/model/service-plan.ts';
 import { linesIn, parseLine } from '../../../src/engines/services/model/source-lines.ts';
+import { formatDuration } from '../../../src/kernel/duration.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { parseReplicaName } from '../../../src/kernel/services/service-names.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
@@ -43,11 +44,6 @@ const ABBREVIATIONS = [
   [/(?:["`]\w+["`]\.)?["`](\w+)["`](?![:\]}])/g, '$1', 0.5],
   [/^(select) (?!(?:count|sum|max|min|exists)\b).*? (from) /i, '$1 … $2 ', 1],
   [/^(insert into [^\s(]+) ?\([^)]*\)/i, '$1', 1],
-] as const;
-const UNITS = [
-  ['h', 3_600_000],
-  ['min', 60_000],
-  ['s', 1_000],
 ] as const;
 
 /** `statement` names the point, and `others` the actors that ran instead, or the outcome. */
@@ -122,7 +118,7 @@ export function describeDeviation(
   if (isWebhook(actor) && kind === 'client-timeout')
     return `the webhook ${actor} arrived again before its ${statement}`;
   if (!isFault(deviation) || kind === 'late' || kind === 'evict' || kind === 'outcome') return cause;
-  if (kind === 'pause') return `${cause} for ${formatDuration(pauseMs ?? 0)}`;
+  if (kind === 'pause') return `${cause} for ${formatVirtualTime(pauseMs ?? 0)}`;
   // An equal statement to a store may belong to the next poll, so only a call to a stub counts as sent again.
   const repeat = exchanges
     .slice(kind === 'client-timeout' ? 0 : 1)
@@ -216,7 +212,7 @@ function replyOf({ reply, wasBlocked }: Exchange, lengthMax: number): string {
 }
 
 function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
-  if (event.kind === 'clock') return `the clock advances by ${formatDuration(event.ms)}`;
+  if (event.kind === 'clock') return `the clock advances by ${formatVirtualTime(event.ms)}`;
   if (event.kind === 'unheld-error')
     return `${event.actor} → ${event.target}: ${shorten(event.text, LENGTHS.step.statement)} ⇒ ${oneLine(event.reply, LENGTHS.step.statement)}`;
   if (event.kind === 'sigterm') return `${event.actor} (${event.program}) gets SIGTERM`;
@@ -259,9 +255,12 @@ export function shorten(text: string, lengthMax: number): string {
     : `${oneLine(short, lengthMax - tail)}${short.slice(-tail).replace(/^[\udc00-\udfff]/, '')}`;
 }
 
-export function formatDuration(ms: number): string {
-  const [unit, size] = UNITS.find(([, each]) => ms >= each) ?? ['ms', 1];
-  return `${Number((ms / size).toFixed(1))} ${unit}`;
+export function formatVirtualTime(ms: number): string {
+  return formatDuration(ms, {
+    units: ['h', 'min', 's', 'ms'],
+    countMin: 1,
+    formatCount: (count) => Number(count.toFixed(1)),
+  });
 }
 
 /** A clause that says why the run neither passed nor failed. */

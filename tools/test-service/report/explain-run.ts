@@ -6,7 +6,7 @@ import type { Exchange, RowChanges, ServiceEvent, ServiceRun } from '../../../sr
 import type { Check } from '../../../src/engines/services/model/service-plan.ts';
 import { distinctiveLines } from '../../../src/engines/services/model/source-lines.ts';
 import { readsView } from '../../../src/engines/services/oracles/check-inputs.ts';
-import { plural } from '../../../src/kernel/format.ts';
+import { capitalize, plural } from '../../../src/kernel/format.ts';
 import type { Row } from '../../../src/kernel/services/testbed.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { PageStep } from '../../../src/render/diagrams/sequence-page.ts';
@@ -106,7 +106,7 @@ function describeConflict(
   }
   return {
     ...(anomaly && { anomaly }),
-    text: `${anomaly ? `${anomaly.charAt(0).toUpperCase()}${anomaly.slice(1)}: ` : ''}${text}.`,
+    text: `${anomaly ? `${capitalize(anomaly)}: ` : ''}${text}.`,
     statements: statements.map(describe),
     ...(staleRead && staleRead.next !== first && { write: describe(staleRead.next) }),
   };

@@ -109,7 +109,7 @@ export function addCheckModelCommand(program: Command, cli: CommandContext): voi
 const LONG_SLICE = { time_limit_ms: TIME_LIMIT_MS_LONG };
 
 /** A search that hit the time limit is resumed automatically; a search that hit the state limit is not. */
-function nextSlice({ checkpoint, stopped_by }: ToolResult, include: object): object | undefined {
-  if (typeof checkpoint !== 'string' || !String(stopped_by).startsWith('time limit')) return undefined;
+function nextSlice({ checkpoint, limit_kind: limitKind }: ToolResult, include: object): object | undefined {
+  if (typeof checkpoint !== 'string' || limitKind !== 'time') return undefined;
   return { continue: checkpoint, ...LONG_SLICE, ...include };
 }

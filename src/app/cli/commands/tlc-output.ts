@@ -35,7 +35,7 @@ function conclusionOf(
   result: SpecificationResult,
   call: TlcCall,
 ): { readonly lines: string[]; readonly status: number } {
-  const { tlc_error: violation, errors, stopped_by: limit } = result;
+  const { tlc_error: violation, errors, stopped_by: limit, limit_kind: limitKind } = result;
   if (violation !== undefined) return { lines: [violation.text], status: violation.exit_code };
   if (errors !== undefined) {
     const lines = errors.map(
@@ -43,7 +43,7 @@ function conclusionOf(
         `Error: ${message} (line ${line}, col ${column} of ${module})\n${source}`,
     );
     const isConfiguration = errors.every(
-      ({ module = '', message }) => /\.cfg$|^CONFIG /.test(module) || /^the constants? .* no value$/.test(message),
+      ({ module = '', kind }) => /\.cfg$|^CONFIG /.test(module) || kind === 'missing_constant',
     );
     if (isConfiguration) return { lines, status: TLC_EXIT.configuration };
     return { lines: [...lines, 'Error: Parsing or semantic analysis failed.'], status: TLC_EXIT.specification };
@@ -53,9 +53,9 @@ function conclusionOf(
       lines: call.input.simulate === true ? [] : ['Model checking completed. No error has been found.'],
       status: TLC_EXIT.success,
     };
-  if (call.stopAfterMs !== undefined && limit.startsWith('time limit'))
+  if (call.stopAfterMs !== undefined && limitKind === 'time')
     return { lines: ['Stopped by stopAfter. No error has been found so far.'], status: TLC_EXIT.success };
-  if (/^(?:memory|state) limit/.test(limit))
+  if (limitKind === 'memory' || limitKind === 'states')
     return { lines: [`Error: ${limit}. -Xmx sets the memory limit.`], status: TLC_EXIT.tooLarge };
   return { lines: [`Error: ${limit}.`], status: TLC_EXIT.error };
 }

@@ -143,3 +143,15 @@ test('an edited translation withholds holds, unless it is selected', async () =>
   expect((await runQuorate(['spec', `${path}.tla`, '--use-translation'])).exitCode).toBe(1);
   expect((await tlc(path)).exitCode).toBe(12);
 });
+
+test('stopAfter ends an endless search successfully', async () => {
+  const endless = moduleWith("EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1", 'INIT Init NEXT Next');
+  let clockMs = 0;
+  const services = () => ({ nowMs: () => (clockMs += 100) });
+  expect(
+    await runQuorate(['tlc', '-Dtlc2.TLC.stopAfter=1', '-workers', '1', endless], '', 80, { services }),
+  ).toMatchObject({
+    exitCode: 0,
+    out: expect.stringContaining('Stopped by stopAfter.'),
+  });
+});

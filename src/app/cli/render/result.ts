@@ -4,6 +4,7 @@
  */
 
 import * as z from 'zod';
+import { capitalize } from '../../../kernel/format.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import {
   type Evidence,
@@ -83,7 +84,7 @@ function renderGroup(group: readonly Field[], page: Page): string[] {
   const [name, value] = first;
   const body = renderSection(name, value, narrower(page));
   // The facts that do not fit into the summary open `assumptions`.
-  const heading = name === 'assumptions' ? 'Details and assumptions' : capitalized(labelOf(name));
+  const heading = name === 'assumptions' ? 'Details and assumptions' : capitalize(labelOf(name));
   return [page.paint('heading', heading), ...indented(body)];
 }
 
@@ -124,8 +125,4 @@ function renderEvidence(evidence: readonly Evidence[], page: Page): string[] {
 function citation({ id, authors, year, title, venue, doi, url }: Reference): string {
   const address = url ?? (doi === undefined ? undefined : `https://doi.org/${doi}`);
   return [`[${id}] ${authors} (${year}). ${title}. ${venue}.`, ...(address === undefined ? [] : [address])].join(' ');
-}
-
-function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -3,6 +3,7 @@ import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 
 interface FailureScenario {
   readonly scenario: string;
+  readonly outcome?: string;
   readonly behavior: string;
 }
 
@@ -13,7 +14,7 @@ export function solutionOverview(brief: ToolResult, result: ToolResult): ToolRes
     protocol: brief.protocol,
     implementations: result.implementations,
     configuration: brief.configuration,
-    failure_scenarios: scenarios.map(({ scenario, behavior }) => `${scenario} → ${firstSentence(behavior)}`),
+    failure_scenarios: scenarios.map(({ scenario, outcome, behavior }) => `${scenario} → ${outcome ?? behavior}`),
     assumptions: brief.assumptions,
     next_steps: result.next_steps,
     generic_fields: result.generic_fields,
@@ -28,9 +29,4 @@ export function withoutGenericFields({ generic_fields: paths = [], ...solution }
   const visible = (fields: object, prefix: string): ToolResult =>
     Object.fromEntries(Object.entries(fields).filter(([name]) => !hidden.has(prefix + name)));
   return visible({ ...solution, configuration: visible(solution.configuration as object, 'configuration.') }, '');
-}
-
-/** The first sentence of a behavior states the outcome; the others explain it. */
-function firstSentence(text: string): string {
-  return text.split(/(?<=\.) (?=[A-Z])/)[0] ?? text;
 }

@@ -168,7 +168,7 @@ class ObjectStream {
         return { verdict: 'violated', culprit: operation, states };
       }
       if (outcome === 'settled') break;
-      if (share.exhausted !== undefined) return { verdict: 'unknown', reason: share.exhausted };
+      if (share.exhausted !== undefined) return { verdict: 'unknown', reason: share.exhausted.reason };
       if (this.search.bytes > BYTES_MAX) return { verdict: 'unknown', reason: 'the search ran out of memory' };
     }
     this.indexById.delete(operation.id);

@@ -160,7 +160,8 @@ function describeUnknown(
   );
   const { running: overlapping = 0, open = 0 } = worst?.peaks ?? {};
   const cause = worst?.cause === 'memory' ? 'memory' : 'steps';
-  const limit = cause === 'memory' ? 'the search ran out of memory' : (budget.exhausted ?? 'the budget is exhausted');
+  const limit =
+    cause === 'memory' ? 'the search ran out of memory' : (budget.exhausted?.reason ?? 'the budget is exhausted');
   return {
     key: worst === undefined ? unresolved[0]?.key : partitionOf(worst, unresolved).key,
     cause,

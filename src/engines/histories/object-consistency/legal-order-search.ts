@@ -75,7 +75,7 @@ function walk(
   search.scheduleReads();
   for (;;) {
     if (search.remaining === 0 && shouldStop()) return undefined;
-    if (!budget.spend()) return { verdict: 'unknown', reason: budget.exhausted ?? 'the budget is exhausted' };
+    if (!budget.spend()) return { verdict: 'unknown', reason: budget.exhausted?.reason ?? 'the budget is exhausted' };
     if (search.bytes > BYTES_MAX) return { verdict: 'unknown', reason: 'the search ran out of memory' };
     const chain = search.nextChain(cursor);
     if (chain === NONE) {

@@ -112,7 +112,7 @@ class ReadsFromSearch {
     if (certain !== undefined) return { verdict: 'violated', conflict: certain };
     const firstConflict = this.tryLatestWrites(ambiguous);
     const verdict = firstConflict === undefined ? 'holds' : this.choose(ambiguous);
-    if (this.budget.exhausted !== undefined) return { verdict: 'unknown', reason: this.budget.exhausted };
+    if (this.budget.exhausted !== undefined) return { verdict: 'unknown', reason: this.budget.exhausted.reason };
     return verdict === 'holds' || firstConflict === undefined
       ? { verdict: 'holds' }
       : { verdict, conflict: firstConflict };

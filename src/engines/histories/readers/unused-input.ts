@@ -1,4 +1,5 @@
 /** Turns the remarks of the readers into the account of unused input that a verdict requires. */
+import { capitalize } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { UnusedInput } from '../../../kernel/verdict.ts';
 import type { Remark } from '../history.ts';
@@ -10,7 +11,7 @@ export function unusedInputOf(remarks: readonly Remark[]): readonly UnusedInput[
     const [{ line, text, unused }] = group as [Remark, ...Remark[]];
     if (unused === undefined) return [];
     const { was, dropsField: _, ...consequence } = unused;
-    if (was === undefined) return [{ what: `${text.charAt(0).toUpperCase()}${text.slice(1)}`, ...consequence }];
+    if (was === undefined) return [{ what: capitalize(text), ...consequence }];
     const count = group.reduce((sum, { more = 0 }) => sum + 1 + more, 0);
     const what = count === 1 ? `Line ${line} was ${was}` : `${count} lines were ${was} (first: line ${line})`;
     return [{ what, ...consequence }];

@@ -133,7 +133,7 @@ export function checkTransactions(
   const observations = observe(history, options);
   const unknownReasons = new Set<string>();
   const isWithinBudget = budget.spend(observations.edges.count + history.operations.length);
-  if (!isWithinBudget) unknownReasons.add(budget.exhausted ?? '');
+  if (!isWithinBudget) unknownReasons.add(budget.exhausted?.reason ?? '');
   const graph = isWithinBudget ? graphOf(observations, options.hasRealTime !== false) : NO_GRAPH;
   if (!graph.isSerial && isWithinBudget && findCycles(observations, graph.barriers, budget))
     unknownReasons.add('there are too many dependency cycles to examine them all');

@@ -60,7 +60,7 @@ export function searchCommitOrder(problem: CommitProblem, budget: Budget): Commi
       inferences: [],
     };
   }
-  if (!budget.spend(nodes + known.count)) return { verdict: 'unknown', reason: budget.exhausted ?? '' };
+  if (!budget.spend(nodes + known.count)) return { verdict: 'unknown', reason: budget.exhausted?.reason ?? '' };
   if (guess(problem, known) === undefined) return { verdict: 'holds' };
   if (nodes > NODES_MAX) return { verdict: 'unknown', reason: describeSizeLimit(problem) };
   const open = openPairs(problem);
@@ -148,12 +148,12 @@ function propagate(problem: CommitProblem, start: State, budget: Budget): State 
   for (;;) {
     const open: WritePair[] = [];
     for (const pair of state.open) {
-      if (!budget.spend()) return { verdict: 'unknown', reason: budget.exhausted ?? '' };
+      if (!budget.spend()) return { verdict: 'unknown', reason: budget.exhausted?.reason ?? '' };
       const reverse = { key: pair.key, before: pair.after, after: pair.before };
       const forward = isPossible(problem, state.closure, pair);
       const backward = isPossible(problem, state.closure, reverse);
       const isForced = forward !== backward;
-      if (isForced && !budget.spend(joinCost)) return { verdict: 'unknown', reason: budget.exhausted ?? '' };
+      if (isForced && !budget.spend(joinCost)) return { verdict: 'unknown', reason: budget.exhausted?.reason ?? '' };
       if (forward && backward) open.push(pair);
       else if (!forward && !backward) return contradiction(problem, state, pair, budget);
       else if (!orderPair(problem, state, forward ? pair : reverse))

@@ -71,7 +71,7 @@ describe('commit order search', () => {
     const budget = stepBudget(check(history, REGISTERS).steps - 100);
     const result = checkTransactions(history, REGISTERS, budget);
     expect(result.verdict).toBe('unknown');
-    expect(result.unknownBecause).toEqual([budget.exhausted]);
+    expect(result.unknownBecause).toEqual([budget.exhausted?.reason]);
   });
 });
 

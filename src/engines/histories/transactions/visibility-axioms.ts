@@ -75,7 +75,7 @@ function addForcedEdges(
   if (axiom === 'causal') return forceCausal(context, order);
   for (let t = 0; t < context.observations.table.size; t++) {
     if (!context.budget.spend(1 + (context.readStarts[t + 1] as number) - (context.readStarts[t] as number)))
-      return context.budget.exhausted;
+      return context.budget.exhausted?.reason;
     if (axiom === 'read-committed') forceByEarlierReads(context, t);
     else forceBySources(context, t);
   }
@@ -229,7 +229,7 @@ function forceCausal(context: Context, order: Components): string | undefined {
       const sourceEntry = own + (sessionOf[source] as number);
       clocks[sourceEntry] = Math.max(clocks[sourceEntry] as number, (positionOf[source] as number) + 1);
     }
-    if (!context.budget.spend(1 + (end - first) * width)) return context.budget.exhausted;
+    if (!context.budget.spend(1 + (end - first) * width)) return context.budget.exhausted?.reason;
     for (let read = first; read < end; read++) {
       const key = readKey[read] as number;
       const source = sourceOf(context, read);

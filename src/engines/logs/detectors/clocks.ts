@@ -10,7 +10,7 @@ import { emptyTimestamp, readTimestamp } from '../lines/timestamp.ts';
 import { HARMFUL_OFFSET_MS, SAME_MOMENT_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
-import { formatDuration, formatNodes } from './wording.ts';
+import { formatNodes, formatSpan } from './wording.ts';
 
 export function detectClockJumps(situation: Situation): readonly Finding[] {
   const jumps = findClockJumps(situation, situation.faults);
@@ -34,7 +34,7 @@ export function detectFutureCertificates({ events, names }: Situation): readonly
   const evidence = events.filter(({ details }) => details.kind === 'not_yet_valid');
   if (evidence.length === 0) return [];
   const [nowMs = 0, validMs = 0] = evidence[0]?.details.reason?.match(ISO_TIME)?.map(parseTime) ?? [];
-  const delay = validMs > nowMs ? `becomes valid only in ${formatDuration(validMs - nowMs)}` : 'is not valid yet';
+  const delay = validMs > nowMs ? `becomes valid only in ${formatSpan(validMs - nowMs)}` : 'is not valid yet';
   const nodes = [...new Set(evidence.map(({ node }) => node))];
   const cause = `${formatNodes(nodes, names)} rejected a certificate that ${delay}: the clock of this node is behind that of the issuer`;
   return [

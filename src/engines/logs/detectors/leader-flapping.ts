@@ -6,7 +6,7 @@ import type { LeadershipPeriod } from '../analysis/leadership.ts';
 import { readyTimes } from '../analysis/readiness.ts';
 import { FLAPPING_WINDOW_MS, LEADER_CHANGES_MIN } from '../thresholds.ts';
 import type { Finding, Situation } from './finding.ts';
-import { formatDuration, formatNodes } from './wording.ts';
+import { formatNodes, formatSpan } from './wording.ts';
 
 export function detectLeaderFlapping(situation: Situation): readonly Finding[] {
   const { leaderships, names, faults, events } = situation;
@@ -37,7 +37,7 @@ export function detectLeaderFlapping(situation: Situation): readonly Finding[] {
         mode: 'leader_flapping' as const,
         basis: 'logs' as const,
         score: explainedChanges * 2 >= changes.length ? 0.5 : 0.97,
-        cause: `the leader changed ${changes.length} times in ${formatDuration(last.fromMs - first.fromMs)}, among ${formatNodes(nodes, names)}`,
+        cause: `the leader changed ${changes.length} times in ${formatSpan(last.fromMs - first.fromMs)}, among ${formatNodes(nodes, names)}`,
         nodes,
         fromMs: first.fromMs,
         untilMs: last.fromMs,

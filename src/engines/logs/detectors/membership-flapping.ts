@@ -7,7 +7,7 @@ import type { EventType } from '../event.ts';
 import { FLAPPING_WINDOW_MS, RECURRENCES_MIN, SIMULTANEOUS_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
-import { formatDuration, formatNodes } from './wording.ts';
+import { formatNodes, formatSpan } from './wording.ts';
 
 const LEAVE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'member_left',
@@ -47,7 +47,7 @@ export function detectMembershipFlapping({ events, names }: Situation): readonly
       mode: 'membership_flapping',
       basis: 'logs',
       score: 0.6,
-      cause: `${formatNodes(nodes, names)} left and rejoined up to ${worst.length} times in ${formatDuration(durationOf(worst))}`,
+      cause: `${formatNodes(nodes, names)} left and rejoined up to ${worst.length} times in ${formatSpan(durationOf(worst))}`,
       nodes,
       ...spanOf(worst),
       evidence: worst.slice(0, 4),

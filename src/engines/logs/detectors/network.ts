@@ -11,7 +11,7 @@ import { createSuccessorFinder } from '../analysis/successors.ts';
 import { ANY, around, indexByTimestamp, indexSpans, type TimeIndex, widened } from '../analysis/time-index.ts';
 import { LONG_ABSENCE_MS, SIMULTANEOUS_MS } from '../thresholds.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
-import { formatDuration, formatNodes } from './wording.ts';
+import { formatNodes, formatSpan } from './wording.ts';
 
 export function detectNetwork(situation: Situation): readonly Finding[] {
   const partitions = situation.faults.filter(({ kind }) => kind === 'partition');
@@ -60,7 +60,7 @@ function partitionFinding(
   const peerNames = formatNodes(apart, names);
   const cause = isPartial
     ? `${nodeName} and ${peerNames} could not reach each other, while ${formatNodes(reached.length > 0 ? reached : thirdParties, names)} ${reached.length > 0 ? 'reached both' : 'lost neither'}`
-    : `${nodeName} was partitioned from ${peerNames}${untilMs > fromMs ? ` for ${formatDuration(untilMs - fromMs)}` : ''}; both sides kept running`;
+    : `${nodeName} was partitioned from ${peerNames}${untilMs > fromMs ? ` for ${formatSpan(untilMs - fromMs)}` : ''}; both sides kept running`;
   return {
     mode: isPartial ? 'partial_partition' : 'network_partition',
     basis: isOneLink && reached.length === 0 ? 'hint' : 'logs',
@@ -106,7 +106,7 @@ function unreachableFindings(situation: Situation): readonly Finding[] {
     } as const;
     const absenceMs = node < writers.length ? 0 : (longestAbsences.get(node) ?? 0);
     if (absenceMs > LONG_ABSENCE_MS) {
-      const cause = `${formatNodes([node], names)} has been unreachable for ${formatDuration(absenceMs)}, but is still a cluster member`;
+      const cause = `${formatNodes([node], names)} has been unreachable for ${formatSpan(absenceMs)}, but is still a cluster member`;
       return { ...common, mode: 'membership_mistake', score: 0.65, cause, evidence: evidence.slice(0, 6) };
     }
     const successor = successorOf([fault]);

@@ -14,7 +14,7 @@ import { isDisruption } from '../event-groups.ts';
 import { EDGE_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
-import { formatDuration, formatNodes } from './wording.ts';
+import { formatNodes, formatSpan } from './wording.ts';
 
 export function detectProcessPause(situation: Situation): readonly Finding[] {
   const jumps = new Set(findClockJumps(situation, situation.faults));
@@ -49,7 +49,7 @@ function missedMessageFindings(situation: Situation): readonly Finding[] {
     const effect = silence && disruptions.find(node, { fromMs: silence.untilMs, untilMs: silence.untilMs + EDGE_MS });
     if (silence === undefined || effect === undefined || downtimes.has(node, silence)) return [];
     const name = formatNodes([node], names);
-    const cause = `${name} paused for up to ${formatDuration(silence.untilMs - silence.fromMs)}: a routine message is missing, and the log continues without a restart`;
+    const cause = `${name} paused for up to ${formatSpan(silence.untilMs - silence.fromMs)}: a routine message is missing, and the log continues without a restart`;
     const confirmWith = `that no lines were removed there, and the system log of ${name} for that time`;
     const evidence = [pause, effect];
     return [
@@ -72,7 +72,7 @@ function silenceFinding(
     mode: 'process_pause',
     basis: reported.length > 0 ? 'line' : 'logs',
     score: reported.length > 0 ? 0.95 : 0.85,
-    cause: `${formatNodes(nodes, names)} paused for ${bound > longest ? formatDuration(longest) : 'up'} to ${formatDuration(bound)}${times}: its log goes silent, then continues without a restart`,
+    cause: `${formatNodes(nodes, names)} paused for ${bound > longest ? formatSpan(longest) : 'up'} to ${formatSpan(bound)}${times}: its log goes silent, then continues without a restart`,
     nodes,
     ...hullOf(silent),
     evidence: [...reported.slice(0, 3), ...silent.flatMap(({ evidence }) => evidence.slice(0, 3))],
@@ -87,7 +87,7 @@ function reportedFinding(reported: readonly IncidentEvent[], { names }: Situatio
     // A Sentinel also enters tilt mode when its clock jumps.
     basis: reported.some(({ type }) => type === 'process_pause') ? 'line' : 'hint',
     score: 0.85,
-    cause: `${formatNodes(nodes, names)} paused${longest > 0 ? ` for ${formatDuration(longest)}` : ''}, according to its log`,
+    cause: `${formatNodes(nodes, names)} paused${longest > 0 ? ` for ${formatSpan(longest)}` : ''}, according to its log`,
     nodes,
     ...spanOf(reported),
     evidence: reported.slice(0, 5),

@@ -11,7 +11,7 @@ import type { FailureMode } from '../failure-modes.ts';
 import { MEASUREMENT_MIN_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf, withReason } from './finding.ts';
-import { formatDuration, formatNodes } from './wording.ts';
+import { formatNodes, formatSpan } from './wording.ts';
 
 interface Rule {
   readonly mode: FailureMode;
@@ -424,8 +424,8 @@ function formatMeasurements(evidence: readonly IncidentEvent[]): string {
   const offsetMs = maxOf(({ offsetMs: each }) => each);
   const votes = evidence.find(({ details: { have, need } }) => have !== undefined && need !== undefined)?.details;
   const parts = [
-    ...(durationMs >= MEASUREMENT_MIN_MS ? [formatDuration(durationMs)] : []),
-    ...(offsetMs >= MEASUREMENT_MIN_MS ? [`${formatDuration(offsetMs)} apart`] : []),
+    ...(durationMs >= MEASUREMENT_MIN_MS ? [formatSpan(durationMs)] : []),
+    ...(offsetMs >= MEASUREMENT_MIN_MS ? [`${formatSpan(offsetMs)} apart`] : []),
     ...(votes === undefined ? [] : [`${votes.have} of ${votes.need}`]),
   ];
   return parts.length === 0 ? '' : ` (${parts.join(', ')})`;

@@ -10,7 +10,7 @@ import { largest } from '../analysis/time-index.ts';
 import { HEARTBEAT_LATE_MIN_MS, SLOW_WRITES_TOLERATED } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import type { Finding, Situation } from './finding.ts';
-import { formatDuration, formatNodes } from './wording.ts';
+import { formatNodes, formatSpan } from './wording.ts';
 
 export function detectSlowDisk({ events, names, writers }: Situation): readonly Finding[] {
   const slow = events.filter(({ type }) => type === 'slow_disk');
@@ -31,7 +31,7 @@ export function detectSlowDisk({ events, names, writers }: Situation): readonly 
   const location = isEverywhere
     ? `${formatNodes(nodes, names)} (all nodes: shared storage, or load)`
     : formatNodes(nodes, names);
-  const duration = longestMs > 0 ? `, up to ${formatDuration(longestMs)}` : '';
+  const duration = longestMs > 0 ? `, up to ${formatSpan(longestMs)}` : '';
   return [
     {
       mode: 'disk_stall',

@@ -1,5 +1,6 @@
 /** Formats node names and durations for findings. */
-import { formatList } from '../../../kernel/format.ts';
+import { formatDuration } from '../../../kernel/duration.ts';
+import { capitalize, formatList } from '../../../kernel/format.ts';
 import type { NodeNames } from '../timeline/names.ts';
 
 const NAMED_MAX = 4;
@@ -23,15 +24,15 @@ export function formatNodes(nodes: readonly number[], { names }: NodeNames): str
 export function asSentence(text: string, { names }: NodeNames): string {
   const [firstWord] = text.split(/,? /);
   const isName = names.some((name) => name !== '' && name.split(' ')[0] === firstWord);
-  return isName ? text : text.charAt(0).toUpperCase() + text.slice(1);
+  return isName ? text : capitalize(text);
 }
 
 /** `350 ms`, `8.0 s`, `3 min`, `5 h`, `14 days`. */
-export function formatDuration(ms: number): string {
+export function formatSpan(ms: number): string {
   if (!Number.isFinite(ms)) return 'to the end of the logs';
   if (ms < 1000) return `${Math.round(ms)} ms`;
-  if (ms < 120_000) return `${(ms / 1000).toFixed(1)} s`;
-  const minutes = ms / 60_000;
-  if (minutes < 120) return `${Math.round(minutes)} min`;
-  return minutes < 2880 ? `${Math.round(minutes / 60)} h` : `${Math.round(minutes / 1440)} days`;
+  return formatDuration(ms, {
+    units: ['days', 'h', 'min', 's'],
+    formatCount: (count, unit) => (unit === 's' ? count.toFixed(1) : Math.round(count)),
+  });
 }

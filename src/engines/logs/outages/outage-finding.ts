@@ -165,16 +165,13 @@ function coincides({ fromMs, untilMs }: Finding, outage: LoggedOutage): boolean 
   return fromMs <= outage.untilMs + DETECTION_MS && untilMs >= startOf(outage) - DETECTION_MS;
 }
 
-const ABSENCES = {
-  stop: 'was stopped',
-  pause: 'paused',
-  partition: 'was partitioned',
-  unreachable: 'was unreachable for an unknown reason',
-};
-
 /** Completes "n1 …". A restart alone does not show how the previous process ended. */
-export function describeAbsence({ kind, evidence }: NodeFault): string {
-  if (kind !== 'crash') return ABSENCES[kind];
+export function describeAbsence({ kind, evidence }: NodeFault, nodeCount = 1): string {
+  const was = nodeCount > 1 ? 'were' : 'was';
+  if (kind === 'stop') return `${was} stopped`;
+  if (kind === 'pause') return 'paused';
+  if (kind === 'partition') return `${was} partitioned`;
+  if (kind === 'unreachable') return `${was} unreachable for an unknown reason`;
   return evidence.some(isFatal) ? 'exited with a fatal error' : 'went down without a logged shutdown';
 }
 
@@ -204,9 +201,9 @@ export function describeTrigger(outage: LoggedOutage, { writers, names }: Situat
     return `${role} ${basis === 'alarm' ? 'ran out of a resource' : 'refused or failed requests'}${takeover}`;
   const down = missing.filter(({ kind }) => kind !== 'unreachable');
   const isSeveral = down.length > 1 && (trigger === undefined || trigger === 'crash' || trigger === 'pause');
-  const absences = [...groupBy(down, describeAbsence)].map(
-    ([reason, faults]) =>
-      `${formatList([...new Set(faults.map((fault) => name(fault.node)))])} ${faults.length > 1 ? reason.replace('was ', 'were ') : reason}`,
+  const absences = [...groupBy(down, (fault) => describeAbsence(fault)).values()].map(
+    (faults) =>
+      `${formatList([...new Set(faults.map((fault) => name(fault.node)))])} ${describeAbsence(faults[0] as NodeFault, faults.length)}`,
   );
   return `${isSeveral && !isReplicaStall ? absences.join(', and ') : texts[trigger ?? 'unknown']}${takeover}`;
 }

@@ -4,7 +4,7 @@ import { type Contact, findContacts } from '../analysis/contacts.ts';
 import { isUnplanned, type NodeFault } from '../analysis/node-faults.ts';
 import { ANY, indexByTimestamp, indexSpans, type TimeIndex, widened } from '../analysis/time-index.ts';
 import type { Finding, Situation } from '../detectors/finding.ts';
-import { formatDuration, formatNodes } from '../detectors/wording.ts';
+import { formatNodes, formatSpan } from '../detectors/wording.ts';
 import { type CitedLine, namesLeader } from '../event.ts';
 import { isDisruption } from '../event-groups.ts';
 import { type FailureMode, SYMPTOM_MODES } from '../failure-modes.ts';
@@ -236,7 +236,7 @@ function checkStalledClient({ mode, evidence: [first] }: Finding, context: Conte
   const soon = { fromMs: timeMs, untilMs: timeMs + durationMs / 3 };
   const hasExpired = context.disruptions.has(node, soon, (event) => event.details.kind === 'session_expired');
   if (!hasExpired && durationMs < SUSPENSION_MIN_MS) return undefined;
-  const cause = `${formatNodes([node], context.names)} noticed only after ${formatDuration(durationMs)} that its session had timed out: its process stalled, or its machine was suspended`;
+  const cause = `${formatNodes([node], context.names)} noticed only after ${formatSpan(durationMs)} that its session had timed out: its process stalled, or its machine was suspended`;
   return {
     effect: 'doubt',
     reason: 'the timeout fired late',
@@ -281,7 +281,7 @@ function checkEndedByItself(finding: Finding, { writers, faultsByNode }: Context
   const hasExited = evidence.some(({ node }) =>
     faultsByNode.has(node, widened(finding, DETECTION_MS), ({ kind }) => kind === 'crash' || kind === 'stop'),
   );
-  const reason = `the message did not recur in the following ${formatDuration(quietMs)}`;
+  const reason = `the message did not recur in the following ${formatSpan(quietMs)}`;
   // A client logs one lost connection to its store in several lines.
   const errors = mode === 'dcs_unavailable' ? new Set(evidence.map(({ timeMs }) => timeMs)).size : evidence.length;
   const isBrief = errors < RECURRENCES_MIN && untilMs - fromMs < DETECTION_MS;

@@ -5,7 +5,7 @@
 
 import type { Phases } from '../analysis/phases.ts';
 import { ANY, around, indexByTimestamp, since } from '../analysis/time-index.ts';
-import { formatDuration, formatNodes } from '../detectors/wording.ts';
+import { formatNodes, formatSpan } from '../detectors/wording.ts';
 import { type EventType, isFatal, lastRepeatMs } from '../event.ts';
 import { CONNECTIVITY_EVENTS, isDisruption, SLOWNESS_EVENTS } from '../event-groups.ts';
 import {
@@ -177,7 +177,7 @@ function laterSuccessCheck({ events, names, meter }: Incident, { runs }: Phases)
       (success) => isLater(success) && (success.type !== 'process_started' || type === 'membership_mistake'),
     );
     if (line === undefined) return undefined;
-    const delay = formatDuration(line.timeMs - timeMs);
+    const delay = formatSpan(line.timeMs - timeMs);
     const reason = `${about === node ? 'the node started or joined' : `${formatNodes([about], names)} was reached`} ${delay} later`;
     const isRetry = line.timeMs <= (run?.untilMs ?? 0) && line.timeMs - timeMs < ONE_INCIDENT_MS;
     // A credential is not corrected by a retry.
@@ -213,7 +213,7 @@ function suspensionCheck({ names }: Incident): LineCheck {
   return ({ type, node, details: { kind, durationMs = 0 } }) => {
     // The kernel does not count a suspension toward the time that a task was blocked.
     if (type !== 'slow_disk' || kind === 'blocked_task' || durationMs < SUSPENSION_MIN_MS) return undefined;
-    const cause = `${formatNodes([node], names)} measured ${formatDuration(durationMs)} for one write: its machine was suspended, its clock jumped, or its storage hung`;
+    const cause = `${formatNodes([node], names)} measured ${formatSpan(durationMs)} for one write: its machine was suspended, its clock jumped, or its storage hung`;
     return {
       effect: 'doubt',
       reason: 'a slow disk does not take that long',

@@ -10,6 +10,7 @@
  *
  * Not modeled: retries, learner queries and restarts. A losing put never gets a response, which is safe.
  */
+import { capitalize } from '../../../kernel/format.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { ActorIndex } from '../actors/actor-model.ts';
 import { actorSystem } from '../actors/actor-system.ts';
@@ -209,15 +210,11 @@ function compareBallots(a: Ballot, b: Ballot): number {
 
 function describeMessage(message: PaxosMessage): string {
   const { ballot } = message;
-  const head = `${title(message.kind)} ${ballotText(ballot)}`;
+  const head = `${capitalize(message.kind)} ${ballotText(ballot)}`;
   if (message.kind === 'accept' || message.kind === 'decided') return `${head} ${message.proposal.value}`;
   if (message.kind !== 'prepared') return head;
   const { accepted } = message;
   return accepted === null ? head : `${head}, accepted ${accepted.proposal.value} in ${ballotText(accepted.ballot)}`;
-}
-
-function title(kind: PaxosMessage['kind']): string {
-  return kind.charAt(0).toUpperCase() + kind.slice(1);
 }
 
 /** Round and server: `1.s2`. */

@@ -68,7 +68,8 @@ export function searchQuorumSystems(problem: SearchProblem): SearchResult {
   const { best, candidates, undecided } = state;
   const stoppedBy =
     stoppedPass >= 0
-      ? (problem.budget.exhausted ?? `more than ${PARTS_MAX} distinct parts (node subsets) to build systems from`)
+      ? (problem.budget.exhausted?.reason ??
+        `more than ${PARTS_MAX} distinct parts (node subsets) to build systems from`)
       : undecided > 0
         ? `${undecided} systems were too large to solve`
         : undefined;

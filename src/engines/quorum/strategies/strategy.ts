@@ -96,7 +96,8 @@ export function solveStrategy(problem: StrategyProblem): StrategyAttempt {
     const contacts = contactsOf(system[side], options);
     if (contacts === 'none')
       return { status: 'infeasible', because: describeNoResilientSet(side, problem.resilientTo) };
-    if (contacts === 'undecided') return { status: 'undecided', because: describeTooManySets(side, budget.exhausted) };
+    if (contacts === 'undecided')
+      return { status: 'undecided', because: describeTooManySets(side, budget.exhausted?.reason) };
     sides[side] = contacts;
   }
   return solveInClosedForm(problem, shares, sides) ?? solveProgram(problem, shares, sides, options);
@@ -149,7 +150,7 @@ function solveProgram(
   if (solution.status !== 'optimal') {
     return {
       status: 'undecided',
-      because: `the linear program was not solved: ${budget.exhausted ?? solution.status}`,
+      because: `the linear program was not solved: ${budget.exhausted?.reason ?? solution.status}`,
     };
   }
   const strategies = strategiesOf(problem, model, built, solution, added);

@@ -115,7 +115,7 @@ function firstHalfOf(budget: Budget): Budget {
   return {
     spend: (steps) => budget.spend(steps) && !isLate(),
     get exhausted() {
-      return isLate() ? 'half of the time limit reached' : budget.exhausted;
+      return isLate() ? ({ kind: 'time', reason: 'half of the time limit reached' } as const) : budget.exhausted;
     },
     get stepsSpent() {
       return budget.stepsSpent;

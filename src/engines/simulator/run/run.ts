@@ -329,7 +329,7 @@ class Run {
       effectiveFaults: this.effectiveFaults(),
       permanentlyDown: this.cluster.up.filter((isUp) => !isUp).length,
       hash: this.hash.digest(),
-      exhausted: isExhausted ? options.budget.exhausted : undefined,
+      exhausted: isExhausted ? options.budget.exhausted?.reason : undefined,
       trace: this.recorder?.trace(),
     };
   }

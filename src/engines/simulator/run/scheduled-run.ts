@@ -273,7 +273,7 @@ class ScheduledRun {
       effectiveFaults: [],
       permanentlyDown: cluster.up.filter((isUp) => !isUp).length,
       hash: this.hash.digest(),
-      exhausted: isExhausted ? options.budget.exhausted : undefined,
+      exhausted: isExhausted ? options.budget.exhausted?.reason : undefined,
       trace: this.recorder?.trace(),
     };
   }

@@ -89,7 +89,7 @@ describe('the budget stops the check', () => {
   test('without a location if no single state was slow', () => {
     const specification = specificationWith('x = 0', "\\E d \\in 1..2 : x' = x + d");
     const { stop } = new SpecificationCheck(specification, LIMITS).run(stepBudget(STEPS));
-    expect(stop).toMatchObject({ limit: { kind: 'budget' }, at: undefined, subject: undefined, largest: undefined });
+    expect(stop).toMatchObject({ limit: { kind: 'steps' }, at: undefined, subject: undefined, largest: undefined });
   });
 
   test.each([

@@ -56,5 +56,5 @@ test('a fairness premise that no behavior within the constraint meets makes the 
 
 test('a formula with exponentially many cases obeys the budget', () => {
   const { verdict, stop } = check(String.raw`<>(leader = 1) \/ \E n \in Node : []<>(leader = n) /\ <>(leader > n)`);
-  expect([verdict, stop?.limit.kind]).toEqual(['unknown', 'budget']);
+  expect([verdict, stop?.limit.kind]).toEqual(['unknown', 'steps']);
 });

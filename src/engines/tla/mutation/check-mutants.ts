@@ -56,7 +56,7 @@ function boundedCheck(original: Search, budget: Budget): Check {
   const stepsMax = Math.max(STEPS_MIN, STEPS_FACTOR * Math.max(budget.stepsSpent, original.counts.generated));
   const limits = { statesMax, bytesMax: original.limits.bytesMax };
   return (specification) => {
-    if (budget.exhausted !== undefined) return { status: 'unknown', detail: `not run: ${budget.exhausted}` };
+    if (budget.exhausted !== undefined) return { status: 'unknown', detail: `not run: ${budget.exhausted.reason}` };
     const bounded = subBudget(budget, stepsMax);
     try {
       return classify(new SpecificationCheck(specification, limits, undefined, bounded).run(bounded), original);

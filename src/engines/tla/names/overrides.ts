@@ -214,7 +214,8 @@ export class Overrides {
       else missing.push(constant);
     }
     const [first] = missing;
-    if (first !== undefined) this.#context.problems.push(missingValues(first, missing));
+    if (first !== undefined)
+      this.#context.problems.push({ ...missingValues(first, missing), kind: 'missing_constant' });
   }
 }
 

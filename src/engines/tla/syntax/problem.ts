@@ -6,6 +6,8 @@ export interface Problem {
   readonly at: Span;
   /** One clause that starts in lowercase and has no period, e.g. `found "&&"`. */
   readonly message: string;
+  /** Present if the configuration is at fault, although the position is in the module. */
+  readonly kind?: 'missing_constant';
   /** The input that would have been accepted. */
   readonly expected?: string;
   /** A suggested fix, as a sentence. */

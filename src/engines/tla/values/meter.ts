@@ -4,16 +4,23 @@
  * Every loop of the evaluator reads or builds values, so the value store counts that work and charges it to the budget
  * in batches. Memory is checked before the store grows. A limit unwinds the evaluation with a `LimitError`.
  */
-import type { Budget } from '../../../kernel/budget.ts';
+import { type Budget, EXHAUSTION_KINDS, INTERRUPTED } from '../../../kernel/budget.ts';
 import type { Span } from '../syntax/source.ts';
 
 /** Units of work (such as one element read) per budget step (such as one successor). */
 export const WORK_PER_STEP = 64;
 const WORK_PER_BATCH = 64 * WORK_PER_STEP;
 
+export const LIMIT_KINDS = [...EXHAUSTION_KINDS, 'memory', 'states'] as const;
+
 export interface Limit {
-  readonly kind: 'budget' | 'memory' | 'states';
+  readonly kind: (typeof LIMIT_KINDS)[number];
   readonly reason: string;
+}
+
+/** Whether the budget of the call ended the work, rather than the size of the search. */
+export function isBudgetLimit(limit: Limit | undefined): boolean {
+  return EXHAUSTION_KINDS.some((kind) => kind === limit?.kind);
 }
 
 /** Not a `ValueError`: the expression has a value, and code that handles evaluation errors must let this pass. */
@@ -125,7 +132,7 @@ export class Meter {
     this.flushed += work;
     this.fuel = WORK_PER_BATCH;
     if (budget?.spend(Math.floor(work / WORK_PER_STEP)) === false)
-      throw new LimitError({ kind: 'budget', reason: budget.exhausted ?? 'interrupted' });
+      throw new LimitError(budget.exhausted ?? INTERRUPTED);
     this.reserve(0);
   }
 }

@@ -3,6 +3,7 @@
  * every compensation), while engines accept only letters and digits and need a unique name per operation and
  * participant.
  */
+import { capitalize } from '../../../kernel/format.ts';
 import type { Activity } from '../plan.ts';
 
 export interface NameFormat {
@@ -72,5 +73,5 @@ function toLatin(name: string): string {
 /** Identifiers cannot begin with a digit. */
 function camelCase([first = '', ...others]: readonly string[]): string {
   const start = first.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase()).replace(/^(?=\d)/, 'do');
-  return start + others.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('');
+  return start + others.map(capitalize).join('');
 }

@@ -1,4 +1,5 @@
 /** Formats operations as short bar labels, full tooltips and search fields. */
+import { capitalize } from '../../../kernel/format.ts';
 import { formatThousands, formatTime } from '../../../kernel/format-time.ts';
 import { isPlainObject } from '../../../kernel/javascript-values.ts';
 import { oneLine } from '../describe-event.ts';
@@ -61,7 +62,7 @@ export function operationDetails(
 
 /** Capitalizes and adds a period. Checkers omit both so that their text can be embedded in other sentences. */
 export function fullSentence(text: string): string {
-  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}${/[.!?…]$/.test(text) ? '' : '.'}`;
+  return `${capitalize(text)}${/[.!?…]$/.test(text) ? '' : '.'}`;
 }
 
 /** For example, `12.4 ms, line 86`. Unknown parts are omitted. */

@@ -32,7 +32,7 @@ export const computeSlowly = defineTool({
   run: ({ million_steps }, { budget, progress, seed }) => {
     for (let done = 0; done < million_steps; done++) {
       for (let step = 0; step < 1_000_000; step++) {
-        if (!budget.spend()) return { answer: { outcome: `stopped: ${budget.exhausted}` }, seed };
+        if (!budget.spend()) return { answer: { outcome: `stopped: ${budget.exhausted?.reason}` }, seed };
       }
       progress(done + 1, million_steps, `${done + 1} million steps`);
     }
@@ -153,7 +153,7 @@ export const sumInParts = defineTool({
     let steps = 0;
     while (steps < millionSteps * 1_000_000 && budget.spend()) steps += 1;
     const numbers = Array.from({ length: upTo }, (_, index) => index + 1);
-    return { sum: numbers.reduce((a, b) => a + b, 0), threadId, exhausted: budget.exhausted };
+    return { sum: numbers.reduce((a, b) => a + b, 0), threadId, exhausted: budget.exhausted?.reason };
   },
   run: async ({ parts, million_steps }, { inParts, progress }) => {
     const work = Array.from({ length: parts }, (_, index) => ({ upTo: index + 1, millionSteps: million_steps }));

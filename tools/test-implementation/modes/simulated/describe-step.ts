@@ -27,17 +27,19 @@ interface DescribedRun extends Pick<SimulatedRun, 'plan' | 'record' | 'healedUs'
   readonly trace?: SimulatedRun['trace'];
 }
 
-/** One line per step, and one for the recovery phase if the first finding arose there. */
 export function describeSteps(run: DescribedRun, findingMs: number | undefined): string[] {
-  const lines = run.steps.map(
-    (record, index) => `${index + 1}. ${describeStep(record, run)}${outcomeOf(record, run, index + 1)}`,
-  );
+  return unnumberedSteps(run, findingMs).map((line, index) => `${index + 1}. ${line}`);
+}
+
+/** One line per step, and one for the recovery phase if the first finding arose there. */
+export function unnumberedSteps(run: DescribedRun, findingMs: number | undefined): string[] {
+  const lines = run.steps.map((record, index) => `${describeStep(record, run)}${outcomeOf(record, run, index + 1)}`);
   if (findingMs === undefined || findingMs * 1_000 < run.healedUs) return lines;
   const number = lines.length + 1;
   // The time of a finding is rounded to a millisecond.
   const elections = electionsIn(run, number, (findingMs + 1) * 1_000);
   const outcome = describeStalledFinal(run) || (elections.length === 0 ? '' : `: ${elections.join('; ')}`);
-  return [...lines, `${number}. (after every scenario) heal all faults, and read everything back${outcome}`];
+  return [...lines, `(after every scenario) heal all faults, and read everything back${outcome}`];
 }
 
 /** Describes the last elections of a step. */

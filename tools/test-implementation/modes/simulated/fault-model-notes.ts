@@ -13,6 +13,7 @@ import { raftInvariantNames } from '../../../../src/engines/harness/drivers/simu
 import { tookEffect } from '../../../../src/engines/harness/drivers/simulated/tally.ts';
 import { canInject, preferredFaultName } from '../../../../src/engines/harness/faults/kinds.ts';
 import type { Additions } from '../../../../src/kernel/answer.ts';
+import { formatDuration } from '../../../../src/kernel/duration.ts';
 import { formatList, formatNumber, plural } from '../../../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../../../src/kernel/text.ts';
 import type { SimulationOutcome } from './outcome.ts';
@@ -93,7 +94,7 @@ export function reachNotes({ faults, tally, simulator: { plan, profile } }: Simu
     ({ name, isFaultTarget }) => isFaultTarget && profile.writesFiles && crashedRoles?.includes(name) === false,
   );
   const details = [
-    `The longest schedule had ${plural(tally.longest ?? 0, 'successful request')}, and the longest quiet period was ${formatDuration(tally.longestQuietMs ?? 0)}.`,
+    `The longest schedule had ${plural(tally.longest ?? 0, 'successful request')}, and the longest quiet period was ${spellOutDuration(tally.longestQuietMs ?? 0)}.`,
   ];
   const conditions = [
     ...when(unselected.length > 0, `Faults not used: ${unselected.map(preferredFaultName).join(', ')}.`),
@@ -117,9 +118,13 @@ export function clockAssumptions({ run, faults, tally }: SimulationOutcome): str
   );
 }
 
-export function formatDuration(ms: number): string {
-  if (ms >= 3_600_000) return `${(ms / 3_600_000).toFixed(1)} hours`;
-  return ms >= 120_000 ? `${Math.round(ms / 60_000)} minutes` : plural(Math.round(ms / 1_000), 'second');
+export function spellOutDuration(ms: number): string {
+  if (ms < 120_000) return plural(Math.round(ms / 1_000), 'second');
+  return formatDuration(ms, {
+    units: ['hours', 'minutes'],
+    countMin: 1,
+    formatCount: (count, unit) => (unit === 'hours' ? count.toFixed(1) : Math.round(count)),
+  });
 }
 
 function when<Item extends Text>(isTrue: boolean, item: Item): Item[] {

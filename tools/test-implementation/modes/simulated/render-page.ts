@@ -20,7 +20,7 @@ import type { Scenario, TestReport } from '../../../testing/schema.ts';
 import { latenciesOf } from '../../render-run.ts';
 import { checkedProperty } from '../../verdict.ts';
 import type { CheckedSimulation } from './check-simulated-run.ts';
-import { describeStep } from './describe-step.ts';
+import { describeStep, unnumberedSteps } from './describe-step.ts';
 import { faultSpans } from './fault-spans.ts';
 import { shortRunDiagram } from './short-run.ts';
 import { messageText } from './trace-page.ts';
@@ -68,10 +68,12 @@ export function renderSimulationPage(report: TestReport, run: CheckedSimulation,
   const lastUs = findings.length === 0 ? run.endUs : 1_000 * Math.max(...findings.map(({ atMs }) => atMs));
   const toUs = Math.ceil(lastUs * (1 + MARGIN)) + 1;
   const shown = nodeEvents.filter(({ atUs }) => atUs <= toUs);
-  const rows = report.steps?.map((text, index) => ({
-    atUs: steps[index]?.startUs ?? healedUs,
-    text: text.replace(/^\d+\. /, ''),
-  }));
+  const rows =
+    report.steps &&
+    unnumberedSteps(run, findings[0]?.atMs).map((text, index) => ({
+      atUs: steps[index]?.startUs ?? healedUs,
+      text,
+    }));
   return renderSpaceTimePage({
     title: `Simulated fault test: ${plan.workload.name}`,
     verdict: { verdict: report.verdict, summary: summaryOf(report) },

@@ -35,7 +35,7 @@ import {
 import { describeFindings } from '../../describe-findings.ts';
 import { checkedProperty } from '../../verdict.ts';
 import { conformanceNotes, conformanceRequirements, nameOf, unusedLogInput } from './conformance-report.ts';
-import { formatDuration, minorityWarnings, reachNotes, waiverNotes } from './fault-model-notes.ts';
+import { minorityWarnings, reachNotes, spellOutDuration, waiverNotes } from './fault-model-notes.ts';
 import type { SimulationOutcome } from './outcome.ts';
 import { unusedSteps } from './unused-steps.ts';
 
@@ -115,7 +115,7 @@ function holdsOutcome(outcome: SimulationOutcome): string {
   const elections = tally.elections === 0 ? '' : `, ${count(tally.elections, 'election')}`;
   return (
     `${opening} in ${count(tally.schedules, 'schedule')} on ${sizes} ${sizes === '1' ? 'node' : 'nodes'}: ` +
-    `${formatDuration(tally.simulatedMs ?? 0)} of simulated time, ${count(tally.ok, 'successful request')}${elections} and ` +
+    `${spellOutDuration(tally.simulatedMs ?? 0)} of simulated time, ${count(tally.ok, 'successful request')}${elections} and ` +
     `${count(exercisedBy(outcome).faults, 'fault')}; other schedules may still fail.`
   );
 }

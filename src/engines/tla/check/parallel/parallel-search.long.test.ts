@@ -106,7 +106,7 @@ describe('the parallel search gives the result of the sequential search', () => 
     let saved: ByteReader | undefined;
     for (const count of [3, 1, 2]) {
       const { check, outcome } = await checkInterleaved(GRID, { count, steps: 15_000, ...(saved && { saved }) });
-      expect(outcome.stop?.limit.kind).toBe('budget');
+      expect(outcome.stop?.limit.kind).toBe('steps');
       const into = new ByteWriter(2 ** 24);
       check.save(into);
       saved = new ByteReader(into.written);

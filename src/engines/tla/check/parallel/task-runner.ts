@@ -124,7 +124,7 @@ export class TaskRunner {
     let workEnd = 0;
     const chunkBudget: Budget = {
       spend: (steps) => budget.spend(steps) && meter.work < workEnd && !round.isChunkDiscarded,
-      exhausted: 'single states take too long to evaluate',
+      exhausted: { kind: 'steps', reason: 'single states take too long to evaluate' },
       stepsSpent: 0,
     };
     round.clearRegion();
