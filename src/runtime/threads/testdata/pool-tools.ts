@@ -32,7 +32,7 @@ export const computeSlowly = defineTool({
   run: ({ million_steps }, { budget, progress, seed }) => {
     for (let done = 0; done < million_steps; done++) {
       for (let step = 0; step < 1_000_000; step++) {
-        if (!budget.spend()) return { answer: { outcome: `stopped: ${budget.exhausted}` }, seed };
+        if (!budget.spend()) return { answer: { outcome: `stopped: ${budget.exhausted?.reason}` }, seed };
       }
       progress(done + 1, million_steps, `${done + 1} million steps`);
     }
@@ -153,7 +153,7 @@ export const sumInParts = defineTool({
     let steps = 0;
     while (steps < millionSteps * 1_000_000 && budget.spend()) steps += 1;
     const numbers = Array.from({ length: upTo }, (_, index) => index + 1);
-    return { sum: numbers.reduce((a, b) => a + b, 0), threadId, exhausted: budget.exhausted };
+    return { sum: numbers.reduce((a, b) => a + b, 0), threadId, exhausted: budget.exhausted?.reason };
   },
   run: async ({ parts, million_steps }, { inParts, progress }) => {
     const work = Array.from({ length: parts }, (_, index) => ({ upTo: index + 1, millionSteps: million_steps }));
@@ -202,6 +202,25 @@ const readAndWait = defineTool({
   },
 });
 
+const readLog = defineTool({ ...readAndWait, name: 'read_log', readsGrowingFiles: true });
+
+const saveAndWait = defineTool({
+  ...common,
+  name: 'save_and_wait',
+  title: 'Save and wait',
+  description: 'Saves its progress, and waits until it is told to finish.',
+  input: z.strictObject({ is_complete: z.boolean().describe('Whether it removes its progress at the end.') }),
+  output: z.object({ summary: z.string().describe('Identifies the run.') }),
+  examples: [],
+  run: async ({ is_complete }, { checkpoints, progress, signal }) => {
+    const [slot, run] = [checkpoints.slot('search'), `run ${randomUUID()}`];
+    await slot.write({});
+    await untilFinish(signal, () => progress(0, 1, run));
+    if (is_complete) await slot.remove();
+    return { answer: { outcome: run } };
+  },
+});
+
 /** Starts a program that never ends, and reports its process id as progress. */
 const runProgram = defineTool({
   ...common,
@@ -231,4 +250,4 @@ function untilFinish(signal: AbortSignal | undefined, onListening: () => void): 
   }).finally(() => channel.close());
 }
 
-export const poolTools = createRegistry([computeSlowly, ignoreEverything, waitForAbort, misbehave, sumInParts, keepText, countCalls, readAndWait, runProgram]);
+export const poolTools = createRegistry([computeSlowly, ignoreEverything, waitForAbort, misbehave, sumInParts, keepText, countCalls, readAndWait, readLog, saveAndWait, runProgram]);
