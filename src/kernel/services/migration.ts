@@ -1,4 +1,5 @@
 /** The catalog of the SQL databases, and the locks of each statement of a migration. */
+import type { Dialect } from './sql/dialect.ts';
 
 /** The command `[APPLY_FILES, tool, ...files]` applies SQL files with the store's own client, as that tool would. */
 export const APPLY_FILES = 'apply-sql';
@@ -8,6 +9,7 @@ export type Catalog = ReadonlyMap<string, Relation>;
 
 /** Every field named `sql`, and every expression, is in the dialect of the store. */
 export interface Relation {
+  readonly dialect: Dialect;
   readonly sql: string;
   readonly isView: boolean;
   readonly columns: readonly Column[];

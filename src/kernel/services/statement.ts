@@ -1,4 +1,5 @@
 /** A request to a store or a stub, and its reply, as the codec of that store describes them. */
+import type { Dialect } from './sql/dialect.ts';
 
 /**
  * `defer-commit` needs `canDeferCommit`: the statement executes, and unless it fails, its commit is held next.
@@ -97,8 +98,10 @@ export interface Statement extends Meaning {
   readonly template: string;
   /** The statement with its arguments. */
   readonly text: string;
-  /** The SQL with its line breaks and with standard quotes. Present if `text` has a line comment or an escaped quote. */
-  readonly multiline?: string;
+  /** For SQL, the dialect of its session. */
+  readonly dialect?: Dialect;
+  /** The SQL with its line breaks, and with its arguments quoted. Present if a tokenizer would misread `text`. */
+  readonly rawSql?: string;
   readonly isRead: boolean;
   /** The level of its transaction. Absent if the store has only one. */
   readonly isolation?: IsolationLevel;

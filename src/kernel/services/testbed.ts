@@ -11,6 +11,7 @@ import type { Catalog, MigrationProbes } from './migration.ts';
 import type { Project } from './project.ts';
 import type { ProjectState } from './project-state.ts';
 import type { ReasonCode } from './reason-codes.ts';
+import type { Dialect } from './sql/dialect.ts';
 import type { RoundTrip } from './statement.ts';
 import type { StubOptions, Webhook } from './stubs.ts';
 import type { TestbedReuse } from './testbed-reuse.ts';
@@ -89,6 +90,8 @@ export interface StoreTraits {
   readonly urlVariable: string;
   /** A SQL store takes a schema, has tables, and runs the SQL checks. A test has at most one. */
   readonly isSql: boolean;
+  /** That of a SQL store in its default mode. */
+  readonly dialect?: Dialect;
   /** The store is a file that the service opens itself, and such a service usually has one process. */
   readonly isEmbedded?: true;
   readonly canEvict: boolean;

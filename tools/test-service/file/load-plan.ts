@@ -33,6 +33,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     directory,
     checks.some((check) => 'sql' in check),
   );
+  const dialect = Object.values(stores).find(({ isSql }) => isSql)?.dialect;
   const requests = [...setup, ...actions.flatMap((action) => [...(action.setup ?? []), ...action.requests])];
   const others = [
     ...[...stubOptions.values()].flatMap(({ run }) => (run === undefined ? [] : { command: run })),
@@ -69,7 +70,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     secrets,
     uploads: await loadUploads(requests, directory, services),
     actions,
-    checks,
+    checks: checks.map((check) => ('sql' in check ? { ...check, dialect } : check)),
     allowedErrors: file.allow_errors,
     retry: file.retry,
     pauseMs: 1_000 * file.pause_seconds,

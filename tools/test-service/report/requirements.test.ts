@@ -106,7 +106,7 @@ test.each([
   ['select from orders join totals using (id)', undefined],
   ['select where is_broken()', undefined],
 ])('%s reads %j', (sql, tables) => {
-  expect(tablesOf(sql, ['orders', 'hits'])).toEqual(tables);
+  expect(tablesOf({ sql }, ['orders', 'hits'])).toEqual(tables);
 });
 
 test('a redirect counts only with a change, or if the request expects it', () => {

@@ -125,7 +125,7 @@ function isExercised(check: Check, { testbed }: ServicePlan, coverage: Coverage)
   if (readsView(check, 'calls') && coverage.has('call')) return true;
   if (readsView(check, 'events') && coverage.has('event')) return true;
   const changed = coverage.find('changedTable').flat();
-  const tables = tablesOf(check.sql, coverage.find('table').flat()) ?? changed;
+  const tables = tablesOf(check, coverage.find('table').flat()) ?? changed;
   return (
     tables.some((table) => changed.includes(table) || changed.includes(ANY_TABLE)) ||
     Object.entries(testbed.stores).some(

@@ -39,7 +39,7 @@ export type SearchContext = Pick<ScanOptions<never>, 'plan' | 'steps' | 'faults'
 /** A fair coin shows one side in these and the first two replays with a probability below 1%. */
 const FURTHER_REPLAYS = 6;
 /** Changes with the form of `Results`. */
-const CACHE_FORMAT = 6;
+const CACHE_FORMAT = 7;
 const SCHEDULES_PER_SAVE = 5;
 
 interface Results {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Catalog, Definition, Relation } from '../../../kernel/services/migration.ts';
+import { POSTGRES } from '../../../kernel/services/sql/dialect.ts';
 import { postgresSession } from '../testdata/postgres-session.ts';
 import { stepWith } from '../testdata/runs.ts';
 import { behaviorOf } from './behavior.ts';
@@ -14,7 +15,10 @@ const LOG = 'insert into sales values (1)';
 function revision(script: string, definitions: Definition[] = [], edit = (text: string) => text) {
   const table = (name: string, names: string[], parts: Definition[]) => {
     const columns = names.map((each) => ({ name: edit(each) }));
-    return [edit(name), { columns, constraints: [], definitions: [KEY, ...parts] } as unknown as Relation] as const;
+    return [
+      edit(name),
+      { columns, dialect: POSTGRES, constraints: [], definitions: [KEY, ...parts] } as unknown as Relation,
+    ] as const;
   };
   const catalog: Catalog = new Map([
     table('seats', ['id', 'n', 'state', 'code'], definitions),

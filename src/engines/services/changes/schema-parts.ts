@@ -1,7 +1,9 @@
 /** Compares the schemas of two revisions by the server's own definitions. */
+
 import { guardKeywordsOf } from '../../../kernel/services/guard-keywords.ts';
 import type { Catalog, Definition, Relation } from '../../../kernel/services/migration.ts';
 import type { Mask } from '../../../kernel/services/secret-mask.ts';
+import { blankSql, type Dialect, maskSql } from '../../../kernel/services/sql/dialect.ts';
 import { ANY_DATA, unqualified } from '../model/conflicts.ts';
 import { subtract } from '../oracles/state-difference.ts';
 
@@ -9,6 +11,7 @@ const COLUMN_KINDS: readonly Definition['kind'][] = ['column', 'not null', 'defa
 
 export interface SchemaPart extends Pick<Definition, 'kind' | 'name' | 'text' | 'columns' | 'isDisabled'> {
   readonly data: string;
+  readonly dialect: Dialect;
   /** The data on whose races the part can have an effect. */
   readonly reach: readonly string[];
   /** The conditions, errors and locks of a trigger or a routine. */
@@ -24,16 +27,26 @@ export interface SchemaDifference extends Pick<SchemaPart, 'data' | 'reach'> {
 export function schemaPartsOf(catalog: Catalog, mask: Mask): SchemaPart[] {
   return [...catalog].flatMap(([name, relation]) => {
     const data = unqualified(name.replace(/\(.*/s, ''));
+    const { dialect } = relation;
     return relation.definitions
       .filter(({ kind }) => kind !== 'comment')
       .map((each) => ({
         ...each,
         data,
-        text: mask(each.text.replaceAll(/\s+/g, ' ')),
+        dialect,
+        text: mask(lineOf(each, dialect)),
         reach: [data, ...furtherReachOf(each, relation)],
-        ...((each.kind === 'trigger' || each.kind === 'body') && { keywords: guardKeywordsOf(each.text) }),
+        ...((each.kind === 'trigger' || each.kind === 'body') && {
+          keywords: guardKeywordsOf(blankSql(each.text, dialect)),
+        }),
       }));
   });
+}
+
+/** On one line, a comment would swallow the rest of a constraint. A body keeps its own, because it need not be SQL. */
+function lineOf({ kind, text }: Definition, dialect: Dialect): string {
+  const isConstraint = kind === 'check' || kind === 'unique';
+  return (isConstraint ? maskSql(text, dialect, (quoted) => quoted) : text).replaceAll(/\s+/g, ' ');
 }
 
 /** A new or dropped object is one difference. The details of a new or dropped column are none. */

@@ -1,6 +1,8 @@
 /** The description of a service test, after the defaults of its test file have been applied. */
+
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
 import { parseReplicaName } from '../../../kernel/services/service-names.ts';
+import type { Dialect } from '../../../kernel/services/sql/dialect.ts';
 import type { BrokerMessage, ServiceCommand, TestbedSpec } from '../../../kernel/services/testbed.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
 
@@ -141,7 +143,7 @@ export type Check = {
   readonly name: string;
   readonly when: 'never' | 'finally';
 } /** A scan generates the checks that have an `endpoint`, which count its calls. */ & (
-  | { readonly sql: string; readonly endpoint?: string }
+  | { readonly sql: string; readonly dialect?: Dialect | undefined; readonly endpoint?: string }
   | { readonly command: ServiceCommand }
   | { readonly module: UserModule }
 );

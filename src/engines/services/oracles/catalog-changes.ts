@@ -1,6 +1,7 @@
 /** Compares the catalogs before and after a migration. A rename counts as a removal, as it does for the old code. */
 
 import type { Catalog, Column, Constraint, Domain, Relation } from '../../../kernel/services/migration.ts';
+import type { Dialect } from '../../../kernel/services/sql/dialect.ts';
 import { columnsIn, normalize, renameColumns } from '../../../kernel/services/sql/expressions.ts';
 import { findBeside, pairTables, parentOf, type TablePair } from '../model/catalog-identity.ts';
 import type { CatalogChanges, SchemaObject, Tightening } from '../model/migration-effects.ts';
@@ -75,12 +76,12 @@ function columnOf({ columns }: Relation, name: string): Column | undefined {
 }
 
 /** SQLite has no index for an integer primary key. */
-function withKey({ constraints, columns, key }: Relation): readonly Constraint[] {
+function withKey({ constraints, columns, key, dialect }: Relation): readonly Constraint[] {
   const primary: Constraint = {
     kind: 'unique',
     expressions: columns.flatMap(({ name, sql }) => (key.includes(name) ? sql : [])),
   };
-  return key.length === 0 || constraints.some((each) => isEqual(each, primary))
+  return key.length === 0 || constraints.some((each) => isEqual(each, primary, dialect))
     ? constraints
     : [...constraints, primary];
 }
@@ -99,17 +100,16 @@ function inOldNames(constraint: Constraint, pair: TablePair, parent: TablePair |
 }
 
 function translate(expression: string, { old, current, columns }: TablePair): string | undefined {
-  return renameColumns(expression, current.columns, (column) =>
-    old.columns.find(({ name }) => columns.get(name) === column),
-  );
+  return renameColumns(expression, current, (column) => old.columns.find(({ name }) => columns.get(name) === column));
 }
 
 /** An upsert needs a constraint on exactly its columns. The removal of a column covers its constraints. */
 function droppedUniques({ table, old, columns }: TablePair, remaining: readonly Constraint[]): SchemaObject[] {
   return withKey(old).flatMap((each) => {
-    const used = columnsIn([...each.expressions, predicateOf(each)].join(), old.columns);
+    const used = columnsIn([...each.expressions, predicateOf(each)].join(), old);
     if (each.kind !== 'unique' || !used.every((name) => columns.has(name))) return [];
-    if (remaining.some((own) => isEqual(own, each) || isEqual(own, { ...each, predicate: null }))) return [];
+    if (remaining.some((own) => [each, { ...each, predicate: null }].some((form) => isEqual(own, form, old.dialect))))
+      return [];
     // MariaDB names a constraint after its first column.
     return { table, column: each.name && !columnOf(old, each.name) ? each.name : `unique(${used.join()})` };
   });
@@ -139,12 +139,12 @@ function includes({ family, size, scale = 0, values = [] }: Domain, old: Domain)
 }
 
 function tightenedBy(constraint: Constraint, { table, old }: TablePair): Tightening | undefined {
-  if (withKey(old).some((each) => implies(each, constraint))) return undefined;
+  if (withKey(old).some((each) => implies(each, constraint, old.dialect))) return undefined;
   const { kind, expressions } = constraint;
   const detail = expressions.join(', ');
   return {
     table,
-    columns: columnsIn(detail, old.columns),
+    columns: columnsIn(detail, old),
     kind,
     detail,
     query: queryOf(constraint, old.sql),
@@ -171,20 +171,22 @@ export function queryOf(constraint: Constraint, table: string): string {
   }
 }
 
-function implies(old: Constraint, constraint: Constraint): boolean {
+function implies(old: Constraint, constraint: Constraint, dialect: Dialect): boolean {
   if (old.isUnvalidated && !constraint.isUnvalidated) return false;
-  if (old.kind !== 'unique' || constraint.kind !== 'unique') return isEqual(old, constraint);
-  const isWider = old.expressions.every((each) => constraint.expressions.map(normalize).includes(normalize(each)));
-  return isWider && ['', normalize(predicateOf(constraint))].includes(normalize(predicateOf(old)));
+  if (old.kind !== 'unique' || constraint.kind !== 'unique') return isEqual(old, constraint, dialect);
+  const normal = (sql: string): string => normalize(sql, dialect);
+  const isWider = old.expressions.every((each) => constraint.expressions.map(normal).includes(normal(each)));
+  return isWider && ['', normal(predicateOf(constraint))].includes(normal(predicateOf(old)));
 }
 
-function isEqual(a: Constraint, b: Constraint): boolean {
+function isEqual(a: Constraint, b: Constraint, dialect: Dialect): boolean {
+  const normal = (sql: string): string => normalize(sql, dialect);
   const keyOf = (each: Constraint): string =>
     JSON.stringify([
       each.kind,
-      each.expressions.map(normalize).sort(),
-      normalize(predicateOf(each)),
-      'parent' in each && normalize(each.parent),
+      each.expressions.map(normal).sort(),
+      normal(predicateOf(each)),
+      'parent' in each && normal(each.parent),
     ]);
   return keyOf(a) === keyOf(b);
 }

@@ -2,13 +2,13 @@
 
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { isMisspelling } from '../../../kernel/closest-name.ts';
-import { type Literal, literalsIn } from '../../../kernel/services/sql/check-query.ts';
+import { type Literal, literalsIn, namesView } from '../../../kernel/services/sql/check-query.ts';
 import type { Check } from '../model/service-plan.ts';
 
 const NEAR_LENGTH_MIN = 4;
 
 export function readsView(check: Check, view: string): boolean {
-  return 'sql' in check && new RegExp(`quorate\\W+${view}\\b`, 'i').test(check.sql);
+  return 'sql' in check && namesView(check, view);
 }
 
 /** A table's name without its schema, in lower case. */
@@ -17,7 +17,7 @@ export function baseName(table: string): string {
 }
 
 export function literalsOf(check: Check): Literal[] {
-  return 'sql' in check ? literalsIn(check.sql) : [];
+  return 'sql' in check ? literalsIn(check) : [];
 }
 
 /** Values that differ in their digits, such as `user1` and `user2`, are distinct on purpose. */

@@ -1,11 +1,13 @@
 /** Compares the definitions of every object that exists both before and after a migration. */
+
 import type { Catalog, Definition, Relation } from '../../../kernel/services/migration.ts';
+import type { Dialect } from '../../../kernel/services/sql/dialect.ts';
 import { normalize } from '../../../kernel/services/sql/expressions.ts';
 import type { TablePair } from '../model/catalog-identity.ts';
 import type { DefinitionChange } from '../model/migration-effects.ts';
 
 type Kind = Definition['kind'];
-type Match = (old: Definition, current: Definition) => boolean;
+type Match = (old: Definition, current: Definition, dialect: Dialect) => boolean;
 
 /** Columns have their own comparison, and a comment has no effect. */
 const ONLY_LISTED: readonly Kind[] = ['column', 'comment'];
@@ -18,12 +20,14 @@ const SUCCESSORS: Partial<Record<Kind, readonly Kind[]>> = {
   exclusion: ['exclusion'],
 };
 
-const hasSameName: Match = (old, current) => old.kind === current.kind && old.name === current.name;
-const hasSameColumns: Match = (old, current) =>
+const hasSameName = (old: Definition, current: Definition): boolean =>
+  old.kind === current.kind && old.name === current.name;
+const hasSameColumns = (old: Definition, current: Definition): boolean =>
   old.kind === current.kind && old.columns?.join() === current.columns?.join();
-const hasSameText: Match = (old, current) =>
-  hasSameColumns(old, current) && (old.text === current.text || normalize(old.text) === normalize(current.text));
-const isUnchanged: Match = (old, current) => hasSameName(old, current) && hasSameText(old, current);
+const hasSameText: Match = (old, current, dialect) =>
+  hasSameColumns(old, current) &&
+  (old.text === current.text || normalize(old.text, dialect) === normalize(current.text, dialect));
+const isUnchanged: Match = (old, current, dialect) => hasSameName(old, current) && hasSameText(old, current, dialect);
 /** A default, for example, has no name of its own, and follows its column through a rename. */
 const hasSameRole: Match = (old, current) =>
   hasSameColumns(old, current) && ['column', 'default', 'sequence'].includes(old.kind);
@@ -41,12 +45,12 @@ export function compareDefinitions(before: Catalog, after: Catalog, pairs: reado
       ...part,
       ...(columns && { columns: columns.map((name) => pair?.columns.get(name)?.name ?? name) }),
     }));
-    const successors = pairParts(parts, current.definitions);
+    const successors = pairParts(parts, current);
     // A table that has become a partition or a view has its parts elsewhere.
     const isComparable = old.isView === current.isView && (Boolean(old.root) || !current.root);
     return parts.flatMap((part): DefinitionChange | [] => {
       const successor = successors.get(part);
-      if (successor && isUnchanged(part, successor)) return [];
+      if (successor && isUnchanged(part, successor, current.dialect)) return [];
       // MariaDB names an index after its first column.
       const name = old.columns.some((column) => column.name === part.name) ? `${part.kind}(${part.name})` : part.name;
       const isRemoval = isComparable && isLost(part, successor, current);
@@ -56,11 +60,11 @@ export function compareDefinitions(before: Catalog, after: Catalog, pairs: reado
 }
 
 /** Pairs the closest matches first. Each new part succeeds at most one old part. */
-function pairParts(before: readonly Definition[], after: readonly Definition[]): Map<Definition, Definition> {
-  const [successors, free] = [new Map<Definition, Definition>(), [...after]];
+function pairParts(before: readonly Definition[], { definitions, dialect }: Relation): Map<Definition, Definition> {
+  const [successors, free] = [new Map<Definition, Definition>(), [...definitions]];
   for (const matches of [isUnchanged, hasSameText, hasSameName, hasSameRole, coversColumns])
     for (const part of before) {
-      const successor = successors.has(part) ? undefined : free.find((each) => matches(part, each));
+      const successor = successors.has(part) ? undefined : free.find((each) => matches(part, each, dialect));
       if (successor === undefined) continue;
       successors.set(part, successor);
       free.splice(free.indexOf(successor), 1);

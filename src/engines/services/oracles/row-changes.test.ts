@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Column } from '../../../kernel/services/migration.ts';
+import { POSTGRES } from '../../../kernel/services/sql/dialect.ts';
 import type { Row } from '../../../kernel/services/testbed.ts';
 import type { SentRequest } from '../model/rollout-run.ts';
 import { statement } from '../testdata/runs.ts';
@@ -9,7 +10,9 @@ import { compareRows, type StoredState } from './row-changes.ts';
 function state(rows: Row[], key = ['id']): StoredState {
   const columns = Object.keys(rows[0] ?? {}).map((name) => ({ name }) as Column);
   return {
-    catalog: new Map([['t', { sql: 't', isView: false, columns, key, constraints: [], definitions: [] }]]),
+    catalog: new Map([
+      ['t', { sql: 't', dialect: POSTGRES, isView: false, columns, key, constraints: [], definitions: [] }],
+    ]),
     rows: new Map([['t', rows]]),
   };
 }

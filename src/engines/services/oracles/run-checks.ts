@@ -57,10 +57,10 @@ async function runQuery(
   if (typeof rows === 'string')
     failCheck(check, rows, check.sql, `one query over your tables, quorate.${[...shown.keys()].join(', quorate.')}`);
   if (rows.length === 0) return undefined;
-  if (!hasNoColumns(check.sql)) return rows.map((row) => JSON.stringify(row));
+  if (!hasNoColumns(check)) return rows.map((row) => JSON.stringify(row));
   // A query without columns has no values to show, so the report has its whole rows, or else the rows that it aggregates.
   const views = [...shown.keys()].filter((view) => readsView(check, view));
-  const widened = withAllColumns(check.sql);
+  const widened = withAllColumns(check);
   const whole = widened && (await testbed.query(widened, observations));
   if (typeof whole === 'object')
     return whole.map((row) => JSON.stringify(views.includes('calls') ? { ...row, headers: undefined } : row));

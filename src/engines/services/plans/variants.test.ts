@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Relation } from '../../../kernel/services/migration.ts';
 import { SecretDetector } from '../../../kernel/services/secret-detector.ts';
+import { POSTGRES } from '../../../kernel/services/sql/dialect.ts';
 import type { Row } from '../../../kernel/services/testbed.ts';
 import type { HttpAction } from '../model/service-plan.ts';
 import { OpaqueValues } from '../recording/secrets.ts';
@@ -8,6 +9,7 @@ import { Variants } from './variants.ts';
 
 const USERS: Relation = {
   sql: 'users',
+  dialect: POSTGRES,
   isView: false,
   definitions: [],
   columns: ['id', 'name', 'team', 'bio'].map((name) => ({

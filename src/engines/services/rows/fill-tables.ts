@@ -2,8 +2,9 @@
 
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Catalog, Column, Constraint, Relation } from '../../../kernel/services/migration.ts';
-import { quoteLiteral, type Series, seriesFromLiterals, seriesOf } from '../../../kernel/services/sql/column-values.ts';
+import { type Series, seriesFromLiterals, seriesOf } from '../../../kernel/services/sql/column-values.ts';
 import { columnsIn, literalsIn } from '../../../kernel/services/sql/expressions.ts';
+import { quoteLiteral } from '../../../kernel/services/sql/literals.ts';
 import type { Testbed } from '../../../kernel/services/testbed.ts';
 import { parentOf, parentsOf, rootOf } from '../model/catalog-identity.ts';
 import type { ColumnSource, FilledTable, RowRequest, TextRow } from '../model/generated-rows.ts';
@@ -33,7 +34,10 @@ export async function advanceSequences(database: Database, catalog: Catalog, tab
     for (const { sql, sequence } of relation.columns) {
       if (!sequence) continue;
       const highest = `greatest(last_value, (select max(${sql}) from ${relation.sql}))`;
-      await database.write(relation, `select setval(${quoteLiteral(sequence)}, ${highest}) from ${sequence}`);
+      await database.write(
+        relation,
+        `select setval(${quoteLiteral(sequence, relation.dialect)}, ${highest}) from ${sequence}`,
+      );
     }
 }
 
@@ -74,8 +78,8 @@ class Filler {
       constraints.filter((each) => each.kind === 'foreign key'),
     );
     const checks = constraints.flatMap(({ kind, expressions }) => (kind === 'check' ? expressions : []));
-    const literals = literalsIn(checks, relation.columns);
-    const bounds = literalsIn([relation.partitioning ?? ''], relation.columns);
+    const literals = literalsIn(checks, relation);
+    const bounds = literalsIn([relation.partitioning ?? ''], relation);
     const sources = relation.columns.flatMap((column, position): ColumnSource | [] => {
       const { name } = column;
       if (column.isGenerated) return [];
@@ -85,7 +89,7 @@ class Filler {
         !rules.some(({ kind, columns }) => kind === 'not null' && columns.includes(name));
       const series = references.get(name) ?? [
         ...seriesFromLiterals(column, bounds.get(name) ?? []),
-        ...this.ownSeries(table, column, position).toSpliced(
+        ...this.ownSeries(table, column, position, relation).toSpliced(
           1,
           0,
           ...seriesFromLiterals(column, literals.get(name) ?? []),
@@ -98,7 +102,7 @@ class Filler {
       count + Number(this.isFormerParent(table)),
       edges.filter((edge) => edge.table === table),
       violated?.table === table
-        ? proposeViolations(violated, { sources, constraints, rules, index: count })
+        ? proposeViolations(violated, { sources, constraints, rules, index: count, dialect: relation.dialect })
         : undefined,
     );
     return writer;
@@ -116,13 +120,13 @@ class Filler {
    * All columns of a type get the same values in another rotation. A join without a foreign key therefore finds its rows,
    * while two columns of one row differ.
    */
-  private ownSeries(table: string, column: Column, position: number): Series[] {
+  private ownSeries(table: string, column: Column, position: number, { dialect }: Relation): Series[] {
     const { count } = this.request;
     const types = this.rulesOf(table).flatMap(
       ({ columns, newType }) => (columns.includes(column.name) && newType) || [],
     );
     return [...types, column]
-      .flatMap(seriesOf)
+      .flatMap((type) => seriesOf(type, dialect))
       .map((series) => (index) => series(index < count ? (index + position) % count : index));
   }
 
@@ -136,11 +140,12 @@ class Filler {
     const sorted = keys.toSorted((a, b) => a.expressions.length - b.expressions.length);
     for (const [position, key] of sorted.entries()) {
       const parent = rootOf(this.catalog, parentOf(this.catalog, child, key.parent) ?? '');
-      const referenced = key.referenced.flatMap((sql) => columnsIn(sql, this.catalog.get(parent)?.columns ?? []));
+      const scope = this.catalog.get(parent);
+      const referenced = key.referenced.flatMap((sql) => (scope ? columnsIn(sql, scope) : []));
       const rows = (await this.parentRows(parent)).filter((row) => referenced.every((name) => row[name] !== null));
       const isSingle = key.expressions.length === 1;
       const shift = isSingle ? sorted.slice(0, position).filter((each) => each.parent === key.parent).length : 0;
-      for (const [part, name] of key.expressions.flatMap((sql) => columnsIn(sql, child.columns)).entries()) {
+      for (const [part, name] of key.expressions.flatMap((sql) => columnsIn(sql, child)).entries()) {
         const at = (index: number): string | null => rows[index % rows.length]?.[referenced[part] ?? ''] ?? null;
         if (parent === table && name === referenced[part]) continue;
         // A self-reference forms a chain, because a recursive query would not end on a cycle.
@@ -160,9 +165,9 @@ class Filler {
     return rows.length === 0 && relation ? this.predictRows(table, relation) : rows;
   }
 
-  private predictRows(table: string, { columns }: Relation): TextRow[] {
-    const series = columns.map(
-      (column, position) => [column.name, itemAt(this.ownSeries(table, column, position), 0)] as const,
+  private predictRows(table: string, relation: Relation): TextRow[] {
+    const series = relation.columns.map(
+      (column, position) => [column.name, itemAt(this.ownSeries(table, column, position, relation), 0)] as const,
     );
     return Array.from({ length: this.request.count }, (_, index) =>
       Object.fromEntries(series.map(([name, each]) => [name, each(index)])),

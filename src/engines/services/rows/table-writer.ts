@@ -90,12 +90,12 @@ export class TableWriter {
 
   /** A table without a primary key finds the row by the `pinned` columns. */
   private async delete(row: TextRow, pinned: readonly string[]): Promise<void> {
-    const { sql, key, columns } = this.relation;
+    const { sql, key, columns, dialect } = this.relation;
     const conditions = columns
       .filter(({ name }) => (key.length > 0 ? key : pinned).includes(name))
       .map((column) => {
         const value = row[column.name] ?? null;
-        return `${column.sql} ${value === null ? 'is' : '='} ${literalOf(value, column)}`;
+        return `${column.sql} ${value === null ? 'is' : '='} ${literalOf(value, column, dialect)}`;
       });
     await this.write(`delete from ${sql} where ${conditions.join(' and ')}`);
   }
@@ -144,7 +144,7 @@ export class TableWriter {
     const duplicate = rules.find((rule) => rule.kind === 'unique' && repeats(rule.columns));
     if (duplicate) return duplicate.columns;
     const values = rows.map(
-      (row) => `(${columns.map((column) => literalOf(row[column.name] ?? null, column)).join()})`,
+      (row) => `(${columns.map((column) => literalOf(row[column.name] ?? null, column, relation.dialect)).join()})`,
     );
     const overriding = columns.some(({ isIdentity }) => isIdentity) ? 'overriding system value' : '';
     const result = await this.write(

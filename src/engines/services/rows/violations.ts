@@ -4,6 +4,7 @@ import { itemAt } from '../../../kernel/invariant.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import type { Column, Constraint } from '../../../kernel/services/migration.ts';
 import { edgeValues, textsLongerThan } from '../../../kernel/services/sql/column-values.ts';
+import type { Dialect } from '../../../kernel/services/sql/dialect.ts';
 import { columnsIn, literalsIn } from '../../../kernel/services/sql/expressions.ts';
 import type { ColumnSource, TextRow } from '../model/generated-rows.ts';
 import type { Tightening } from '../model/migration-effects.ts';
@@ -17,6 +18,7 @@ export interface Violations {
 }
 
 export interface ViolationInput {
+  readonly dialect: Dialect;
   readonly sources: readonly ColumnSource[];
   /** The constraints and the other new rules that the rows must satisfy. */
   readonly constraints: readonly Constraint[];
@@ -27,16 +29,16 @@ export interface ViolationInput {
 
 /** Draws combinations of values for the columns of the rule, with a fixed seed. */
 export function proposeViolations(rule: Tightening, input: ViolationInput): Violations {
-  const { sources, constraints, rules, index } = input;
+  const { sources, constraints, rules, index, dialect } = input;
   if (rule.kind === 'not null') return { rule, candidates: [[{ [itemAt(rule.columns, 0)]: null }]] };
-  const columns = sources.map(({ column }) => column);
+  const scope = { columns: sources.map(({ column }) => column), dialect };
   const { constraint } = rule;
   const predicate = (constraint?.kind === 'unique' && constraint.predicate) || '';
-  const literals = literalsIn([predicate, ...(constraint?.expressions ?? [])], columns);
+  const literals = literalsIn([predicate, ...(constraint?.expressions ?? [])], scope);
   const keys = constraints.flatMap(({ kind, expressions }) =>
-    kind === 'foreign key' ? [columnsIn(expressions.join(), columns)] : [],
+    kind === 'foreign key' ? [columnsIn(expressions.join(), scope)] : [],
   );
-  const names = new Set([...rule.columns, ...columnsIn(predicate, columns)]);
+  const names = new Set([...rule.columns, ...columnsIn(predicate, scope)]);
   // The columns of a foreign key must keep referring to one parent row.
   for (const name of names) for (const each of keys.filter((key) => key.includes(name)).flat()) names.add(each);
   const isReference = ({ name }: Column): boolean => keys.some((key) => key.includes(name));
@@ -46,7 +48,11 @@ export function proposeViolations(rule: Tightening, input: ViolationInput): Viol
     if (isReference(column) || isConverted) return ordinary.slice(0, 1);
     if (rule.kind === 'unique' && rule.columns.includes(column.name)) return ordinary;
     const own = literals.get(column.name) ?? [];
-    return [...ordinary, ...edgeValues(column, own).map(({ value }) => value), ...textsLongerThan(column, own)];
+    return [
+      ...ordinary,
+      ...edgeValues(column, own, dialect).map(({ value }) => value),
+      ...textsLongerThan(column, own),
+    ];
   };
   const domains = sources
     .filter(({ column }) => names.has(column.name))

@@ -311,7 +311,12 @@ export class RowCheck {
   private blame({ tables }: RowRequest, run: RolloutRun | undefined): void {
     const touched = tables.filter((table) => this.scope.isTouched(table));
     const { error, sql } = failureOf(run);
-    const named = [error, sql].map((text) => touched.filter((table) => mentions(text, table)));
+    const isNamedBy = (text: string, table: string): boolean => {
+      const relation = this.scope.effects.oldCatalog.get(table);
+      return relation !== undefined && mentions(text, table, relation.dialect);
+    };
+    // An error is prose, in which an apostrophe starts no string.
+    const named = [error.replaceAll(/['"`]/g, ' '), sql].map((text) => touched.filter((each) => isNamedBy(text, each)));
     this.giveUp([...named, touched].find(({ length }) => length > 0) ?? tables, run);
   }
 
@@ -402,8 +407,9 @@ function failureOf(run: RolloutRun | undefined): { readonly error: string; reado
 
 /** Production may violate such a check although no generated row does. One that replaces another is often wider. */
 function isFirstCheck({ kind, table, columns, constraint }: Tightening, { oldCatalog }: MigrationEffects): boolean {
-  const { constraints = [], columns: all = [] } = oldCatalog.get(table) ?? {};
-  const checked = constraints.flatMap((each) => (each.kind === 'check' ? columnsIn(each.expressions.join(), all) : []));
+  const old = oldCatalog.get(table);
+  const checked =
+    old?.constraints.flatMap((each) => (each.kind === 'check' ? columnsIn(each.expressions.join(), old) : [])) ?? [];
   return kind === 'check' && !constraint?.isUnvalidated && columns.some((name) => !checked.includes(name));
 }
 

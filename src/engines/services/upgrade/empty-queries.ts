@@ -20,7 +20,11 @@ export function findEmptyQueries(exchanges: readonly Exchange[], effects: Migrat
   for (const exchange of exchanges) {
     // SQLite does not show its results.
     if (exchange.isLocal || exchange.isError || exchange.isBatch) continue;
-    const { cursor, table, conditions = '' } = readQuery(exchange.template) ?? {};
+    const {
+      cursor,
+      table,
+      conditions = '',
+    } = (exchange.dialect && readQuery(exchange.template, exchange.dialect)) ?? {};
     const own = table === undefined ? documentQuery(exchange) : tableQuery(exchange, table, conditions, effects);
     if (cursor !== undefined && table !== undefined) cursors.set(cursor, own);
     const query = cursor === undefined ? own : cursors.get(cursor);
@@ -42,7 +46,7 @@ function tableQuery(
   const [table = ''] = resolveTable([...oldCatalog.keys()], name);
   const old = oldCatalog.get(table);
   if (old === undefined || old.isView) return undefined;
-  const columns = new Set([old, catalog.get(table) ?? old].flatMap((each) => columnsIn(conditions, each.columns)));
+  const columns = new Set([old, catalog.get(table) ?? old].flatMap((each) => columnsIn(conditions, each)));
   return { table, columns: [...columns].filter((column) => !old.key.includes(column)), sql: text };
 }
 

@@ -1,6 +1,7 @@
 /** Relates the statements of a migration to the tables of the old catalog. */
 
 import { MIGRATION } from '../../../kernel/services/service-names.ts';
+import type { Dialect } from '../../../kernel/services/sql/dialect.ts';
 import { bareName } from '../../../kernel/services/sql/expressions.ts';
 import { type DataChange, type SqlStatement, StatementReader } from '../../../kernel/services/sql/script.ts';
 import { pairTables, resolveTable, rootOf, type TablePair } from '../model/catalog-identity.ts';
@@ -41,14 +42,14 @@ export class MigrationScope {
   add(run: RolloutRun): void {
     const { scripts } = this;
     for (const exchange of statementsSentBy(MIGRATION, run)) {
-      const { verb, multiline, text, template, isLocal, isBatch, hasEffect, writes = [], target } = exchange;
+      const { verb, rawSql, dialect, text, template, isLocal, isBatch, hasEffect, writes = [], target } = exchange;
       if (target.endsWith('mongodb') && !hasEffect && (verb === 'delete' || verb === 'update'))
         for (const table of writes)
           this.destructive.push({ table, sql: template, ...(verb === 'update' && { column: ANY_TABLE }) });
-      if (!/postgres$|mysql$|sqlite$/.test(target)) continue;
+      if (dialect === undefined) continue;
       this.hasHiddenStatements ||= isLocal === true && scripts.length === 0;
       const hasMetRows = scripts.length === 0 && hasEffect === true && !isLocal && !isBatch && verb === 'update';
-      for (const source of isLocal && scripts.length > 0 ? scripts : [multiline ?? text]) this.read(source, hasMetRows);
+      for (const sql of isLocal && scripts.length > 0 ? scripts : [rawSql ?? text]) this.read(sql, dialect, hasMetRows);
     }
   }
 
@@ -96,9 +97,9 @@ export class MigrationScope {
     return this.statements.some(({ words }) => names?.some((name) => words.has(bareName(name))));
   }
 
-  private read(source: string, hasMetRows: boolean): void {
+  private read(source: string, dialect: Dialect, hasMetRows: boolean): void {
     if (this.seen.has(source) && !hasMetRows) return;
-    const statements = this.reader.read(source);
+    const statements = this.reader.read(source, dialect);
     const changes = statements.flatMap((statement) => statement.changes);
     if (hasMetRows) for (const { sql } of changes) this.exercised.add(sql);
     if (this.seen.has(source)) return;

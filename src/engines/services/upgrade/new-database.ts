@@ -9,19 +9,19 @@ export function partsMissingFrom(catalog: Catalog, other: Catalog): SchemaObject
   return [...other].flatMap(([table, relation]) => {
     const own = catalog.get(table);
     if (own === undefined) return [];
-    const present = new Set(own.definitions.map(keyOf));
+    const present = new Set(own.definitions.map((part) => keyOf(part, own)));
     // A missing column covers its parts.
     const hasColumns = ({ columns = [] }: Definition): boolean =>
       own.columns.length === 0 || columns.every((name) => own.columns.some((column) => column.name === name));
     return relation.definitions
-      .filter((part) => hasColumns(part) && isComparable(part, relation) && !present.has(keyOf(part)))
+      .filter((part) => hasColumns(part) && isComparable(part, relation) && !present.has(keyOf(part, relation)))
       .map(({ name }) => ({ table, column: name }));
   });
 }
 
 /** The name is left out, because a squashed history generates other names. */
-function keyOf({ kind, columns, text, isDisabled = false }: Definition): string {
-  return JSON.stringify([kind, columns ?? [], normalize(text), isDisabled]);
+function keyOf({ kind, columns, text, isDisabled = false }: Definition, { dialect }: Relation): string {
+  return JSON.stringify([kind, columns ?? [], normalize(text, dialect), isDisabled]);
 }
 
 /** The default of a serial column has the name that its table had at first. */

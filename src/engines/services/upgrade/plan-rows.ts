@@ -2,8 +2,9 @@
 
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Relation } from '../../../kernel/services/migration.ts';
-import { edgeValues, quoteLiteral } from '../../../kernel/services/sql/column-values.ts';
+import { edgeValues } from '../../../kernel/services/sql/column-values.ts';
 import { columnsIn } from '../../../kernel/services/sql/expressions.ts';
+import { quoteLiteral } from '../../../kernel/services/sql/literals.ts';
 import { parentsOf, rootOf, type TablePair } from '../model/catalog-identity.ts';
 import type { EdgeRow } from '../model/generated-rows.ts';
 import { includesObject, type Tightening } from '../model/migration-effects.ts';
@@ -40,7 +41,7 @@ export function edgeRowsOf(scope: MigrationScope, table: string, old: Relation):
     includesObject(replaced, { table, column }) ||
     rules.some(({ columns }) => columns.includes(column));
   const keysOf = (kind: string): string[][] =>
-    old.constraints.flatMap((each) => (each.kind === kind ? [columnsIn(each.expressions.join(), old.columns)] : []));
+    old.constraints.flatMap((each) => (each.kind === kind ? [columnsIn(each.expressions.join(), old)] : []));
   const [uniques, references] = [
     [...keysOf('unique'), ...(old.key.length > 0 ? [old.key] : [])],
     keysOf('foreign key'),
@@ -52,7 +53,7 @@ export function edgeRowsOf(scope: MigrationScope, table: string, old: Relation):
     const own = literals.flatMap((each) => each.get(name) ?? []).slice(0, LITERALS_PER_COLUMN_MAX);
     // Other rows refer to a key, and a loop up to the highest possible id would not end.
     if (old.key.includes(name)) return [];
-    const edges = column.sequence || references.flat().includes(name) ? [] : edgeValues(column, own);
+    const edges = column.sequence || references.flat().includes(name) ? [] : edgeValues(column, own, old.dialect);
     return [...(isNullable ? [{ kind: 'null' } as const] : []), ...edges].map((edge) => ({
       table,
       columns: [name],
@@ -131,8 +132,9 @@ export function ruleAgainst({ table, columns, kind, value = '' }: EdgeRow, relat
     return { ...target, kind: 'not null', detail: '', query: `${rows} ${expressions.join(' is null and ')} is null` };
   if (kind === 'duplicate')
     return { ...target, kind: 'unique', detail: sql, query: queryOf({ kind: 'unique', expressions }, relation.sql) };
+  const literal = quoteLiteral(value, relation.dialect);
   if (kind === 'value' || value === '0' || value.startsWith('{'))
-    return { ...target, kind: 'value', detail: quoteLiteral(value), query: `${rows} ${sql} = ${quoteLiteral(value)}` };
+    return { ...target, kind: 'value', detail: literal, query: `${rows} ${sql} = ${literal}` };
   // The migration may also fail on a less extreme value, so the query returns the extremes.
   return /^-?\d/.test(value)
     ? { ...target, kind: 'value', detail: value, query: `select min(${sql}), max(${sql}) from ${relation.sql}` }

@@ -11,8 +11,8 @@ export function triggersOf(relation: Relation | undefined): Definition[] {
 export function dependentsOf(catalog: Catalog, altered: readonly string[]): string[] {
   const [used, dependents] = [new Set(altered), new Set<string>()];
   for (const name of used)
-    for (const [label, { definitions, isView, body = '' }] of catalog) {
-      if (![body, ...definitions.map(({ text }) => text)].some((text) => mentions(text, name))) continue;
+    for (const [label, { definitions, isView, dialect, body = '' }] of catalog) {
+      if (![body, ...definitions.map(({ text }) => text)].some((text) => mentions(text, name, dialect))) continue;
       dependents.add(label);
       if (isView) used.add(label);
     }
@@ -25,8 +25,9 @@ export function triggersNaming({ table, column }: SchemaObject, catalogs: readon
     .flatMap((catalog) => [...catalog])
     .flatMap(([owner, relation]) =>
       triggersOf(relation).flatMap(({ name, text, columns, isDisabled }) => {
-        const namesTable = owner === table ? column !== undefined : mentions(text, table);
-        const namesColumn = column === undefined || columns?.includes(column) || mentions(text, column);
+        const namesTable = owner === table ? column !== undefined : mentions(text, table, relation.dialect);
+        const namesColumn =
+          column === undefined || columns?.includes(column) || mentions(text, column, relation.dialect);
         return namesTable && namesColumn && !isDisabled ? `${name} of ${owner}` : [];
       }),
     );

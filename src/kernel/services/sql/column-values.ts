@@ -1,6 +1,8 @@
 /** Derives values from the type of a column. Each is a text, which every store converts to that type. */
 import { itemAt } from '../../invariant.ts';
 import type { Column } from '../migration.ts';
+import type { Dialect } from './dialect.ts';
+import { quoteLiteral } from './literals.ts';
 import { tokenize } from './tokens.ts';
 
 /** Seeds and migrations usually insert lower ids. */
@@ -50,13 +52,13 @@ const OTHER_TYPES: readonly (readonly [RegExp, (index: number, size: number | un
 ];
 
 /** The first series is the ordinary one. The others are candidates for a column whose constraints refuse it. */
-export function seriesOf(column: Type): Series[] {
+export function seriesOf(column: Type, dialect: Dialect): Series[] {
   const { type, size, scale } = parseType(column);
   if (type.endsWith('[]')) {
-    const elements = seriesOf({ ...column, type: type.slice(0, -2) });
-    return elements.map((each) => (index) => `{"${each(index).replaceAll('"', '\\"')}"}`);
+    const elements = seriesOf({ ...column, type: type.slice(0, -2) }, dialect);
+    return elements.map((each) => (index) => `{"${each(index).replaceAll(/["\\]/g, '\\$&')}"}`);
   }
-  if (column.labels?.length) return choicesOf(column.labels.map((label) => tokenize(label)[0]?.value ?? ''));
+  if (column.labels?.length) return choicesOf(column.labels.map((label) => tokenize(label, dialect)[0]?.value ?? ''));
   if (BOOLEAN.test(type)) return choicesOf(['1', '0']);
   if (INTEGER.test(type)) return numberSeries(integerMax(type), '');
   if (DECIMAL.test(type) || /^(?:real|float)/.test(type))
@@ -92,7 +94,11 @@ export function seriesFromLiterals(column: Type, literals: readonly string[]): S
 }
 
 /** The extremes of the type, and the values at and around the literals with which the migration compares the column. */
-export function edgeValues(column: Type, literals: readonly string[]): { kind: 'limit' | 'value'; value: string }[] {
+export function edgeValues(
+  column: Type,
+  literals: readonly string[],
+  dialect: Dialect,
+): { kind: 'limit' | 'value'; value: string }[] {
   const { type } = parseType(column);
   const values = literals.flatMap((literal) => {
     if (type.startsWith('json')) return (literal.match(/\w+/) ?? []).map((key) => `{"${key}": "${word(0)}"}`);
@@ -103,7 +109,7 @@ export function edgeValues(column: Type, literals: readonly string[]): { kind: '
   });
   const notable = TEXT.test(type) && !column.labels && !type.endsWith('[]') ? ['', ' Ünï 字 '] : [];
   return [
-    ...limitsOf(column).map((value) => ({ kind: 'limit', value }) as const),
+    ...limitsOf(column, dialect).map((value) => ({ kind: 'limit', value }) as const),
     ...[...new Set([...notable, ...values])].map((value) => ({ kind: 'value', value }) as const),
   ];
 }
@@ -115,13 +121,13 @@ export function textsLongerThan(column: Type, literals: readonly string[]): stri
   return lengths.flatMap((length) => (length < size ? 'a'.repeat(length + 1) : []));
 }
 
-function limitsOf(column: Type): string[] {
+function limitsOf(column: Type, dialect: Dialect): string[] {
   const { type, size, scale } = parseType(column);
   if (type.endsWith('[]'))
     return [
       '{}',
       [0, 1]
-        .map(itemAt(seriesOf(column), 0))
+        .map(itemAt(seriesOf(column, dialect), 0))
         .join('')
         .replace('}{', ','),
     ];
@@ -196,15 +202,11 @@ function textSeries(size: number): Series[] {
   return [word, ...short, ...formats].filter((series) => series(0).length <= size);
 }
 
-export function literalOf(value: string | null, { type, isSpatial }: Column): string {
+export function literalOf(value: string | null, { type, isSpatial }: Column, dialect: Dialect): string {
   if (value === null) return 'null';
-  if (isSpatial) return `st_geomfromtext(${quoteLiteral(value)})`;
+  if (isSpatial) return `st_geomfromtext(${quoteLiteral(value, dialect)})`;
   // SQLite does not convert text to a blob.
   if (/^blob$/i.test(type))
     return `x'${[...new TextEncoder().encode(value)].map((byte) => byte.toString(16).padStart(2, '0')).join('')}'`;
-  return `${/^bit\(\d+\)$/.test(type) ? 'b' : ''}${quoteLiteral(value)}`;
-}
-
-export function quoteLiteral(value: string): string {
-  return `'${value.replaceAll("'", "''")}'`;
+  return `${/^bit\(\d+\)$/.test(type) ? 'b' : ''}${quoteLiteral(value, dialect)}`;
 }

@@ -23,24 +23,45 @@ export interface Piece {
   readonly text: string;
 }
 
+/** PostgreSQL allows every character outside ASCII in a name. */
 const OPENINGS: Readonly<Record<Dialect['server'], RegExp>> = {
-  postgres: /(?<![\p{L}\w$])[Ee]'|['"]|--|\/\*|(?<![\p{L}\w$])\$(?:[\p{L}_][\p{L}\w]*)?\$/gu,
-  mysql: /['"`#]|--(?![!-\u{10FFFF}])|\/\*(?:M?!\d*)?|\*\//gu,
-  sqlite: /['"`[]|--|\/\*/g,
+  postgres: /[;'"]|--|\/\*|(?<![\w$\x80-\uffff])(?:[Ee]'|\$(?!\d)[\w\x80-\uffff]*\$)/g,
+  mysql: /[;'"`#]|--(?![!-\u{10FFFF}])|\/\*(?:M?!\d*)?|\*\//gu,
+  sqlite: /[;'"`[]|--|\/\*/g,
 };
 /** MariaDB skips the comments for MySQL 5.7 and later, and those for a version that does not exist. */
 const SKIPPED_VERSION = /^\/\*!(?:50[7-9]\d\d|5[1-9]\d{3}|[6-9]\d{4})$|!9\d{5}$/;
 /** The body of a routine or of an anonymous block is code. */
 const BEFORE_BODY = /\b(?:do|as|plpgsql)\s*$/i;
 /** PostgreSQL joins two strings that a line break separates. */
-const CONTINUATION = /[ \t\f]*(?:--[^\n\r]*)?[\n\r](?:\s|--[^\n\r]*[\n\r])*'/y;
+export const CONTINUATION = /[ \t\f]*(?:--[^\n\r]*)?[\n\r](?:\s|--[^\n\r]*[\n\r])*'/y;
+const FILLERS = { string: "'", name: '_', comment: ' ' };
 
-/** The pieces add up to the SQL. One that is not closed reaches to its end. */
+/** The pieces add up to the SQL. The body of a routine is divided into pieces too. */
 export function piecesOf(sql: string, dialect: Dialect): Piece[] {
-  const openings = new RegExp(OPENINGS[dialect.server]);
   const pieces: Piece[] = [];
-  let done = 0;
+  let previous = '';
+  for (const piece of scanSql(sql, dialect)) {
+    const { kind, text } = piece;
+    const last = pieces.at(-1);
+    if (kind === 'code' && last?.kind === 'code') pieces[pieces.length - 1] = { kind, text: last.text + text };
+    else if (kind === 'string' && text.startsWith('$') && BEFORE_BODY.test(previous.slice(-100)))
+      for (const inner of bodyOf(text, dialect)) pieces.push(inner);
+    else pieces.push(piece);
+    if (kind !== 'comment' && /\S/.test(text)) previous = text;
+  }
+  return pieces;
+}
+
+/**
+ * Yields the pieces from `start` on, with the body of a routine as one string. Code ends at each semicolon, so a caller
+ * can stop after a statement. A piece that is not closed reaches to the end of the SQL.
+ */
+export function* scanSql(sql: string, dialect: Dialect, start = 0): Generator<Piece> {
+  const openings = new RegExp(OPENINGS[dialect.server]);
+  let done = start;
   let isInVersionComment = false;
+  openings.lastIndex = start;
   for (let match = openings.exec(sql); match !== null; match = openings.exec(sql)) {
     const { 0: opening, index } = match;
     if (opening === '*/' && !isInVersionComment) {
@@ -48,24 +69,25 @@ export function piecesOf(sql: string, dialect: Dialect): Piece[] {
       openings.lastIndex -= 1;
       continue;
     }
-    const code = sql.slice(done, index);
+    const codeEnd = opening === ';' ? index + 1 : index;
+    if (codeEnd > done) yield { kind: 'code', text: sql.slice(done, codeEnd) };
+    done = codeEnd;
+    if (opening === ';') continue;
     // MariaDB runs the text of a version comment, so only its markers are comments.
     const isMarker = opening === '*/' || (opening.includes('!') && !SKIPPED_VERSION.test(opening));
     if (isMarker) isInVersionComment = opening !== '*/';
     const { kind, end } = isMarker
       ? ({ kind: 'comment', end: openings.lastIndex } as const)
       : readPiece(sql, index, opening, dialect);
-    const text = sql.slice(index, end);
-    pieces.push({ kind: 'code', text: code });
-    if (opening.startsWith('$') && BEFORE_BODY.test(code.slice(-100))) pieces.push(...bodyOf(text, opening, dialect));
-    else pieces.push({ kind, text });
+    yield { kind, text: sql.slice(index, end) };
     done = end;
     openings.lastIndex = end;
   }
-  return [...pieces, { kind: 'code', text: sql.slice(done) }];
+  if (done < sql.length) yield { kind: 'code', text: sql.slice(done) };
 }
 
-function bodyOf(text: string, tag: string, dialect: Dialect): Piece[] {
+function bodyOf(text: string, dialect: Dialect): Piece[] {
+  const tag = text.slice(0, text.indexOf('$', 1) + 1);
   const end = Math.max(tag.length, text.length - tag.length);
   const body = piecesOf(text.slice(tag.length, end), dialect);
   return [{ kind: 'code', text: tag }, ...body, { kind: 'code', text: text.slice(end) }];
@@ -138,14 +160,24 @@ export function editCode(sql: string, dialect: Dialect, edit: (code: string, sta
     .join('');
 }
 
-/** Doubles the escaped quotes, and drops the comments that only some servers know, for code that has no dialect. */
-export function toPortableSql(sql: string, dialect: Dialect): string {
+/** Fills each string with apostrophes, each quoted name with underscores and each comment with spaces. Offsets stay the same. */
+export function blankSql(sql: string, dialect: Dialect): string {
   return piecesOf(sql, dialect)
-    .map(({ kind, text }) => {
-      if (kind === 'comment') return text.startsWith('#') || /^\/\*.*\/\*/s.test(text) ? ' ' : text;
-      const [quote = ''] = text;
-      if (kind !== 'string' || !dialect.hasEscapes || !`'"`.includes(quote)) return text;
-      return text.replaceAll(/\\(.)/gs, (pair, escaped) => (escaped === quote ? quote + quote : pair));
-    })
+    .map(({ kind, text }) => (kind === 'code' ? text : FILLERS[kind].repeat(text.length)))
     .join('');
+}
+
+/** Replaces the matches of a global pattern in `blankSql`. `replace` gets the original text of each, and its offset. */
+export function replaceCode(
+  sql: string,
+  dialect: Dialect,
+  pattern: RegExp,
+  replace: (text: string, start: number) => string,
+): string {
+  let [result, done] = ['', 0];
+  for (const { 0: match, index } of blankSql(sql, dialect).matchAll(pattern)) {
+    result += sql.slice(done, index) + replace(sql.slice(index, index + match.length), index);
+    done = index + match.length;
+  }
+  return result + sql.slice(done);
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { StatementReader } from './script.ts';
+import { MYSQL, POSTGRES } from './dialect.ts';
+import { isCompleteScript, StatementReader } from './script.ts';
 
 test.each([
   ['delete from only "App".users u using b', 'app.users'],
@@ -21,6 +22,18 @@ test.each([
   ['alter table a add foreign key (x) references b on update set null on delete cascade; select 1 for update', ''],
   ["-- delete from a\ncomment on table a is 'delete from a'; revoke delete, truncate on a from b", ''],
 ])('%s', (sql, expected) => {
-  const changes = new StatementReader(new Map()).read(sql).flatMap((statement) => statement.changes);
+  const changes = new StatementReader(new Map())
+    .read(sql, sql.includes('`') ? MYSQL : POSTGRES)
+    .flatMap((statement) => statement.changes);
   expect(changes.map(({ table, column }) => (column ? `${table}.${column}` : table)).join(' ')).toBe(expected);
+});
+
+test.each([
+  [MYSQL, "insert into a values ('it\\'s'); # don't", true],
+  [POSTGRES, "insert into a values ('\\');", true],
+  [POSTGRES, "select 1; 'cut;", false],
+  [POSTGRES, 'select 1 /* a /* b */;', false],
+  [POSTGRES, 'do $$ begin select 1;', false],
+])('a script is complete outside its strings and comments: case %#', (dialect, sql, isComplete) => {
+  expect(isCompleteScript(sql, dialect)).toBe(isComplete);
 });

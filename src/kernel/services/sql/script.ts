@@ -1,5 +1,7 @@
 /** Reads from the SQL of a migration which statements run, and which of them can delete or overwrite existing values. */
+
 import type { Catalog, Column } from '../migration.ts';
+import type { Dialect } from './dialect.ts';
 import { bareName } from './expressions.ts';
 import { isIdentifier, isKeyword, literalsByColumn, type Token, tokenize, wordsOf } from './tokens.ts';
 
@@ -52,8 +54,8 @@ export class StatementReader {
     for (const [label, { body }] of catalog) if (body) this.routines.set(bareName(label), body);
   }
 
-  read(source: string): SqlStatement[] {
-    return splitStatements(tokenize(source)).flatMap((tokens) => {
+  read(source: string, dialect: Dialect): SqlStatement[] {
+    return splitStatements(tokenize(source, dialect)).flatMap((tokens) => {
       const strings = tokens.flatMap(({ kind, value }) => (kind === 'string' ? value : []));
       const keyword = routineKeyword(tokens);
       if (keyword >= 0) {
@@ -66,13 +68,13 @@ export class StatementReader {
           );
         return [];
       }
-      if (isKeyword(tokens[0], 'do')) return strings.flatMap((body) => this.read(body));
+      if (isKeyword(tokens[0], 'do')) return strings.flatMap((body) => this.read(body, dialect));
       const isDynamic = tokens.some((token) => isKeyword(token, 'execute', 'prepare', '@', ':'));
       const inner = [
         ...(isDynamic ? strings.filter((text) => DYNAMIC_SQL.test(text)) : []),
         ...this.takeCalled(tokens),
       ];
-      return [describe(source, tokens), ...inner.flatMap((body) => this.read(body))];
+      return [describe(source, tokens), ...inner.flatMap((body) => this.read(body, dialect))];
     });
   }
 
@@ -91,8 +93,11 @@ export class StatementReader {
 }
 
 /** The parts of a SELECT, of the declaration of a cursor, or of a FETCH, which has only a `cursor`. */
-export function readQuery(sql: string): Partial<Record<'cursor' | 'table' | 'conditions', string>> | undefined {
-  const tokens = tokenize(sql);
+export function readQuery(
+  sql: string,
+  dialect: Dialect,
+): Partial<Record<'cursor' | 'table' | 'conditions', string>> | undefined {
+  const tokens = tokenize(sql, dialect);
   if (isKeyword(tokens[0], 'fetch')) return { cursor: tokens.at(-1)?.value ?? '' };
   // The FROM of a function, as in EXTRACT, has no SELECT at its depth.
   const start = tokens.findIndex(
@@ -110,15 +115,14 @@ export function readQuery(sql: string): Partial<Record<'cursor' | 'table' | 'con
 }
 
 /** Whether the text ends outside all strings, comments, parentheses and bodies of routines. */
-export function isCompleteScript(sql: string): boolean {
-  const tokens = tokenize(`${sql}\n; select`);
-  const isCut = tokens.some(({ kind, start }) => kind === 'symbol' && /^(?:'|\/\*[^!]|\$\w*\$)/.test(sql.slice(start)));
-  return !isCut && splitStatements(tokens).at(-1)?.length === 1;
+export function isCompleteScript(sql: string, dialect: Dialect): boolean {
+  const [first, second] = splitStatements(tokenize(`${sql}\n; select`, dialect)).at(-1) ?? [];
+  return second === undefined && isKeyword(first, 'select') && (first?.start ?? 0) > sql.length;
 }
 
 /** Whether the text defines a routine whose body has semicolons outside of quotes. */
-export function hasCompoundBody(sql: string): boolean {
-  return splitStatements(tokenize(sql)).some((tokens) => tokens.some((token) => isKeyword(token, ';')));
+export function hasCompoundBody(sql: string, dialect: Dialect): boolean {
+  return splitStatements(tokenize(sql, dialect)).some((tokens) => tokens.some((token) => isKeyword(token, ';')));
 }
 
 /** The semicolons between BEGIN and END of a routine do not end its definition. */

@@ -1,8 +1,9 @@
-/** A tokenizer for the SQL of all stores. No single parser reads their dialects and their procedural languages. */
+/** Divides the SQL of any store into tokens. No single parser reads their dialects and their procedural languages. */
 import type { Column } from '../migration.ts';
+import { type Dialect, scanSql } from './dialect.ts';
+import { unquote } from './literals.ts';
 
-const TOKEN =
-  /--.*|^[ \t]*#\s.*|\/\*(?!!)[\s\S]*?\*\/|\b[Ee]'(?:[^'\\]|\\[\s\S]|'')*'|'(?:[^']|'')*'|(\$(?:[A-Za-z_]\w*)?\$)[\s\S]*?\1|"(?:[^"]|"")*"|`[^`]*`|(?<![\w)\]])\[[A-Za-z_][\w ]*\]|-?\d+(?:\.\d+)?(?!\w)|[\p{L}\w][\p{L}\w$]*|::|\S/gmu;
+const CODE_TOKEN = /-?\d+(?:\.\d+)?(?!\w)|[\p{L}\w][\p{L}\w$]*|::|\S/gu;
 
 export interface Token {
   /** A `name` was quoted, so it is no keyword. */
@@ -15,25 +16,28 @@ export interface Token {
   readonly depth: number;
 }
 
-export function tokenize(sql: string): Token[] {
+export function tokenize(sql: string, dialect: Dialect): Token[] {
   const tokens: Token[] = [];
-  let depth = 0;
-  for (const { 0: text, 1: tag, index: start } of sql.matchAll(TOKEN)) {
-    if (/^(?:--|\/\*|\s*#\s)/.test(text)) continue;
-    if (text === ')') depth -= 1;
-    tokens.push({ ...readToken(text, tag), start, end: start + text.length, depth });
-    if (text === '(') depth += 1;
+  let [depth, end] = [0, 0];
+  for (const piece of scanSql(sql, dialect)) {
+    const [{ kind }, start] = [piece, end];
+    end += piece.text.length;
+    if (kind === 'string') tokens.push({ kind, value: unquote(piece, dialect), start, end, depth });
+    if (kind === 'name') tokens.push({ kind, value: unquote(piece, dialect).toLowerCase(), start, end, depth });
+    if (kind !== 'code') continue;
+    for (const { 0: text, index } of piece.text.matchAll(CODE_TOKEN)) {
+      if (text === ')') depth -= 1;
+      const at = start + index;
+      tokens.push({ kind: kindOf(text), value: text.toLowerCase(), start: at, end: at + text.length, depth });
+      if (text === '(') depth += 1;
+    }
   }
   return tokens;
 }
 
-function readToken(text: string, tag: string | undefined): Pick<Token, 'kind' | 'value'> {
-  if (tag) return { kind: 'string', value: text.slice(tag.length, -tag.length) };
-  if (/^e?'./is.test(text))
-    return { kind: 'string', value: text.slice(text.indexOf("'") + 1, -1).replaceAll("''", "'") };
-  if (/^["`[]./s.test(text)) return { kind: 'name', value: text.slice(1, -1).replaceAll('""', '"').toLowerCase() };
-  if (/^-?\d[\d.]*$/.test(text)) return { kind: 'number', value: text };
-  return { kind: /^[\p{L}\w]/u.test(text) ? 'word' : 'symbol', value: text.toLowerCase() };
+function kindOf(code: string): Token['kind'] {
+  if (/^-?\d[\d.]*$/.test(code)) return 'number';
+  return /^[\p{L}\w]/u.test(code) ? 'word' : 'symbol';
 }
 
 export function isIdentifier(token: Token | undefined): boolean {

@@ -53,15 +53,19 @@ function list({ names }: Folder): MigrationFile[] {
 }
 
 function parse(source: Source): Parsed {
-  const { path, text, store, env } = source;
+  const { path, text, store, dialect, env } = source;
   const setting = (name: string): string | undefined =>
     new RegExp(`^\\s*${name}\\s*=\\s*(true|false)`, 'm').exec(readIfPresent(`${path}.conf`))?.[1];
-  const outside = statementsOf(text).map((each) => OUTSIDE_TRANSACTION[store]?.test(each) === true);
+  const statements = statementsOf(text, dialect);
+  const outside = statements.map((each) => OUTSIDE_TRANSACTION[store]?.test(each) === true);
   const isTransactional = (setting('executeInTransaction') ?? String(!outside.includes(true))) === 'true';
   let refusal: string | undefined;
   if (new Set(outside).size > 1 && env.FLYWAY_MIXED !== 'true' && setting('executeInTransaction') === undefined)
     refusal = 'it mixes transactional and non-transactional statements. Split it, or set FLYWAY_MIXED: true in env';
-  if (store === 'sqlite' && /^\s*begin\s*;/im.test(text) && /^\s*commit\b/im.test(text))
+  if (
+    store === 'sqlite' &&
+    [/^begin ?;/i, /^commit\b/i].every((pattern) => statements.some((each) => pattern.test(each)))
+  )
     refusal = 'Flyway reads its BEGIN as the start of a block. Remove BEGIN and COMMIT';
   const replaces = (setting('placeholderReplacement') ?? env.FLYWAY_PLACEHOLDER_REPLACEMENT) !== 'false';
   const sql = withCallbacks(source).replace(PLACEHOLDER, (match, name: string) => {

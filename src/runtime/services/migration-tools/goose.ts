@@ -1,4 +1,5 @@
 /** goose 3, which splits a file by its annotations and at each line that ends with a semicolon. */
+import { blankSql, type Dialect } from '../../../kernel/services/sql/dialect.ts';
 import { isCompleteScript } from '../../../kernel/services/sql/script.ts';
 import { byVersion, hasMarker, type Parsed, type Source, type Tool, toLatin1, versioned } from './tool.ts';
 
@@ -20,7 +21,7 @@ export const GOOSE: Tool = {
   byteOrderMark: 'none',
 };
 
-function parse({ text, env, store }: Source): Parsed {
+function parse({ text, env, dialect }: Source): Parsed {
   const lines = text.split(/(?<=\n)/).map((line) => ({ line, kind: kindOf(line) }));
   const kinds = lines.map(({ kind }) => kind);
   const queries: string[] = [];
@@ -45,13 +46,12 @@ function parse({ text, env, store }: Source): Parsed {
   }
   const all = isOpen || queries.length === 0 ? [...queries, query] : queries;
   // A block may omit its last semicolon.
-  const script = all.map((sql) => (/;\s*(?:--.*\r?\n\s*)*$/.test(sql) ? sql : `${sql}\n;`)).join('');
+  const script = all.map((sql) => (blankSql(sql, dialect).trimEnd().endsWith(';') ? sql : `${sql}\n;`)).join('');
   return {
     sections: kinds.includes('no transaction')
       ? all.map((sql) => ({ sql, scope: 'query' }))
       : [{ sql: script, scope: 'file' }],
-    // MariaDB reads a backslash as an escape.
-    refusal: refusalOf(kinds, store === 'mysql' ? queries.map((sql) => sql.replaceAll(/\\./g, '')) : queries, isOpen),
+    refusal: refusalOf(kinds, queries, isOpen, dialect),
   };
 }
 
@@ -71,12 +71,17 @@ function substitute(line: string, env: Source['env']): string {
   );
 }
 
-function refusalOf(kinds: readonly string[], queries: readonly string[], isOpen: boolean): string | undefined {
+function refusalOf(
+  kinds: readonly string[],
+  queries: readonly string[],
+  isOpen: boolean,
+  dialect: Dialect,
+): string | undefined {
   const outline = kinds.flatMap((kind) => (kind === '' || SETTINGS.includes(kind) ? [] : `${kind};`));
   if (!GRAMMAR.test(outline.join('')))
     return 'its annotations are invalid. Begin with -- +goose Up, and close each StatementBegin';
   if (isOpen) return 'its last statement is unfinished. End it with a semicolon';
-  return queries.every(isCompleteScript)
+  return queries.every((sql) => isCompleteScript(sql, dialect))
     ? undefined
     : 'a line ends with a semicolon inside a statement. Enclose that in -- +goose StatementBegin and StatementEnd';
 }

@@ -1,7 +1,9 @@
 /** Reads SQL files as their tool does. */
+
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { POSTGRES } from '../../../kernel/services/sql/dialect.ts';
 import type { StoreSpec, TestbedSpec } from '../../../kernel/services/testbed.ts';
 import type { MigrationTool } from '../../../kernel/services/versions.ts';
 import { encodingOf } from '../../files/text-decoder.ts';
@@ -29,8 +31,9 @@ export function schemaScripts(owner: Owner, schema: NonNullable<StoreSpec['schem
 export function readScript({ directory, env, stores }: Owner, tool: MigrationTool, path: string): Script & Parsed {
   const { parse, byteOrderMark, enforcesForeignKeys } = TOOLS[tool];
   const store = Object.keys(stores).find((name) => stores[name]?.isSql) ?? '';
+  const dialect = stores[store]?.dialect ?? POSTGRES;
   const { text, mark } = decode(resolve(directory, path));
-  const script = { path, enforcesForeignKeys, ...parse({ path: resolve(directory, path), text, store, env }) };
+  const script = { path, enforcesForeignKeys, ...parse({ path: resolve(directory, path), text, store, dialect, env }) };
   // These two stand for any tool, including the client of the store.
   if (tool === 'autocommit' || tool === 'transaction') return script;
   if (mark && (mark !== 'efbbbf' || !['any', store].includes(byteOrderMark)))

@@ -1,6 +1,8 @@
 /** The record that describes a migration tool, and the parts that several records share. */
+
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Dialect } from '../../../kernel/services/sql/dialect.ts';
 import { isFile } from '../../files/find-program.ts';
 import type { Section } from '../stores/script.ts';
 
@@ -30,6 +32,7 @@ export interface Source {
   /** In Latin-1, which preserves any bytes, and without a byte order mark. */
   readonly text: string;
   readonly store: string;
+  readonly dialect: Dialect;
   /** The `env` of the test file. */
   readonly env: Readonly<Record<string, string | null>>;
 }

@@ -1,9 +1,11 @@
 /** Builds the entries of a catalog that all SQL stores have in common. */
+
 import type { Definition, Relation } from '../../../kernel/services/migration.ts';
+import type { Dialect } from '../../../kernel/services/sql/dialect.ts';
 
 /** An object without columns, such as a function. */
-export function otherObject(sql: string, definitions: readonly Definition[]): Relation {
-  return { sql, isView: true, columns: [], key: [], constraints: [], definitions };
+export function otherObject(sql: string, definitions: readonly Definition[], dialect: Dialect): Relation {
+  return { sql, dialect, isView: true, columns: [], key: [], constraints: [], definitions };
 }
 
 export function bodyOf(text: string): Definition {

@@ -1,4 +1,5 @@
 /** The stores of service tests, by their key in the test file. A server and its codec load only when a test uses them. */
+import { MYSQL, POSTGRES, SQLITE } from '../../../kernel/services/sql/dialect.ts';
 import type { StoreTraits } from '../../../kernel/services/testbed.ts';
 import type { StoreAddress } from '../host/isolation/advice.ts';
 import type { Store, StoreContext } from './store.ts';
@@ -24,6 +25,7 @@ const DEFINITIONS = {
     canLag: true,
     canFailOver: true,
     isSql: true,
+    dialect: POSTGRES,
     canEvict: false,
     views: {},
     start: async (context) => (await import('./postgres/server.ts')).startPostgres(context),
@@ -34,6 +36,7 @@ const DEFINITIONS = {
     address: { pattern: /mysql|maria|:3306$/i, port: 3306, prefix: 'MYSQL_' },
     canFailOver: true,
     isSql: true,
+    dialect: MYSQL,
     canEvict: false,
     views: {},
     start: async (context) => (await import('./mariadb/server.ts')).startMariaDb(context),
@@ -43,6 +46,7 @@ const DEFINITIONS = {
     urlVariable: 'SQLITE_PATH',
     address: { pattern: /sqlite/i, prefix: 'SQLITE_' },
     isSql: true,
+    dialect: SQLITE,
     isEmbedded: true,
     canEvict: false,
     views: {},

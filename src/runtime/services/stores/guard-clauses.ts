@@ -9,6 +9,7 @@ const CONSTANT = String.raw`(?:\?|\$\d+|-?[\d.]+|null|true|false|now\(\)|current
 const CONSTANT_ASSIGNMENTS = new RegExp(String.raw` set(?:,? ?[\w.]+ ?= ?${CONSTANT})+(?: where| returning|$)`);
 /** A name that is no qualifier, function, type or parameter. */
 const COLUMN = /(?<![:@$\p{L}\w])[\p{L}_][\p{L}\w]*(?![\p{L}\w]|["`]?\.|\()/gu;
+const LUA_STRING_OR_COMMENT = /(?:--)?\[(=*)\[.*?\]\1\]|--[^\n]*|'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"/gs;
 const MONGODB_TESTS: Readonly<Record<string, Condition['test']>> = {
   $ne: 'differs',
   $nin: 'differs',
@@ -52,5 +53,5 @@ export function filterConditionsOf(filter: unknown): Condition[] {
 }
 
 export function scriptConditionsOf(source: string): Condition[] {
-  return guardKeywordsOf(source).map((name) => ({ name, test: 'keyword' }));
+  return guardKeywordsOf(source.replace(LUA_STRING_OR_COMMENT, ' ')).map((name) => ({ name, test: 'keyword' }));
 }

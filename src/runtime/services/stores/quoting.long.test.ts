@@ -3,24 +3,27 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import sqlite from 'node-sqlite3-wasm';
 import { expect, onTestFinished, test } from 'vitest';
-import { createPrng } from '../../../kernel/prng.ts';
-import { maskSql, SQLITE } from '../../../kernel/services/sql/dialect.ts';
+import { literalsIn, tablesOf } from '../../../kernel/services/sql/check-query.ts';
+import { type Dialect, maskSql, SQLITE } from '../../../kernel/services/sql/dialect.ts';
+import { StatementReader } from '../../../kernel/services/sql/script.ts';
 import { tokenize } from '../../../kernel/services/sql/tokens.ts';
 import type { Statement } from '../../../kernel/services/statement.ts';
 import type { Protocol, Request } from '../proxy/protocol.ts';
+import { TEXTS, textsOf } from './testdata/quoted-texts.ts';
 import { CODECS } from './testdata/recordings.ts';
 import { CLIENTS, directUrl, StoreProject } from './testdata/store-project.ts';
 
-const PARTS = ["'", "''", '"', '\\', '`', '--', '-- ', '#', '/*', '*/', '$$', '$a$', ';', '\n', '[', ']', ' or ', 'é'];
-const TEXTS = 150;
-
-function textsOf(seed: number): string[] {
-  const rng = createPrng(seed);
-  const textOf = () => Array.from({ length: 1 + rng.nextInt(4) }, () => PARTS[rng.nextInt(PARTS.length)]).join('');
-  return ["O\\'Brien", "O''Brien", '\\', ...Array.from({ length: TEXTS }, textOf)];
-}
-
 const update = (literal: string, comment = '') => `update t set name = ${literal}\n${comment}\nwhere id = 1 and n > 0`;
+
+/** Reads an `update` as a migration, and its text between the table and the condition as a part of a check. */
+function expectSameReading(sql: string, dialect: Dialect): void {
+  const statements = new StatementReader(new Map()).read(`${sql}; delete from u`, dialect);
+  const changes = statements.map((each) => each.changes.map(({ table, column }) => [table, column]));
+  expect(changes, sql).toEqual([[['t', 'name']], [['u', undefined]]]);
+  const value = sql.slice(sql.indexOf('=') + 1, sql.lastIndexOf('where'));
+  const check = { sql: `select from t where name = ${value} and id in (select id from u where a = 'end')`, dialect };
+  expect([tablesOf(check, ['t', 'u', 'v']), literalsIn(check).at(-1)?.text], sql).toEqual([['t', 'u'], 'end']);
+}
 
 /** Passes a connection through, and lets the codec read both directions, as the proxy does. */
 async function tap(url: string, protocol: Protocol, onStatement: (statement: Statement) => void): Promise<string> {
@@ -93,7 +96,7 @@ test.each(['postgres', 'mysql'] as const)(
         () => true,
         () => false,
       );
-    const factsOfLast = () => ({ ...last, text: '', multiline: '' });
+    const factsOfLast = () => ({ ...last, text: '', rawSql: '', dialect: undefined });
     const { modes, literals, comments, literal, comment } = SERVERS[store];
     await client.run(update("'plain'"));
     const expected = factsOfLast();
@@ -109,8 +112,14 @@ test.each(['postgres', 'mysql'] as const)(
           if (!(await isValid(probe)) || !(await isValid(sql))) continue;
           accepted++;
           expect(factsOfLast(), `${mode}: ${sql}`).toEqual(expected);
-          const tokens = tokenize(last?.multiline ?? last?.text ?? '').map(({ value }) => value);
-          expect(tokens.slice(-8).join(' '), `${mode}: ${sql}`).toBe('where id = 1 and n > 0');
+          const { text: shown = '', rawSql = shown, dialect = SQLITE } = last ?? {};
+          expectSameReading(rawSql, dialect);
+          if (!literals.includes(form)) continue;
+          const [{ v: value }] = (await client.run(`select ${text}\nas v`)) as [{ v: string }];
+          expect(
+            tokenize(text, dialect).map((token) => token.value),
+            `${mode}: ${text}`,
+          ).toEqual([value]);
         }
         expect(accepted > TEXTS / 4, `${mode}: ${form}`).toBe(form !== '"%"' || !mode.includes('ANSI'));
       }

@@ -2,6 +2,7 @@
  * Reads the verb and the clauses of one SQL command. The three dialects share these keywords, and no available parser
  * accepts all of SQLite or MariaDB. The tests compare the result with PostgreSQL's own parser.
  */
+import { blankSql, type Dialect, POSTGRES } from '../../../kernel/services/sql/dialect.ts';
 import type { Clauses, Lock, Meaning, Verb } from '../../../kernel/services/statement.ts';
 import { sqlGuardsOf } from './guard-clauses.ts';
 
@@ -17,7 +18,6 @@ const VERBS: readonly (readonly [RegExp, Verb])[] = [
   [/^listen\b/, 'subscribe'],
   [/^(?:notify|lock|unlock)\b/, 'write'],
 ];
-const QUOTED_NAME = /"[^"]*"|`[^`]*`/g;
 const MODIFYING_CTE = /\b(?:as|materialized) ?\( ?(?:insert|update|delete|merge)\b/;
 const ROW_LOCK = / (?:for (?:no key |key )?(?:update|share)|lock in share mode)\b[^)]*/;
 const ADVISORY_LOCK = /\b(?:pg_(try_)?advisory_(?:xact_)?lock(?:_shared)?|get_lock) ?\(/;
@@ -28,11 +28,9 @@ const INEQUALITY = /\b(\w+)["`]? ?(?<!-)[<>]=?(?![<>]) ?(?:["`]?\w+["`]?\.)?["`]
 const RELATIVE_ASSIGNMENT = /\b(\w+)["`]? ?= ?\(?[\w"`.]*?\b\1["`]? ?[-+|]/;
 
 /** `command` has no literals or comments, and its white space is collapsed. */
-export function meaningOf(command: string): Meaning {
+export function meaningOf(command: string, dialect: Dialect = POSTGRES): Meaning {
   // A quoted name is no keyword. The replacements keep all offsets.
-  const code = command
-    .replace(QUOTED_NAME, (name) => '_'.repeat(name.length))
-    .replaceAll(/[A-Z]+/g, (word) => word.toLowerCase());
+  const code = blankSql(command, dialect).replaceAll(/[A-Z]+/g, (word) => word.toLowerCase());
   const verb = verbOf(code);
   const clauses: Clauses = {
     lock: lockOf(code, command),

@@ -1,7 +1,10 @@
 import { expect, test, vi } from 'vitest';
+import { POSTGRES } from '../../../kernel/services/sql/dialect.ts';
+import { StatementReader } from '../../../kernel/services/sql/script.ts';
+import { scriptConditionsOf } from './guard-clauses.ts';
 import { loadAnalyzer as loadMysql } from './mariadb/analyze-sql.ts';
 import { loadAnalyzer as loadPostgres } from './postgres/analyze-sql.ts';
-import { SqlClassifier, UNKNOWN } from './sql-statement.ts';
+import { SqlClassifier, sqlFieldsOf, UNKNOWN } from './sql-statement.ts';
 
 const BUILT_IN = ['count', 'lower', 'exists', 'values', 'not'];
 const postgres = new SqlClassifier(await loadPostgres(new Set(BUILT_IN)));
@@ -64,4 +67,18 @@ test('SQL is parsed once per template', () => {
   for (const rest of ["t1 values (1, 'a')", "t1 values (2, 'b')", "t2 values (2, 'b')"])
     summarize(classifier, `insert into ${rest}`);
   expect(analyze).toHaveBeenCalledTimes(2);
+});
+
+test('the arguments of a migration are no SQL', () => {
+  const { rawSql = '', dialect = POSTGRES } = sqlFieldsOf([
+    { sql: 'insert into a values ($1, $2)', values: ['O\'Brien "', '; truncate b'] },
+    { sql: 'delete from c', values: [] },
+  ]);
+  const changes = new StatementReader(new Map()).read(rawSql, dialect).flatMap((each) => each.changes);
+  expect(changes.map(({ table }) => table)).toEqual(['c']);
+});
+
+test('the strings and comments of a Lua script have no conditions', () => {
+  const script = `--[[ if\nif ]] local a = 'it\\'s if' .. [=[ and ]=] -- if\nif a then return "and" end`;
+  expect(scriptConditionsOf(script).map(({ name }) => name)).toEqual(['if']);
 });

@@ -1,5 +1,5 @@
 /** Classifies the SQL of a round trip. SQL that no rule recognizes is held, which costs schedules but hides no bug. */
-import { type Dialect, maskSql, POSTGRES, toPortableSql } from '../../../kernel/services/sql/dialect.ts';
+import { type Dialect, maskSql, POSTGRES } from '../../../kernel/services/sql/dialect.ts';
 import type { IsolationLevel, Meaning, Statement } from '../../../kernel/services/statement.ts';
 import { TextCache } from '../../../kernel/services/text-cache.ts';
 import type { Request } from '../proxy/protocol.ts';
@@ -34,8 +34,6 @@ interface Classification extends Analysis {
   readonly held: readonly string[];
   readonly meanings: readonly Meaning[];
   readonly text: string;
-  /** Present if a tokenizer without a dialect would misread `text`. */
-  readonly portable: string | undefined;
 }
 
 /** The number of rows in the summary of a reply. */
@@ -49,6 +47,9 @@ const NO_EFFECT: Analysis = { ...NO_ACCESS, effect: 'none', mayModifyRows: false
 export const SQL_LENGTH_MAX = 50_000;
 /** The parsers know no modes, so they get only the strings that every mode reads in the same way. */
 const PLAIN_STRING = /^'[^'\\]*'$/;
+/** A line break ends a comment, and joins two strings in PostgreSQL. */
+const NEEDS_LINE_BREAKS = /--|#|'[ \t\f]*[\n\r]\s*'/;
+const NUMBER = /^-?[\d.]+$/;
 const SESSION_COMMAND =
   /^(?:begin|start transaction|set|reset|show|unlisten|savepoint|release|deallocate|close|use)\b|^discard (?!all)|^select @@/i;
 const PING =
@@ -96,9 +97,7 @@ export class SqlClassifier {
     const statement: Statement = {
       template: held.join('; '),
       text,
-      ...(parts.some((part) => part.portable !== undefined) && {
-        multiline: executions.map(({ sql }, index) => parts[index]?.portable ?? sql).join('\n;'),
-      }),
+      ...sqlFieldsOf(executions),
       isRead: access.writes?.length === 0 && meaning.verb !== 'commit',
       canFail: expectsReply && !endsTransaction && meaning.verb !== 'subscribe',
       ...access,
@@ -132,15 +131,13 @@ export class SqlClassifier {
     const commands = masked.split(';').map(collapse).filter(Boolean);
     const held = commands.filter((each) => !this.unheld.some((pattern) => pattern.test(each)));
     const template = masked.replaceAll(/\b\d+\b/g, '?');
-    const meanings = held.map((each) => this.byCommand.get(each, () => meaningOf(each)));
+    const meanings = held.map((each) => this.byCommand.get(each, () => meaningOf(each, dialect)));
     const analysis = meanings.every(({ verb }) => verb === 'commit' || verb === 'rollback')
       ? NO_EFFECT
       : this.byTemplate.get(template, () =>
           this.tryAnalyze(maskSql(sql, dialect, (text) => (PLAIN_STRING.test(text) ? text : "''"))),
         );
-    const portable = toPortableSql(sql, dialect);
-    const isMisread = portable !== sql || sql.includes('--');
-    return { ...analysis, commands, held, meanings, text: collapse(sql), portable: isMisread ? portable : undefined };
+    return { ...analysis, commands, held, meanings, text: collapse(sql) };
   }
 
   private tryAnalyze(sql: string): Analysis {
@@ -150,6 +147,22 @@ export class SqlClassifier {
       return UNKNOWN;
     }
   }
+}
+
+/** The fields with which an engine reads the SQL of a statement. */
+export function sqlFieldsOf(executions: readonly Execution[]): Pick<Statement, 'dialect' | 'rawSql'> {
+  const dialect = executions[0]?.dialect ?? POSTGRES;
+  const isPlain = ({ sql, values }: Execution): boolean =>
+    !NEEDS_LINE_BREAKS.test(sql) && values.every((value) => NUMBER.test(value));
+  if (executions.every(isPlain)) return { dialect };
+  // As a quoted name, an argument is no keyword, and can still name a table or a sequence.
+  const quote = dialect.server === 'mysql' ? '`' : '"';
+  const quoted = (value: string): string =>
+    NUMBER.test(value) ? value : quote + value.replaceAll(quote, quote + quote) + quote;
+  const parts = executions.map(({ sql, values }) =>
+    values.length > 0 ? `${sql}\n[${values.map(quoted).join(', ')}]` : sql,
+  );
+  return { dialect, rawSql: parts.join('\n;') };
 }
 
 /** An error undoes one DML command, whereas a script or a procedure may have committed a part of its work. */

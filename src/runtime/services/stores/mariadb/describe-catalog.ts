@@ -2,10 +2,12 @@
 
 import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Catalog, Column, Constraint, Relation } from '../../../../kernel/services/migration.ts';
+import { MYSQL, piecesOf } from '../../../../kernel/services/sql/dialect.ts';
 import { otherObject } from '../catalog-parts.ts';
 import { type Dialect, domainOf } from '../column-domain.ts';
-import { readDefinitions } from './definitions.ts';
+import { ROUTINE_BODY, readDefinitions } from './definitions.ts';
 import { isApplication, labelOf, NAME, quote, type Run } from './schema.ts';
+import { inDefaultMode } from './sql-mode.ts';
 
 const DIALECT: Dialect = {
   asText: (column) => `cast(${column} as char)`,
@@ -23,7 +25,7 @@ const KEYS = `
   from information_schema.key_column_usage where ${isApplication('table_schema')} order by ordinal_position`;
 const CHECKS = `select constraint_schema as db, table_name as owner, constraint_name as name, check_clause as expression
   from information_schema.check_constraints where ${isApplication('constraint_schema')}`;
-const ROUTINES = `select routine_schema as db, concat(routine_name, '()') as owner, routine_definition as body
+const ROUTINES = `select routine_schema as db, concat(routine_name, '()') as owner, ${ROUTINE_BODY} as body, sql_mode as mode
   from information_schema.routines where ${isApplication('routine_schema')} order by db, owner`;
 
 type Owned<Text extends string, Flag extends string = never> = Readonly<
@@ -37,11 +39,12 @@ export async function describeCatalog(run: Run): Promise<Catalog> {
     groupBy(await run<Row>(sql), ({ db, owner }) => labelOf(`${db}.${owner}`));
   const [keys, checks] = [await byTable<KeyRow>(KEYS), await byTable<Owned<'name' | 'expression'>>(CHECKS)];
   const catalog = new Map<string, Relation>();
-  const [parts, routines] = [await readDefinitions(run), await byTable<Owned<'body'>>(ROUTINES)];
+  const [parts, routines] = [await readDefinitions(run), await byTable<Owned<'body' | 'mode'>>(ROUTINES)];
   const tables = await byTable<ColumnRow>(COLUMNS);
   for (const [label, definitions] of parts) {
-    const body = routines.get(label)?.[0]?.body;
-    if (!tables.has(label)) catalog.set(label, { ...otherObject(label, definitions), ...(body && { body }) });
+    const [routine] = routines.get(label) ?? [];
+    const body = routine?.body && inDefaultMode(routine.body, routine.mode);
+    if (!tables.has(label)) catalog.set(label, { ...otherObject(label, definitions, MYSQL), ...(body && { body }) });
   }
   for (const [label, columns] of tables) {
     const definitions = parts.get(label) ?? [];
@@ -49,6 +52,7 @@ export async function describeCatalog(run: Run): Promise<Catalog> {
     const own = keys.get(label) ?? [];
     catalog.set(label, {
       sql: qualify(db, owner),
+      dialect: MYSQL,
       isView: Boolean(isView),
       definitions,
       columns: columns.map(columnOf),
@@ -66,7 +70,8 @@ export async function describeCatalog(run: Run): Promise<Catalog> {
 }
 
 function columnOf({ name, type, extra, isNullable, hasDefault }: ColumnRow): Column {
-  const labels = type.match(/'(?:[^']|'')*'/g);
+  const strings = piecesOf(type, MYSQL).flatMap(({ kind, text }) => (kind === 'string' ? text : []));
+  const labels = strings.length > 0 ? strings : null;
   const domain = domainOf(quote(name), type, type.startsWith('enum(') ? labels : null, DIALECT);
   return {
     name,

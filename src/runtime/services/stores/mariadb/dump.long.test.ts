@@ -68,6 +68,17 @@ test('a database keeps its name if the test or the dump refers to it', () => {
   expect(adaptScripts([`${text}do shop.label('');`], []).scripts[0]).toContain('USE `shop`');
 });
 
+test('a script that sets NO_BACKSLASH_ESCAPES is read in that mode until it restores the mode', async () => {
+  const table = (name: string, value: string): string =>
+    `create table ${name} (s char(9) default '${value}', t char(9) collate utf8mb4_0900_ai_ci default ''); insert into ${name} () values ();`;
+  const testbed = await project.open(
+    'mysql',
+    `/*!50003 SET @saved = @@sql_mode */; /*!50003 SET sql_mode = 'NO_BACKSLASH_ESCAPES' */;\n${table('a', '\\')}
+    /*!50003 SET sql_mode = @saved */;\n${table('b', "\\'")}`,
+  );
+  expect(await testbed.tables()).toMatchObject({ a: { rows: [{ s: '\\' }] }, b: { rows: [{ s: "'" }] } });
+});
+
 test("MySQL's system tables are skipped, and the lines keep their numbers", () => {
   const text = `${DUMP.toString('latin1')}USE \`mysql\`;\nDROP TABLE user;\n`;
   const [adapted] = adaptScripts([text], []).scripts;

@@ -2,8 +2,11 @@
  * Adapts SQL scripts for MySQL 8, such as the output of mysqldump, to an empty MariaDB server. The rules see no strings,
  * quoted names or comments, so data stays unchanged. Every statement keeps its line number.
  */
+
+import { MYSQL, type Piece, scanSql } from '../../../../kernel/services/sql/dialect.ts';
 import { Unsupported } from '../../../../kernel/services/testbed.ts';
 import { NAME } from './schema.ts';
+import { dialectOf } from './sql-mode.ts';
 
 const MYSQL_DEFAULT = 'utf8mb4_0900_ai_ci';
 /** Like MySQL's default, it ignores case and accents, and distinguishes emoji and trailing spaces. */
@@ -30,17 +33,13 @@ const LANGUAGES: Readonly<Record<string, string>> = {
   tr: 'turkish',
   vi: 'vietnamese',
 };
-/** The name of a collation may be quoted. A version comment contains code. */
-const TOKEN = new RegExp(
-  [
-    /(\b(?:collate|collation_(?:connection|database|server))\b[\s=]*)(['"`]?)(utf8mb4_\w*0900\w+)\2/,
-    /'[^'\\]*(?:\\[\s\S][^'\\]*)*'|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|`[^`]*`/,
-    /(?:#|--(?=\s)).*|\/\*(?!M?!)[\s\S]*?\*\//,
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-  'gi',
-);
+/** The name of a collation may be quoted. */
+const COLLATION = /(\b(?:collate|collation_(?:connection|database|server))\b[\s=]*)(\w+|\uE000\d+\uE001)/gi;
+const MYSQL_COLLATION = /^['"`]?(utf8mb4_\w*0900\w+)['"`]?$/;
+/** The rules see the markers and the code of a version comment, even of one that MariaDB skips. */
+const VERSION_COMMENT = /^(\/\*M?!\d*)(.*?)(\*\/)?$/s;
+/** mysqldump sets the mode of each routine and trigger, and then restores it from a variable. */
+const SET_MODE = /^[^A-Z]*SET\b.*?(?<![@\w]|GLOBAL[ .])(?:@@)?sql_mode\s*=\s*([^\s;]+)/is;
 const PLACEHOLDER = /\uE000(\d+)\uE001/g;
 const OMITTED = [
   // The account does not exist here, so the application's user becomes the definer.
@@ -123,11 +122,34 @@ class Script {
   private readonly tokens: string[] = [];
 
   constructor(text: string) {
-    this.code = text.replace(TOKEN, (token, prefix?: string, _quote?: string, collation?: string) => {
-      if (collation === undefined) return `\uE000${this.tokens.push(token) - 1}\uE001`;
-      this.usesMysqlDefault ||= collation.toLowerCase() === MYSQL_DEFAULT;
-      return `${prefix} ${mapCollation(collation.toLowerCase())}`;
+    this.code = this.mask(text).replace(COLLATION, (match, prefix: string, name: string) => {
+      const collation = MYSQL_COLLATION.exec(this.text(name).toLowerCase())?.[1];
+      if (collation === undefined) return match;
+      this.usesMysqlDefault ||= collation === MYSQL_DEFAULT;
+      return `${prefix} ${mapCollation(collation)}`;
     });
+  }
+
+  private mask(text: string): string {
+    let [code, dialect] = ['', MYSQL];
+    for (let end = 0; end < text.length; ) {
+      let statement = '';
+      for (const piece of scanSql(text, dialect, end)) {
+        end += piece.text.length;
+        statement += this.maskPiece(piece);
+        if (piece.kind === 'code' && piece.text.endsWith(';')) break;
+      }
+      code += statement;
+      const mode = SET_MODE.exec(statement)?.[1];
+      if (mode !== undefined) dialect = dialectOf(this.text(mode));
+    }
+    return code;
+  }
+
+  private maskPiece({ kind, text }: Piece): string {
+    if (kind === 'code' || text === '*/') return text;
+    const [, opening, body = '', closing = ''] = (kind === 'comment' && VERSION_COMMENT.exec(text)) || [];
+    return opening === undefined ? `\uE000${this.tokens.push(text) - 1}\uE001` : opening + this.mask(body) + closing;
   }
 
   replace(pattern: RegExp, replacer: (match: string, group: string) => string): void {

@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 import { type Connection, createConnection, type QueryError } from 'mysql2/promise';
 import { invariant } from '../../../../kernel/invariant.ts';
 import type { Relation } from '../../../../kernel/services/migration.ts';
+import { blankSql, MYSQL, replaceCode } from '../../../../kernel/services/sql/dialect.ts';
 import { hasCompoundBody } from '../../../../kernel/services/sql/script.ts';
 import type { Revert } from '../../../../kernel/services/testbed.ts';
 import { Inconclusive, type Observations, type Row, type Table } from '../../../../kernel/services/testbed.ts';
@@ -272,7 +273,7 @@ class MariaDb implements Database {
     });
     await this.run(loads.join(''));
     // MySQL needs a column after SELECT.
-    const query = `(${sql.replaceAll(/\bselect\s+(?=from\b|where\b)/gi, 'select 1 ')}\n) limit ${ROWS_MAX}`;
+    const query = `(${replaceCode(sql, MYSQL, /\bselect\s+(?=from\b|where\b)/gi, () => 'select 1 ')}\n) limit ${ROWS_MAX}`;
     return this.run(query).catch((error: Error) =>
       error instanceof Inconclusive ? Promise.reject(error) : error.message,
     );
@@ -351,7 +352,8 @@ class MariaDb implements Database {
 /** The client splits the body of a routine at its semicolons, whereas a tool sends the text to the server as it is. */
 function textOf(script: Script): string {
   const sql = sqlOf(script);
-  if (!/\bbegin\b/i.test(sql) || /^\s*delimiter\s/im.test(sql) || !hasCompoundBody(sql)) return sql;
+  if (!/\bbegin\b/i.test(sql) || /^\s*delimiter\s/im.test(blankSql(sql, MYSQL)) || !hasCompoundBody(sql, MYSQL))
+    return sql;
   return `delimiter $quorate$\n${script.sections.map((section) => section.sql).join('\n$quorate$\n')}`;
 }
 

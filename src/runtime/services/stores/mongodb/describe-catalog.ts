@@ -1,11 +1,14 @@
 /** The indexes and options of the collections, as the server lists them. */
+
 import type { Catalog, Definition } from '../../../../kernel/services/migration.ts';
+import { POSTGRES } from '../../../../kernel/services/sql/dialect.ts';
 import type { Collection, State } from './collections.ts';
 import { toJson } from './commands.ts';
 import { parseDocument } from './wire.ts';
 
 export function describeCatalog(state: State): Catalog {
-  const schemaless = { isView: false, columns: [], key: [], constraints: [] };
+  // The definitions are JSON, whose keys read as quoted names in this dialect.
+  const schemaless = { dialect: POSTGRES, isView: false, columns: [], key: [], constraints: [] };
   return new Map(
     [...state].map(([name, each]) => [name, { ...schemaless, sql: name, definitions: definitionsOf(each) }]),
   );

@@ -1,6 +1,7 @@
 /** Reads the application's tables, views and other objects. */
 
 import type { Catalog, Definition, Relation } from '../../../../kernel/services/migration.ts';
+import { POSTGRES } from '../../../../kernel/services/sql/dialect.ts';
 import { otherObject } from '../catalog-parts.ts';
 import { type Dialect, domainOf } from '../column-domain.ts';
 import { type Cluster, DATABASE } from './cluster.ts';
@@ -89,14 +90,18 @@ export async function describeCatalog(cluster: Cluster): Promise<Catalog> {
     if (objects.length + relations.length === 0) continue;
     const parts = new Map(await cluster.queryJson<[string, Definition[]]>(database, DEFINITIONS));
     for (const { oid, ...each } of objects.sort((a, b) => (a.sql < b.sql ? -1 : 1)))
-      catalog.set(labelOf(database, each.sql), { ...otherObject(each.sql, parts.get(oid) ?? []), ...each, database });
+      catalog.set(labelOf(database, each.sql), {
+        ...otherObject(each.sql, parts.get(oid) ?? [], POSTGRES),
+        ...each,
+        database,
+      });
     for (const { oid, ...relation } of relations) {
       const definitions = parts.get(oid) ?? [];
       const columns = relation.columns.map((column) => ({
         ...column,
         domain: domainOf(column.sql, column.type, column.type.endsWith('[]') ? null : (column.labels ?? null), DIALECT),
       }));
-      catalog.set(labelOf(database, relation.sql), { ...relation, database, columns, definitions });
+      catalog.set(labelOf(database, relation.sql), { ...relation, dialect: POSTGRES, database, columns, definitions });
     }
   }
   return catalog;

@@ -2,7 +2,9 @@
  * A program that sends the statements of each file in one pipeline, which psql cannot do. A pipeline is a transaction,
  * but no transaction block: it refuses LOCK TABLE, and permits CREATE INDEX CONCURRENTLY only as its first statement.
  */
+
 import { serialize } from 'pg-protocol';
+import { POSTGRES } from '../../../../kernel/services/sql/dialect.ts';
 import { isCompleteScript } from '../../../../kernel/services/sql/script.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
@@ -58,7 +60,7 @@ function splitFile(text: string): string[] {
   for (const part of rawStatementsOf(text)) {
     const statement: string = isOpen ? `${statements.pop()}\n${part}` : part;
     statements.push(statement);
-    isOpen = !isCompleteScript(statement);
+    isOpen = !isCompleteScript(statement, POSTGRES);
   }
   return statements;
 }

@@ -27,7 +27,15 @@ import { ROWS_MAX, viewColumns } from '../views.ts';
 import { LIST_DEFAULT_LEVELS, LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { describeCatalog } from './describe-catalog.ts';
-import { adaptScript, asOneQuery, fitsTransaction, isDump, isOrdinary, unsupportedDump } from './dump.ts';
+import {
+  adaptScript,
+  asOneQuery,
+  fitsTransaction,
+  hasClientCommand,
+  isDump,
+  isOrdinary,
+  unsupportedDump,
+} from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
@@ -182,7 +190,7 @@ class Postgres implements Database {
   private adaptedCopy({ path, isShared }: Script, text: string, isOneQuery = false): string {
     const adapted = Buffer.from(isOneQuery ? asOneQuery(adaptScript(text)) : adaptScript(text), 'latin1');
     // psql resolves these includes from the folder of the file.
-    const hasIncludes = /^[ \t]*\\(?:ir|include_relative)\s/m.test(text) && /\.sql$/i.test(path) && !isDump(text);
+    const hasIncludes = hasClientCommand(text, /^\\(?:ir|include_relative)\s/) && /\.sql$/i.test(path) && !isDump(text);
     const isUnchanged = !isShared && adapted.equals(readFileSync(resolve(this.context.launcher.spec.directory, path)));
     if (hasIncludes || isUnchanged) return path;
     const copy = this.pathOfCopy(path);

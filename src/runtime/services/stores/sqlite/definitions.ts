@@ -1,7 +1,9 @@
 /** Splits the statements in sqlite_schema into definitions. SQLite keeps them as they were written. */
+
 import type { Database } from 'node-sqlite3-wasm';
 import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Definition } from '../../../../kernel/services/migration.ts';
+import { SQLITE } from '../../../../kernel/services/sql/dialect.ts';
 import { isIdentifier, isKeyword, tokenize } from '../../../../kernel/services/sql/tokens.ts';
 import { bodyOf, unnamedPart } from '../catalog-parts.ts';
 import { groupsOf } from './groups.ts';
@@ -24,11 +26,11 @@ export type StoredColumn = Texts<'name' | 'type'> & {
 export function readDefinitions(database: Database, owner: string, columns?: readonly StoredColumn[]): Definition[] {
   const statements = database.all(STATEMENTS, owner) as Texts<'type' | 'name' | 'sql'>[];
   return statements.flatMap(({ type, name, sql }): Definition[] => {
-    if (type === 'trigger') return [{ kind: 'trigger', name, text: sql.slice(tokenize(sql)[3]?.start) }];
+    if (type === 'trigger') return [{ kind: 'trigger', name, text: sql.slice(tokenize(sql, SQLITE)[3]?.start) }];
     if (columns === undefined) return [bodyOf(sql)];
     if (type === 'table') return [...parseTable(sql, columns), ...foreignKeysOf(database, owner, sql)];
     const kind = sql.startsWith('CREATE UNIQUE') ? 'unique' : 'index';
-    const key = sql.slice(tokenize(sql).find((token) => isKeyword(token, '('))?.start);
+    const key = sql.slice(tokenize(sql, SQLITE).find((token) => isKeyword(token, '('))?.start);
     return [{ kind, name, text: `${kind.toUpperCase()} ${key}`, columns: namesIn(key, columns) }];
   });
 }
@@ -80,11 +82,11 @@ function foreignKeysOf(database: Database, table: string, sql: string): Definiti
 
 /** The unquoted words at one depth of parentheses, in uppercase. */
 function wordsOf(sql: string, level = 0): string {
-  const words = tokenize(sql).filter(({ kind, depth }) => kind === 'word' && depth === level);
+  const words = tokenize(sql, SQLITE).filter(({ kind, depth }) => kind === 'word' && depth === level);
   return words.map(({ value }) => value.toUpperCase()).join(' ');
 }
 
 function namesIn(expression: string, columns: readonly StoredColumn[]): string[] {
-  const words = new Set(tokenize(expression).flatMap((token) => (isIdentifier(token) ? token.value : [])));
+  const words = new Set(tokenize(expression, SQLITE).flatMap((token) => (isIdentifier(token) ? token.value : [])));
   return [...words].flatMap((word) => columns.find(({ name }) => name.toLowerCase() === word)?.name ?? []);
 }

@@ -3,6 +3,7 @@
 import type { Database } from 'node-sqlite3-wasm';
 import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Catalog, Constraint, Relation } from '../../../../kernel/services/migration.ts';
+import { SQLITE } from '../../../../kernel/services/sql/dialect.ts';
 import { readDefinitions, type StoredColumn } from './definitions.ts';
 import { groupsOf } from './groups.ts';
 
@@ -30,6 +31,7 @@ export function describeCatalog(database: Database): Catalog {
     const definitions = readDefinitions(database, name, type === 'table' ? columns : undefined);
     catalog.set(name, {
       sql: quote(name),
+      dialect: SQLITE,
       isView: type !== 'table',
       definitions,
       columns: columns.map((column) => ({

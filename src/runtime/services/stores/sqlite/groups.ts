@@ -1,5 +1,5 @@
 /** Finds the parentheses of a statement, because SQLite keeps expressions only in its text. */
-import { piecesOf, SQLITE } from '../../../../kernel/services/sql/dialect.ts';
+import { blankSql, SQLITE } from '../../../../kernel/services/sql/dialect.ts';
 
 /** A pair of parentheses. */
 interface Group {
@@ -16,10 +16,7 @@ export function groupsOf(sql: string): Group[] {
   const groups: Group[] = [];
   const open: { readonly keyword: string; readonly items: string[]; start: number }[] = [];
   let previous = '';
-  const code = piecesOf(sql, SQLITE)
-    .map(({ kind, text }) => (kind === 'code' ? text : (kind === 'comment' ? ' ' : "'").repeat(text.length)))
-    .join('');
-  for (const { 0: token, index } of code.matchAll(/'+|\w+|[(),]/g)) {
+  for (const { 0: token, index } of blankSql(sql, SQLITE).matchAll(/'+|\w+|[(),]/g)) {
     const inner = open.at(-1);
     if (token === '(') open.push({ keyword: previous.toLowerCase(), items: [], start: index + 1 });
     else if (inner && (token === ',' || token === ')')) {

@@ -11,7 +11,7 @@ import type { Statement } from '../../../../kernel/services/statement.ts';
 import type { Row, TableChanges } from '../../../../kernel/services/testbed.ts';
 import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
 import { meaningOf } from '../sql-meaning.ts';
-import { collapse, ROWS_SHOWN } from '../sql-statement.ts';
+import { collapse, ROWS_SHOWN, sqlFieldsOf } from '../sql-statement.ts';
 import { usesWal } from './database-file.ts';
 import { compareVersions, EMPTY_VERSION, type Version } from './tables.ts';
 
@@ -135,14 +135,14 @@ function statementOf(kind: string, sql: string, { tables, views }: Version): Sta
   const writes = mentioned.filter((name) => name.toLowerCase() === WRITTEN_TABLE.exec(template)?.[1]?.toLowerCase());
   const access = isRead || writes.length > 0 ? { reads, writes } : {};
   return {
-    ...meaningOf(template),
+    ...meaningOf(template, SQLITE),
     template,
     text: collapse(sql) || kind,
     isRead,
     canFail: !isRead,
     isLocal: true,
     ...access,
-    ...(sql.includes('--') && { multiline: sql }),
+    ...sqlFieldsOf([{ sql, values: [], dialect: SQLITE }]),
   };
 }
 

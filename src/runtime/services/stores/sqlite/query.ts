@@ -1,14 +1,17 @@
 /** Runs a SQL check on a scratch copy of the database, with the views in the attached schema `quorate`. */
+
 import { createContext, Script } from 'node:vm';
 import type { Database } from 'node-sqlite3-wasm';
 import { jsonOrText } from '../../../../kernel/services/json-or-text.ts';
-import { editCode, maskSql, SQLITE } from '../../../../kernel/services/sql/dialect.ts';
+import { blankSql, replaceCode, SQLITE } from '../../../../kernel/services/sql/dialect.ts';
+import { tokenize } from '../../../../kernel/services/sql/tokens.ts';
 import type { Observations, Row, TestbedSpec } from '../../../../kernel/services/testbed.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { toRow } from './tables.ts';
 
 const EMPTY_SELECT = /\bselect\s+(?=from\b|where\b)/gi;
-const QUOTED_JSON_SCALAR = /(->>\s*'[^']*'\s*\)?\s*)(=|<>|!=)\s*'(true|false|-?\d+(?:\.\d+)?)'/g;
+const COMPARED_JSON_FIELD = /(?<=->>\s*'+\s*\)?\s*)(?:=|<>|!=)\s*'+/g;
+const SCALAR = /^(?:true|false|-?\d+(?:\.\d+)?)$/;
 
 /** Only a script's timeout can interrupt WebAssembly. */
 const runner = { script: new Script('run()'), context: createContext() };
@@ -71,21 +74,23 @@ function loadViews(database: Database, sql: string, observations: Observations, 
  * which in SQLite would silently never match.
  */
 function toSqlite(sql: string): string {
-  return editCode(sql, SQLITE, (code, start) =>
-    code.replace(
-      EMPTY_SELECT,
-      (_, offset: number) => `select ${hasHaving(sql.slice(start + offset)) ? 'count(*)' : '1'} `,
-    ),
-  ).replace(
-    QUOTED_JSON_SCALAR,
-    (_, field, operator, value) => `${field} ${operator === '=' ? 'in' : 'not in'} ('${value}', ${value})`,
+  const withColumns = replaceCode(
+    sql,
+    SQLITE,
+    EMPTY_SELECT,
+    (_, start) => `select ${hasHaving(sql.slice(start)) ? 'count(*)' : '1'} `,
   );
+  return replaceCode(withColumns, SQLITE, COMPARED_JSON_FIELD, (comparison) => {
+    const { value = '' } = tokenize(comparison, SQLITE).at(-1) ?? {};
+    if (!SCALAR.test(value)) return comparison;
+    return ` ${comparison.startsWith('=') ? 'in' : 'not in'} ('${value}', ${value})`;
+  });
 }
 
 /** SQLite allows HAVING only if the query has an aggregate column or groups. */
 function hasHaving(select: string): boolean {
   let depth = 0;
-  const code = maskSql(select, SQLITE).toLowerCase();
+  const code = blankSql(select, SQLITE).toLowerCase();
   for (const [token] of code.matchAll(/[()]|\b(?:having|union|except|intersect)\b/g)) {
     if (token === '(') depth += 1;
     else if (depth === 0) return token === 'having';

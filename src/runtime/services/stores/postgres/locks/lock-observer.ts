@@ -1,4 +1,5 @@
 /** Observes the table locks, scans and rewrites of each statement of a migration, whichever tool sends it. */
+
 import type { Duplex } from 'node:stream';
 import {
   LOCK_MODES,
@@ -6,6 +7,7 @@ import {
   type LockTrace,
   type ObservedStatement,
 } from '../../../../../kernel/services/migration.ts';
+import { blankSql, POSTGRES } from '../../../../../kernel/services/sql/dialect.ts';
 import { collapse } from '../../sql-statement.ts';
 import type { LockObserver } from '../../store.ts';
 import type { Cluster } from '../cluster.ts';
@@ -34,7 +36,6 @@ const CREATE_BLOCK_PROBE = `create schema if not exists quorate;
   end $$;
   create event trigger quorate_probe on ddl_command_start execute function quorate.probe()`;
 const MODES = new Map(LOCK_MODES.map((mode) => [`${mode.replaceAll(' ', '')}LOCK`, mode]));
-const LEADING_COMMENTS = /^(?:\s|--.*|\/\*[\s\S]*?\*\/)+/;
 
 interface Probe {
   readonly database: string;
@@ -111,7 +112,8 @@ class Trace {
   readonly unobserved = new Set<string>();
 
   add(statement: ScriptStatement, texts: readonly (string | undefined)[]): void {
-    const sql = collapse(statement.sql.replace(LEADING_COMMENTS, '')).replace(/;$/, '');
+    const start = blankSql(statement.sql, POSTGRES).search(/\S|$/);
+    const sql = collapse(statement.sql.slice(start)).replace(/;$/, '');
     const probes = texts.flatMap((text) => (text ? (JSON.parse(text) as Probe) : []));
     const after = probes.at(-1);
     if (after === undefined) {
