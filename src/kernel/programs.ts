@@ -45,6 +45,8 @@ export interface Programs {
   loadWorkload(path: string): Promise<UserModule>;
   /** Finds an unused port. */
   freePort(): Promise<number>;
+  /** Whether a server could bind the port now. Absent if no other program shares the network. */
+  readonly isPortFree?: ((port: number) => Promise<boolean>) | undefined;
   /** Creates an empty temporary directory, which is removed at the end of the call. */
   folder(name: string): string;
   /**

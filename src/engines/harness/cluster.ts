@@ -112,6 +112,13 @@ export class Journal {
     this.launchFailure ??= launchFailureOf(subject, reason, output.slice(-LAUNCH_LINES_MAX));
   }
 
+  /** Forgets a start that is being repeated. */
+  clear(): void {
+    this.nodeErrors.length = 0;
+    this.log.length = 0;
+    this.launchFailure = undefined;
+  }
+
   requireLaunched(): void {
     if (this.launchFailure !== undefined) throw new FailureError(this.launchFailure);
   }

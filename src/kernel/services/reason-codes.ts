@@ -105,6 +105,10 @@ export const REASON_CODES = {
     cause: 'A process or command exceeded its real-time limit.',
     fix: 'End its busy loop, or raise `timeout_seconds`.',
   },
+  'service/port_taken': {
+    cause: 'Another program took the port of a store or service that could not move to another.',
+    fix: 'Run the test again.',
+  },
   'service/unsupported': {
     cause: 'The service used a feature that a store, stub or proxy does not support.',
     fix: "Turn it off for the test, or add the endpoint to the stub's `routes`.",

@@ -171,16 +171,19 @@ const PORTS = { first: 10_000, count: 22_000, remembered: 1_000 };
 const recentPorts: number[] = [];
 
 /** Finds a port that is currently unused. */
-export function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const port = PORTS.first + randomInt(PORTS.count);
   if (recentPorts.includes(port)) return freePort();
   if (recentPorts.push(port) > PORTS.remembered) recentPorts.shift();
+  return (await isPortFree(port)) && (await reservePort(port)) ? port : freePort();
+}
+
+/** Whether a server could bind the port now. A listener, an outgoing connection or its TIME_WAIT state prevents that. */
+export function isPortFree(port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    const server = createServer();
-    server.on('error', () => resolve(freePort()));
-    server.listen(port, HOST, () =>
-      server.close(() => resolve(reservePort(port).then((isOwn) => (isOwn ? port : freePort())))),
-    );
+    const server = createServer((socket) => socket.destroy());
+    server.on('error', () => resolve(false));
+    server.listen(port, HOST, () => server.close(() => resolve(true)));
   });
 }
 

@@ -23,7 +23,7 @@ import { failWithoutLinux } from '../needs-linux.ts';
 import { createConnectionOwners } from '../processes/connection-owners.ts';
 import { createDisks } from '../processes/disks/disks.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
-import { freePort, openRelay } from '../processes/relay.ts';
+import { freePort, isPortFree, openRelay } from '../processes/relay.ts';
 import { prepareLaunch } from '../processes/servers/launch.ts';
 import { openLogFolder } from '../processes/servers/log-folder.ts';
 import { openNamespaces } from '../processes/servers/namespaces.ts';
@@ -135,6 +135,7 @@ export function createPrograms(
       ports.add(port);
       return port;
     },
+    isPortFree,
     folder: folders.create,
     openSimulator: simulators.open,
     loadWorkload: async (path) => loadModule(findModule('workload', path, scope)),

@@ -1,11 +1,12 @@
 /** The addresses of each process of a testbed: its own port, its proxies, and the fixed addresses that lead to them. */
+
 import { connect } from 'node:net';
 import { fail } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { urlVariableOf } from '../../kernel/services/expand-variables.ts';
 import { parseReplicaName, storeName } from '../../kernel/services/service-names.ts';
-import { freePort } from '../processes/relay.ts';
 import type { Launcher, Variables } from './host/launcher.ts';
+import { ServerPort } from './host/server-port.ts';
 import { LOOPBACK } from './proxy/link.ts';
 import type { Proxies } from './proxy/proxies.ts';
 import { fixedPortOf, SharedOrigin, sharedOriginOf } from './shared-origin.ts';
@@ -18,7 +19,7 @@ interface Endpoint {
   /** The service whose folder, environment and stores the process has. */
   readonly service: string | undefined;
   readonly variables: Record<string, string>;
-  readonly port: number;
+  readonly port: ServerPort;
   host: string;
   readonly origin: SharedOrigin;
 }
@@ -52,21 +53,19 @@ export class Endpoints {
   }
 
   async open(stubs: StubSet): Promise<void> {
-    const { actors, workers = [], services = {} } = this.launcher.spec;
+    const { actors, services = {} } = this.launcher.spec;
     const origins = new Map(
       [undefined, ...Object.keys(services)].map((service) => [service, new SharedOrigin(this.originOf(service))]),
     );
     for (const actor of actors) {
       const [service] =
         Object.entries(services).find(([, { replicas, workers }]) => [...replicas, ...workers].includes(actor)) ?? [];
-      const port = await this.unusedPort();
-      const own = { ACTOR: parseReplicaName(actor).actor, PORT: String(port), SERVICE_URL: urlOf(port) };
+      const port = await ServerPort.choose(actor, this.launcher.activity);
+      const own = { ACTOR: parseReplicaName(actor).actor, PORT: String(port.number), SERVICE_URL: urlOf(port.number) };
       const [variables, origin] = [{ ...own, ...(await stubs.listen(actor)) }, origins.get(service)];
       invariant(origin !== undefined, 'every service has an origin');
       this.byActor.set(actor, { service, variables, port, host: LOOPBACK, origin });
-      // A worker that calls its own SERVICE_URL is misconfigured, and its refusal says so.
-      if (!workers.includes(actor)) this.launcher.isolation.reserved.ports.add(port);
-      this.moveFixedPorts(actor);
+      this.assignPort(actor);
       this.redirectOwnOrigin(actor);
       await this.openServiceProxies(actor);
       this.redirectCommonUrls(actor);
@@ -104,10 +103,23 @@ export class Endpoints {
       );
   }
 
-  /** No process listens yet, so a free port may already belong to another. */
-  private async unusedPort(): Promise<number> {
-    const port = await freePort();
-    return [...this.byActor.values()].some((each) => each.port === port) ? this.unusedPort() : port;
+  /** Call it after a failed start. Returns whether the actor had lost its port, and now has another. */
+  async moveIfLost(actor: string): Promise<boolean> {
+    const { port, variables } = this.of(actor);
+    const lost = port.number;
+    if (!(await port.moveIfLost())) return false;
+    this.launcher.isolation.reserved.ports.delete(lost);
+    variables.PORT = String(port.number);
+    if (variables.SERVICE_URL === urlOf(lost)) variables.SERVICE_URL = urlOf(port.number);
+    this.assignPort(actor);
+    return true;
+  }
+
+  private assignPort(actor: string): void {
+    const { spec, isolation } = this.launcher;
+    // A worker that calls its own SERVICE_URL is misconfigured, and its refusal says so.
+    if (!spec.workers?.includes(actor)) isolation.reserved.ports.add(this.of(actor).port.number);
+    this.moveFixedPorts(actor);
   }
 
   /** Without isolation, a call to a shared origin could reach another program. */
@@ -127,9 +139,9 @@ export class Endpoints {
     const { service, port } = this.of(actor);
     const publicPort = this.publicPortOf(service);
     if (publicPort === undefined) return;
-    if (service === undefined) redirects.addReplica(publicPort, actor, port);
+    if (service === undefined) redirects.addReplica(publicPort, actor, () => port.number);
     else if (parseReplicaName(actor).service !== undefined)
-      redirects.add(actor, { host: LOOPBACK, port: publicPort }, () => port);
+      redirects.add(actor, { host: LOOPBACK, port: publicPort }, () => port.number);
   }
 
   /** A replica that binds its fixed port gets its own. */
@@ -139,7 +151,7 @@ export class Endpoints {
     const [main, ...others] = spec.fixedPorts ?? [];
     if (main === undefined) return;
     if (!isolation.isOn) failWithoutIsolation(main);
-    isolation.redirects.addListener(actor, main, port);
+    isolation.redirects.addListener(actor, main, port.number);
     for (const other of others) isolation.redirects.addListener(actor, other, 0);
   }
 
@@ -149,7 +161,9 @@ export class Endpoints {
     const servers = Object.entries(spec.services ?? {}).filter(([, { replicas }]) => replicas.length > 0);
     for (const [name, server] of servers) {
       const publicPort = this.publicPortOf(name);
-      const port = await this.proxies.openService(actor, name, (replica) => connect(this.of(replica)));
+      const port = await this.proxies.openService(actor, name, (replica) =>
+        connect(this.of(replica).port.number, this.of(replica).host),
+      );
       variables[urlVariableOf(name)] = urlOf(port);
       if (service === undefined && name === servers[0]?.[0]) variables.SERVICE_URL = urlOf(port);
       for (const host of server.hosts) isolation.redirects.add(actor, { host }, () => port);

@@ -8,19 +8,6 @@ import { LOOPBACK } from './proxy/link.ts';
 /** A browser needs all of a large script, but checks and reports read only the start of a body. */
 const BYTES_MAX = { text: 4_000_000, whole: 100_000_000 };
 
-/** Returns the loopback address on which the port accepts connections. */
-export async function findListener(port: number): Promise<string | undefined> {
-  for (const host of [LOOPBACK, '::1']) {
-    const socket = connect(port, host);
-    const isOpen = await new Promise((resolve) =>
-      socket.on('connect', () => resolve(true)).on('error', () => resolve(false)),
-    );
-    socket.destroy();
-    if (isOpen) return host;
-  }
-  return undefined;
-}
-
 /** Resolves to undefined after a connection error. By default, the request names `address` as its origin. */
 export function sendRequest(
   address: { readonly host: string; readonly port: number },

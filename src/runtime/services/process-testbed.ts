@@ -33,7 +33,7 @@ import { Isolation } from './host/isolation/isolation.ts';
 import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { SourceTracer } from './host/sources/source-tracer.ts';
-import { findListener, sendRequest } from './http-client.ts';
+import { sendRequest } from './http-client.ts';
 import { readScript } from './migration-tools/read-scripts.ts';
 import { Proxies } from './proxy/proxies.ts';
 import { requireVirtualTime } from './stores/store.ts';
@@ -61,6 +61,8 @@ export class ProcessTestbed implements Testbed {
   private readonly stubs: StubSet;
   private lines: { readonly actor: string; readonly text: string }[] = [];
   private steps = 0;
+  /** The current start of each actor that has not been seen listening, or been killed, since. */
+  private readonly starts = new Map<string, object>();
 
   /** The stores' user must be able to read `preload` and `clockFolder`. */
   constructor(host: Host, spec: TestbedSpec, preload: string, clockFolder: string, isolation: IsolationSetup) {
@@ -110,6 +112,8 @@ export class ProcessTestbed implements Testbed {
         if (spec.stores[storeName(service, store.name)]?.isExposed) await this.endpoints.expose(store, service);
       return this.directVariables(service);
     });
+    // The migration gets the port of the first actor.
+    for (const actor of spec.actors.slice(0, 1)) this.endpoints.of(actor).port.isFixed = this.stores.mayContainPorts;
     await requireVirtualTime(this.stores.all, this.clock);
   }
 
@@ -228,10 +232,28 @@ export class ProcessTestbed implements Testbed {
     this.isolation.files.store.onStart(actor);
     const hooked = this.sources.instrument(actor, this.stubs.instrument(spec));
     const traced = this.inputs.instrument(actor, this.changeTracer.instrument(hooked));
-    void this.launcher.start(actor, traced, onLine).then(onExit);
+    this.starts.set(actor, traced);
+    this.endpoints.of(actor).port.hasForeignListener = false;
+    const exitOrRestart = async (exit: Exit): Promise<void> => {
+      if (!(await this.endpoints.moveIfLost(actor)) || this.starts.get(actor) !== traced) return onExit(exit);
+      this.kill(actor);
+      this.start(actor, command, onExit, saved);
+    };
+    void this.launcher.start(actor, traced, onLine).then((exit) => {
+      if (this.starts.get(actor) === traced && this.mayHaveLostPort(actor)) this.activity.track(exitOrRestart(exit));
+      else onExit(exit);
+    });
+  }
+
+  /** A command that does not use its port must not run twice. Without isolation, a bind is invisible. */
+  private mayHaveLostPort(actor: string): boolean {
+    const { port } = this.endpoints.of(actor);
+    const { isOn, boundPorts } = this.isolation;
+    return port.hasForeignListener || !isOn || boundPorts.get(actor)?.has(port.number) === true;
   }
 
   kill(actor: string): void {
+    this.starts.delete(actor);
     this.isolation.kill(actor);
     this.sources.forget(actor);
     this.proxies.disconnect(actor);
@@ -243,8 +265,15 @@ export class ProcessTestbed implements Testbed {
 
   async isListening(actor: string): Promise<boolean> {
     const endpoint = this.endpoints.of(actor);
-    const host = await findListener(endpoint.port);
-    if (host !== undefined) this.isolation.files.store.requests.servers.add(actor);
+    const host = await endpoint.port.findListener();
+    if (host !== undefined) {
+      this.isolation.files.store.requests.servers.add(actor);
+      this.starts.delete(actor);
+      // Sessions and stored URLs may contain the port from now on.
+      endpoint.port.isFixed = true;
+    }
+    // A server may keep running after its bind has failed.
+    else if (endpoint.port.hasForeignListener) this.isolation.kill(actor);
     endpoint.host = host ?? endpoint.host;
     await this.activity.idle([actor]);
     return host !== undefined;
@@ -252,7 +281,7 @@ export class ProcessTestbed implements Testbed {
 
   otherPorts(actor: string): readonly number[] {
     const ports = [...(this.isolation.boundPorts.get(actor) ?? [])];
-    return ports.length === 0 || ports.includes(this.endpoints.of(actor).port) ? [] : ports;
+    return ports.length === 0 || ports.includes(this.endpoints.of(actor).port.number) ? [] : ports;
   }
 
   send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void {
@@ -261,7 +290,8 @@ export class ProcessTestbed implements Testbed {
       return;
     }
     this.isolation.unshared?.onRequest();
-    const { host, port, origin } = this.endpoints.of(actor);
+    const { host, origin } = this.endpoints.of(actor);
+    const port = this.endpoints.of(actor).port.number;
     const { store } = this.isolation.files;
     const watch = (socket: Socket): Socket => this.activity.watch(socket, actor);
     void origin

@@ -1,4 +1,5 @@
 /** A server that keeps its state in a folder. Restarting it on a copy of that folder resets everything in it. */
+
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import type { Exit } from '../../../kernel/services/testbed.ts';
 import { publishFolder, writableCache } from '../../files/user-cache.ts';
 import { sendSignal } from '../../processes/servers/process-tree.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
+import type { ServerPort } from '../host/server-port.ts';
 import { syncFolder } from './data-folder.ts';
 import { requireFreeSpace } from './disk-space.ts';
 import { programVersion, type StoreContext, startServer, withArguments } from './store.ts';
@@ -18,13 +20,15 @@ export class DiskServer {
   password = randomBytes(12).toString('hex');
   readonly data: string;
   readonly program: ProcessSpec;
+  readonly port: ServerPort;
   private readonly context: StoreContext;
   private readonly name: string;
   private readonly pidFile: string;
   private running: { readonly pid: number; readonly exit: Promise<Exit> } | undefined;
 
   /** `pidFile` is relative to the data folder, which is in the working directory of `program`. */
-  constructor(context: StoreContext, name: string, program: ProcessSpec, pidFile: string) {
+  constructor(context: StoreContext, name: string, program: ProcessSpec, pidFile: string, port: ServerPort) {
+    this.port = port;
     this.context = context;
     this.name = name;
     this.program = program;
@@ -41,9 +45,10 @@ export class DiskServer {
     if (cached !== undefined) publishFolder(cached, (draft) => syncFolder(this.data, draft));
   }
 
-  async start<Client>(args: readonly string[], connect: () => Promise<Client>): Promise<Client> {
+  async start<Client>(argsOf: (port: number) => readonly string[], connect: () => Promise<Client>): Promise<Client> {
     requireFreeSpace(this.data);
-    const { client, exit } = await startServer(this.context, this.name, withArguments(this.program, args), connect);
+    const specOf = (): ProcessSpec => withArguments(this.program, argsOf(this.port.number));
+    const { client, exit } = await startServer(this.context, this.name, [this.port], specOf, connect);
     this.running = { pid: Number.parseInt(readFileSync(this.pidFile, 'utf8'), 10), exit };
     void exit.then(() => {
       this.running = undefined;

@@ -33,6 +33,8 @@ type Connect = () => Promise<Variables>;
 export class StoreSet {
   all: readonly Store[] = [];
   obstacle: string | undefined;
+  /** Whether a migration command has, or may have, stored a port of this testbed. */
+  mayContainPorts = false;
   private loaded: Image | undefined;
   private batch: string | undefined;
   private key: string | undefined;
@@ -168,6 +170,7 @@ export class StoreSet {
     const migrated = await migrate({ launcher, stores, database, variables: await connect() }, key !== undefined);
     await activity.idle(stores.map(({ name }) => name));
     const hasCommand = schemasOf(launcher).some((schema) => 'command' in schema);
+    this.mayContainPorts = hasCommand && migrated === undefined;
     const variables = hasCommand && migrated ? variableDigests(launcher.spec) : undefined;
     const image = { folder: launcher.host.dataFolder('image'), wallMs: Date.now(), batch: this.batch, variables };
     for (const store of stores) await store.seal(join(image.folder, store.name));

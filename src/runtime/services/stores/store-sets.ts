@@ -46,6 +46,10 @@ export class StoreSets {
     return this.sets.some(([, set]) => set.hasFiles);
   }
 
+  get mayContainPorts(): boolean {
+    return this.sets.some(([, set]) => set.mayContainPorts);
+  }
+
   get areCurrent(): boolean {
     return this.sets.every(([, set]) => set.isCurrent);
   }

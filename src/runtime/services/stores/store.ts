@@ -12,6 +12,7 @@ import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from '../host/activity.ts';
 import type { VirtualClock } from '../host/clock/virtual-clock.ts';
 import { failOnExit, type Launcher, type Variables } from '../host/launcher.ts';
+import { type ServerPort, startOnFreePorts } from '../host/server-port.ts';
 import type { CreateProtocol, Protocol, StandbyFilter } from '../proxy/protocol.ts';
 import type { Login } from './login.ts';
 import type { Script } from './script.ts';
@@ -130,6 +131,11 @@ export interface StoreContext {
   readonly isGoClient: (actor: string) => boolean;
 }
 
+interface StartedServer<Client> {
+  readonly client: Client;
+  readonly exit: Promise<Exit>;
+}
+
 interface Installation {
   readonly product: string;
   /** Folders besides PATH, in which `*` matches a version. */
@@ -185,13 +191,28 @@ export function withArguments(spec: ProcessSpec, args: readonly string[], env: V
   return { ...spec, command: [...spec.command, ...args], env: { ...spec.env, ...env } };
 }
 
-/** Starts a server, and calls `connect` until it succeeds. */
-export async function startServer<Client>(
+/** Starts a server, and calls `connect` until it succeeds. `specOf` is called again if the server has lost one of its ports. */
+export function startServer<Client>(
+  context: StoreContext,
+  name: string,
+  ports: readonly ServerPort[],
+  specOf: () => ProcessSpec,
+  connect: () => Promise<Client>,
+): Promise<StartedServer<Client>> {
+  return startOnFreePorts(ports, async () => {
+    const server = await startOnce(context, name, specOf(), connect);
+    // The proxies keep the port.
+    for (const port of ports) port.isFixed = true;
+    return server;
+  });
+}
+
+async function startOnce<Client>(
   { launcher, activity, clockVariables }: StoreContext,
   name: string,
   spec: ProcessSpec,
   connect: () => Promise<Client>,
-): Promise<{ readonly client: Client; readonly exit: Promise<Exit> }> {
+): Promise<StartedServer<Client>> {
   let exit: Exit | undefined;
   const exited = launcher.start(name, withArguments(spec, [], clockVariables)).then((result) => {
     exit = result;

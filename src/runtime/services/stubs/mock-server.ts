@@ -1,10 +1,11 @@
 /** Runs the project's mock server. It starts at its first call, and a reset ends it, because its state is in its memory. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Exit, type HttpRequest, Inconclusive, type ServiceCommand } from '../../../kernel/services/testbed.ts';
-import { freePort } from '../../processes/relay.ts';
 import type { Activity } from '../host/activity.ts';
 import type { Launcher, Variables } from '../host/launcher.ts';
-import { findListener, sendRequest } from '../http-client.ts';
+import { ServerPort, startOnFreePorts } from '../host/server-port.ts';
+import { sendRequest } from '../http-client.ts';
 import type { StubResponse } from './messages.ts';
 
 const POLL_MS = 10;
@@ -20,11 +21,17 @@ export interface MockHost {
   readonly clockVariables: Variables;
 }
 
+interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
 export class MockServer {
   private readonly stub: string;
   private readonly command: ServiceCommand;
   private readonly host: MockHost;
-  private process: { readonly port: number; exit?: Exit } | undefined;
+  private process: { exit?: Exit } | undefined;
+  private address: Promise<Address> | undefined;
 
   constructor(stub: string, command: ServiceCommand, host: MockHost) {
     this.stub = stub;
@@ -33,13 +40,15 @@ export class MockServer {
   }
 
   get isRunning(): boolean {
-    return this.process !== undefined;
+    return this.address !== undefined;
   }
 
   async forward(request: HttpRequest): Promise<StubResponse> {
     const { activity } = this.host;
     const subject = `the mock server ${this.stub}`;
-    const address = await activity.limit(`The wait for ${subject} to listen on PORT`, this.listening());
+    this.address ??= this.listen();
+    const address = await activity.limit(`The wait for ${subject} to listen on PORT`, this.address);
+    if (this.process?.exit) throw this.failure(`ended with ${this.process.exit.reason}`);
     const response = await activity.limit(
       `A call to ${subject}`,
       sendRequest(address, { ...request, headers: endToEnd(request.headers) }, (socket) =>
@@ -54,22 +63,28 @@ export class MockServer {
   stop(): void {
     this.host.launcher.isolation.kill(this.stub);
     this.process = undefined;
+    this.address = undefined;
   }
 
-  private async listening(): Promise<{ readonly host: string; readonly port: number }> {
-    this.process ??= this.start(await freePort());
-    const { process } = this;
-    while (process.exit === undefined) {
-      const host = await findListener(process.port);
-      if (host !== undefined) return { host, port: process.port };
-      await sleep(POLL_MS);
-    }
-    throw this.failure(`ended with ${process.exit.reason}`);
+  private async listen(): Promise<Address> {
+    const port = await ServerPort.choose(this.stub, this.host.activity);
+    return startOnFreePorts([port], async () => {
+      const process = this.start(port.number);
+      this.process = process;
+      while (process.exit === undefined) {
+        const host = await port.findListener();
+        if (host !== undefined) return { host, port: port.number };
+        // A server may keep running after its bind has failed.
+        if (port.hasForeignListener) this.host.launcher.isolation.kill(this.stub);
+        await sleep(POLL_MS);
+      }
+      throw this.failure(`ended with ${process.exit.reason}`);
+    });
   }
 
   private start(port: number): NonNullable<MockServer['process']> {
     const { launcher, clockVariables } = this.host;
-    const process = { port };
+    const process = {};
     const spec = launcher.userProcess(this.command, { ...clockVariables, PORT: String(port) });
     void launcher.start(this.stub, spec).then((exit) => Object.assign(process, { exit }));
     return process;

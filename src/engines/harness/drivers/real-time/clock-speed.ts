@@ -17,6 +17,7 @@ export function withFasterClock(programs: Programs, clockSpeed: number): Program
     openSimulator: (request) => programs.openSimulator(request),
     loadWorkload: (path) => programs.loadWorkload(path),
     freePort: () => programs.freePort(),
+    isPortFree: programs.isPortFree,
     folder: (name) => programs.folder(name),
     relay: (port, isOpen, latencyMs) => programs.relay(port, isOpen, () => latencyMs() / clockSpeed),
   };

@@ -43,6 +43,7 @@ interface ServerProcess {
 const PROBE_TIMEOUT_MS = 1_500;
 const READY_ATTEMPT_MS = 10_000;
 const LEADER_TIMEOUT_MS = 5_000;
+const START_ATTEMPTS = 3;
 const EXIT_POLL_MS = 50;
 const OUTPUT_LINES_MAX = 10;
 
@@ -74,6 +75,9 @@ export class ServerGroup implements Cluster {
   private readonly processes: (readonly ServerProcess[] | undefined)[];
   /** The servers that are shutting down gracefully. */
   private readonly stopping = new Set<number>();
+  /** For each server that has exited by itself, the end of its other processes. */
+  private readonly exiting = new Map<number, Promise<void>>();
+  private readonly mayHaveDaemon = new Set<number>();
   /** The last lines that each server printed. */
   private readonly output: string[][];
   /** The active network faults, each with the amount of traffic that had been blocked before it. */
@@ -98,10 +102,46 @@ export class ServerGroup implements Cluster {
     );
   }
 
+  /** The servers know each other's ports, so all start again on new ones if another program has taken one. */
   async start(): Promise<void> {
+    await checkRequiredPrograms(this.environment);
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.startOnNewPorts();
+      } catch (error) {
+        if (attempt === START_ATTEMPTS || !(error instanceof NodeNotReady) || !(await this.hasLostPort(error.node)))
+          throw error;
+        await this.discardStart();
+      }
+    }
+  }
+
+  /** A server that runs, or that has left a daemon behind, holds its ports itself. */
+  private async hasLostPort(node: number): Promise<boolean> {
+    if (this.isRunning(node) || this.mayHaveDaemon.has(node)) return false;
+    await this.exiting.get(node);
+    return (await this.findTakenPort(node)) !== undefined;
+  }
+
+  /** A network namespace has its own ports. */
+  private async findTakenPort(node: number): Promise<number | undefined> {
+    if (this.networkChoice?.kind !== 'relays') return undefined;
+    for (const { listen } of this.commands.servers[node]?.ports.values() ?? [])
+      if ((await this.options.programs.isPortFree?.(listen)) === false) return listen;
+    return undefined;
+  }
+
+  private async discardStart(): Promise<void> {
+    await Promise.all(this.options.names.map((_, node) => this.killAndWait(node)));
+    this.started?.network.close();
+    this.commands.removeFolders();
+    this.journal.clear();
+    for (const lines of this.output) lines.length = 0;
+  }
+
+  private async startOnNewPorts(): Promise<void> {
     const { programs, names, latency, rng, hasDelays = false } = this.options;
     const { plan } = this;
-    await checkRequiredPrograms(this.environment);
     const network = await openServerNetwork({
       programs,
       plan,
@@ -113,7 +153,7 @@ export class ServerGroup implements Cluster {
       nodeOf: (program) => this.processes.findIndex((each) => each?.some((process) => process.program === program)),
     });
     this.started = { network, commands: new ServerCommands(this.environment, network, names) };
-    if (plan.keepsLogs === true) this.logFolder = programs.servers?.openLogFolder();
+    if (plan.keepsLogs === true) this.logFolder ??= programs.servers?.openLogFolder();
     if (this.options.hasClockSkew === true) await this.commands.openClocks();
     this.readyByMs = programs.nowMs() + plan.timeouts.readyMs;
     this.commands.requireUpgradePrograms();
@@ -139,6 +179,11 @@ export class ServerGroup implements Cluster {
     const nodes = roles.flatMap((role) => this.membersOf(role));
     this.options.onStep?.('starting the servers');
     await Promise.all(nodes.map((node) => this.initNode(node, this.readyByMs)));
+    // Otherwise `setup` and `ready` would talk to the other program.
+    for (const node of nodes) {
+      const port = await this.findTakenPort(node);
+      if (port !== undefined) this.failNotReady(node, `another program has taken its port ${port}`);
+    }
     await Promise.all(nodes.map((node) => this.startNode(node)));
     for (const role of roles) await this.runSetup(role.setup, itemAt(role.nodes, 0));
   }
@@ -200,7 +245,8 @@ export class ServerGroup implements Cluster {
       onEnd();
       if (this.isClosed || this.stopping.has(node)) return;
       if (this.processes[node]?.some((each) => each.program === program) !== true) return;
-      this.kill(node);
+      this.exiting.set(node, this.killAndWait(node));
+      if (reason === 'exit code 0') this.mayHaveDaemon.add(node);
       if (programs.nowMs() - launchedMs < LAUNCH_MS) this.journal.recordEarlyExit('the server', node, reason);
       const hint = reason === 'exit code 0' ? ', though a server has to stay in the foreground' : '';
       if (!this.mayExit.has(node)) this.journal.recordError('node-ended', node, `${label}${reason}${hint}`);

@@ -16,7 +16,8 @@ export class Redirects {
   private readonly rules: Rule[] = [];
   private readonly names: string[] = [];
   private readonly listeners = new Map<string, number>();
-  private readonly replicas: { readonly publicPort: number; readonly owner: string; readonly port: number }[] = [];
+  private readonly replicas: { readonly publicPort: number; readonly owner: string; readonly port: () => number }[] =
+    [];
 
   add(owner: Rule['owner'], pattern: Address, localPort: Rule['localPort']): void {
     this.rules.push({ owner, pattern, localPort });
@@ -37,7 +38,7 @@ export class Redirects {
   }
 
   /** A connection to `publicPort` may reach the owner, if that listens on `port`. */
-  addReplica(publicPort: number, owner: string, port: number): void {
+  addReplica(publicPort: number, owner: string, port: () => number): void {
     this.replicas.push({ publicPort, owner, port });
   }
 
@@ -46,7 +47,7 @@ export class Redirects {
     return this.replicas
       .filter(({ publicPort }) => publicPort === port && isLocalhost(host))
       .sort((a, b) => Number(b.owner === owner) - Number(a.owner === owner))
-      .map((each) => each.port);
+      .map((each) => each.port());
   }
 
   /** Returns the IP address of a redirected name. */

@@ -1,14 +1,14 @@
 /** Starts a private Kafka node in KRaft mode, on loopback and on real time, and loads its message definitions. */
+
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { connect } from 'node:net';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parse } from 'jsonc-parser';
 import yauzl from 'yauzl';
 import { fail } from '../../../../kernel/failure.ts';
-import { freePort } from '../../../processes/relay.ts';
+import type { ProcessSpec } from '../../../processes/start-process.ts';
+import { ServerPort } from '../../host/server-port.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import { installedProgram, type StoreContext, startServer, withArguments } from '../store.ts';
 import { Codec, type Definition } from './codec.ts';
@@ -71,23 +71,12 @@ export interface RunningNode {
 
 export async function startNode(context: StoreContext): Promise<RunningNode> {
   const folder = context.launcher.host.dataFolder('kafka');
-  const [port, controllerPort] = [await freePort(), await freePort()];
-  const settings = {
-    ...SETTINGS,
-    'log.dirs': `${folder}/data`,
-    listeners: `PLAINTEXT://${LOOPBACK}:${port},CONTROLLER://${LOOPBACK}:${controllerPort}`,
-    'controller.quorum.voters': `1@${LOOPBACK}:${controllerPort}`,
-  };
+  const port = await ServerPort.choose(OWNER, context.activity);
+  const controllerPort = await ServerPort.choose(OWNER, context.activity);
   mkdirSync(`${folder}/data`);
   const clusterId = randomBytes(16).toString('base64url');
   // This file replaces a run of the storage formatter, which would start another JVM.
   writeFileSync(`${folder}/data/meta.properties`, `version=1\nnode.id=1\ncluster.id=${clusterId}\n`);
-  writeFileSync(
-    `${folder}/server.properties`,
-    Object.entries(settings)
-      .map((entry) => entry.join('='))
-      .join('\n'),
-  );
   const jar = findClientsJar(context, folder);
   const codec = new Codec(await readDefinitions(jar));
   const args = [
@@ -98,13 +87,29 @@ export async function startNode(context: StoreContext): Promise<RunningNode> {
     'kafka.Kafka',
     'server.properties',
   ];
-  const spec = withArguments(installedProgram(context, JAVA, ['java'], folder), args);
-  const { exit } = await startServer({ ...context, clockVariables: {} }, OWNER, spec, async () => {
-    const socket = connect(port, LOOPBACK);
-    await once(socket, 'connect');
-    return socket.destroy();
+  const specOf = (): ProcessSpec => {
+    writeFileSync(`${folder}/server.properties`, propertiesOf(folder, port.number, controllerPort.number));
+    return withArguments(installedProgram(context, JAVA, ['java'], folder), args);
+  };
+  const realTime = { ...context, clockVariables: {} };
+  const { exit } = await startServer(realTime, OWNER, [port, controllerPort], specOf, async () => {
+    const host = port.hasForeignListener ? undefined : await port.findListener();
+    if (host === undefined) throw new Error('the broker does not listen yet');
+    return host;
   });
-  return { port, version: jar, folder, codec, clusterId, exit };
+  return { port: port.number, version: jar, folder, codec, clusterId, exit };
+}
+
+function propertiesOf(folder: string, port: number, controllerPort: number): string {
+  const settings = {
+    ...SETTINGS,
+    'log.dirs': `${folder}/data`,
+    listeners: `PLAINTEXT://${LOOPBACK}:${port},CONTROLLER://${LOOPBACK}:${controllerPort}`,
+    'controller.quorum.voters': `1@${LOOPBACK}:${controllerPort}`,
+  };
+  return Object.entries(settings)
+    .map((entry) => entry.join('='))
+    .join('\n');
 }
 
 function findClientsJar(context: StoreContext, folder: string): string {

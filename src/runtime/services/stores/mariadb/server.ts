@@ -9,8 +9,8 @@ import { blankSql, MYSQL, replaceCode } from '../../../../kernel/services/sql/di
 import { hasCompoundBody } from '../../../../kernel/services/sql/script.ts';
 import type { Revert } from '../../../../kernel/services/testbed.ts';
 import { Inconclusive, type Observations, type Row, type Table } from '../../../../kernel/services/testbed.ts';
-import { freePort } from '../../../processes/relay.ts';
 import { failOnExit, type Variables } from '../../host/launcher.ts';
+import { ServerPort } from '../../host/server-port.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import { DiskServer } from '../disk-server.ts';
@@ -77,13 +77,12 @@ const SCHEMA_REMEDY =
   'The test runs MariaDB in place of MySQL, so the statement must be valid in an empty MariaDB database.';
 
 export async function startMariaDb(context: StoreContext): Promise<Database> {
-  return new MariaDb(context, await freePort());
+  return new MariaDb(context, await ServerPort.choose('mysql', context.activity));
 }
 
 class MariaDb implements Database {
   readonly name = 'mysql';
   readonly findUnsupported = unsupportedCollation;
-  readonly port: number;
   readonly version: string;
   private readonly context: StoreContext;
   private readonly folder: string;
@@ -92,12 +91,15 @@ class MariaDb implements Database {
   private migrated: Baseline | undefined;
   private loaded: Rewinder | undefined;
 
-  constructor(context: StoreContext, port: number) {
+  constructor(context: StoreContext, port: ServerPort) {
     this.context = context;
-    this.port = port;
     this.folder = context.launcher.host.dataFolder('mysql');
-    this.server = new DiskServer(context, this.name, this.serverProgram('mariadbd'), 'pid');
+    this.server = new DiskServer(context, this.name, this.serverProgram('mariadbd'), 'pid', port);
     this.version = programVersion(this.server.program);
+  }
+
+  get port(): number {
+    return this.server.port.number;
   }
 
   variables(port: number): Variables {
@@ -300,10 +302,11 @@ class MariaDb implements Database {
   }
 
   private async start(args: readonly string[]): Promise<void> {
-    const { port, server } = this;
-    const listen = [`--port=${port}`, `--bind-address=${LOOPBACK}`, '--socket=socket', '--pid-file=pid', '--skip-ssl'];
-    this.connection = await server.start([...listen, ...args], async () => {
-      const login = { host: LOOPBACK, port, user: NAME, password: server.password, database: NAME };
+    const { server } = this;
+    const listen = [`--bind-address=${LOOPBACK}`, '--socket=socket', '--pid-file=pid', '--skip-ssl'];
+    const argsOf = (port: number): string[] => [`--port=${port}`, ...listen, ...args];
+    this.connection = await server.start(argsOf, async () => {
+      const login = { host: LOOPBACK, port: this.port, user: NAME, password: server.password, database: NAME };
       const client = await createConnection({
         ...login,
         multipleStatements: true,

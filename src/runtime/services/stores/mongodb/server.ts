@@ -6,8 +6,8 @@ import { setTimeout } from 'node:timers/promises';
 import { deserialize, serialize } from 'node:v8';
 import type { Catalog } from '../../../../kernel/services/migration.ts';
 import type { Revert, Row } from '../../../../kernel/services/testbed.ts';
-import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
+import { ServerPort } from '../../host/server-port.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { CreateProtocol } from '../../proxy/protocol.ts';
 import {
@@ -57,19 +57,20 @@ const OPTIONS = [
 
 export async function startMongoDb(context: StoreContext): Promise<Store> {
   const folder = context.launcher.host.dataFolder('mongodb');
-  const port = await freePort();
+  const port = await ServerPort.choose('mongodb', context.activity);
   const program = installedProgram(context, INSTALLATION, ['mongod'], folder);
-  const spec = withArguments(program, [`--port=${port}`, `--dbpath=${folder}`, ...OPTIONS]);
-  const { client } = await startServer({ ...context, clockVariables: {} }, 'mongodb', spec, async () => {
-    const candidate = new MongoClient(port);
+  const specOf = () => withArguments(program, [`--port=${port.number}`, `--dbpath=${folder}`, ...OPTIONS]);
+  const realTime = { ...context, clockVariables: {} };
+  const { client } = await startServer(realTime, 'mongodb', [port], specOf, async () => {
+    const candidate = new MongoClient(port.number);
     // Another server may have taken the port, and its data must never be dropped.
     const options = await candidate.run('admin', { getCmdLineOpts: 1 }).catch(() => undefined);
     if (options?.parsed.storage?.dbPath === folder) return candidate;
     candidate.close();
     throw new Error('the server does not listen yet');
   });
-  await context.activity.limit('The election in MongoDB', initiate(client, port));
-  return new MongoDb(context, client, { port, folder, version: programVersion(program) });
+  await context.activity.limit('The election in MongoDB', initiate(client, port.number));
+  return new MongoDb(context, client, { port: port.number, folder, version: programVersion(program) });
 }
 
 async function initiate(client: MongoClient, port: number): Promise<void> {

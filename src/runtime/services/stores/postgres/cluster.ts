@@ -1,10 +1,12 @@
 /** The process of a private PostgreSQL cluster, and quorate's own connections to it. */
+
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { hasPasswdEntry } from '../../../files/user-account.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
+import type { ServerPort } from '../../host/server-port.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import { DiskServer } from '../disk-server.ts';
 import { installedProgram, type StoreContext, withArguments } from '../store.ts';
@@ -61,16 +63,14 @@ const SETTINGS = {
 export class Cluster {
   readonly server: DiskServer;
   private readonly context: StoreContext;
-  private readonly port: number;
   private readonly folder: string;
   private readonly clients = new Map<string, PostgresClient>();
 
-  constructor(context: StoreContext, port: number) {
+  constructor(context: StoreContext, port: ServerPort) {
     this.context = context;
-    this.port = port;
     this.folder = context.launcher.host.dataFolder('postgres');
     writeFileSync(join(this.folder, PASSWORD_FILE), randomBytes(12).toString('hex'));
-    this.server = new DiskServer(context, 'postgres', this.program('postgres'), 'postmaster.pid');
+    this.server = new DiskServer(context, 'postgres', this.program('postgres'), 'postmaster.pid', port);
   }
 
   program(name: string): ProcessSpec {
@@ -91,8 +91,12 @@ export class Cluster {
   }
 
   async start(): Promise<void> {
-    const settings = Object.entries({ ...SETTINGS, port: this.port }).map(([name, value]) => `--${name}=${value}`);
-    const admin = await this.server.start(['-D', 'data', ...settings], async () => {
+    const argsOf = (port: number): string[] => [
+      '-D',
+      'data',
+      ...Object.entries({ ...SETTINGS, port }).map(([name, value]) => `--${name}=${value}`),
+    ];
+    const admin = await this.server.start(argsOf, async () => {
       const client = await this.connect(MAINTENANCE_DATABASE);
       // Another server may have taken the port, and must never be changed.
       if ((await client.query('show data_directory'))[0]?.includes(basename(this.folder))) return client;
@@ -156,7 +160,7 @@ export class Cluster {
 
   /** The caller closes the connection. */
   async connect(database: string): Promise<PostgresClient> {
-    const credentials = { port: this.port, user: ADMIN, password: this.adminPassword() };
+    const credentials = { port: this.server.port.number, user: ADMIN, password: this.adminPassword() };
     const client = await PostgresClient.connect(credentials, database);
     await client.query(USE_APPLICATION_SEARCH_PATH);
     return client;

@@ -6,8 +6,8 @@ import { DatabaseError } from 'pg-protocol';
 import { invariant } from '../../../../kernel/invariant.ts';
 import type { Relation } from '../../../../kernel/services/migration.ts';
 import type { Observations, Revert, Row } from '../../../../kernel/services/testbed.ts';
-import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
+import { ServerPort } from '../../host/server-port.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import type { Login } from '../login.ts';
@@ -70,13 +70,12 @@ const UNDEFINED_TABLE = '42P01';
 const PSQL = ['-Xq', '-o', '/dev/null', '-v', 'ON_ERROR_STOP=1'];
 
 export async function startPostgres(context: StoreContext): Promise<Database> {
-  return new Postgres(context, await freePort());
+  return new Postgres(context, await ServerPort.choose('postgres', context.activity));
 }
 
 class Postgres implements Database {
   readonly name = 'postgres';
   readonly findUnsupported = rejectMissingExtension;
-  readonly port: number;
   readonly version: string;
   readonly replica: PostgresReplica | undefined;
   readonly locks: PostgresLockObserver;
@@ -89,14 +88,17 @@ class Postgres implements Database {
   private hasRowSecurity = false;
   private foreign: readonly ForeignTable[] = [];
 
-  constructor(context: StoreContext, port: number) {
+  constructor(context: StoreContext, port: ServerPort) {
     this.context = context;
-    this.port = port;
     this.cluster = new Cluster(context, port);
     this.locks = new PostgresLockObserver(this.cluster);
     this.version = programVersion(this.cluster.server.program);
     if (context.launcher.spec.hasReadReplica)
       this.replica = new PostgresReplica(this.cluster, context.activity, (each) => this.addressVariables(each));
+  }
+
+  get port(): number {
+    return this.cluster.server.port.number;
   }
 
   /** For a migration or a check, the address of the replica leads to the primary. */

@@ -1,8 +1,9 @@
 /** Starts a private RabbitMQ node. It runs without epmd and without a distribution port, so it listens only on loopback. */
+
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
-import { freePort } from '../../../processes/relay.ts';
+import { ServerPort } from '../../host/server-port.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import { installedProgram, programVersion, type StoreContext, startServer, withArguments } from '../store.ts';
 import { AGENT_SCRIPT } from './agent.ts';
@@ -33,7 +34,7 @@ export interface RunningNode {
 
 export async function startNode(context: StoreContext): Promise<RunningNode> {
   const folder = context.launcher.host.dataFolder(NAME);
-  const port = await freePort();
+  const port = await ServerPort.choose(NAME, context.activity);
   const file = (name: string, text = ''): string => {
     writeFileSync(`${folder}/${name}`, text);
     return `${folder}/${name}`;
@@ -42,11 +43,9 @@ export async function startNode(context: StoreContext): Promise<RunningNode> {
     HOME: folder,
     AGENT_SCRIPT: file('agent.erl', AGENT_SCRIPT),
     AGENT_PORT_FILE: file('agent.port'),
-    ERL_AFLAGS: `-start_epmd false -dist_listen false -erl_epmd_port ${port}`,
     ERL_CRASH_DUMP_SECONDS: '0',
     RABBITMQ_NODENAME: NODE,
     RABBITMQ_NODE_IP_ADDRESS: LOOPBACK,
-    RABBITMQ_NODE_PORT: String(port),
     RABBITMQ_SERVER_ERL_ARGS: VM_FLAGS,
     RABBITMQ_CONF_ENV_FILE: `${folder}/absent`,
     RABBITMQ_CONFIG_FILES: `${folder}/absent`,
@@ -62,16 +61,19 @@ export async function startNode(context: StoreContext): Promise<RunningNode> {
   // An inherited variable could point to the data of the user's own node.
   const inherited = Object.keys(process.env).filter((name) => name.startsWith('RABBITMQ_'));
   const program = installedProgram(context, INSTALLATION, PROGRAMS, folder);
-  const spec = withArguments(program, ['-sname', NODE, '-eval', RUN_AGENT], {
-    ...Object.fromEntries(inherited.map((name) => [name, ''])),
-    ...env,
-  });
-  const { client: agentSocket } = await startServer(context, NAME, spec, async () => {
+  const specOf = () =>
+    withArguments(program, ['-sname', NODE, '-eval', RUN_AGENT], {
+      ...Object.fromEntries(inherited.map((name) => [name, ''])),
+      ...env,
+      ERL_AFLAGS: `-start_epmd false -dist_listen false -erl_epmd_port ${port.number}`,
+      RABBITMQ_NODE_PORT: String(port.number),
+    });
+  const { client: agentSocket } = await startServer(context, NAME, [port], specOf, async () => {
     const agentPort = Number(readFileSync(env.AGENT_PORT_FILE, 'utf8'));
     if (agentPort === 0) throw new Error('the node is still booting');
     const socket = context.activity.watch(connect(agentPort, LOOPBACK), NAME);
     await once(socket, 'connect');
     return socket;
   });
-  return { port, version: programVersion(program), folder, agentSocket };
+  return { port: port.number, version: programVersion(program), folder, agentSocket };
 }

@@ -1,9 +1,10 @@
 /** A private Redis or Valkey server without persistence. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { deserialize, serialize } from 'node:v8';
 import type { Revert, Row } from '../../../../kernel/services/testbed.ts';
-import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
+import { ServerPort } from '../../host/server-port.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import type { Login } from '../login.ts';
@@ -48,12 +49,13 @@ export class Redis implements Store {
 
   static async start(context: StoreContext): Promise<Redis> {
     const folder = context.launcher.host.folder('redis');
-    const port = await freePort();
+    const port = await ServerPort.choose('redis', context.activity);
     const pidFile = `${folder}/pid`;
     const program = installedProgram(context, INSTALLATION, ['redis-server', 'valkey-server'], folder);
-    const args = ['--port', String(port), '--bind', LOOPBACK, '--save', '', '--hz', '1', '--pidfile', pidFile];
-    const { client } = await startServer(context, 'redis', withArguments(program, args), async () => {
-      const candidate = new RedisClient(port);
+    const args = ['--bind', LOOPBACK, '--save', '', '--hz', '1', '--pidfile', pidFile];
+    const specOf = () => withArguments(program, ['--port', String(port.number), ...args]);
+    const { client } = await startServer(context, 'redis', [port], specOf, async () => {
+      const candidate = new RedisClient(port.number);
       // Another server may have taken the port, and its data must never be flushed.
       if (
         stringsOf(await candidate.attempt(['CONFIG', 'GET', 'pidfile']))[1] === Buffer.from(pidFile).toString('latin1')
@@ -62,7 +64,7 @@ export class Redis implements Store {
       candidate.close();
       throw new Error('the port belongs to another server');
     });
-    return new Redis(port, programVersion(program), folder, client);
+    return new Redis(port.number, programVersion(program), folder, client);
   }
 
   private constructor(port: number, version: string, folder: string, client: RedisClient) {
