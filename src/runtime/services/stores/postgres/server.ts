@@ -6,8 +6,8 @@ import { DatabaseError } from 'pg-protocol';
 import { invariant } from '../../../../kernel/invariant.ts';
 import type { Relation } from '../../../../kernel/services/migration.ts';
 import type { Observations, Revert, Row } from '../../../../kernel/services/testbed.ts';
-import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
+import { ServerPort } from '../../host/server-port.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import type { Login } from '../login.ts';
@@ -27,7 +27,15 @@ import { ROWS_MAX, viewColumns } from '../views.ts';
 import { LIST_DEFAULT_LEVELS, LIST_PARENT_TABLES, LIST_PURE_FUNCTIONS } from './analyze-sql.ts';
 import { Cluster, DATABASE } from './cluster.ts';
 import { describeCatalog } from './describe-catalog.ts';
-import { adaptScript, asOneQuery, fitsTransaction, isDump, isOrdinary, unsupportedDump } from './dump.ts';
+import {
+  adaptScript,
+  asOneQuery,
+  fitsTransaction,
+  hasClientCommand,
+  isDump,
+  isOrdinary,
+  unsupportedDump,
+} from './dump.ts';
 import { createForeignViews, exportTables, readForeignTables } from './foreign-tables.ts';
 import { PostgresLockObserver } from './locks/lock-observer.ts';
 import { postgresLogin } from './login.ts';
@@ -62,13 +70,12 @@ const UNDEFINED_TABLE = '42P01';
 const PSQL = ['-Xq', '-o', '/dev/null', '-v', 'ON_ERROR_STOP=1'];
 
 export async function startPostgres(context: StoreContext): Promise<Database> {
-  return new Postgres(context, await freePort());
+  return new Postgres(context, await ServerPort.choose('postgres', context.activity));
 }
 
 class Postgres implements Database {
   readonly name = 'postgres';
   readonly findUnsupported = rejectMissingExtension;
-  readonly port: number;
   readonly version: string;
   readonly replica: PostgresReplica | undefined;
   readonly locks: PostgresLockObserver;
@@ -81,14 +88,17 @@ class Postgres implements Database {
   private hasRowSecurity = false;
   private foreign: readonly ForeignTable[] = [];
 
-  constructor(context: StoreContext, port: number) {
+  constructor(context: StoreContext, port: ServerPort) {
     this.context = context;
-    this.port = port;
     this.cluster = new Cluster(context, port);
     this.locks = new PostgresLockObserver(this.cluster);
     this.version = programVersion(this.cluster.server.program);
     if (context.launcher.spec.hasReadReplica)
       this.replica = new PostgresReplica(this.cluster, context.activity, (each) => this.addressVariables(each));
+  }
+
+  get port(): number {
+    return this.cluster.server.port.number;
   }
 
   /** For a migration or a check, the address of the replica leads to the primary. */
@@ -182,7 +192,7 @@ class Postgres implements Database {
   private adaptedCopy({ path, isShared }: Script, text: string, isOneQuery = false): string {
     const adapted = Buffer.from(isOneQuery ? asOneQuery(adaptScript(text)) : adaptScript(text), 'latin1');
     // psql resolves these includes from the folder of the file.
-    const hasIncludes = /^[ \t]*\\(?:ir|include_relative)\s/m.test(text) && /\.sql$/i.test(path) && !isDump(text);
+    const hasIncludes = hasClientCommand(text, /^\\(?:ir|include_relative)\s/) && /\.sql$/i.test(path) && !isDump(text);
     const isUnchanged = !isShared && adapted.equals(readFileSync(resolve(this.context.launcher.spec.directory, path)));
     if (hasIncludes || isUnchanged) return path;
     const copy = this.pathOfCopy(path);
