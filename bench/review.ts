@@ -20,6 +20,6 @@ const PARTS = {
 export const review: Topic = {
   name: 'review',
   compares: 'the calls of a review with a stress test, a process start, one long call and cold calls',
-  options: ['parts', 'cases', 'changes'],
+  options: ['parts', 'cases', 'changes', 'seconds'],
   run: (note, options) => Plugin.build((plugin) => runParts(PARTS, { plugin, options, note })),
 };

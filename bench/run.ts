@@ -14,7 +14,7 @@
  * npm run bench -- scan-schedulers [--cases=LIBRARY…]
  * npm run bench -- outages [--set=set1|set2] [--rows=RUN,PRODUCT…] [--jobs=COUNT] [--out=FOLDER]
  * npm run bench -- scan-races [--cases=CASE…]
- * npm run bench -- review [--parts=proofs,verify,calls,changes,warm] [--cases=CASE…] [--changes=CHANGE…]
+ * npm run bench -- review [--parts=proofs,verify,calls,changes,warm] [--cases=CASE…] [--changes=CHANGE…] [--seconds=SECONDS]
  * npm run bench -- upgrades [--parts=rules,locks]
  * npm run bench -- scan-recall [--sets=jobs,published,mutants] [--cases=CASE…] [--stress=reuse]
  * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]

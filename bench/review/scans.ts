@@ -57,12 +57,13 @@ export const measureShortCalls = forEachProject(async ({ name, shard }, folder, 
 
 /** The harmless changes go first, while the cache has the migration of the release. */
 const scanChanges = forEachProject(async ({ name, harmful, harmless }, folder, { plugin, options, record }) => {
+  const budget = options.has('seconds') && { max_seconds: Number(options.get('seconds')) };
   const results: (Answer & { readonly isHarmful: boolean })[] = [];
   for (const [change, edits] of Object.entries({ ...harmless, ...harmful })) {
     if (options.get('changes')?.split(',').includes(change) === false) continue;
     applyOnly(folder, edits);
     const answer = await plugin.session(folder, (call) =>
-      call({ ...SCAN, since: 'HEAD', response_format: 'detailed' }),
+      call({ ...SCAN, since: 'HEAD', ...budget, response_format: 'detailed' }),
     );
     const { cost, scan, summary } = answer;
     const counts = `${cost?.runs} runs, ${cost?.starts} starts, ${scan?.cases?.finished} of ${scan?.cases?.planned} cases`;
