@@ -43,6 +43,9 @@ class SlowestFirst extends BaseSequencer {
 /** Only detects a hang: on a busy machine, a test can take thirty times its CPU time. */
 const TIMEOUT_MS = 600_000;
 
+/** A test mocks the imports of this module, so both Vite and Node.js load it. */
+const MOCKED = 'src/engines/model-checker/explore/state-set.ts';
+
 /** Projects do not extend the root configuration, because an inherited `maxWorkers` would override `--maxWorkers`. */
 const PROJECT = {
   // The projects of tests are temporary, and would only fill the user's cache.
@@ -58,7 +61,7 @@ const PROJECT = {
   server: {
     deps: {
       external: [/(?<!\.test)\.ts$/, /\/native-modules\.mjs$/],
-      inline: [/\/state-set\.ts$/],
+      inline: [new RegExp(`/${MOCKED}$`)],
     },
   },
 };
@@ -79,5 +82,14 @@ export default defineConfig({
     sequence: { sequencer: SlowestFirst },
     globalSetup: ['./scripts/testdata/run-folder.ts'],
     maxWorkers: '100%',
+    coverage: {
+      provider: 'custom',
+      customProviderModule: './scripts/testdata/coverage-provider.mjs',
+      include: ['{src,tools}/**/*.ts'],
+      // The two copies of the mocked module have one URL and different offsets, so their counts cannot be merged.
+      exclude: ['**/testdata/**', '**/*.generated.ts', '**/*.d.ts', MOCKED],
+      reporter: ['text-summary', 'html', 'json'],
+      reportOnFailure: true,
+    },
   },
 });

@@ -20,6 +20,13 @@ export function load(url, context, nextLoad) {
   return { format: 'module', source: stripTypes(fileURLToPath(url)), shortCircuit: true };
 }
 
+/** The code that `load` gives to Node.js, with a source map. V8 reports coverage as offsets into this code. */
+export function stripTypesWithMap(filePath) {
+  const options = { ...OPTIONS, filePath, sourceMapOptions: { compiledFilename: filePath } };
+  const { code, sourceMap } = require('sucrase').transform(readFileSync(filePath, 'utf8'), options);
+  return { code, map: sourceMap };
+}
+
 function stripTypes(filePath) {
   const source = readFileSync(filePath, 'utf8');
   const cached = join(CACHE, createHash('sha256').update(CACHE_KEY).update(source).digest('hex'));

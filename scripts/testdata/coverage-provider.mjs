@@ -1,0 +1,16 @@
+/**
+ * Vitest's V8 coverage provider, adapted to the loader in `strip-types.mjs`. The default provider applies V8's offsets to
+ * Vite's transformation of a file. Node.js ran the loader's output instead, so it would mark the wrong lines.
+ */
+import v8 from '@vitest/coverage-v8';
+import { stripTypesWithMap } from './strip-types.mjs';
+
+// biome-ignore lint/style/noDefaultExport: required by vitest
+export default {
+  ...v8,
+  async getProvider() {
+    const provider = await v8.getProvider();
+    provider.transformFile = async (path) => stripTypesWithMap(path);
+    return provider;
+  },
+};
