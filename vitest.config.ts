@@ -1,5 +1,7 @@
+import { posix } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { readDurations } from './scripts/gate/durations.ts';
 import { IS_FULL_SIZE } from './scripts/testdata/test-size.ts';
 
 const testFiles = (suffix: string): string[] => [`{src,tools,e2e,scripts,bench}/**/*${suffix}.test.ts`];
@@ -10,35 +12,18 @@ const PACKAGES = '**/node_modules/**';
 /** Long files that test development tools, benchmark fixtures or detection rates. They run only with `FULL_TESTS=1`. */
 const FULL_SIZE_ONLY = testFiles('.full.long');
 
-/**
- * The slowest files start first, so that none of them runs alone at the end; a fresh clone has no recorded durations.
- */
-const SLOWEST = [
-  'tools/test-service/guards/guards.long.test.ts',
-  'src/app/evals/answer-keys.long.test.ts',
-  'src/app/evals/large-sizes.full.long.test.ts',
-  'src/engines/services/execution/reference.long.test.ts',
-  'src/engines/services/search/oracle.long.test.ts',
-  'tools/test-service/scan/consequences.long.test.ts',
-  'e2e/released/fields.long.test.ts',
-  'e2e/released/service-files.long.test.ts',
-  'scripts/example-commands.long.test.ts',
-  'scripts/docs/transcripts.long.test.ts',
-  'scripts/docs/service-transcripts.long.test.ts',
-  'src/runtime/services/stores/contract.long.test.ts',
-  'src/runtime/services/stores/broker-contract.long.test.ts',
-  'src/runtime/sweeps/queue.long.test.ts',
-  'src/app/mcp/built-package.long.test.ts',
-  'src/engines/recovery/checks.long.test.ts',
-];
-
+/** The slowest files start first, so that none of them runs alone at the end. A file without a duration may be slow too. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files);
-    const slowest = SLOWEST.flatMap((path) => sorted.filter(({ moduleId }) => moduleId.endsWith(`/${path}`)));
-    return [...new Set([...slowest, ...sorted])];
+    const { seconds } = readDurations();
+    const secondsOf = ({ moduleId }: TestSpecification): number =>
+      seconds[posix.relative(this.ctx.config.root, moduleId)] ?? Number.MAX_SAFE_INTEGER;
+    return (await super.sort(files)).sort((a, b) => secondsOf(b) - secondsOf(a));
   }
 }
+
+/** `.ci/run` names a JUnit file for each of its jobs. */
+const { JUNIT_FILE } = process.env;
 
 /** Only detects a hang: on a busy machine, a test can take thirty times its CPU time. */
 const TIMEOUT_MS = 600_000;
@@ -78,7 +63,8 @@ export default defineConfig({
         test: { ...PROJECT, name: 'realtime', include: REAL_TIME, fileParallelism: false, sequence: { groupOrder: 1 } },
       },
     ],
-    reporters: ['default', './scripts/count-reporter.ts'],
+    reporters: ['default', './scripts/count-reporter.ts', ...(JUNIT_FILE ? ['junit'] : [])],
+    outputFile: JUNIT_FILE ? { junit: JUNIT_FILE } : {},
     sequence: { sequencer: SlowestFirst },
     globalSetup: ['./scripts/testdata/run-folder.ts'],
     maxWorkers: '100%',

@@ -1,24 +1,24 @@
-/**
- * `npm run test:gate -- [--since REV] [--no-fixed] [--bail N]`: the long tests of `.ci/run`. The fixed set is the same for
- * every change. `--since` adds the edited test files, and the long tests of the changed folders.
- */
-import { existsSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
-import { relative, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
+/** `npm run test:gate`: the long and real-time tests of `.ci/run`. It omits only the shards that the commit does not select. */
+import { execFileSync } from 'node:child_process';
+import { availableParallelism, loadavg } from 'node:os';
+import { relative } from 'node:path';
+import { Command, Option } from 'commander';
 import { createVitest, type TestModule, type TestSpecification } from 'vitest/node';
-import { changedPaths, testsOfChange } from './gate/changed-folders.ts';
-import { fixedTests, type Selection } from './gate/fixed-tests.ts';
+import { type Durations, readDurations, writeDurations } from './gate/durations.ts';
+import { BUDGET, type Group, type Plan, planGate, shardOfCommit } from './gate/plan.ts';
 
-const { values: flags } = parseArgs({
-  allowNegative: true,
-  options: {
-    since: { type: 'string' },
-    fixed: { type: 'boolean', default: true },
-    bail: { type: 'string', default: '0' },
-  },
-});
-const paths = flags.since === undefined ? [] : changedPaths('.', flags.since);
+/** Many long tests wait for processes and servers, so an extra worker keeps the cores busy. */
+const WORKERS = availableParallelism() + 1;
+
+const command = new Command('npm run test:gate --')
+  .option('--slow-shard <number>', 'run this shard of the slowest files, instead of the one that the commit selects')
+  .option('--bail <count>', 'stop after this many failed tests', '0')
+  .option('--list', 'print the files of every commit and of each shard, and run nothing')
+  .addOption(
+    new Option('--record', 'run every file, and record the durations').conflicts(['slowShard', 'bail', 'list']),
+  )
+  .parse();
+const flags = command.opts<{ slowShard?: string; bail: string; list?: true; record?: true }>();
 
 // Tests that need a server fail instead of skipping when it is missing.
 process.env.CI = 'true';
@@ -26,44 +26,64 @@ const vitest = await createVitest('test', {
   watch: false,
   project: ['long', 'realtime'],
   bail: Number(flags.bail),
-  passWithNoTests: true,
-  // Many long tests wait for processes and servers, so an extra worker keeps the cores busy.
-  maxWorkers: availableParallelism() + 1,
+  maxWorkers: WORKERS,
 });
 
 try {
-  const files = (await vitest.globTestSpecifications()).map(({ moduleId }) => relative('.', moduleId)).sort();
-  // An edited file runs even if it is otherwise reserved for the full size.
-  const edited = paths.filter((path) => path.endsWith('.long.test.ts') && existsSync(path));
-  const changed = [...edited, ...testsOfChange(paths, files)].map((file): Selection => ({ file }));
-  const fixed = flags.fixed ? fixedTests(files) : [];
-  // A changed file runs whole, so its selection replaces that of the fixed set.
-  const selections = new Map([...fixed, ...changed].map((selection) => [selection.file, selection]));
-  await vitest.standalone();
-  const { testModules } = await vitest.runTestSpecifications([...selections.values()].map(specificationOf));
-  for (const selection of fixed) requirePassed(selection, testModules);
-  print(`omitted: ${files.filter((file) => !selections.has(file)).length} long test files`);
+  const specifications = await vitest.globTestSpecifications();
+  const plan = planGate(specifications.map(pathOf), readDurations(), BUDGET);
+  if (flags.list) printPlan(plan);
+  else if (flags.record) writeDurations(durationsOf(await run(specifications)));
+  else await runGate(specifications, plan);
 } finally {
   await vitest.close();
 }
 
-function specificationOf({ file, names }: Selection): TestSpecification {
-  const project = vitest.getProjectByName(file.endsWith('.realtime.test.ts') ? 'realtime' : 'long');
-  if (names === undefined) return project.createSpecification(resolve(file));
-  const testNamePattern = new RegExp(names.map((name) => name.replace(/\W/g, '\\$&')).join('|'));
-  return project.createSpecification(resolve(file), { testNamePattern });
+function pathOf({ moduleId }: { readonly moduleId: string }): string {
+  return relative('.', moduleId).replaceAll('\\', '/');
 }
 
-/** A renamed test must not drop out of the gate unnoticed. */
-function requirePassed({ file, names = [''] }: Selection, modules: readonly TestModule[]): void {
-  const module = modules.find(({ relativeModuleId }) => relativeModuleId === file);
-  const passed = [...(module?.children.allTests('passed') ?? [])].map(({ fullName }) =>
-    fullName.replaceAll(' > ', ' '),
-  );
-  for (const name of names.filter((each) => !passed.some((fullName) => fullName.includes(each)))) {
-    print(`no test has passed: ${file} > ${name}`);
-    process.exitCode = 1;
-  }
+function printPlan({ always, shards }: Plan): void {
+  const printGroup = (name: string, { files, seconds }: Group): void =>
+    print([`${name}: ${files.length} files, about ${Math.round(seconds)} s`, ...files].join('\n  '));
+  printGroup('every commit', always);
+  for (const [index, shard] of shards.entries()) printGroup(`shard ${index + 1}`, shard);
+}
+
+async function run(specifications: TestSpecification[]): Promise<readonly TestModule[]> {
+  await vitest.standalone();
+  return (await vitest.runTestSpecifications(specifications)).testModules;
+}
+
+function durationsOf(modules: readonly TestModule[]): Durations {
+  const entries = modules.map((module) => {
+    const { collectDuration, duration } = module.diagnostic();
+    return [pathOf(module), Math.ceil((collectDuration + duration) / 100) / 10] as const;
+  });
+  const load = loadavg()[2]?.toFixed(1);
+  return {
+    conditions: `${WORKERS} workers on ${availableParallelism()} cores, with a final 15-minute load average of ${load}.`,
+    speedup: WORKERS,
+    seconds: Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1))),
+  };
+}
+
+async function runGate(specifications: readonly TestSpecification[], { shards }: Plan): Promise<void> {
+  const selected = selectShard(shards.length);
+  const omitted = shards.flatMap(({ files }, index) => (index + 1 === selected ? [] : files));
+  await run(specifications.filter((each) => !omitted.includes(pathOf(each))));
+  if (shards.length > 0)
+    print(`ran --slow-shard ${selected} of ${shards.length}; omitted: the ${omitted.length} files of the other shards`);
+}
+
+function selectShard(count: number): number {
+  if (flags.slowShard === undefined)
+    return shardOfCommit(execFileSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8' }), Math.max(1, count));
+  const shard = Number(flags.slowShard);
+  if (Number.isInteger(shard) && shard >= 1 && shard <= count) return shard;
+  return command.error(`There is no shard '${flags.slowShard}': the gate has ${count}, numbered from 1.`, {
+    exitCode: 2,
+  });
 }
 
 function print(text: string): void {
