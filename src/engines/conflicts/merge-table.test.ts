@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkMergeTable, isMergeTable } from './merge-table.ts';
 
@@ -27,30 +26,41 @@ test.each<[string, (one: string, other: string) => string, object]>([
 });
 
 /** Brute force: merging any three states must give the same result in any order and with repetition. */
-test('the verdict matches whether the merge order matters', () => {
-  const states = ['a', 'b', 'c'];
-  const results = fc.array(fc.constantFrom(...states), { minLength: 9, maxLength: 9 });
-  fc.assert(
-    fc.property(results, (merged) => {
-      const merge = (one: string, other: string): string =>
-        merged[states.indexOf(one) * 3 + states.indexOf(other)] ?? '';
-      const isOrderIndependent = states.every((a) =>
-        states.every((b) =>
-          states.every((c) => {
-            const finalStates = [
-              merge(merge(a, b), c),
-              merge(a, merge(b, c)),
-              merge(merge(c, a), b),
-              merge(merge(merge(a, b), c), b),
-            ];
-            return merge(a, a) === a && merge(a, b) === merge(b, a) && new Set(finalStates).size === 1;
-          }),
-        ),
-      );
-      expect(checkMergeTable(tableOf(states, merge)).converges).toBe(isOrderIndependent);
-    }),
-    { seed: 1, numRuns: 500 },
+function isOrderIndependent(states: readonly string[], merge: (one: string, other: string) => string): boolean {
+  return states.every((a) =>
+    states.every((b) =>
+      states.every((c) => {
+        const finalStates = [
+          merge(merge(a, b), c),
+          merge(a, merge(b, c)),
+          merge(merge(c, a), b),
+          merge(merge(merge(a, b), c), b),
+        ];
+        return merge(a, a) === a && merge(a, b) === merge(b, a) && new Set(finalStates).size === 1;
+      }),
+    ),
   );
+}
+
+// Only 9 of the 19,683 tables converge, so a random sample would have none.
+test('for every table of three states, the verdict matches whether the merge order matters', () => {
+  const states = ['0', '1', '2'];
+  const outcomes: Record<string, number> = {};
+  for (let code = 0; code < 3 ** 9; code++) {
+    const results = code.toString(3).padStart(9, '0');
+    const merge = (one: string, other: string): string => results.charAt(3 * Number(one) + Number(other));
+    const { converges, counterexample } = checkMergeTable(tableOf(states, merge));
+    expect(converges, results).toBe(isOrderIndependent(states, merge));
+    const outcome = counterexample?.law ?? 'converges';
+    outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+  }
+  // 3^6 tables are idempotent, and 3^3 also commutative. The semilattices are 6 chains, and 3 with two minimal states.
+  expect(outcomes).toEqual({
+    idempotent: 3 ** 9 - 3 ** 6,
+    commutative: 3 ** 6 - 3 ** 3,
+    associative: 3 ** 3 - 9,
+    converges: 9,
+  });
 });
 
 test('an incomplete table is undecided unless its entries refute a law', () => {
