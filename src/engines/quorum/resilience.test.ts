@@ -80,16 +80,22 @@ describe('resilience to the loss of zones', () => {
   ];
 
   it('matches brute force over all sets of occupied zones', () => {
+    // A random expression seldom survives the loss of a zone, but a low threshold of all nodes often does.
+    const thresholds = fc.integer({ min: 1, max: 4 }).map((needed) => choose(needed, range(NODES).map(node)));
+    const quorums = fc.oneof(expressions(NODES), { arbitrary: thresholds, weight: 2 });
+    const outcomes = { survives: 0, fails: 0 };
     fc.assert(
-      fc.property(expressions(NODES), expressions(NODES), zoneOf, (reads, writes, placement) => {
+      fc.property(quorums, quorums, zoneOf, (reads, writes, placement) => {
         const nodes = ids.map((id, index) => ({ id, zone: placement[index] }));
         const system = createQuorumSystem({ nodes, zones, reads, writes });
         const { failures, fatal } = zoneResilience(system, { budget: stepBudget(LARGE_BUDGET) });
         expect(failures).toBe(bruteForceZoneResilience(system));
         if (fatal.length > 0) expect(survives(system, fatal)).toBe(false);
+        outcomes[failures === 0 ? 'fails' : 'survives'] += 1;
       }),
       { seed: 42, numRuns: caseCount(200) },
     );
+    expect(Math.min(outcomes.survives, outcomes.fails)).toBeGreaterThan(caseCount(200) / 5);
   });
 
   it('counts availability zones, not the enclosing region', () => {

@@ -1,14 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { formatTime } from '../../kernel/format-time.ts';
 import { randomTrace } from '../../render/diagrams/testdata/random-trace.ts';
-import { explainViolation, formatExplanation } from './explanation.ts';
+import { explainViolation } from './explanation.ts';
 import { VOTE_AMNESIA } from './testdata/vote-amnesia-trace.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 test('the explanation matches the snapshot', async () => {
   const explanation = explainViolation(VOTE_AMNESIA);
   if (explanation === undefined) throw new Error('expected a violation in the trace');
-  await expect(`${formatExplanation(explanation)}\n`).toMatchFileSnapshot('testdata/vote-amnesia.explanation.txt');
+  const steps = explanation.steps.map(({ atUs, text }, index) => `${index + 1}. ${formatTime(atUs)}: ${text}\n`);
+  await expect(`${explanation.summary}\n${steps.join('')}`).toMatchFileSnapshot('testdata/vote-amnesia.explanation.txt');
 });
 
 test('a trace without a violation has nothing to explain', () => {
@@ -122,17 +124,24 @@ describe('in a long run of heartbeats', () => {
 });
 
 test('explains any violation deterministically in at most 10 preceding steps', () => {
+  // Few events precede the first violation of a random trace. Only a late violation reaches the limit of steps.
+  const lateViolation = randomTrace(60).map((trace): Trace => {
+    const events = trace.events.filter(({ kind }) => kind !== 'violation');
+    return { ...trace, events: [...events, { kind: 'violation', atUs: 2_000_000, node: 0, property: 'p', text: '' }] };
+  });
+  const stepCounts = new Set<number | undefined>();
   fc.assert(
-    fc.property(randomTrace(), (trace) => {
+    fc.property(fc.oneof({ arbitrary: randomTrace(), weight: 4 }, lateViolation), (trace) => {
       const explanation = explainViolation(trace);
       const violation = trace.events.find(({ kind }) => kind === 'violation');
       expect(explanation === undefined).toBe(violation === undefined);
+      stepCounts.add(explanation?.steps.length);
       if (explanation === undefined) return;
       expect(explanation.steps.length).toBeLessThanOrEqual(10);
       expect(explanation.steps.every(({ atUs }) => atUs <= explanation.atUs)).toBe(true);
-      expect(formatExplanation(explanation).split('\n')).toHaveLength(1 + explanation.steps.length);
       expect(explainViolation(trace)).toEqual(explanation);
     }),
     { seed: 42, numRuns: 200 },
   );
+  expect([...stepCounts]).toEqual(expect.arrayContaining([undefined, 0, 10]));
 });

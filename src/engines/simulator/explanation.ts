@@ -72,11 +72,6 @@ export function explainViolation(trace: Trace, violation?: Violation): Explanati
   };
 }
 
-/** Formats the summary and the numbered steps, one per line. */
-export function formatExplanation({ summary, steps }: Explanation): string {
-  return [summary, ...steps.map(({ atUs, text }, index) => `${index + 1}. ${formatTime(atUs)}: ${text}`)].join('\n');
-}
-
 /** The trace index of a violation. If the trace does not contain it, the index after all events up to its time. */
 function traceIndexOf({ events }: Trace, violation: Violation): number {
   const at = events.findIndex((event) => Object.is(event, violation));

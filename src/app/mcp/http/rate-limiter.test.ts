@@ -26,8 +26,11 @@ test('evicts full buckets first, then the least recently seen address', () => {
 test('matches the reference simulation', () => {
   const BURST = 4;
   const STEP_MS = 125;
+  // Most requests follow without a pause, because a bucket empties only if they come faster than its tokens.
+  const steps = fc.oneof({ arbitrary: fc.constant(0), weight: 4 }, fc.nat(6));
+  const outcomes = { allowed: 0, rejected: 0 };
   fc.assert(
-    fc.property(fc.array(fc.nat(6), { maxLength: 60 }), (pauses) => {
+    fc.property(fc.array(steps, { maxLength: 60, size: 'max' }), (pauses) => {
       // 8 a second: exactly one token each step.
       const rate = createRateLimiter(BURST, 8, 10);
       let tokens = BURST;
@@ -37,9 +40,11 @@ test('matches the reference simulation', () => {
         nowMs += pause * STEP_MS;
         const expected = tokens > 0;
         if (expected) tokens -= 1;
-        expect(rate.take('a', nowMs) === 0).toBe(expected);
+        expect(rate.take('a', nowMs)).toBe(expected ? 0 : STEP_MS);
+        outcomes[expected ? 'allowed' : 'rejected'] += 1;
       }
     }),
     { seed: 42, numRuns: 300 },
   );
+  expect(Math.min(outcomes.allowed, outcomes.rejected)).toBeGreaterThan(1_000);
 });

@@ -49,15 +49,18 @@ describe.each(Object.keys(REFERENCE_OBJECTS))('%s', (name) => {
   });
 
   test('sequential consistency agrees with brute force and implies the weaker models', () => {
+    const verdicts = new Set<string>();
     for (const [object, history] of cases(name, caseCount(80), 5)) {
       const expected = verdictByDefinition(object, history.operations, PROGRAM_ORDER);
       const checker = new ObjectChecker(history, object.spec);
       const actual = checker.check('sequential', largeBudget());
       check(actual.verdict === expected, object, history, actual);
+      verdicts.add(expected);
       if (expected === 'violated') continue;
       for (const model of OBJECT_MODELS.filter((weaker) => implies('sequential', weaker)))
         check(checker.check(model, largeBudget()).verdict !== 'violated', object, history, model);
     }
+    expect(verdicts.size).toBe(2);
   });
 
   test('a small budget gives the same verdict or unknown', () => {

@@ -6,13 +6,13 @@ import fc from 'fast-check';
 import type { Response } from '../../../engines/protocols/protocol.ts';
 import type { Trace, TraceEvent } from '../../../engines/simulator/trace.ts';
 
-export function randomTrace(): fc.Arbitrary<Trace> {
+export function randomTrace(eventsMin = 0): fc.Arbitrary<Trace> {
   return fc
     .array(text(), { minLength: 1, maxLength: 6 })
     .chain((names) =>
       fc.record({
         names: fc.constant(names),
-        events: fc.array(randomEvent(names.length), { maxLength: 60 }).map(inOrder),
+        events: fc.array(randomEvent(names.length), { minLength: eventsMin, maxLength: 60 }).map(inOrder),
         endUs: fc.nat(2_000_000),
         omitted: fc.nat(3),
       }),
