@@ -109,6 +109,15 @@ describe('discovery', () => {
     }
   });
 
+  test('proposes an epoch above that of a follower, if the leader has accepted only earlier ones', () => {
+    const cluster = clusterOf();
+    cluster.settle();
+    cluster.fire(2, 'finalize');
+    const message = { kind: 'follower_info', acceptedEpoch: 5 } as const;
+    const { state } = zab.step(cluster.states[2] as ZabState, { kind: 'message', from: 1, message });
+    expect(state).toMatchObject({ role: 'leading', acceptedEpoch: 6 });
+  });
+
   test('counts a server toward only one leader per epoch, even after a restart', () => {
     const cluster = clusterOf();
     cluster.settle();

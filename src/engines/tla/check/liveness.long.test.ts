@@ -49,6 +49,11 @@ test('a loop that avoids some states is found inside a larger component', () => 
   expect([finding?.trace.length, finding?.backTo]).toEqual([29, 28]);
 });
 
+test.each([1, 2])('a loop is found if only alternative %i of a disjunction has one', (node) => {
+  const premise = String.raw`<>[](leader = 1) \/ <>[](leader = 2)`;
+  expect(check(String.raw`(${premise}) => <>[](~served \/ leader # ${node})`).verdict).toBe('violated');
+});
+
 test('a fairness premise that no behavior within the constraint meets makes the property vacuous', () => {
   const { verdict, properties, reason } = check('WF_vars(Next) => <>served', ['leader < 5']);
   expect([verdict, properties[0]?.status, reason]).toEqual(['unknown', 'unknown', undefined]);
