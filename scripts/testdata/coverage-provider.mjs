@@ -8,6 +8,11 @@ import { stripTypesWithMap } from './strip-types.mjs';
 // biome-ignore lint/style/noDefaultExport: required by vitest
 export default {
   ...v8,
+  startCoverage(options) {
+    // A thread has one set of V8 counters. Tests that use them read this variable, and skip.
+    process.env.TEST_COVERAGE = '1';
+    return v8.startCoverage(options);
+  },
   async getProvider() {
     const provider = await v8.getProvider();
     provider.transformFile = async (path) => stripTypesWithMap(path);
