@@ -3,6 +3,7 @@
  * from the summary and edits the original arguments, as a caller does, so it shares no code with the search.
  */
 import { expect, test } from 'vitest';
+import { caseCount } from '../../scripts/testdata/test-size.ts';
 import { productsWith } from '../../src/catalog/products/catalog.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import { findRole, roleNames } from '../../src/catalog/products/roles.ts';
@@ -156,14 +157,14 @@ async function recovers(call: Call, list: string): Promise<boolean> {
   return true;
 }
 
-test('the call that follows a remedy holds, for every product', { timeout: 600_000 }, async () => {
+test('the call that follows a remedy holds, for every product', async () => {
   const counts: Record<string, number> = {};
   const advised = new Set<string>();
   const failed: string[] = [];
   const products = productsWith('replication');
   for (const product of products) {
     const prng = createPrng(SEED).fork(product.id);
-    for (let turn = 0; turn < CALLS_PER_PRODUCT; turn++) {
+    for (let turn = 0; turn < caseCount(CALLS_PER_PRODUCT); turn++) {
       const call = randomCall(product, prng);
       const { summary = '', next_steps: steps = [] } = (await reportOf(call)) ?? {};
       // During an outage, the advice on placement is a next step.
@@ -183,7 +184,7 @@ test('the call that follows a remedy holds, for every product', { timeout: 600_0
   // Some products rarely have a remedy: no modeled change survives the loss of a fixed primary.
   expect(advised.size).toBeGreaterThan(0.8 * products.length);
   const minimums = { recovery: 150, size: 100, settings: 50, placement: 50, priority: 5, membership: 5 };
-  expect(Object.entries(minimums).filter(([kind, minimum]) => (counts[kind] ?? 0) < minimum)).toEqual([]);
+  expect(Object.entries(minimums).filter(([kind, minimum]) => (counts[kind] ?? 0) < caseCount(minimum))).toEqual([]);
 });
 
 test.each(['mimir', 'loki', 'nats', 'redpanda', 'elasticsearch', 'ceph-osd'])(
@@ -196,7 +197,7 @@ test.each(['mimir', 'loki', 'nats', 'redpanda', 'elasticsearch', 'ceph-osd'])(
   },
 );
 
-test('the settings that analyze_consistency advises from the same catalog hold', { timeout: 600_000 }, async () => {
+test('the settings that analyze_consistency advises from the same catalog hold', async () => {
   const { outcomeOf: consistencyOf } = toolCaller('analyze_consistency');
   const failed: string[] = [];
   let count = 0;
