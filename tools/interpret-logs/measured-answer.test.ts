@@ -9,7 +9,7 @@ afterAll(remove);
 const START_MS = Date.parse('2026-05-04T10:00:00Z');
 type Step = readonly [service: string, afterMs: number, fields: object];
 
-function interpret(stepsOf: (isBad: boolean, request: number) => readonly (Step | false)[]) {
+function interpret(stepsOf: (isBad: boolean, request: number) => readonly (Step | false)[], args = {}) {
   const files: Record<string, string> = {};
   for (let request = 0; request < 600; request++)
     for (const step of stepsOf(request >= 240 && request < 360, request)) {
@@ -19,7 +19,7 @@ function interpret(stepsOf: (isBad: boolean, request: number) => readonly (Step 
       const line = JSON.stringify({ time, level: 'info', trace_id: `a1b2c3d4e5f6${1000 + request}`, ...fields });
       files[`${service}.log`] = `${files[`${service}.log`] ?? ''}${line}\n`;
     }
-  return call({ paths: [write(files)] });
+  return call({ paths: [write(files)], ...args });
 }
 
 const served = (status: number, duration_ms: number, path = '/cart') => ({
@@ -127,4 +127,22 @@ test('random failures at a constant share are counted, but are no change, howeve
     expect(summary, `seed ${seed}`).toMatch(/no significant change.* Throughout, \d+ of \d+ requests to front failed/);
     expect(outages ?? [], `seed ${seed}`).toEqual([]);
   }
+});
+
+test('the page has a lane for each service with requests, and one with a new error comes first', async () => {
+  const { page_html: page = '' } = await interpret(
+    (isBad) => [
+      ['ads', 0, served(200, 7, '/ad')],
+      ['mailer', 1, { msg: 'idle' }],
+      ['prices', 2, served(isBad ? 500 : 200, 20)],
+      isBad && ['prices', 3, { level: 'error', msg: 'the rates are missing' }],
+    ],
+    { include: ['page_html'] },
+  );
+  const lanes = /Bars: the failed share.*?<\/figure>/s.exec(page)?.[0];
+  expect(lanes?.match(/(?<=class="ch-label">)\w+ · [^<]*/g)).toEqual([
+    'prices · 120 of 600 requests failed · latency up to 20 ms',
+    'ads · 0 of 600 requests failed · latency up to 7 ms',
+  ]);
+  expect(lanes).toContain('the rates are missing');
 });
