@@ -41,6 +41,11 @@ test.each<[object, string, RegExp]>([
     /The removal of dead voters \(settings.cleanup_dead_servers/,
   ],
   [{ system: 'zookeeper', settings: SHARED_DOMAIN, down: ['c'] }, 'holds', /With c down/],
+  // The observer is the third member of the list, whatever its place in `nodes`.
+  [{ system: 'zookeeper', settings: SHARED_DOMAIN, down: ['n3'] }, 'holds', /With n3 down/],
+  [{ system: 'zookeeper', settings: SHARED_DOMAIN, down: ['n1'] }, 'violated', /With n1 down/],
+  [{ system: 'zookeeper', settings: SHARED_DOMAIN, nodes: ['c', 'a', 'b'], down: ['c'] }, 'holds', /With c down/],
+  [{ system: 'zookeeper', settings: SHARED_DOMAIN, nodes: ['c', 'a', 'b'], down: ['b'] }, 'violated', /With b down/],
   [{ system: 'zookeeper', settings: SHARED_DOMAIN, nodes: ['zk', 'b', 'c'] }, 'unknown', /list each member/],
 ])('%j is %s, and the summary matches %s', async (input, verdict, summary) => {
   expect(await resultOf(input)).toMatchObject({ verdict, summary: expect.stringMatching(summary) });

@@ -146,3 +146,19 @@ test('the page has a lane for each service with requests, and one with a new err
   ]);
   expect(lanes).toContain('the rates are missing');
 });
+
+test('a warning that first appears shortly before a change is quoted with its lead', async () => {
+  const { summary, assumptions } = await interpret((isBad, request) => [
+    ['front', 0, served(200, isBad ? 900 : 20)],
+    request === 232 && ['front', 1, { level: 'warn', msg: 'the pool was resized', trace_id: undefined }],
+  ]);
+  expect([summary, ...assumptions].join(' ')).toMatch(/2 s earlier, front first logged .*the pool was resized/);
+});
+
+test('a log that ends shortly before a change is named', async () => {
+  const { summary, assumptions } = await interpret((isBad, request) => [
+    ['front', 0, served(isBad ? 500 : 200, 20)],
+    request < 232 && ['cache', 1, { msg: 'hit', trace_id: undefined }],
+  ]);
+  expect([summary, ...assumptions].join(' ')).toMatch(/2 s earlier, a log of cache ended/);
+});

@@ -91,11 +91,14 @@ async function countCalls(logs: readonly object[]): Promise<number> {
 /** Stopping V8's counters would falsify the coverage of every later file in this process. */
 const testCalls = test.skipIf(process.env.TEST_COVERAGE === '1');
 
-testCalls.each(Object.entries(PATTERNS))('four times as many %s cost about four times the calls', async (_, pattern) => {
-  const small = await countCalls(logsOf(pattern, 150));
-  expect(small).toBeGreaterThan(10_000);
-  expect((await countCalls(logsOf(pattern, 600))) / small).toBeLessThan(5);
-});
+testCalls.each(Object.entries(PATTERNS))(
+  'four times as many %s cost about four times the calls',
+  async (_, pattern) => {
+    const small = await countCalls(logsOf(pattern, 150));
+    expect(small).toBeGreaterThan(10_000);
+    expect((await countCalls(logsOf(pattern, 600))) / small).toBeLessThan(5);
+  },
+);
 
 const STEP = { pass: 'first', characters: 200_000, items: 0 } as const;
 

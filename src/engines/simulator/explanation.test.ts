@@ -10,7 +10,9 @@ test('the explanation matches the snapshot', async () => {
   const explanation = explainViolation(VOTE_AMNESIA);
   if (explanation === undefined) throw new Error('expected a violation in the trace');
   const steps = explanation.steps.map(({ atUs, text }, index) => `${index + 1}. ${formatTime(atUs)}: ${text}\n`);
-  await expect(`${explanation.summary}\n${steps.join('')}`).toMatchFileSnapshot('testdata/vote-amnesia.explanation.txt');
+  await expect(`${explanation.summary}\n${steps.join('')}`).toMatchFileSnapshot(
+    'testdata/vote-amnesia.explanation.txt',
+  );
 });
 
 test('a trace without a violation has nothing to explain', () => {

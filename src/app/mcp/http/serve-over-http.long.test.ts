@@ -30,6 +30,18 @@ afterEach(async () => {
   await Promise.all(open.splice(0).map(({ service }) => service.close()));
 });
 
+test.each([
+  ['[{"jsonrpc":"2.0","id":5,"method":"ping"}]', 'batch'],
+  ['{"jsonrpc":"2.0","id":5,"result":{}}', undefined],
+  ['{"jsonrpc":"2.0","id":5,"method":"two words"}', undefined],
+])('the log gives the method of %s as %s', async (body, method) => {
+  const { service, log } = await start();
+  await post(service.url, body);
+  const completion = () => log.find(({ msg }) => msg === 'request completed');
+  await until(() => completion() !== undefined);
+  expect(completion()?.rpcMethod).toBe(method);
+});
+
 describe.each([
   ['the 2026-07-28 protocol', currentClient],
   ['the 2025 protocols', legacyClient],

@@ -14,7 +14,7 @@ const labelsOf = (labels: readonly string[]): string[] =>
   drawLabels({ arrows: labels.map(arrow), spans: [] }, { leftPx: 0, tops: [0, 100] }, 400);
 
 test('labels of coinciding arrows get different positions, and a label without a free position is omitted', () => {
-  const positions = labelsOf([...'abcdefg']).map((element) => / x="[^"]+" y="[^"]+"/.exec(element)?.[0]);
+  const positions = labelsOf('abcdefg'.split('')).map((element) => / x="[^"]+" y="[^"]+"/.exec(element)?.[0]);
   expect(positions).toHaveLength(6);
   expect(new Set(positions).size).toBe(6);
 });
