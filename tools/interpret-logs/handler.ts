@@ -8,6 +8,7 @@ import { isMessageRow } from '../../src/engines/logs/digest/rows.ts';
 import type { CitedLine } from '../../src/engines/logs/event.ts';
 import { fileLocationOf } from '../../src/engines/logs/log-parts.ts';
 import { type LoggedOutage, linesOf } from '../../src/engines/logs/outages/outage.ts';
+import { limitToPeriod } from '../../src/engines/logs/period.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import type { LogWriter, SourceLog } from '../../src/engines/logs/source-log.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
@@ -174,12 +175,8 @@ function describeLogs(situation: Interpretation['situation']): string {
 }
 
 function periodOf(incident: Incident): string {
-  const { period } = incident;
   if (incident.fromMs === undefined || incident.untilMs === undefined) return '';
-  const overlaps =
-    period !== undefined && !period.isDaily && period.fromMs <= incident.untilMs && period.untilMs >= incident.fromMs;
-  const fromMs = overlaps ? Math.max(incident.fromMs, period.fromMs) : incident.fromMs;
-  const untilMs = overlaps ? Math.min(incident.untilMs, period.untilMs) : incident.untilMs;
+  const { fromMs, untilMs } = limitToPeriod(incident.period, { fromMs: incident.fromMs, untilMs: incident.untilMs });
   const from = formatShortTime(fromMs, incident);
   const until = formatShortTime(untilMs, incident);
   const day = from.slice(0, from.indexOf(' ') + 1);

@@ -11,6 +11,7 @@ import type { RankedBurst } from '../../src/engines/logs/digest/rank-bursts.ts';
 import { isMessageRow } from '../../src/engines/logs/digest/rows.ts';
 import { UNMETERED } from '../../src/engines/logs/meter.ts';
 import { outageRecord } from '../../src/engines/logs/outages/outage-record.ts';
+import { limitToPeriod } from '../../src/engines/logs/period.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import { ZOOM_MARGIN_MS, ZOOM_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
@@ -155,10 +156,12 @@ function describeEvent({ type, node, about, details }: IncidentEvent, names: rea
   return `${type.replaceAll('_', ' ')}${other}${term}${detail === '' ? '' : `: ${detail}`}`;
 }
 
+/** The events outside the selected period were not analyzed, so a picture of that time would show a quiet cluster. */
 function visiblePeriod(
   { fromMs, untilMs, evidence, mode }: Diagnosis,
-  { fromMs: wholeFromMs = 0, untilMs: wholeUntilMs = 1 }: Incident,
+  { fromMs: firstMs = 0, untilMs: lastMs = 1, period }: Incident,
 ): Pick<DiagramIncident, 'fromMs' | 'untilMs' | 'wholeFromMs' | 'wholeUntilMs'> {
+  const { fromMs: wholeFromMs, untilMs: wholeUntilMs } = limitToPeriod(period, { fromMs: firstMs, untilMs: lastMs });
   const whole = { wholeFromMs, wholeUntilMs };
   const times = [fromMs, untilMs, ...evidence.map(({ timeMs }) => timeMs)].filter(Number.isFinite);
   const from = Math.min(...times);

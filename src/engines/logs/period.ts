@@ -20,3 +20,9 @@ export function overlapsPeriod(period: Period | undefined, span: Pick<Period, 'f
   const nextMs = period.fromMs + days * DAY_MS;
   return span.fromMs <= nextMs && nextMs <= span.untilMs;
 }
+
+/** The part of a span that the period selects. A daily period, or one outside the span, leaves it whole. */
+export function limitToPeriod(period: Period | undefined, span: Period): Period {
+  if (period === undefined || period.isDaily || !overlapsPeriod(period, span)) return span;
+  return { fromMs: Math.max(span.fromMs, period.fromMs), untilMs: Math.min(span.untilMs, period.untilMs) };
+}
