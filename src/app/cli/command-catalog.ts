@@ -7,10 +7,11 @@ type AddCommand = (program: Command, cli: CommandContext) => void;
 /** Maps the heading of each group to its commands, by name. */
 export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, () => Promise<AddCommand>>>>> = {
   'Design and diagnose:': {
-    call: async () => (await import('./commands/call.ts')).addCallCommand,
-    tools: async () => (await import('./commands/tools.ts')).addToolsCommand,
+    quorum: async () => (await import('./commands/quorum.ts')).addQuorumCommand,
     simulate: async () => (await import('./commands/simulate.ts')).addSimulateCommand,
     logs: async () => (await import('./commands/logs.ts')).addLogsCommand,
+    call: async () => (await import('./commands/call.ts')).addCallCommand,
+    tools: async () => (await import('./commands/tools.ts')).addToolsCommand,
     solve: async () => (await import('./commands/solve.ts')).addSolveCommand,
     audit: async () => (await import('./commands/audit.ts')).addAuditCommand,
     spec: async () => (await import('./commands/spec.ts')).addSpecCommand,

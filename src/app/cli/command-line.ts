@@ -20,7 +20,7 @@ import { addSynonymFlags } from './synonym-flags.ts';
 import { runningCommandOf } from './tool-binding.ts';
 
 const FIRST_EXAMPLES: Examples = [
-  ['quorate call analyze_quorum system=etcd node_count=5', 'quorums: compute which failures a cluster survives'],
+  ['quorate quorum etcd --nodes 5', 'quorums: compute which failures a cluster survives'],
   ['quorate simulate raft --scenario leader-lost --runs 3', 'simulation: run a protocol under faults'],
   [
     'quorate call generate_retry_config operation="POST /payouts" targets=istio',

@@ -73,6 +73,7 @@ function flagsOf(option: Option, value: unknown): string[] | undefined {
   const items = Array.isArray(value)
     ? value.map(textOf)
     : Object.entries(value).map(([key, child]) => `${key}=${textOf(child)}`);
+  if (option.flags.endsWith(',...>')) return items.length > 0 ? [withValue(items.join(','))] : undefined;
   if (isRepeatable) return items.map(withValue);
   if (option.flags.endsWith('<command>')) return [withValue(joinShellWords(items))];
   return option.optional || (Array.isArray(value) && items.length > 0) ? [withValue(items.join(','))] : undefined;

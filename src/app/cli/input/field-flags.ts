@@ -2,14 +2,27 @@
  * Flags that map to a tool's input fields. A command declares them once, e.g. `{ maxTerm: 'bounds.max_term' }`: the key
  * is commander's name for the flag, and the value is the field path.
  */
-export type FieldFlags<Paths> = { readonly [Flag in keyof Paths]?: string | true | undefined };
+import { parseDurationMs } from '../../../kernel/parse-duration.ts';
 
-/** Converts the flags that are set to `key=value` strings for `applyAssignments`. */
+type FlagValue = string | true | readonly string[];
+
+export type FieldFlags<Paths> = { readonly [Flag in keyof Paths]?: FlagValue | undefined };
+
+/** Converts the flags that are set to `key=value` strings for `applyAssignments`. A repeated flag gives one list. */
 export function fieldAssignments<Paths extends Readonly<Record<string, string>>>(
   paths: Paths,
   flags: FieldFlags<Paths>,
 ): string[] {
-  return (Object.keys(paths) as (keyof Paths)[]).flatMap((flag) =>
-    flags[flag] === undefined ? [] : [`${paths[flag]}=${flags[flag]}`],
-  );
+  return (Object.entries(paths) as [keyof Paths, string][]).flatMap(([flag, path]) => {
+    const value: FlagValue | undefined = flags[flag];
+    if (value === undefined || (typeof value === 'object' && value.length === 0)) return [];
+    const text = String(value);
+    // A duration may have a unit: `--deadline-ms 10s`.
+    return [`${path}=${path.endsWith('_ms') ? (parseDurationMs(text) ?? text) : text}`];
+  });
+}
+
+/** Whether an operand sets input fields, as `key=value` or as a JSON object. `GET /a?b=c` does not. */
+export function isAssignment(operand: string): boolean {
+  return /^(?:\{|[a-z_][\w.\\[\]-]*=)/i.test(operand);
 }
