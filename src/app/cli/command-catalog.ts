@@ -9,6 +9,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, () 
   'Design and diagnose:': {
     quorum: async () => (await import('./commands/quorum.ts')).addQuorumCommand,
     simulate: async () => (await import('./commands/simulate.ts')).addSimulateCommand,
+    retry: async () => (await import('./commands/retry.ts')).addRetryCommand,
     logs: async () => (await import('./commands/logs.ts')).addLogsCommand,
     call: async () => (await import('./commands/call.ts')).addCallCommand,
     tools: async () => (await import('./commands/tools.ts')).addToolsCommand,

@@ -22,10 +22,7 @@ import { runningCommandOf } from './tool-binding.ts';
 const FIRST_EXAMPLES: Examples = [
   ['quorate quorum etcd --nodes 5', 'quorums: compute which failures a cluster survives'],
   ['quorate simulate raft --scenario leader-lost --runs 3', 'simulation: run a protocol under faults'],
-  [
-    'quorate call generate_retry_config operation="POST /payouts" targets=istio',
-    'retries: generate safe settings for a library or proxy',
-  ],
+  ['quorate retry "POST /payouts" --target istio', 'retries: generate safe settings for a library or proxy'],
   ['quorate logs examples/etcd', 'logs: diagnose a cluster incident'],
   ['quorate test examples/raft/raft.mjs', 'tests: find a bug in a node; for a web service, start with quorate init'],
 ];

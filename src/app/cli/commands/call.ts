@@ -7,6 +7,7 @@ import { attempt, type Failure, fail, type Result, spellFailure } from '../../..
 import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
 import { inputSchemaOf, type ObjectSchema } from '../../../runtime/registry/json-schema.ts';
 import type { AnyTool, ListedTool } from '../../../runtime/registry/tool-registry.ts';
+import { withFileRemedy } from '../advice/file-remedy.ts';
 import type { CliContext, CommandContext } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOf, worstOf } from '../exit-code.ts';
 import { addCommand, DETAILED, type Examples, examples } from '../help.ts';
@@ -46,7 +47,7 @@ const EXAMPLES: Examples = [
 
 export function addCallCommand(program: Command, cli: CommandContext): void {
   const call = addCommand(program, 'call', {
-    summary: 'call any tool: quorums, retries, timeouts, recovery and more',
+    summary: 'call any tool: timeouts, recovery, partitions and more',
     description:
       'Calls a tool. The input is the JSON or YAML from --input, overridden by each key=value. ' +
       'Values are parsed as JSON unless the tool expects a string; keys may be paths. The name of a file may replace --input.\n\n' +
@@ -136,7 +137,7 @@ function failOnOutputFiles(flag: string): never {
 }
 
 async function callEachLine(
-  { terminal, createExecutor }: CliContext,
+  { terminal, createExecutor, runningCommand }: CommandContext,
   tool: ListedTool,
   assignments: readonly string[],
   { input: source = STANDARD_INPUT }: CallFlags,
@@ -150,7 +151,13 @@ async function callEachLine(
     if (line.trim() === '') continue;
     const input = readInputLine(line, nameOf(source), number, assignments, schema);
     const outcome = input.ok ? await executor.call(tool.name, input.value) : input;
-    terminal.out.write(`${outcome.ok ? renderOutcome(outcome) : renderLineFailure(outcome.failure, number)}\n`);
+    const shown = outcome.ok
+      ? renderOutcome(outcome)
+      : renderLineFailure(
+          withFileRemedy(outcome.failure, runningCommand(), tool.name, input.ok && input.value),
+          number,
+        );
+    terminal.out.write(`${shown}\n`);
     worst = worstOf(worst, exitCodeOf(outcome));
   }
   await executor.close();

@@ -25,6 +25,7 @@ import { logQuerySections } from '../render/log-query.ts';
 import { type Page, pageFor } from '../render/page.ts';
 import { fitScreen, joinSections } from '../render/screen.ts';
 import { DETAILED_HINT } from '../screens/print-result.ts';
+import type { Terminal } from '../terminal.ts';
 import { addQueryOptions, type QueryFlags, queryOf } from './logs-query.ts';
 import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
 import { limitedResult } from './run-call.ts';
@@ -94,10 +95,10 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
         `quorate logs examples/etcd --sql "SELECT source, level, count(*) FROM logs GROUP BY 1, 2"`,
         'query the records with SQL',
       ],
-      ['kubectl logs -l app=etcd --prefix --timestamps | quorate logs -', 'several nodes in one stream'],
+      ['kubectl logs -l app=etcd --prefix --timestamps | quorate logs', 'several nodes in one stream'],
     ],
   })
-    .argument('<file...>', 'logs, folders, tar or zip archives, or - for standard input')
+    .argument('[file...]', 'logs, folders, or tar or zip archives; without any, or with -, standard input')
     .option('--node <name=files>', 'name of the node that wrote these files; repeatable', repeatable, [])
     .option(
       '--role <role=field>',
@@ -133,8 +134,7 @@ async function interpret(
 ): Promise<ExitCode> {
   const { terminal, createExecutor } = cli;
   const diagrams = outputFiles(FILES, flags);
-  const spooled = sources.includes(STANDARD_INPUT) ? await spoolToFile(terminal.stdin.chunks, spool) : '';
-  const named = sources.map((source) => (source === STANDARD_INPUT ? spooled : source));
+  const named = await spoolSources(sources, spool, terminal);
   const files = expandFiles(named, 'logs');
   const { since, until, system, question, detailed, json } = flags;
   const baseline = expandPatterns(flags.baseline);
@@ -176,6 +176,29 @@ async function interpret(
   } finally {
     await executor.close();
   }
+}
+
+/** A pipe that stays open for this long may never have been meant as the input. */
+const WAIT_MS = 3000;
+
+/** Replaces `-` by a file with the standard input. A pipe is also read if there are no sources. */
+async function spoolSources(sources: readonly string[], spool: string, { stdin, err }: Terminal): Promise<string[]> {
+  if (sources.length > 0) {
+    const spooled = sources.includes(STANDARD_INPUT) ? await spoolToFile(stdin.chunks, spool) : '';
+    return sources.map((source) => (source === STANDARD_INPUT ? spooled : source));
+  }
+  if (stdin.isTerminal) return failWithoutLogs();
+  const notice = setTimeout(() => err.write('Reading logs from standard input until it ends.\n'), WAIT_MS);
+  const spooled = await spoolToFile(stdin.chunks, spool).finally(() => clearTimeout(notice));
+  return fileBytes(spooled) === 0 ? failWithoutLogs() : [spooled];
+}
+
+function failWithoutLogs(): never {
+  return fail('input/missing', {
+    message: 'there are no logs to read',
+    expected: 'files, folders or archives, or logs from a pipe',
+    nextStep: 'For example: quorate logs examples/etcd',
+  });
 }
 
 function renderDiagnosis(report: LogReport, { detailed, question }: LogsFlags, page: Page): string {

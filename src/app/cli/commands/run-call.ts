@@ -12,6 +12,7 @@ import { repairArguments } from '../../../runtime/registry/repair-arguments.ts';
 import type { AnyTool, ListedTool } from '../../../runtime/registry/tool-registry.ts';
 import { type ToolReport, withoutAnswer } from '../../../runtime/registry/tool-report.ts';
 import { assertValidResult } from '../../../runtime/registry/validate-result.ts';
+import { withFileRemedy } from '../advice/file-remedy.ts';
 import { type Input, isInput, shellCommand } from '../advice/shell-command.ts';
 import type { CommandContext } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
@@ -31,6 +32,8 @@ export interface RunCallOptions {
   readonly nextInput?: (result: ToolResult) => object | undefined;
   /** Transforms the result before it is printed, e.g. to move parts of it to files. */
   readonly postProcess?: (report: ToolReport) => Promise<ToolReport>;
+  /** Prints the result for people. */
+  readonly print?: typeof printResult;
 }
 
 export async function runCall(
@@ -45,6 +48,7 @@ export async function runCall(
     limitsResultSize = true,
     nextInput = () => undefined,
     postProcess = (result) => Promise.resolve(result),
+    print = printResult,
   }: RunCallOptions,
 ): Promise<ExitCode> {
   const { terminal, createExecutor, interruption: listenForInterrupt } = cli;
@@ -70,7 +74,7 @@ export async function runCall(
     });
     const outcome = await executor.call(tool.name, withFormat(request), options);
     bar.clear();
-    if (!outcome.ok) throw new FailureError(outcome.failure);
+    if (!outcome.ok) throw new FailureError(withFileRemedy(outcome.failure, cli.runningCommand(), name, request));
     return outcome.value as ToolReport;
   };
   try {
@@ -84,7 +88,7 @@ export async function runCall(
       terminal.out.write(
         `${JSON.stringify(limitsResultSize ? await limitedResult(cli, tool, input, value) : withoutAnswer(value))}\n`,
       );
-    else await printResult(cli, tool, input as Input, value);
+    else await print(cli, tool, input as Input, value);
     if (interruption?.aborted === true) terminal.err.write(describeInterrupt(value, tool, cli));
     return exitCodeOf({ ok: true, value });
   } finally {

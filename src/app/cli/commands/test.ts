@@ -219,7 +219,7 @@ function failWithoutTarget(): never {
     received: `no argument, and no ${TEST_FILE_DEFAULT} in this folder`,
     expected: 'a test file, a folder of test files, or the command of a node',
     nextStep:
-      'For a web service, draft its test file with quorate init. A node is an argument. For example: quorate test ./node.mjs',
+      'For a web service, draft its test file with quorate init. A node is an argument. For example: quorate test examples/raft/raft.mjs',
   });
 }
 

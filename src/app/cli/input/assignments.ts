@@ -39,6 +39,7 @@ export function applyAssignments(input: unknown, assignments: readonly string[],
  */
 export function readValue(text: string, schema: JsonSchema | undefined): unknown {
   if (schema?.type === 'string') return text;
+  if (isNumberList(text, schema)) return text.split(',').map(Number);
   try {
     const value: unknown = JSON.parse(text);
     return /^-?\d+$/.test(text) && String(value) !== text ? text : value;
@@ -46,6 +47,12 @@ export function readValue(text: string, schema: JsonSchema | undefined): unknown
     // A list of strings needs no brackets: `paths=node1.log`, `down=n1,n2`.
     return (schema?.type === 'array' && text !== '' ? listInText(text, [schema]) : undefined) ?? text;
   }
+}
+
+/** A list of numbers needs no brackets: `layers=3,3`. */
+function isNumberList(text: string, schema: JsonSchema | undefined): boolean {
+  const type = (schema?.items as JsonSchema | undefined)?.type;
+  return (type === 'integer' || type === 'number') && text.split(',').every((item) => /^\d+(?:\.\d+)?$/.test(item));
 }
 
 function splitAssignment(assignment: string): { readonly path: readonly string[]; readonly text: string } {

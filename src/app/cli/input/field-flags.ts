@@ -4,7 +4,7 @@
  */
 import { parseDurationMs } from '../../../kernel/parse-duration.ts';
 
-type FlagValue = string | true | readonly string[];
+type FlagValue = string | boolean | readonly string[];
 
 export type FieldFlags<Paths> = { readonly [Flag in keyof Paths]?: FlagValue | undefined };
 

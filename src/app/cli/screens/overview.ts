@@ -7,6 +7,7 @@ import type { Command } from 'commander';
 import type { QuorumReport } from '../../../../tools/analyze-quorum/schema.ts';
 import type { AuditReport } from '../../../../tools/audit-cluster/schema.ts';
 import type { ModelCheckResult } from '../../../../tools/check-model/schema.ts';
+import type { RetryReport } from '../../../../tools/generate-retry-config/schema.ts';
 import type { SimulationResult } from '../../../../tools/run-simulation/schema.ts';
 import type { Fact } from '../../../kernel/fact.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -19,7 +20,8 @@ import { type ToolReport, withoutAnswer } from '../../../runtime/registry/tool-r
 import { type Input, isInput } from '../advice/shell-command.ts';
 import { spellForShell } from '../advice/shell-spelling.ts';
 import { auditOverview } from './audit.ts';
-import { quorumOverview } from './quorum.ts';
+import { clusterOverview, quorumOverview } from './quorum.ts';
+import { retryOverview } from './retry.ts';
 import { runbookOverview } from './runbook.ts';
 import { solutionOverview, withoutGenericFields } from './solution.ts';
 import { specificationOverview } from './specification.ts';
@@ -39,13 +41,19 @@ const OVERVIEWS: Readonly<Record<string, Overview>> = {
   run_simulation: (brief, result) => simulationOverview(brief, result as SimulationResult),
 };
 
+/** These commands have a shorter screen than `quorate call` has for the same tool. */
+const COMMAND_OVERVIEWS: Readonly<Record<string, Overview>> = {
+  quorum: (brief, result, input) => clusterOverview(brief, result as QuorumReport, input),
+  retry: (brief, result) => retryOverview(brief, result as RetryReport),
+};
+
 export function overviewOf(tool: AnyTool, input: Input, report: ToolReport, running: Command): ToolResult {
   const read = readArguments(toolForArguments(tool, input), input);
   const brief = withoutAnswer(spellForShell(toBriefResult(tool, read.input, report), running));
   const result = withoutAnswer(spellForShell(report, running));
   const requested = requestedFields(input).filter((name) => result[name] !== undefined);
   return withoutEmptyLists({
-    ...(OVERVIEWS[tool.name]?.(brief, result, input) ?? brief),
+    ...((COMMAND_OVERVIEWS[running.name()] ?? OVERVIEWS[tool.name])?.(brief, result, input) ?? brief),
     ...Object.fromEntries(requested.map((name) => [name, brief[name] ?? result[name]])),
     references: undefined,
     premises: undefined,

@@ -2,6 +2,7 @@
 import type { QuorumReport } from '../../../../tools/analyze-quorum/schema.ts';
 import { plural } from '../../../kernel/format.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
+import type { Input } from '../advice/shell-command.ts';
 
 /** Fields of the brief result that the list of properties replaces. */
 const REPLACED = ['checks', 'node_count', 'failure_tolerance', 'intersection', 'resilience'];
@@ -23,6 +24,17 @@ export function quorumOverview(brief: ToolResult, report: QuorumReport): ToolRes
   const isPartial = verdict === 'holds' && brief.checks !== undefined;
   const scoped = isPartial ? 'holds, only for what the summary names' : verdict;
   return { summary, verdict: scoped, basis, properties, ...Object.fromEntries(rest) };
+}
+
+/** Input fields that ask for the quorums themselves, or for the strategy that chooses among them. */
+const DESIGN_ARGUMENTS = ['reads', 'writes', 'construction', 'search', 'optimize', 'read_fraction', 'workload'];
+
+/** The overview of `quorate quorum`. It omits the counts of quorums and their load, unless the input concerns them. */
+export function clusterOverview(brief: ToolResult, report: QuorumReport, input: Input): ToolResult {
+  const overview = quorumOverview(brief, report);
+  const { summary, verdict, basis, properties, read_quorums, write_quorums, strategy, restart: _, ...rest } = overview;
+  const isDesign = DESIGN_ARGUMENTS.some((name) => name in input);
+  return { summary, verdict, basis, properties, ...(isDesign && { read_quorums, write_quorums, strategy }), ...rest };
 }
 
 type Intersection = QuorumReport['intersection'];

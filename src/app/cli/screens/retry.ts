@@ -1,0 +1,25 @@
+/** The overview of `quorate retry`: the configurations or the policy, one list of warnings, and the main figures. */
+import type { RetryReport } from '../../../../tools/generate-retry-config/schema.ts';
+import { capitalize, formatList } from '../../../kernel/format.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
+
+export function retryOverview(brief: ToolResult, { configs, warnings, amplification }: RetryReport): ToolResult {
+  const { summary, policy, idempotency, configs: _, warnings: __, amplification: ___, ...figures } = brief;
+  const { key, window_s } = idempotency as Partial<RetryReport['idempotency']>;
+  const prefix = (target: string): string => (configs.length > 1 ? `${target}: ` : '');
+  // The only configuration has already been printed, so it has no content here.
+  const files = configs.filter(({ content }) => content !== undefined);
+  return {
+    summary,
+    policy,
+    configs: files.map(({ target, content }) => ({ target, content })),
+    warnings: [
+      ...warnings.map(({ message }) => `${capitalize(message)}.`),
+      ...configs.flatMap(({ target, warnings: own }) => own.map((warning) => prefix(target) + warning)),
+    ],
+    'checked with': formatList(configs.map(({ target, validated_by: check }) => prefix(target) + check)) || undefined,
+    'attempts per call': `${amplification.usual} on average, up to ${amplification.all_layers} during an outage`,
+    'idempotency key': key === undefined ? undefined : `${key}, kept for ${window_s} s`,
+    ...figures,
+  };
+}
