@@ -8,7 +8,6 @@
 import { Command, CommanderError, type Option } from 'commander';
 import { FailureError } from '../../kernel/failure.ts';
 import { maskAddresses } from '../../runtime/sweeps/queue-address.ts';
-import { describeUsageError } from './advice/usage-error.ts';
 import { COMMAND_GROUPS } from './command-catalog.ts';
 import { addOutline } from './command-outline.ts';
 import type { CliContext } from './context.ts';
@@ -55,11 +54,14 @@ export async function runCommandLine(args: readonly string[], cli: CliContext): 
     await program.parseAsync(args, { from: 'user' });
     return exitCode;
   } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.badInput;
-    if (!(error instanceof FailureError)) throw error;
-    const { renderShellFailure } = await import('./advice/shell-failure.ts');
-    terminal.err.write(`${renderShellFailure(error.failure, runningCommandOf(program))}\n`);
-    return exitCodeOfFailure(error.failure);
+    if (!(error instanceof CommanderError || error instanceof FailureError)) throw error;
+    // Commander has printed the version or a help text.
+    if (error instanceof CommanderError && (error.exitCode === 0 || error.code === 'commander.help'))
+      return error.exitCode === 0 ? EXIT.done : EXIT.badInput;
+    const { describeError } = await import('./corrections/describe-error.ts');
+    const load = (context: CliContext): Promise<Command> => createProgram(context, () => {});
+    terminal.err.write(await describeError(error, runningCommandOf(program), { args, cli, createProgram: load }));
+    return error instanceof CommanderError ? EXIT.badInput : exitCodeOfFailure(error.failure);
   }
 }
 
@@ -86,14 +88,15 @@ export async function createProgram(
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
     .configureHelp({ showGlobalOptions: false, optionDescription })
-    .showSuggestionAfterError()
+    .showSuggestionAfterError(false)
     .exitOverride()
     .configureOutput({
       writeOut: terminal.out.write,
       writeErr: terminal.err.write,
       getOutHelpWidth: () => pageFor(terminal.out, terminal.environment).columns,
       getErrHelpWidth: () => pageFor(terminal.err, terminal.environment).columns,
-      outputError: (text, write) => write(describeUsageError(text, program, cli.registry)),
+      // `runCommandLine` prints the error, with a corrected command.
+      outputError: () => {},
     });
   const session = { ...cli, setExitCode, runningCommand: () => runningCommandOf(program) };
   const isNeeded = (name: string): boolean => args.includes(name) || args.includes('__complete');

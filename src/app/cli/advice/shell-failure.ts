@@ -12,13 +12,24 @@ import { bindingOf, optionFor } from '../tool-binding.ts';
 import { shellCommand } from './shell-command.ts';
 import { shellSpelling } from './shell-spelling.ts';
 
-export function renderShellFailure(failure: Failure, running: Command): string {
-  const advice = adviceOf(failure, running);
-  const suggestion = suggestionFor(failure);
-  const nextStep = suggestion === undefined ? advice : text`Did you mean ${suggestion}? ${advice}`;
+export interface Misspelling {
+  readonly given: string;
+  readonly intended: string;
+}
+
+/** `corrected` is a working command that replaces the advice of the failure. */
+export function renderShellFailure(failure: Failure, running: Command, corrected?: string): string {
+  const nextStep = corrected === undefined ? adviceWithSuggestion(failure, running) : `Did you mean: ${corrected}`;
   const path = failure.path === undefined ? undefined : argumentName(failure.path, running);
   const shown = { ...failure, ...defined({ path }), nextStep };
   return withoutMarks(withoutControls(renderFailure(shown, shellSpelling(running))));
+}
+
+function adviceWithSuggestion(failure: Failure, running: Command): Text {
+  const advice = adviceOf(failure, running);
+  const isStated = failure.suggestion !== undefined || /did you mean/i.test(failure.message + (failure.expected ?? ''));
+  const suggestion = isStated ? undefined : misspellingOf(failure)?.intended;
+  return suggestion === undefined ? advice : text`Did you mean ${suggestion}? ${advice}`;
 }
 
 /** The example of a tool passes its data inline, so a command with examples of its own shows one of those. */
@@ -37,11 +48,11 @@ function argumentName(path: string, command: Command): string {
 }
 
 /** Every failure for an unknown name reports that name as a JSON string, and expects "one of" a list. */
-function suggestionFor({ received = '', expected = '', message, suggestion: proposed }: Failure): string | undefined {
-  const [, name] = /^"([^"\\]*)"/.exec(received) ?? [];
-  const [, list] = /\bone of (?:the \w+:? )?([^;]*)/.exec(expected) ?? [];
-  if (name === undefined || list === undefined) return undefined;
-  if (proposed !== undefined || /did you mean/i.test(message + expected)) return undefined;
-  const suggestion = closestName(name, list.replaceAll('"', '').split(/,? or |, /));
-  return suggestion === name ? undefined : suggestion;
+export function misspellingOf({ received = '', expected = '', suggestion }: Failure): Misspelling | undefined {
+  const [, given] = /^"([^"\\]*)"/.exec(received) ?? [];
+  const [, list = ''] = /\bone of (?:the \w+:? )?([^;]*)/.exec(expected) ?? [];
+  if (given === undefined) return undefined;
+  const intended =
+    suggestion ?? (list === '' ? undefined : closestName(given, list.replaceAll('"', '').split(/,? or |, /)));
+  return intended === undefined || intended === given ? undefined : { given, intended };
 }

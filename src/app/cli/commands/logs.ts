@@ -106,8 +106,8 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
       repeatable,
       [],
     )
-    .option('--since <time>', 'ignore earlier events, in UTC, e.g. 10:20 or 2026-11-22T10:20')
-    .option('--until <time>', 'ignore later events')
+    .option('--since <time>', 'read events from this time on, in UTC, e.g. 10:20 or 2026-11-22T10:20')
+    .option('--until <time>', 'read events up to this time, the end of the period')
     .option('--system <name>', 'read only this system and those it runs with, e.g. etcd')
     .option('-q, --question <text>', 'show events by node, term, time and kind, e.g. "node2 in term 5"');
   addQueryOptions(command)

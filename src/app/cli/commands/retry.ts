@@ -6,7 +6,8 @@ import type { CommandContext } from '../context.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { addCommand, DETAILED, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
-import { type FieldFlags, fieldAssignments, isAssignment } from '../input/field-flags.ts';
+import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
+import { isAssignment, plainOperands } from '../input/operands.ts';
 import { repeatable } from '../input/repeatable.ts';
 import { printRetryResult } from '../screens/print-retry.ts';
 import { createOutFolder, writeToFolder } from './out-folder.ts';
@@ -91,7 +92,7 @@ async function generate(cli: CommandContext, operands: readonly string[], flags:
   const { out } = flags;
   const tool = cli.registry.find('generate_retry_config');
   const { RETRY_TARGETS } = await import('../../../engines/retry/targets/catalog.ts');
-  const words = operands.filter((word) => !isAssignment(word));
+  const words = plainOperands(operands);
   // In `quorate retry envoy`, the operand names no operation.
   const targets = words.filter((word) => RETRY_TARGETS.some(({ name }) => name === word));
   const assignments = [

@@ -1,13 +1,11 @@
 /** Computes shell completions from the command definitions and from the input schemas of the tools. */
 import type { Argument, Command, Option } from 'commander';
-import { ALL_PRODUCTS } from '../../../catalog/products/products.ts';
-import { MODELS } from '../../../engines/model-checker/models/catalog.ts';
-import { PROTOCOLS } from '../../../engines/protocols/catalog.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
 import { synonymOf } from '../../../kernel/synonyms.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import { type SchemaRow, schemaRows } from '../../../runtime/registry/schema-rows.ts';
 import type { ToolListing } from '../../../runtime/registry/tool-registry.ts';
+import { valuesOf } from '../field-values.ts';
 import { bindingOf, takesToolName } from '../tool-binding.ts';
 
 export interface Candidate {
@@ -113,25 +111,6 @@ function keysOf(rows: readonly SchemaRow[], current: string): readonly Candidate
   return rows
     .filter(({ path }) => !path.includes('[') && path.split('.').length === depth)
     .map(({ path, description }) => ({ word: `${path}=`, description }));
-}
-
-/** The values of an enum or a boolean, or the names in the catalog that the field refers to. */
-function valuesOf(
-  rows: readonly SchemaRow[],
-  path: string | undefined,
-  tool: string | undefined,
-  operands: readonly string[],
-): readonly string[] {
-  const type = rows.find((row) => row.path === path)?.type;
-  if (type === undefined) return [];
-  if (type.startsWith('boolean')) return ['true', 'false'];
-  const listed = type.replace(/, default .*/, '').match(/(?<=")[\w.-]+(?=")/g);
-  if (listed !== null) return listed;
-  if (path === 'system') return Object.keys(ALL_PRODUCTS);
-  if (path === 'protocol') return PROTOCOLS.map(({ name }) => name);
-  if (path === 'model' && tool === 'check_model') return MODELS.map(({ name }) => name);
-  const protocol = PROTOCOLS.find(({ name }) => operands.includes(name) || operands.includes(`protocol=${name}`));
-  return path === 'variant' ? (protocol?.variants ?? []).map(({ name }) => name) : [];
 }
 
 /** Falls back to the declared choices, or to a description that is a list of words: `auto, simulated or real`. */

@@ -1,7 +1,7 @@
 /** Reads the operands and flags that describe a cluster: `etcd 5`, `--nodes a,b,c`, `--sites paris=3,rome=2`. */
 import { fail } from '../../../kernel/failure.ts';
 import { SYSTEM_NODES_MAX } from '../../../kernel/limits.ts';
-import { isAssignment } from './field-flags.ts';
+import { isAssignment, plainOperands } from './operands.ts';
 
 export interface ClusterFlags {
   readonly nodes?: string;
@@ -14,7 +14,7 @@ export interface ClusterFlags {
 /** Returns `key=value` strings. A number among the operands counts the nodes, and the other words name the product. */
 export function clusterAssignments(operands: readonly string[], flags: ClusterFlags): string[] {
   const { nodes, sites, set } = flags;
-  const words = operands.filter((word) => !isAssignment(word));
+  const words = plainOperands(operands);
   const system = words.filter((word) => !isCount(word)).join(' ');
   const [count, other] = new Set([...words.filter(isCount), ...(nodes === undefined ? [] : [nodes])]);
   if (other !== undefined) failOnCounts(count, other);

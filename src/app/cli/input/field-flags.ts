@@ -21,8 +21,3 @@ export function fieldAssignments<Paths extends Readonly<Record<string, string>>>
     return [`${path}=${path.endsWith('_ms') ? (parseDurationMs(text) ?? text) : text}`];
   });
 }
-
-/** Whether an operand sets input fields, as `key=value` or as a JSON object. `GET /a?b=c` does not. */
-export function isAssignment(operand: string): boolean {
-  return /^(?:\{|[a-z_][\w.\\[\]-]*=)/i.test(operand);
-}

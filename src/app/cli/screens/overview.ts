@@ -79,10 +79,11 @@ export function detailsOf(tool: AnyTool, result: ToolResult): ToolResult {
 const WHOLE_FIELDS = ['config', 'configs', 'definitions', 'handoff', 'names', 'items', 'trace'];
 
 /** The result fields that are printed in full, even if they exceed a screen. A runbook with a gap could lose data. */
-export function pinnedFields(tool: AnyTool, input: Input): readonly string[] {
+export function pinnedFields(tool: AnyTool, input: Input, running: Command): readonly string[] {
+  const warnings = running.name() === 'retry' ? ['warnings'] : [];
   const runbook = tool.name === 'plan_recovery' ? ['steps', 'outline'] : [];
   const traced = tool.startsPrograms === true && input.trace !== undefined ? ['steps'] : [];
-  return [...WHOLE_FIELDS, ...runbook, ...traced, ...requestedFields(input), 'verdict', 'next_steps'];
+  return [...WHOLE_FIELDS, ...runbook, ...traced, ...warnings, ...requestedFields(input), 'verdict', 'next_steps'];
 }
 
 function requestedFields({ include }: Input): readonly string[] {

@@ -38,7 +38,7 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     : { ...overviewOf(tool, input, report, running), next_calls: result.next_calls };
   const shown = withCallsAsSteps(tool.startsPrograms === true ? withoutReplay(selected) : selected, running);
   if (isFull) return out.write(renderResult(shown, page));
-  const pinned = [...pinnedFields(tool, input), ...Object.keys(migrationOverview(result))];
+  const pinned = [...pinnedFields(tool, input, running), ...Object.keys(migrationOverview(result))];
   if (tool.startsPrograms === true && isServiceViolation(result))
     return out.write(renderServiceViolation(shown, pinned, page));
   const hint = tool.name === 'plan_recovery' ? RUNBOOK_HINT : DETAILED_HINT;

@@ -1,6 +1,6 @@
 /** The overview of `quorate retry`: the configurations or the policy, one list of warnings, and the main figures. */
 import type { RetryReport } from '../../../../tools/generate-retry-config/schema.ts';
-import { capitalize, formatList } from '../../../kernel/format.ts';
+import { capitalize } from '../../../kernel/format.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 
 export function retryOverview(brief: ToolResult, { configs, warnings, amplification }: RetryReport): ToolResult {
@@ -12,12 +12,12 @@ export function retryOverview(brief: ToolResult, { configs, warnings, amplificat
   return {
     summary,
     policy,
-    configs: files.map(({ target, content }) => ({ target, content })),
+    configs: files.map(({ target, content, validated_by }) => ({ target, validated_by, content })),
     warnings: [
       ...warnings.map(({ message }) => `${capitalize(message)}.`),
       ...configs.flatMap(({ target, warnings: own }) => own.map((warning) => prefix(target) + warning)),
     ],
-    'checked with': formatList(configs.map(({ target, validated_by: check }) => prefix(target) + check)) || undefined,
+    validated_by: files.length === 0 ? configs[0]?.validated_by : undefined,
     'attempts per call': `${amplification.usual} on average, up to ${amplification.all_layers} during an outage`,
     'idempotency key': key === undefined ? undefined : `${key}, kept for ${window_s} s`,
     ...figures,

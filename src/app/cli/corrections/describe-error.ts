@@ -1,0 +1,96 @@
+/**
+ * Describes a wrong command line, and suggests a command that works: the user's own, corrected, or else the closest
+ * example. A corrected command is suggested only after a dry run. Nothing is ever run in place of the user's command.
+ */
+import type { Command, CommanderError } from 'commander';
+import { type Failure, FailureError } from '../../../kernel/failure.ts';
+import { joinShellWords, splitShellWords } from '../../../kernel/shell-words.ts';
+import { callCommand } from '../../../runtime/registry/call-command.ts';
+import { type Misspelling, misspellingOf, renderShellFailure } from '../advice/shell-failure.ts';
+import { examplesOf } from '../help.ts';
+import { withoutControls } from '../render/wrap.ts';
+import { bindingOf } from '../tool-binding.ts';
+import { type CommandLine, makesSingleCall, works } from './dry-run.ts';
+import { intendedArguments } from './intended-arguments.ts';
+import { type Guess, intendedTargets } from './intended-targets.ts';
+import type { Target } from './parameters.ts';
+import { mentions } from './resemblance.ts';
+
+/** Failures that other words could avoid. The rest concern the machine, or the contents of the input. */
+const CORRECTABLE = /^(?:input\/|file\/unreadable|quorum\/)/;
+
+export async function describeError(
+  error: CommanderError | FailureError,
+  running: Command,
+  commandLine: CommandLine,
+): Promise<string> {
+  const line = { ...commandLine, cli: { ...commandLine.cli, commandOutlines: undefined } };
+  if (error instanceof FailureError) return `${await describeFailure(error.failure, running, line)}\n`;
+  const guesses = await guessesOf(line);
+  const corrected = await firstWorking(guesses, line);
+  const [guess] = guesses;
+  const example = guess && closestExample(guess.target, line.args);
+  const help = guess === undefined || guess.target.command.parent === null ? [] : guess.target.words;
+  const suggestion = corrected === undefined ? example && `For example: ${example}` : `Did you mean: ${corrected}`;
+  const helpStep = `${['quorate', ...help].join(' ')} --help lists the ${help.length === 0 ? 'commands' : 'options'}.`;
+  const steps = corrected === undefined ? [suggestion, helpStep] : [suggestion];
+  return withoutControls(`${error.message}\nNext: ${steps.filter((step) => step !== undefined).join('\n      ')}\n`);
+}
+
+async function describeFailure(failure: Failure, running: Command, line: CommandLine): Promise<string> {
+  if (!CORRECTABLE.test(failure.code)) return renderShellFailure(failure, running);
+  const misspelling = misspellingOf(failure);
+  const args = misspelling === undefined ? line.args : line.args.map((word) => respell(word, misspelling));
+  const all = await guessesOf({ ...line, args });
+  // Without a dry run, only another spelling shows that the same command would now work.
+  const guesses = all.filter(({ target }) => makesSingleCall(target.command) || args !== line.args);
+  const corrected = await firstWorking(guesses, line);
+  const described = renderShellFailure(failure, running, corrected);
+  const [guess] = guesses;
+  if (corrected !== undefined || guess?.target.tool === undefined) return described;
+  const isOtherCommand = guess.target.command.name() !== running.name();
+  const lacksCommand = isOtherCommand || (running.name() !== 'call' && !described.includes('quorate '));
+  return lacksCommand ? `${described}\n      For example: ${closestExample(guess.target, args)}` : described;
+}
+
+/** Replaces the name in an operand, in the value of `key=value`, or in a list. */
+function respell(word: string, { given, intended }: Misspelling): string {
+  if (word === given) return intended;
+  return word.replaceAll(/[^=,]+/g, (part) => (part === given ? intended : part));
+}
+
+async function guessesOf({ args, cli, createProgram }: CommandLine): Promise<Guess[]> {
+  return intendedTargets(args, await createProgram(cli), cli.registry.tools);
+}
+
+async function firstWorking(guesses: readonly Guess[], line: CommandLine): Promise<string | undefined> {
+  for (const args of guesses.flatMap(correctionsOf)) {
+    const isChanged = args.toSorted().join('\0') !== line.args.toSorted().join('\0');
+    if (isChanged && (await works({ ...line, args }))) return joinShellWords(['quorate', ...args]);
+  }
+  return undefined;
+}
+
+function correctionsOf({ target, rest }: Guess): string[][] {
+  const { words, command, tool } = target;
+  const intended = intendedArguments(target, rest);
+  if (intended === undefined) return [];
+  const { operands, others } = intended;
+  // A command without arguments shows less than its example does.
+  if (tool !== undefined && operands.length + others.length === 0) return [];
+  const [, , operand = '-'] = splitShellWords(examplesOf(command)[0]?.[0] ?? '');
+  const lacksProtocol = operands.length === 0 && bindingOf(command)?.argument === 'protocol';
+  return [[...words, ...operands, ...others], ...(lacksProtocol ? [[...words, operand, ...others]] : [])];
+}
+
+/** The example that mentions most of the user's words, or else the first one. */
+function closestExample({ words, command, tool }: Target, args: readonly string[]): string | undefined {
+  if (words[0] === 'call')
+    return tool === undefined ? 'quorate tools' : callCommand(tool.name, tool.examples[0]?.input);
+  const typed = args.slice(1).filter((word) => /[a-z]{3}/i.test(word));
+  // An example with a pipe depends on another program.
+  const scored = examplesOf(command)
+    .filter(([example], index) => index === 0 || (makesSingleCall(command) && !example.includes(' | ')))
+    .map((example) => ({ example, score: typed.filter((word) => mentions(example.join(' '), word)).length }));
+  return scored.toSorted((a, b) => b.score - a.score)[0]?.example[0];
+}

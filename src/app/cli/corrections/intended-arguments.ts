@@ -1,0 +1,152 @@
+/** Rewrites the arguments that a command does not know as the flags, operands and `key=value` that it does know. */
+import { existsSync } from 'node:fs';
+import { extname } from 'node:path';
+import type { Command } from 'commander';
+import { findName } from '../../../kernel/names.ts';
+import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
+import { isAssignment, isSubcommand } from '../input/operands.ts';
+import { bindingOf, hasOption } from '../tool-binding.ts';
+import { type Parameter, parametersOf, type Target, takesAssignments } from './parameters.ts';
+import { mentions, resemblance, SCORE } from './resemblance.ts';
+
+export interface Arguments {
+  readonly operands: readonly string[];
+  /** Flags with their values, and `key=value`. */
+  readonly others: readonly string[];
+}
+
+/** One way to read a word, and perhaps the value after it. */
+interface Reading {
+  readonly score: number;
+  readonly words: readonly string[];
+  readonly isOperand?: boolean;
+  readonly usesValue?: boolean;
+}
+
+/** Returns undefined if a flag resembles nothing. */
+export function intendedArguments(target: Target, words: readonly string[]): Arguments | undefined {
+  const parameters = parametersOf(target);
+  const operands: string[] = [];
+  const others: string[] = [];
+  const rest = [...words];
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    if (word === '--') return { operands, others: [...others, word, ...rest] };
+    const reading = /^--?[a-z]/i.test(word)
+      ? readFlag(word, rest[0], operands, target, parameters)
+      : readOperand(word, operands, target, parameters);
+    if (reading === undefined) return undefined;
+    (reading.isOperand === true ? operands : others).push(...reading.words);
+    if (reading.usesValue === true) rest.shift();
+  }
+  return { operands, others };
+}
+
+function readFlag(
+  word: string,
+  next: string | undefined,
+  operands: readonly string[],
+  { command }: Target,
+  parameters: readonly Parameter[],
+): Reading | undefined {
+  const [, flag = word, attached] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
+  const following = next === undefined || /^--?[a-z]/i.test(next) ? undefined : next;
+  const value = attached ?? following;
+  const known = [command, ...command.commands]
+    .flatMap(({ options }) => options)
+    .find(({ long, short }) => flag === long || flag === short);
+  if (flag === '--help' || flag === '-h') return { score: SCORE.same, words: [flag] };
+  const usesValue = attached === undefined && value !== undefined;
+  if (known !== undefined && (known.required || known.optional))
+    return { score: SCORE.same, words: usesValue ? [word, value] : [word], usesValue };
+  const isBoolean = value === 'true' || value === 'false';
+  if (known !== undefined && !isBoolean) return { score: SCORE.same, words: [flag] };
+  const name = `${value === 'false' && known !== undefined ? 'no-' : ''}${flag.replace(/^-+/, '')}`;
+  // A word after a switch can only be the first operand, or `key=value`.
+  const mayBeSwitch =
+    value === undefined || (usesValue && ((operands.length === 0 && /^\D/.test(value)) || isAssignment(value)));
+  const withValue = value === undefined ? [] : valueReadings(name, value, parameters, command, operands);
+  const [best] = [
+    ...withValue.map((reading) => ({ ...reading, usesValue })),
+    ...(isBoolean ? booleanReadings(name, value, parameters).map((reading) => ({ ...reading, usesValue })) : []),
+    ...(mayBeSwitch && !isBoolean ? switchReadings(name, parameters) : []),
+  ].sort((a, b) => b.score - a.score);
+  return best !== undefined && best.score > 0 ? best : undefined;
+}
+
+/** `--lib tenacity` is `--target tenacity`, `--output a.html` is `--html a.html`, and `--format json` is `--json`. */
+function valueReadings(
+  name: string,
+  value: string,
+  parameters: readonly Parameter[],
+  command: Command,
+  operands: readonly string[] = [],
+): Reading[] {
+  const readings = parameters.flatMap((parameter): Reading[] => {
+    const { names, values, isSwitch, isOperand } = parameter;
+    const words = parameter.spell(value);
+    if (words === undefined) return [];
+    if (isSwitch) return names.includes(value) ? [{ score: SCORE.part, words }] : [];
+    const isKnown = findName(value, values) !== undefined || names.includes(extname(value).slice(1));
+    return [{ score: scoreOf(name, parameter) + (isKnown ? SCORE.part : 0), words, isOperand }];
+  });
+  // A product has more settings than any list of ours, and its tool names those that it does not use.
+  const namesProduct = bindingOf(command)?.argument === 'system' && operands.some((word) => /^\D/.test(word));
+  const setting = { score: SCORE.related + 1, words: ['--set', `${name}=${value}`] };
+  return namesProduct && hasOption(command, '--set') ? [...readings, setting] : readings;
+}
+
+/** Only a negated flag can mean `false`. */
+function booleanReadings(name: string, value: string, parameters: readonly Parameter[]): Reading[] {
+  const switches = parameters.filter(({ isSwitch }) => isSwitch);
+  if (value === 'true') return switchReadings(name, switches);
+  return switchReadings(
+    name,
+    switches.filter(({ names: [first = ''] }) => first.startsWith('no-') && first === name),
+  );
+}
+
+/** A switch may also be a value, as `--byzantine` is `--fault-model byzantine`. */
+function switchReadings(name: string, parameters: readonly Parameter[]): Reading[] {
+  return parameters.flatMap((parameter): Reading[] => {
+    const { isSwitch, isOperand, values, spell } = parameter;
+    if (isSwitch) return [{ score: scoreOf(name, parameter), words: spell('') ?? [] }];
+    return values.flatMap((value): Reading[] => {
+      const score = resemblance(name, value) - 1;
+      // Of `--partition` or `--kill-leader`, the tool knows better which scenario is meant.
+      const isPartial = !isOperand && value.split('-').some((word) => word !== value && name.split('-').includes(word));
+      if (isPartial && score < SCORE.part) return [{ score: SCORE.described, words: spell(name) ?? [] }];
+      return score > SCORE.described ? [{ score, words: spell(value) ?? [], isOperand }] : [];
+    });
+  });
+}
+
+/** A flag is preferred to a `key=value` that matches as well. */
+function scoreOf(name: string, { names, description }: Parameter): number {
+  const score = Math.max(...names.map((each) => resemblance(name, each, description)));
+  return score > 0 && names.length > 1 ? score + 1 : score;
+}
+
+function readOperand(
+  word: string,
+  operands: readonly string[],
+  { command, tool }: Target,
+  parameters: readonly Parameter[],
+): Reading {
+  const unchanged = { score: 0, words: [word], isOperand: !isAssignment(word) };
+  const best = (readings: readonly Reading[]): Reading =>
+    readings.reduce((first, second) => (second.score > first.score ? second : first), unchanged);
+  if (tool === undefined || existsSync(word) || word.startsWith('{')) return unchanged;
+  if (isAssignment(word)) {
+    const [, key = '', value = ''] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
+    const isField = Object.hasOwn(inputSchemaOf(tool).properties, key.replace(/[.[].*/, ''));
+    return isField && takesAssignments(command) ? unchanged : best(valueReadings(key, value, parameters, command));
+  }
+  const hasOperand = operands.length === 0 && parameters.some(({ isOperand }) => isOperand);
+  const owners = parameters.filter(({ values }) => findName(word, values) !== undefined);
+  if (hasOperand && owners.some(({ isOperand }) => isOperand)) return unchanged;
+  // As in `quorate logs analyze n1.log`.
+  const isFiller = /^[a-z]+$/.test(word) && mentions(`${tool.name} ${tool.title} ${command.summary()}`, word);
+  if (owners.length === 0 && (isFiller || isSubcommand(word))) return { score: 0, words: [] };
+  if (/^\d+$/.test(word) && takesAssignments(command)) return best(valueReadings('nodes', word, parameters, command));
+  return best(valueReadings('', word, owners, command));
+}
