@@ -54,6 +54,10 @@ const EXIT_GRACE_MS = 1_000;
  */
 function handleClosedPipe(args: readonly string[]): void {
   const isStream = args[0] === 'serve' || args.includes('--jsonl');
+  // In `quorate retry … 2>&1 | head`, the report on standard error has lost its reader too.
+  process.stderr.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+  });
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     // A terminal that has hung up gives EIO.
     if (error.code !== 'EPIPE' && !(error.code === 'EIO' && process.stdout.isTTY)) throw error;

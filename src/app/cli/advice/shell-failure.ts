@@ -17,9 +17,9 @@ export interface Misspelling {
   readonly intended: string;
 }
 
-/** `corrected` is a working command that replaces the advice of the failure. */
+/** `corrected` suggests a working command, and replaces the advice of the failure. */
 export function renderShellFailure(failure: Failure, running: Command, corrected?: string): string {
-  const nextStep = corrected === undefined ? adviceWithSuggestion(failure, running) : `Did you mean: ${corrected}`;
+  const nextStep = corrected ?? adviceWithSuggestion(failure, running);
   const path = failure.path === undefined ? undefined : argumentName(failure.path, running);
   const shown = { ...failure, ...defined({ path }), nextStep };
   return withoutMarks(withoutControls(renderFailure(shown, shellSpelling(running))));
@@ -33,9 +33,10 @@ function adviceWithSuggestion(failure: Failure, running: Command): Text {
 }
 
 /** The example of a tool passes its data inline, so a command with examples of its own shows one of those. */
-function adviceOf({ nextStep, nextCall }: Failure, running: Command): Text {
+function adviceOf({ nextStep, nextCall, path = '' }: Failure, running: Command): Text {
   if (nextCall?.purpose !== VALID_CALL) return nextStep;
-  const [example] = bindingOf(running) === undefined ? [] : examplesOf(running);
+  const examples = bindingOf(running) === undefined ? [] : examplesOf(running);
+  const example = examples.find(([line]) => line.includes(` ${argumentName(path, running)} `)) ?? examples[0];
   return `For example: ${example?.[0] ?? shellCommand(running, nextCall.tool, nextCall.arguments)}`;
 }
 

@@ -51,7 +51,7 @@ test('a quotation and plain text are never taken for advice', () => {
 
 test('a command stays on one line of a narrow page', () => {
   const advice = spell('solve', text`Next: ${call('analyze_quorum', { reads: 'a*b + c', node_availability: 0.99 })}`);
-  expect(wrapText(advice, 20).at(-1)).toBe("quorate call analyze_quorum reads='a*b + c' node_availability=0.99");
+  expect(wrapText(advice, 20).at(-1)).toBe("quorate quorum --reads 'a*b + c' --availability 0.99");
 });
 
 test('a shell passes the words of a printed command on unchanged', () => {

@@ -24,7 +24,7 @@ export function addQueryOptions(command: Command): Command {
     .option('--sql <select>', `run a SQLite SELECT on logs(${COLUMN_NAMES.join(', ')})`)
     .option('--lines', 'print the lines of all nodes in time order')
     .option('--around <place>', 'print the lines around FILE:LINE or a time')
-    .option('--match <regex>', 'only lines that match, ignoring case')
+    .option('--match <regex>', 'only lines that match, as with grep -i')
     .option('--exclude <regex>', 'omit lines that match')
     .option('--only-node <name>', 'only the lines of this node')
     .addOption(new Option('--level <level>', 'only lines of this level or above').choices(['warn', 'error']))

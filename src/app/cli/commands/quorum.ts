@@ -27,9 +27,10 @@ interface QuorumFlags extends FieldFlags<typeof FIELDS>, ClusterFlags {
 const EXAMPLES: Examples = [
   ['quorate quorum etcd --nodes 5', 'how many nodes may fail'],
   ['quorate quorum etcd --sites paris=3,rome=2 --survive site', 'whether the cluster survives the loss of any site'],
+  ['quorate quorum etcd --nodes 5 --down n1,n2', 'whether reads and writes continue during an outage'],
   [
-    'quorate quorum kafka --nodes 3 --replication-factor 3 --set acks=all --set min.insync.replicas=2 --down n1',
-    'whether reads and writes continue during an outage',
+    'quorate quorum kafka --nodes 3 --replication-factor 3 --set acks=all --set min.insync.replicas=2 --failures 1',
+    'whether these settings tolerate a failed broker',
   ],
   ['quorate quorum 5 --availability 0.99', 'majority quorums, and their downtime per year'],
   ['quorate quorum 5 --reads 2 --writes 4', 'whether read and write quorums intersect'],
@@ -54,7 +55,7 @@ export function addQuorumCommand(program: Command, cli: CommandContext): void {
   })
     .argument('[system]', 'a product such as etcd, kafka, mongodb or zookeeper, or the number of nodes')
     .argument('[key=value...]', 'other input fields, e.g. construction=grid shape=[3,3]')
-    .option('-n, --nodes <count>', 'number of nodes (members, servers or brokers), or their names, e.g. a,b,c')
+    .option('-n, --nodes <count>', 'cluster size: number of members, replicas or brokers; or names, e.g. a,b,c')
     .option('--sites <name=count,...>', 'nodes in each site, zone or region, e.g. paris=3,rome=2', repeatable, [])
     .option('--set <name=value>', 'a setting of the product, e.g. min.insync.replicas=2; repeatable', repeatable, [])
     .option('--replication-factor <count>', 'replicas of each item')

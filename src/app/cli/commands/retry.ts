@@ -1,5 +1,5 @@
 /** `quorate retry`: checks a retry policy and writes its configuration, with the tool `generate_retry_config`. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import type { CommandContext } from '../context.ts';
@@ -33,6 +33,7 @@ const FIELDS = {
 
 interface RetryFlags extends FieldFlags<typeof FIELDS> {
   readonly target: readonly string[];
+  readonly retries?: string;
   readonly out?: string;
   readonly html?: string;
   readonly svg?: string;
@@ -67,7 +68,10 @@ export function addRetryCommand(program: Command, cli: CommandContext): void {
     .option('--idempotent', 'the operation is safe to repeat, or has an idempotency key')
     .option('--no-idempotent', 'the operation is not safe to repeat; the default for POST and PATCH')
     .option('--retry-on <error,...>', 'errors to retry, e.g. connect_failure,timeout', repeatable, [])
-    .option('-n, --max-attempts <count>', 'attempts including the first, so one more than the retries')
+    .option('-n, --max-attempts <count>', 'attempts, including the first')
+    .addOption(
+      new Option('--retries <count>', 'or the maximum number of retries, which is one less').conflicts('maxAttempts'),
+    )
     .option('--initial-delay-ms <ms>', 'base delay of the backoff: the wait before the first retry')
     .option('--max-delay-ms <ms>', 'cap of the backoff: the longest wait')
     .option('--multiplier <factor>', 'growth of the backoff from one wait to the next')
@@ -97,7 +101,11 @@ async function generate(cli: CommandContext, operands: readonly string[], flags:
   const targets = words.filter((word) => RETRY_TARGETS.some(({ name }) => name === word));
   const assignments = [
     ...operationAssignment(words.filter((word) => !targets.includes(word))),
-    ...fieldAssignments(FIELDS, { ...flags, target: [...targets, ...flags.target] }),
+    ...fieldAssignments(FIELDS, {
+      ...flags,
+      maxAttempts: flags.maxAttempts ?? attemptsOf(flags.retries),
+      target: [...targets, ...flags.target],
+    }),
     ...operands.filter(isAssignment),
   ];
   const files = pictureFiles(tool, flags);
@@ -110,6 +118,18 @@ async function generate(cli: CommandContext, operands: readonly string[], flags:
       const rest = await writeOutputFiles(result, files, terminal);
       return out === undefined ? rest : writeToFolder(out, rest, terminal);
     },
+  });
+}
+
+function attemptsOf(retries: string | undefined): string | undefined {
+  if (retries === undefined) return undefined;
+  if (/^\d+$/.test(retries)) return String(Number(retries) + 1);
+  return fail('input/invalid', {
+    message: 'the number of retries is not valid',
+    path: '--retries',
+    received: JSON.stringify(retries),
+    expected: 'an integer of at least 0',
+    nextStep: 'For example: quorate retry "GET /stock" --retries 2',
   });
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Command, CommanderError } from 'commander';
 import { type Failure, FailureError } from '../../../kernel/failure.ts';
+import { formatList } from '../../../kernel/format.ts';
 import { joinShellWords, splitShellWords } from '../../../kernel/shell-words.ts';
 import { callCommand } from '../../../runtime/registry/call-command.ts';
 import { type Misspelling, misspellingOf, renderShellFailure } from '../advice/shell-failure.ts';
@@ -31,10 +32,10 @@ export async function describeError(
   const [guess] = guesses;
   const example = guess && closestExample(guess.target, line.args);
   const help = guess === undefined || guess.target.command.parent === null ? [] : guess.target.words;
-  const suggestion = corrected === undefined ? example && `For example: ${example}` : `Did you mean: ${corrected}`;
+  const suggestion = corrected === undefined ? example && `For example: ${example}` : corrected;
   const helpStep = `${['quorate', ...help].join(' ')} --help lists the ${help.length === 0 ? 'commands' : 'options'}.`;
-  const steps = corrected === undefined ? [suggestion, helpStep] : [suggestion];
-  return withoutControls(`${error.message}\nNext: ${steps.filter((step) => step !== undefined).join('\n      ')}\n`);
+  const steps = [suggestion, helpStep].filter((step) => step !== undefined);
+  return withoutControls(`${error.message}\nNext: ${steps.join('\n      ')}\n`);
 }
 
 async function describeFailure(failure: Failure, running: Command, line: CommandLine): Promise<string> {
@@ -63,24 +64,39 @@ async function guessesOf({ args, cli, createProgram }: CommandLine): Promise<Gue
   return intendedTargets(args, await createProgram(cli), cli.registry.tools);
 }
 
+/** Bounds the time that an error takes. */
+const DRY_RUNS_MAX = 6;
+
+interface Correction {
+  readonly args: readonly string[];
+  readonly omitted: readonly string[];
+}
+
+/** Returns the advice for the first correction that works. One that omits fewer flags comes first. */
 async function firstWorking(guesses: readonly Guess[], line: CommandLine): Promise<string | undefined> {
-  for (const args of guesses.flatMap(correctionsOf)) {
-    const isChanged = args.toSorted().join('\0') !== line.args.toSorted().join('\0');
-    if (isChanged && (await works({ ...line, args }))) return joinShellWords(['quorate', ...args]);
+  const corrections = guesses.flatMap(correctionsOf).sort((a, b) => a.omitted.length - b.omitted.length);
+  const keyOf = (args: readonly string[]): string => args.toSorted().join('\0');
+  const tried = new Set([keyOf(line.args)]);
+  for (const { args, omitted } of corrections) {
+    if (tried.has(keyOf(args)) || tried.size > DRY_RUNS_MAX) continue;
+    tried.add(keyOf(args));
+    if (!(await works({ ...line, args }))) continue;
+    const opening = omitted.length === 0 ? 'Did you mean' : `Without ${formatList(omitted)}`;
+    return `${opening}: ${joinShellWords(['quorate', ...args])}`;
   }
   return undefined;
 }
 
-function correctionsOf({ target, rest }: Guess): string[][] {
+function correctionsOf({ target, rest }: Guess): Correction[] {
   const { words, command, tool } = target;
-  const intended = intendedArguments(target, rest);
-  if (intended === undefined) return [];
-  const { operands, others } = intended;
-  // A command without arguments shows less than its example does.
-  if (tool !== undefined && operands.length + others.length === 0) return [];
-  const [, , operand = '-'] = splitShellWords(examplesOf(command)[0]?.[0] ?? '');
-  const lacksProtocol = operands.length === 0 && bindingOf(command)?.argument === 'protocol';
-  return [[...words, ...operands, ...others], ...(lacksProtocol ? [[...words, operand, ...others]] : [])];
+  const [, , protocol = ''] = splitShellWords(examplesOf(command)[0]?.[0] ?? '');
+  return intendedArguments(target, rest).flatMap(({ operands, others, omitted }) => {
+    // A command without arguments shows less than its example does.
+    if ((tool !== undefined || omitted.length > 0) && operands.length + others.length === 0) return [];
+    const lacksProtocol = operands.length === 0 && bindingOf(command)?.argument === 'protocol';
+    const choices = lacksProtocol ? [[], [protocol]] : [operands];
+    return choices.map((first) => ({ args: [...words, ...first, ...others], omitted }));
+  });
 }
 
 /** The example that mentions most of the user's words, or else the first one. */

@@ -1,7 +1,7 @@
 /** Rewrites the arguments that a command does not know as the flags, operands and `key=value` that it does know. */
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
-import type { Command } from 'commander';
+import type { Command, Option } from 'commander';
 import { findName } from '../../../kernel/names.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import { isAssignment, isSubcommand } from '../input/operands.ts';
@@ -13,6 +13,8 @@ export interface Arguments {
   readonly operands: readonly string[];
   /** Flags with their values, and `key=value`. */
   readonly others: readonly string[];
+  /** The flags that resemble nothing. */
+  readonly omitted: readonly string[];
 }
 
 /** One way to read a word, and perhaps the value after it. */
@@ -23,54 +25,83 @@ interface Reading {
   readonly usesValue?: boolean;
 }
 
-/** Returns undefined if a flag resembles nothing. */
-export function intendedArguments(target: Target, words: readonly string[]): Arguments | undefined {
+/** Returns the likeliest arguments, and then those with the second reading of one unknown flag. */
+export function intendedArguments(target: Target, words: readonly string[]): Arguments[] {
   const parameters = parametersOf(target);
-  const operands: string[] = [];
-  const others: string[] = [];
-  const rest = [...words];
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (word === '--') return { operands, others: [...others, word, ...rest] };
-    const reading = /^--?[a-z]/i.test(word)
-      ? readFlag(word, rest[0], operands, target, parameters)
-      : readOperand(word, operands, target, parameters);
-    if (reading === undefined) return undefined;
-    (reading.isOperand === true ? operands : others).push(...reading.words);
-    if (reading.usesValue === true) rest.shift();
-  }
-  return { operands, others };
+  const unknownFlags = words.filter((word) => isFlag(word) && knownOption(target.command, word) === undefined);
+  return [undefined, ...unknownFlags].map((doubted) => readArguments(words, doubted, target, parameters));
 }
 
+function readArguments(
+  words: readonly string[],
+  doubted: string | undefined,
+  target: Target,
+  parameters: readonly Parameter[],
+): Arguments {
+  const read = { operands: [] as string[], others: [] as string[], omitted: [] as string[] };
+  const { operands, others, omitted } = read;
+  const rest = [...words];
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    if (word === '--') return { ...read, others: [...others, word, ...rest] };
+    const readings = isFlag(word)
+      ? readFlag(word, rest[0], operands, target, parameters)
+      : [readOperand(word, operands, target, parameters)];
+    // An unknown flag cannot mean one that the user has also given.
+    const [first, second] = readings.filter(
+      ({ words: [flag = ''] }) =>
+        flag === word || flag === '--set' || !isFlag(flag) || ![...words, ...others].includes(flag),
+    );
+    const reading = word === doubted && (second?.score ?? 0) > SCORE.related + 1 ? second : first;
+    if (reading === undefined) omitted.push(word);
+    else (reading.isOperand === true ? operands : others).push(...reading.words);
+    if (reading === undefined ? isValueOf(word, rest[0]) : reading.usesValue === true) rest.shift();
+  }
+  return read;
+}
+
+function isFlag(word: string): boolean {
+  return /^--?[a-z]/i.test(word);
+}
+
+function knownOption(command: Command, word: string): Option | undefined {
+  const flag = word.replace(/=.*/s, '');
+  const options = [command, ...command.commands].flatMap((each) => each.options);
+  return options.find(({ long, short }) => flag === long || flag === short);
+}
+
+/** Whether `next` belongs to an omitted flag. A file more likely is an operand. */
+function isValueOf(flag: string, next: string | undefined): boolean {
+  return !flag.includes('=') && next !== undefined && !isFlag(next) && !isAssignment(next) && !existsSync(next);
+}
+
+/** Returns the likeliest reading first. */
 function readFlag(
   word: string,
   next: string | undefined,
   operands: readonly string[],
   { command }: Target,
   parameters: readonly Parameter[],
-): Reading | undefined {
+): Reading[] {
   const [, flag = word, attached] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
-  const following = next === undefined || /^--?[a-z]/i.test(next) ? undefined : next;
-  const value = attached ?? following;
-  const known = [command, ...command.commands]
-    .flatMap(({ options }) => options)
-    .find(({ long, short }) => flag === long || flag === short);
-  if (flag === '--help' || flag === '-h') return { score: SCORE.same, words: [flag] };
+  const value = attached ?? (next === undefined || isFlag(next) ? undefined : next);
+  const known = knownOption(command, word);
+  if (flag === '--help' || flag === '-h') return [{ score: SCORE.same, words: [flag] }];
   const usesValue = attached === undefined && value !== undefined;
   if (known !== undefined && (known.required || known.optional))
-    return { score: SCORE.same, words: usesValue ? [word, value] : [word], usesValue };
+    return [{ score: SCORE.same, words: usesValue ? [word, value] : [word], usesValue }];
   const isBoolean = value === 'true' || value === 'false';
-  if (known !== undefined && !isBoolean) return { score: SCORE.same, words: [flag] };
+  if (known !== undefined && !isBoolean) return [{ score: SCORE.same, words: [flag] }];
   const name = `${value === 'false' && known !== undefined ? 'no-' : ''}${flag.replace(/^-+/, '')}`;
   // A word after a switch can only be the first operand, or `key=value`.
   const mayBeSwitch =
     value === undefined || (usesValue && ((operands.length === 0 && /^\D/.test(value)) || isAssignment(value)));
   const withValue = value === undefined ? [] : valueReadings(name, value, parameters, command, operands);
-  const [best] = [
+  const readings = [
     ...withValue.map((reading) => ({ ...reading, usesValue })),
     ...(isBoolean ? booleanReadings(name, value, parameters).map((reading) => ({ ...reading, usesValue })) : []),
     ...(mayBeSwitch && !isBoolean ? switchReadings(name, parameters) : []),
-  ].sort((a, b) => b.score - a.score);
-  return best !== undefined && best.score > 0 ? best : undefined;
+  ];
+  return readings.filter(({ score, words }) => score > 0 && words.length > 0).sort((a, b) => b.score - a.score);
 }
 
 /** `--lib tenacity` is `--target tenacity`, `--output a.html` is `--html a.html`, and `--format json` is `--json`. */
@@ -132,7 +163,7 @@ function readOperand(
   { command, tool }: Target,
   parameters: readonly Parameter[],
 ): Reading {
-  const unchanged = { score: 0, words: [word], isOperand: !isAssignment(word) };
+  const unchanged: Reading = { score: 0, words: [word], isOperand: !isAssignment(word) };
   const best = (readings: readonly Reading[]): Reading =>
     readings.reduce((first, second) => (second.score > first.score ? second : first), unchanged);
   if (tool === undefined || existsSync(word) || word.startsWith('{')) return unchanged;

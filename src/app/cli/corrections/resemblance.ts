@@ -1,5 +1,5 @@
 /** Scores how well a guessed word matches the name or the description of a command, a flag or a value. */
-import { closestName, isMisspelling } from '../../../kernel/closest-name.ts';
+import { isMisspelling } from '../../../kernel/closest-name.ts';
 import { synonymOf } from '../../../kernel/synonyms.ts';
 
 export const SCORE = {
@@ -36,9 +36,9 @@ function scoreOf(guess: string, name: string, description: string): number {
   if (named.join('').startsWith(letters) || named.map(([initial]) => initial).join('') === letters)
     return SCORE.abbreviated;
   if (containsAll(guessed, named)) return SCORE.extended;
-  if (letters.length > 2 && containsAll([...named, ...wordsOf(description)], guessed)) return SCORE.described;
+  if (letters.length > 1 && containsAll([...named, ...wordsOf(description)], guessed)) return SCORE.described;
   const sharesWord = guessed.some((word) => word.length > 3 && containsAll(named, [word]));
-  return sharesWord || closestName(guess, [name]) !== undefined ? SCORE.related : 0;
+  return sharesWord ? SCORE.related : 0;
 }
 
 /** Whether `text` has every word of `guess`, in any grammatical form. */

@@ -57,19 +57,8 @@ test('a quorum analysis says which property holds, and takes its input from a fi
 });
 
 test.each([
-  ['simulate rfat', 'Did you mean raft?'],
-  ['test', 'For example: quorate test ./node'],
-  ['analyze_quorum', 'Did you mean quorate call analyze_quorum?'],
-  ['retry', "'retry'\n(Did you mean quorate call generate_retry_config?)\nNext"],
-  ['retries', 'Did you mean quorate call generate_retry_config?'],
-  ['quorum', 'Did you mean quorate call analyze_quorum?'],
-  ['history', 'Did you mean quorate check?'],
-  ['recor', 'Did you mean record?'],
-  ['call analyze-quorum', 'Did you mean analyze_quorum?'],
-  ['solve concensus', 'Did you mean consensus?'],
   ['call analyze_quorum node_cuont=5', 'did you mean "node_count"?'],
   ['call plan_recovery system=etcd --html a.html', 'plan_recovery draws no picture'],
-  ['completion bsh', 'Did you mean bash?'],
 ])('quorate %s', async (line, expected) => {
   const { err, exitCode } = await quorate(...line.split(' '));
   expect([exitCode, err]).toEqual([2, expect.stringContaining(expected)]);
