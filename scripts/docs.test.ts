@@ -13,6 +13,7 @@ import { registry } from '../tools/index.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const read = (path: string): string => readFileSync(ROOT + path, 'utf8');
+const GUIDES = ['CONTRIBUTING.md', ...filesIn('docs/contributing', /\.md$/)];
 
 test('the output matcher handles wildcards and whitespace', () => {
   expect(matches(['a', '…', 'z'], 'a\nb\nz\n')).toBe(true);
@@ -47,7 +48,7 @@ describe('docs mention only existing tools, fields and limits', () => {
     'agent.md',
     'skills/distributed-systems/SKILL.md',
     'README.md',
-    'CONTRIBUTING.md',
+    ...GUIDES,
     'docs/reference/command-line.md',
     'docs/reference/serving.md',
   ];
@@ -59,14 +60,15 @@ describe('docs mention only existing tools, fields and limits', () => {
   });
 });
 
-test.each(['CONTRIBUTING.md', 'docs/architecture.md'])('%s mentions only files that exist', (path) => {
-  const paths = read(path).match(/(?<=`)(?:src|tools|scripts|e2e|docs)\/[\w./-]+(?=`)/g) ?? [];
+test('the guides for contributors mention only files that exist', () => {
+  const guides = [...GUIDES, 'docs/architecture.md'].map(read).join('');
+  const paths = guides.match(/(?<=`)(?:src|tools|scripts|e2e|docs)\/[\w./-]+(?=`)/g) ?? [];
   expect(paths.length).toBeGreaterThan(10);
   expect(paths.filter((each) => !/NAME|verb-noun/.test(each) && !existsSync(ROOT + each))).toEqual([]);
 });
 
-test('the index of the manual lists every page', () => {
-  const index = read('docs/README.md');
+test('the index of the manual or the guide for contributors lists every page', () => {
+  const index = read('docs/README.md') + read('CONTRIBUTING.md').replaceAll('](docs/', '](');
   const pages = readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' }).filter((path) =>
     /^(?!adr|README).*\.md$/.test(path),
   );
