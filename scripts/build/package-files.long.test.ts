@@ -21,6 +21,6 @@ test('every relative link and image in a shipped page leads to a shipped file or
   const links = shipped
     .filter((path) => path.endsWith('.md'))
     .flatMap((page) => linksOf(page).map((to) => ({ page, to })));
-  expect(links).toContainEqual({ page: 'README.md', to: 'docs/diagrams/magic-link-race.svg' });
+  expect(links).toContainEqual({ page: 'README.md', to: 'docs/diagrams/patroni-outage.svg' });
   expect(links.filter(({ to }) => !shipped.some((path) => `${path}/`.startsWith(`${to}/`)))).toEqual([]);
 });
