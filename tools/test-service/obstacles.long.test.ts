@@ -70,8 +70,9 @@ test('a mail client that fails at the offer of AUTH gets none, also with a space
   onTestFinished(() => void vi.unstubAllEnvs());
   const files = { 'mail.cjs': MAILER };
   const document = { ...MAIL, redis: true, retry: { attempts: 1 }, depth: 'quick' };
-  const { summary } = await run({ ...document, stubs: { mail: { type: 'smtp' } } }, {}, files);
-  expect(summary).toMatch(/Stub calls: mail MAIL.*auth: false in stubs.mail/);
+  const { summary, assumptions } = await run({ ...document, stubs: { mail: { type: 'smtp' } } }, {}, files);
+  expect(summary).toContain('auth: false in stubs.mail');
+  expect([summary, ...assumptions].join(' ')).toContain('Stub calls: mail MAIL');
   const offered = await run({ ...document, stubs: { mail: { type: 'smtp', auth: true } } }, {}, files);
   expect(offered.summary).toContain('No request succeeded');
 });

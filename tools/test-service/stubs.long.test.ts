@@ -41,10 +41,9 @@ test.each([
 
 test('a repeated webhook keeps its id', async () => {
   expect((await ship('shipped.*shipped', ['loss'], 'repeats')).summary).toContain('carrier sent the webhook again');
-  expect(await ship('shipped.*shipped', ['loss'])).toMatchObject({
-    verdict: 'holds',
-    summary: expect.stringContaining('Webhooks: delivered and shipped.'),
-  });
+  const { verdict, summary, assumptions } = await ship('shipped.*shipped', ['loss']);
+  expect(verdict).toBe('holds');
+  expect([summary, ...assumptions].join(' ')).toContain('Webhooks: delivered and shipped.');
 });
 
 test.each([

@@ -47,6 +47,8 @@ export function overviewOf(tool: AnyTool, input: Input, report: ToolReport, runn
   return withoutEmptyLists({
     ...(OVERVIEWS[tool.name]?.(brief, result, input) ?? brief),
     ...Object.fromEntries(requested.map((name) => [name, brief[name] ?? result[name]])),
+    // `stopped_by` says the same in words.
+    limit_kind: undefined,
     references: undefined,
     premises: undefined,
     source: (result.premises as readonly Fact[] | undefined)?.[0]?.url,
