@@ -11,7 +11,7 @@ interface CommandOutline {
   /** Advice never names the arguments or options of a command without a binding, so its outline has none. */
   readonly calls?: ToolBinding;
   readonly operands?: readonly string[];
-  readonly options?: readonly { readonly flags: string; readonly isRepeatable: boolean }[];
+  readonly options?: readonly { readonly flags: string; readonly isRepeatable: boolean; readonly negate: boolean }[];
 }
 
 export type CommandOutlines = Readonly<Record<string, CommandOutline>>;
@@ -27,7 +27,11 @@ function outlineOf(command: Command): CommandOutline {
     summary: command.summary(),
     calls,
     operands: command.registeredArguments.map((each) => (each.required ? `<${each.name()}>` : `[${each.name()}]`)),
-    options: command.options.map(({ flags, defaultValue }) => ({ flags, isRepeatable: Array.isArray(defaultValue) })),
+    options: command.options.map(({ flags, defaultValue, negate }) => ({
+      flags,
+      negate,
+      isRepeatable: Array.isArray(defaultValue),
+    })),
   };
 }
 
@@ -38,5 +42,6 @@ export function addOutline(
 ): void {
   const command = addCommand(program, name, help);
   for (const operand of operands) command.argument(operand);
-  for (const { flags, isRepeatable } of options) command.option(flags, '', isRepeatable ? [] : undefined);
+  for (const { flags, isRepeatable, negate } of options)
+    command.addOption(Object.assign(command.createOption(flags), { negate }).default(isRepeatable ? [] : undefined));
 }

@@ -38,6 +38,17 @@ test('reads a log from standard input and names it in citations', async () => {
   expect((await quorate(['-'], 'an unrecognized entry here\n')).exitCode).toBe(3);
 });
 
+test('reads a pipe if no file is given, and refuses an empty one', async () => {
+  const text = '[ERROR] split_brain: Detected two leaders in term 42\n';
+  expect(await quorate([], text)).toEqual(await quorate(['-'], text));
+  expect(await quorate([], '')).toMatchObject({ exitCode: 2, err: expect.stringContaining('no logs to read') });
+});
+
+test('does not wait for logs from a terminal', async () => {
+  const { exitCode, err } = await runQuorate(['logs'], 'typed by nobody\n', 100, { isInputTerminal: true });
+  expect([exitCode, err]).toEqual([2, expect.stringContaining('no logs to read')]);
+});
+
 test('quotes a log line unchanged, also if it resembles arguments or has quotation marks', async () => {
   const message =
     'split_brain: Detected two leaders in term 42, health check system=orders since=boot "query":{"limit":2}';

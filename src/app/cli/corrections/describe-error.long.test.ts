@@ -6,6 +6,8 @@ import { afterAll, expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
 import { createTextFiles } from '../../../runtime/files/text-files.ts';
+import { shellCommand } from '../advice/shell-command.ts';
+import { createTestProgram } from '../commands/testdata/parsed-program.ts';
 import { runQuorate } from '../commands/testdata/run-quorate.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-corrections-'));
@@ -71,8 +73,8 @@ test.each([
 });
 
 test.each([
-  ['quorum etcd --color blue --nodes 3', 'Without --color: quorate quorum etcd --nodes 3'],
-  ['quorum --zones 3 --nodes 5', 'Without --zones: quorate quorum --nodes 5'],
+  ['quorum --color blue --nodes 3', 'Without --color: quorate quorum --nodes 3'],
+  ['quorum etcd --zones 3 --nodes 5', 'Without --zones: quorate quorum etcd --nodes 5'],
   ['quorum', 'For example: quorate quorum --nodes 5'],
   ['quorum 5 --down 2', 'For example: quorate quorum etcd --nodes 5 --down n1,n2'],
   // The corrected command would fail, so it is not suggested.
@@ -118,6 +120,20 @@ test('a file outside the working directory leads to the command that may read it
   const [, command = ''] = /: quorate (logs .*)$/m.exec(err) ?? [];
   expect(ANSWERED).toContain((await quorate(command)).exitCode);
 });
+
+test.each(['analyze_quorum', 'generate_retry_config'])(
+  'advice spells each example of %s as its own command',
+  async (name) => {
+    const program = await createTestProgram();
+    for (const { input } of registry.find(name).examples.filter(({ fails }) => fails === undefined)) {
+      const line = shellCommand(program, name, input).replace('quorate ', '');
+      expect(line).toMatch(/^(?:quorum|retry)\b/);
+      expect(await quorate(`${line} --json`)).toEqual(
+        await runQuorate(['call', name, JSON.stringify(input), '--json']),
+      );
+    }
+  },
+);
 
 test.each([
   'quorum etcd --sites paris=3,rome=2 --survive site',

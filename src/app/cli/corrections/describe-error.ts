@@ -30,7 +30,7 @@ export async function describeError(
   const guesses = await guessesOf(line);
   const corrected = await firstWorking(guesses, line);
   const [guess] = guesses;
-  const example = guess && closestExample(guess.target, line.args);
+  const example = corrected === undefined && guess !== undefined ? await workingExample(guess.target, line) : undefined;
   const help = guess === undefined || guess.target.command.parent === null ? [] : guess.target.words;
   const suggestion = corrected === undefined ? example && `For example: ${example}` : corrected;
   const helpStep = `${['quorate', ...help].join(' ')} --help lists the ${help.length === 0 ? 'commands' : 'options'}.`;
@@ -49,9 +49,10 @@ async function describeFailure(failure: Failure, running: Command, line: Command
   const described = renderShellFailure(failure, running, corrected);
   const [guess] = guesses;
   if (corrected !== undefined || guess?.target.tool === undefined) return described;
-  const isOtherCommand = guess.target.command.name() !== running.name();
+  const isOtherCommand = guess.target.command.name() !== running.name() || failure.code === 'input/unknown_tool';
   const lacksCommand = isOtherCommand || (running.name() !== 'call' && !described.includes('quorate '));
-  return lacksCommand ? `${described}\n      For example: ${closestExample(guess.target, args)}` : described;
+  const example = lacksCommand ? await workingExample(guess.target, line) : undefined;
+  return example === undefined ? described : `${described}\n      For example: ${example}`;
 }
 
 /** Replaces the name in an operand, in the value of `key=value`, or in a list. */
@@ -99,10 +100,17 @@ function correctionsOf({ target, rest }: Guess): Correction[] {
   });
 }
 
+/** The example of a tool may refer to something that exists only in its description, such as a stored run. */
+async function workingExample({ words, command, tool }: Target, line: CommandLine): Promise<string | undefined> {
+  if (words[0] !== 'call') return closestExample(command, line.args);
+  if (tool === undefined) return 'quorate tools';
+  const input = tool.examples[0]?.input;
+  const isValid = await works({ ...line, args: [...words, JSON.stringify(input)] });
+  return isValid ? callCommand(tool.name, input) : `quorate tools ${tool.name}`;
+}
+
 /** The example that mentions most of the user's words, or else the first one. */
-function closestExample({ words, command, tool }: Target, args: readonly string[]): string | undefined {
-  if (words[0] === 'call')
-    return tool === undefined ? 'quorate tools' : callCommand(tool.name, tool.examples[0]?.input);
+function closestExample(command: Command, args: readonly string[]): string | undefined {
   const typed = args.slice(1).filter((word) => /[a-z]{3}/i.test(word));
   // An example with a pipe depends on another program.
   const scored = examplesOf(command)

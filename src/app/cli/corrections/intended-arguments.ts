@@ -123,7 +123,8 @@ function valueReadings(
   // A product has more settings than any list of ours, and its tool names those that it does not use.
   const namesProduct = bindingOf(command)?.argument === 'system' && operands.some((word) => /^\D/.test(word));
   const setting = { score: SCORE.related + 1, words: ['--set', `${name}=${value}`] };
-  return namesProduct && hasOption(command, '--set') ? [...readings, setting] : readings;
+  const isOurs = parameters.some((parameter) => scoreOf(name, parameter) > SCORE.related + 1);
+  return namesProduct && !isOurs && hasOption(command, '--set') ? [...readings, setting] : readings;
 }
 
 /** Only a negated flag can mean `false`. */

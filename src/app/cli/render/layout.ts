@@ -6,7 +6,7 @@ import { withoutControls, wrapText } from './wrap.ts';
 
 export const INDENT = '  ';
 /** Minimum text width at any indentation. */
-const TEXT_COLUMNS_MIN = 20;
+export const TEXT_COLUMNS_MIN = 20;
 
 /** Wraps `text` after `head`, which is `headWidth` columns wide, with a hanging indent of the same width. */
 export function hanging(head: string, headWidth: number, text: string, page: Page): string[] {

@@ -4,7 +4,7 @@
  * The layout depends only on the shape of the value, so every tool's result is readable without tool-specific code.
  */
 import { defined } from '../../../kernel/defined.ts';
-import { atMargin, bullets, hanging, INDENT, indented, narrower } from './layout.ts';
+import { atMargin, bullets, hanging, INDENT, indented, narrower, TEXT_COLUMNS_MIN } from './layout.ts';
 import type { Page } from './page.ts';
 import { renderTable, type Table } from './table.ts';
 import { HARD_SPACE, padEnd, widthOf, withoutControls, wrapText } from './wrap.ts';
@@ -71,6 +71,9 @@ export function renderBlock(
     }
     const head = page.paint('label', padEnd(label, labelWidth)) + INDENT;
     if (VERBATIM_FIELDS.has(key)) return [head + text];
+    // On a narrow page, long labels leave no room beside them.
+    if (labelWidth + INDENT.length + Math.min(TEXT_COLUMNS_MIN, widthOf(text)) > page.columns)
+      return [page.paint('label', label), ...hanging(INDENT, INDENT.length, colorizeVerdict(key, text, page), page)];
     return hanging(head, labelWidth + INDENT.length, colorizeVerdict(key, text, page), page);
   });
 }

@@ -12,6 +12,7 @@ import { runCommandLine } from '../../command-line.ts';
 
 interface RunOptions {
   readonly environment?: Readonly<Record<string, string>>;
+  readonly isInputTerminal?: boolean;
   /** Interrupts the command. */
   readonly signal?: AbortSignal;
   /** Lets a command read what an earlier command stored. */
@@ -40,7 +41,7 @@ export async function runQuorate(args: readonly string[], input = '', columns = 
     terminal: {
       out: { write: (text) => void written.out.push(text), isTerminal: false, columns },
       err: { write: (text) => void written.err.push(text), isTerminal: false, columns: 120 },
-      stdin: { chunks: chunksOf(input), isTerminal: false },
+      stdin: { chunks: chunksOf(input), isTerminal: options.isInputTerminal ?? false },
       environment,
       nowMs: () => 0,
     },
