@@ -13,7 +13,9 @@ export function shellCommand(running: Command, tool: string, input: Input): stri
   const argument = command === undefined ? undefined : bindingOf(command)?.argument;
   if (command === undefined || argument === undefined) return callCommand(tool, input);
   const { [argument]: value, ...rest } = input;
-  const isRequired = command.registeredArguments[0]?.required === true;
+  const [first] = command.registeredArguments;
+  // A pipe can replace the files of `quorate logs`, but a printed command has no pipe.
+  const isRequired = first?.required === true || first?.name() === 'file';
   const operands = value === undefined ? (isRequired && command === running ? running.args : []) : [value].flat();
   const flags = shellArguments(command, rest);
   if (flags === undefined || (isRequired && operands.length === 0)) return callCommand(tool, input);

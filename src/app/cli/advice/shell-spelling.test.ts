@@ -37,6 +37,7 @@ test.each([
 test.each([
   ['simulate', 'run_simulation', { protocol: 'raft', nodes: 5 }, 'quorate simulate raft --nodes 5'],
   ['spec A.tla', 'check_specification', { continue: 'ab' }, 'quorate spec A.tla --continue ab'],
+  ['logs n1.log', 'interpret_logs', { since: '10:20' }, 'quorate logs n1.log --since 10:20'],
   ['test', 'test_implementation', { program: ['java', '-jar', 'a b'] }, "quorate test -- java -jar 'a b'"],
 ])('%s: a suggested call of %s becomes a command', (line, tool, input, expected) => {
   const result = { next_calls: [{ purpose: 'Try', tool, arguments: input }] };

@@ -99,6 +99,12 @@ test('a word that resembles nothing gets only the help', async () => {
   expect(err).toBe("error: unknown command 'xyzzy'\nNext: quorate --help lists the commands.\n");
 });
 
+test('a call whose input the tool rejects keeps the advice of the tool', async () => {
+  const { err } = await quorate('call generate_retry_config initial_delay_ms=1000 max_delay_ms=100');
+  expect(err).toMatch(/^input\/conflict/);
+  expect(err).not.toMatch(/For example|Did you mean/);
+});
+
 test('the dry run of a correction writes nothing', async () => {
   const [settings, page] = [join(folder, 'settings'), join(folder, 'page.html')];
   const { err } = await runQuorate(['retries', '--target', 'grpc', '--out', settings, '--html', page]);

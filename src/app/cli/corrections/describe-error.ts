@@ -10,7 +10,7 @@ import { callCommand } from '../../../runtime/registry/call-command.ts';
 import { type Misspelling, misspellingOf, renderShellFailure } from '../advice/shell-failure.ts';
 import { examplesOf } from '../help.ts';
 import { withoutControls } from '../render/wrap.ts';
-import { bindingOf } from '../tool-binding.ts';
+import { bindingOf, toolNameOf } from '../tool-binding.ts';
 import { type CommandLine, makesSingleCall, works } from './dry-run.ts';
 import { intendedArguments } from './intended-arguments.ts';
 import { type Guess, intendedTargets } from './intended-targets.ts';
@@ -43,8 +43,12 @@ async function describeFailure(failure: Failure, running: Command, line: Command
   const misspelling = misspellingOf(failure);
   const args = misspelling === undefined ? line.args : line.args.map((word) => respell(word, misspelling));
   const all = await guessesOf({ ...line, args });
-  // Without a dry run, only another spelling shows that the same command would now work.
-  const guesses = all.filter(({ target }) => makesSingleCall(target.command) || args !== line.args);
+  const isRespelled = args.some((word, index) => word !== line.args[index]);
+  // The tool's own command would fail as `quorate call` did.
+  const isSameCall = ({ command, tool }: Target): boolean =>
+    command.name() !== running.name() && tool !== undefined && tool.name === toolNameOf(running);
+  // Without a dry run, only another spelling shows that a command would now work.
+  const guesses = all.filter(({ target }) => !isSameCall(target) && (makesSingleCall(target.command) || isRespelled));
   const corrected = await firstWorking(guesses, line);
   const described = renderShellFailure(failure, running, corrected);
   const [guess] = guesses;

@@ -70,8 +70,11 @@ function stoppingExecutor(executor: ToolExecutor, { registry }: CliContext): Too
   return {
     call: async (name, input) => {
       if (registry.find(name).startsPrograms === true) throw new Answered(true);
-      const outcome = await executor.call(name, input).finally(() => executor.close());
-      throw new Answered(exitCodeOf(outcome) !== EXIT.badInput);
+      try {
+        throw new Answered(exitCodeOf(await executor.call(name, input)) !== EXIT.badInput);
+      } finally {
+        await executor.close();
+      }
     },
     close: () => Promise.resolve(),
   };

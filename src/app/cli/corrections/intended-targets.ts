@@ -5,8 +5,9 @@ import type { Command } from 'commander';
 import type { ListedTool } from '../../../runtime/registry/tool-registry.ts';
 import { commandOf } from '../advice/shell-command.ts';
 import { examplesOf } from '../help.ts';
+import { isAssignment } from '../input/operands.ts';
 import { bindingOf } from '../tool-binding.ts';
-import { parametersOf, type Target } from './parameters.ts';
+import { parametersOf, type Target, takesAssignments } from './parameters.ts';
 import { mentions, resemblance, SCORE } from './resemblance.ts';
 
 export interface Guess {
@@ -32,7 +33,9 @@ export function intendedTargets(args: readonly string[], program: Command, tools
         targets.filter((target) => target.tool !== undefined),
         0,
       );
-    const own = targets.filter((target) => target.tool === tool && target.words.length === 1);
+    const own = targets
+      .filter((target) => target.tool === tool && target.words.length === 1)
+      .filter(({ command }) => takesAssignments(command) || !rest.some(isAssignment));
     return [...own, { ...named, words: [name, second], tool }].map((target) => ({ target, rest }));
   }
   const children = named.command.commands.map((command) => ({
