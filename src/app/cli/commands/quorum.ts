@@ -55,8 +55,13 @@ export function addQuorumCommand(program: Command, cli: CommandContext): void {
   })
     .argument('[system]', 'a product such as etcd, kafka, mongodb or zookeeper, or the number of nodes')
     .argument('[key=value...]', 'other input fields, e.g. construction=grid shape=[3,3]')
-    .option('-n, --nodes <count>', 'cluster size: number of members, replicas or brokers; or names, e.g. a,b,c')
-    .option('--sites <name=count,...>', 'nodes in each site, zone or region, e.g. paris=3,rome=2', repeatable, [])
+    .option('-n, --nodes <count>', 'cluster size: members, servers, replicas or brokers; a count, or names, e.g. a,b,c')
+    .option(
+      '--sites <name=count,...>',
+      'nodes in each site, zone, region or datacenter, e.g. paris=3,rome=2',
+      repeatable,
+      [],
+    )
     .option('--set <name=value>', 'a setting of the product, e.g. min.insync.replicas=2; repeatable', repeatable, [])
     .option('--replication-factor <count>', 'replicas of each item')
     .option('-f, --failures <count>', 'require that the cluster tolerates this many node failures')

@@ -60,6 +60,9 @@ test.each([
   ['simulate --protocol raft --partition --runs 1', 'simulate raft --scenario partition --runs 1'],
   ['simulate raft --loss 0.1 --runs 1', 'simulate raft network.loss_probability=0.1 --runs 1'],
   ['logs --file examples/etcd/n1.log --from 15:20 --to 15:21', 'logs examples/etcd/n1.log --since 15:20 --until 15:21'],
+  ['quorum --type etcd --members 3', 'quorum etcd --nodes 3'],
+  ['logs --dir examples/etcd', 'logs examples/etcd'],
+  ['logs examples/etcd --baseline-dir examples/etcd', 'logs examples/etcd --baseline examples/etcd'],
   // Operands and values.
   ['quorum analyze etcd', 'quorum etcd'],
   ['quorum etdc', 'quorum etcd'],
@@ -79,6 +82,7 @@ test.each([
   ['quorum 5 --down 2', 'For example: quorate quorum etcd --nodes 5 --down n1,n2'],
   // The corrected command would fail, so it is not suggested.
   ['quorums --nodes five', 'For example: quorate quorum etcd --nodes 5'],
+  ['retry list', "For example: quorate retry --target '?'"],
   ['backoff', 'For example: quorate retry "POST /payouts" --target istio'],
   ['history', 'For example: quorate check examples/histories/jepsen.edn'],
   ['logs', 'For example: quorate logs examples/etcd'],

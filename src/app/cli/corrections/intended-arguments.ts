@@ -117,6 +117,8 @@ function valueReadings(
     const words = parameter.spell(value);
     if (words === undefined) return [];
     if (isSwitch) return names.includes(value) ? [{ score: SCORE.part, words }] : [];
+    if (isOperand && operands.length === 0 && names.includes('file') && existsSync(value))
+      return [{ score: SCORE.same, words, isOperand }];
     const isKnown = findName(value, values) !== undefined || names.includes(extname(value).slice(1));
     return [{ score: scoreOf(name, parameter) + (isKnown ? SCORE.part : 0), words, isOperand }];
   });

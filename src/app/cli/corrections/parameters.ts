@@ -92,5 +92,5 @@ function hasForm(value: string, { path, type }: SchemaRow, values: readonly stri
     return isNumber && Number(value) <= Number(max) && (type.startsWith('number') || !value.includes('.'));
   }
   if (/^(?:list of )?object/.test(type)) return /[={,]/.test(value);
-  return values.length === 0 || !isNumber;
+  return !isNumber || (values.length === 0 && !type.startsWith('list of string'));
 }

@@ -2,7 +2,8 @@
 import { fail } from '../../../kernel/failure.ts';
 
 /** Other programs put such a word between the command and its arguments. */
-const SUBCOMMAND = /^(?:analy[sz]e|calc(?:ulate)?|check|compute|config|create|gen(?:erate)?|policy|run|show|size)$/;
+const SUBCOMMAND =
+  /^(?:analy[sz]e|calc(?:ulate)?|check|compute|config|create|gen(?:erate)?|list|policy|run|show|size)$/;
 
 /** Whether an operand sets input fields, as `key=value` or as a JSON object. `GET /a?b=c` does not. */
 export function isAssignment(operand: string): boolean {
