@@ -76,6 +76,7 @@ test.each([
 });
 
 test.each([
+  ['simulate raft --runs 1 --election-timeout 1s', 'Without --election-timeout: quorate simulate raft --runs 1'],
   ['quorum --color blue --nodes 3', 'Without --color: quorate quorum --nodes 3'],
   ['quorum etcd --zones 3 --nodes 5', 'Without --zones: quorate quorum etcd --nodes 5'],
   ['quorum', 'For example: quorate quorum --nodes 5'],

@@ -154,10 +154,14 @@ function switchReadings(name: string, parameters: readonly Parameter[]): Reading
   });
 }
 
-/** A flag is preferred to a `key=value` that matches as well. */
+/**
+ * A flag is preferred to a `key=value` that matches as well. A tool has so many fields that one shared word identifies
+ * none: `--election-timeout` is not `workload.timeout_ms`.
+ */
 function scoreOf(name: string, { names, description }: Parameter): number {
   const score = Math.max(...names.map((each) => resemblance(name, each, description)));
-  return score > 0 && names.length > 1 ? score + 1 : score;
+  if (names.length === 1) return score > SCORE.related ? score : 0;
+  return score > 0 ? score + 1 : 0;
 }
 
 function readOperand(
