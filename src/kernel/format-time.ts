@@ -7,7 +7,7 @@ export function formatTime(us: number): string {
 
 export function formatMilliseconds(us: number): string {
   const ms = us / 1000;
-  const scale = ms >= 100 ? 10 : ms >= 1 ? 100 : 1000;
+  const scale = Math.abs(ms) >= 100 ? 10 : Math.abs(ms) >= 1 ? 100 : 1000;
   return formatThousands(Math.round(ms * scale) / scale);
 }
 

@@ -24,6 +24,7 @@ import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
 import { unusedArguments } from '../../src/kernel/ignored-arguments.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { arg, text } from '../../src/kernel/text.ts';
+import { conclusionOf } from '../../src/render/diagrams/conclusion.ts';
 import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import { renderHistoryPage } from '../../src/render/diagrams/history-page.ts';
 import { renderHistoryTimeline } from '../../src/render/diagrams/history-timeline.ts';
@@ -103,7 +104,7 @@ function checkText(
   sourceRemarks?: readonly Remark[],
 ): HistoryReport {
   const { report, toDiagram } = assessHistory(input, chunks, context, sourceRemarks);
-  return { ...report, ...renderDiagrams(toDiagram, input) };
+  return { ...report, ...renderDiagrams(toDiagram, report, input) };
 }
 
 /** Returns the final report without rendered diagrams. */
@@ -208,7 +209,7 @@ export function checkCustomModel(
   context: HistoryContext,
 ): HistoryReport {
   const { report, toDiagram } = assessCustomModel(history, compiled, input, context);
-  return { ...report, ...renderDiagrams(toDiagram, input) };
+  return { ...report, ...renderDiagrams(toDiagram, report, input) };
 }
 
 export function assessCustomModel(
@@ -283,13 +284,14 @@ function withAmbiguousReply(
 
 function renderDiagrams(
   toDiagram: () => DiagramHistory,
+  report: HistoryReport,
   { include, path }: HistoryRequest,
 ): Pick<HistoryReport, 'timeline_svg' | 'page_html'> {
   if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};
   const title = path ?? 'History';
   const history = toDiagram();
   return {
-    ...(include.includes('timeline_svg') && { timeline_svg: renderHistoryTimeline(history, { title }).svg }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderHistoryTimeline(history, { title, conclusion: conclusionOf(report) }) }),
     ...(include.includes('page_html') && { page_html: renderHistoryPage({ title, history }) }),
   };
 }

@@ -10,6 +10,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { arg, text } from '../../src/kernel/text.ts';
+import { conclusionOf } from '../../src/render/diagrams/conclusion.ts';
 import { renderStepLanes } from '../../src/render/diagrams/step-lanes.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
 import {
@@ -63,13 +64,15 @@ async function runCheck({ check, input, note }: PreparedCheck, context: CheckCon
   const budget = withTimeReserve(context.budget, EXPLORING_SHARE);
   check.run(budget, progressOf(check, context));
   const saved = await saveCheck(check, input, context.checkpoints);
-  const report = { ...reportOf(check, budget, saved), ...renderDiagrams(check, input, context) };
+  const checked = reportOf(check, budget, saved);
+  const report = { ...checked, ...renderDiagrams(check, checked, input, context) };
   const isOutOfTime = check.termination === undefined && check.finding === undefined;
   return addToAnswer(report, { nextSteps: [note] }, isOutOfTime ? keepForSameCall(context, saved.checkpoint) : {});
 }
 
 function renderDiagrams(
   check: Check,
+  report: ModelCheckReport,
   { include = [] }: ModelCheckToolRequest,
   { showPage }: CheckContext,
 ): Pick<ModelCheckReport, 'page_html' | 'timeline_svg'> {
@@ -77,7 +80,7 @@ function renderDiagrams(
   const diagram = counterexampleLanes(check, check.finding);
   showPage?.(renderStepsPage(diagram));
   return {
-    ...(include.includes('timeline_svg') && { timeline_svg: renderStepLanes(diagram) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderStepLanes(diagram, conclusionOf(report)) }),
     ...(include.includes('page_html') && { page_html: renderStepsPage(diagram) }),
   };
 }

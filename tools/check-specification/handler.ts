@@ -18,6 +18,7 @@ import { fail } from '../../src/kernel/failure.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
 import { renderSequenceDiagram, type SequenceStep } from '../../src/render/diagrams/sequence-diagram.ts';
 import { renderStepLanes } from '../../src/render/diagrams/step-lanes.ts';
+import { conclusionOf } from '../../src/render/diagrams/conclusion.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
 import { keepForSameCall, keptCheckpoint, resumeOrRestart } from '../check-model/checkpoints.ts';
 import { type CheckInput, prepareCheck, saveCheck } from './checkpoint.ts';
@@ -175,7 +176,7 @@ function renderDiagrams(
   showPage?.(renderStepsPage(diagram));
   return {
     ...(include.includes('diagram') && { diagram: sequenceOf({ lanes, steps }, labeledSteps, summary) }),
-    ...(include.includes('timeline_svg') && { timeline_svg: renderStepLanes(diagram) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderStepLanes(diagram, conclusionOf(report)) }),
     ...(include.includes('page_html') && { page_html: renderStepsPage(diagram) }),
   };
 }

@@ -14,7 +14,6 @@ import type { LogWriter, SourceLog } from '../../src/engines/logs/source-log.ts'
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
-import { spellText } from '../../src/kernel/text.ts';
 import { runbookCalls } from './advice.ts';
 import { analyzeSources } from './analyze-sources.ts';
 import { diagnosisAnswer } from './answer.ts';
@@ -106,7 +105,6 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
   const measured = leadsWithMeasurement(first, interpretation)
     ? measuredAnswer({ analysis: interpretation, quotes, denominators }, first)
     : undefined;
-  const headline = measured && spellText(measured.outcome);
   const fields = {
     answer: diagnosisAnswer({ ...diagnosed, findings: topFindings }, measured),
     digest: digestField(rows, { interpretation, quotes, denominators }),
@@ -122,7 +120,6 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
     coverage: coverageOf(situation, format),
     roles: rolesField(mergeOrigins(sources.logs), situation.writers.length),
     unrecognized: unknown.map((line) => ({ ...cite(line), continuation: undefined, count: line.message.count })),
-    ...renderDiagrams(include, { findings, timeline: timeline.timeline }, first, interpretation, quotes, headline),
   };
   const evidence = {
     kind: 'log',
@@ -133,6 +130,7 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
   const shortened = format === 'brief' && briefTimeline(entries, first, situation, fields);
   return {
     ...fields,
+    ...renderDiagrams(include, fields, first, interpretation, quotes),
     ...shortened,
     evidence: [evidence],
     references: [],

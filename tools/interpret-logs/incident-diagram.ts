@@ -1,28 +1,35 @@
 /**
- * Builds the incident diagram for `src/render/diagrams`: leadership periods and faults as bars, key events as dots, and
- * the evidence of the top finding as numbered markers. The diagram zooms in on a short incident in a long log.
+ * Builds the incident diagram for `src/render/diagrams`: leadership periods and faults as bars, outages as bands, key
+ * events as dots, and the evidence of the top finding as numbered markers.
  */
 
 import { indexSpans } from '../../src/engines/logs/analysis/time-index.ts';
 import type { Situation } from '../../src/engines/logs/detectors/finding.ts';
-import { asSentence } from '../../src/engines/logs/detectors/wording.ts';
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
 import type { RankedBurst } from '../../src/engines/logs/digest/rank-bursts.ts';
 import { isMessageRow } from '../../src/engines/logs/digest/rows.ts';
+import type { CitedLine } from '../../src/engines/logs/event.ts';
 import { UNMETERED } from '../../src/engines/logs/meter.ts';
+import { type LoggedOutage, startOf } from '../../src/engines/logs/outages/outage.ts';
 import { outageRecord } from '../../src/engines/logs/outages/outage-record.ts';
-import { limitToPeriod } from '../../src/engines/logs/period.ts';
+import type { Period } from '../../src/engines/logs/period.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
-import { ZOOM_MARGIN_MS, ZOOM_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
+import { UNDATED_MS } from '../../src/engines/logs/timeline/log-times.ts';
+import { present } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { summaryOf } from '../../src/kernel/render-answer.ts';
+import { spellText } from '../../src/kernel/text.ts';
+import { conclusionOf } from '../../src/render/diagrams/conclusion.ts';
 import type { DiagramIncident, DiagramLogNode, MessageStrip } from '../../src/render/diagrams/incident-data.ts';
 import { renderIncidentPage } from '../../src/render/diagrams/incident-page.ts';
 import { renderIncidentTimeline } from '../../src/render/diagrams/incident-timeline.ts';
-import { PAGE_EVENTS_MAX } from '../../src/render/diagrams/page/scene.ts';
+import type { DiagramOutage } from '../../src/render/diagrams/outage-bands.ts';
+import { PAGE_EVENTS_MAX } from '../../src/render/diagrams/page/page-limits.ts';
+import { analyzedPeriod, focusOf } from './diagram-period.ts';
 import { detailOf, keyEvents } from './event-rows.ts';
-import type { Cite, Quotes } from './excerpts.ts';
-import type { LogReport, LogRequest } from './schema.ts';
+import type { Quotes } from './excerpts.ts';
+import type { AnsweredLogReport, LogReport, LogRequest } from './schema.ts';
 import { serviceLanesOf } from './service-lanes.ts';
 import { describeFault } from './timeline.ts';
 
@@ -36,72 +43,137 @@ const DIAGRAM_FAULT_KINDS = {
 
 export function renderDiagrams(
   include: LogRequest['include'],
-  report: Pick<LogReport, 'findings' | 'timeline'>,
+  report: Pick<AnsweredLogReport, 'answer' | 'findings' | 'timeline'>,
   first: Diagnosis,
   interpretation: Interpretation,
   quotes: Quotes,
-  sentence: string | undefined,
 ): Pick<LogReport, 'timeline_svg' | 'page_html'> {
   if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};
-  const { situation: incident, outages, digest } = interpretation;
-  const diagram = { ...incidentDiagram(first, incident, quotes.cite), ...defined({ sentence }) };
-  const services = serviceLanesOf(interpretation, quotes);
-  // Beside the lanes of services, a steady or harmless message would only distract.
-  const rows = digest
-    .filter(isMessageRow)
-    .filter(({ head }) => services.length === 0 || (head.isAlarming && head.trend !== 'steady'));
-  const { findings, timeline: story } = report;
+  const { writers } = interpretation.situation;
+  const incident = incidentDiagram(first, interpretation, quotes);
+  const { answer, findings, timeline: story } = report;
   const [cause, ...others] = findings;
-  const title = `Incident on ${incident.writers.length === 1 ? 'one node' : `${incident.writers.length} nodes`}`;
   const page = {
-    title,
-    incident: diagram,
-    outages: outages.map((outage) => outageRecord(outage, incident)),
-    services,
-    strips: rows.slice(0, STRIPS_MAX).map(({ head }) => stripOf(head, diagram, quotes)),
+    title: `Logs of ${writers.length === 1 ? 'one node' : `${writers.length} nodes`}`,
+    summary: summaryOf(report),
+    isFailure: incident.outages.length > 0 || (first.mode !== 'healthy' && first.mode !== 'insufficient_evidence'),
+    incident,
     story,
-    recovery: cause?.recovery ?? [],
+    recovery: [...new Set([...present([answer.remedy]).map((remedy) => spellText(remedy)), ...(cause?.recovery ?? [])])],
     resolution: cause?.resolution ?? [],
     others: others.map(({ root_cause: text, mode }) => `${text} (${mode})`),
   };
   return defined({
-    timeline_svg: include.includes('timeline_svg') ? renderIncidentTimeline(diagram, title).svg : undefined,
+    timeline_svg: include.includes('timeline_svg') ? renderIncidentTimeline(incident, conclusionOf(report)) : undefined,
     page_html: include.includes('page_html') ? renderIncidentPage(page) : undefined,
   });
 }
 
-const STRIPS_MAX = 12;
-const STRIP_BINS = 120;
-
-function stripOf(burst: RankedBurst, { wholeFromMs, wholeUntilMs }: DiagramIncident, quotes: Quotes): MessageStrip {
-  const { fromMs, untilMs, trend, count, maintenance } = burst;
-  const counts = burst.histogram({ fromMs: wholeFromMs, untilMs: wholeUntilMs }, STRIP_BINS);
-  const label = maintenance === undefined ? trend : 'maintenance';
-  return { fromMs, untilMs, label, count, counts, place: quotes.placeOf(burst), text: quotes.messageOf(burst) };
+function incidentDiagram(first: Diagnosis, interpretation: Interpretation, quotes: Quotes): DiagramIncident {
+  const { situation, digest } = interpretation;
+  const isDated = situation.fromMs !== undefined;
+  const period = analyzedPeriod(first, interpretation);
+  const outages = interpretation.outages
+    .map((outage) => diagramOutage(outage, situation))
+    .filter(({ fromMs, untilMs }) => fromMs <= period.untilMs && untilMs >= period.fromMs)
+    .map((outage) => ({ ...outage, untilMs: Math.min(outage.untilMs, period.untilMs) }));
+  const focus = isDated ? focusOf(first, outages, period) : period;
+  const services = isDated ? serviceLanesOf(interpretation, period, quotes) : [];
+  // Beside the lanes of services, a steady or harmless message would only distract.
+  const bursts = digest
+    .filter(isMessageRow)
+    .map(({ head }) => head)
+    .filter(({ fromMs }) => fromMs !== UNDATED_MS)
+    .filter(({ isAlarming, trend }) => services.length === 0 || (isAlarming && trend !== 'steady'));
+  const nodes = nodeLanes(first, situation, quotes);
+  // The pods of a fleet have no leaders, so their lanes would be empty.
+  const isFleet = services.length > 0 && nodes.leadershipPeriods.length + nodes.faults.length === 0;
+  const hasYear = situation.writers.some(({ writer }) => writer.clock.hasYear);
+  return {
+    ...period,
+    clock: isDated ? (hasYear ? 'date' : 'date_without_year') : 'none',
+    focus,
+    outages,
+    services,
+    strips: bursts.slice(0, STRIPS_MAX).map((burst) => stripOf(burst, period, focus, quotes)),
+    ...nodes,
+    ...(isFleet && { nodes: [], events: [], omittedEvents: 0 }),
+  };
 }
 
-function incidentDiagram(first: Diagnosis, incident: Situation, cite: Cite): DiagramIncident {
+/** The position of a line on the axis, given its time. */
+function positionOf(ms: number, line: CitedLine | undefined, { fromMs }: Incident): number {
+  return fromMs === undefined ? (line?.line ?? Number.POSITIVE_INFINITY) : ms;
+}
+
+function diagramOutage(outage: LoggedOutage, situation: Situation): DiagramOutage {
+  const { scope, requests, isReplicaStall, line, end, untilMs } = outage;
+  const isRefusal = requests !== undefined || scope === 'node';
+  const fromMs = positionOf(startOf(outage), line, situation);
+  return {
+    ...outageRecord(outage, situation),
+    kind: isRefusal ? 'requests' : isReplicaStall ? 'synchronous_writes' : 'writes',
+    fromMs,
+    untilMs: Math.max(fromMs, positionOf(untilMs, end, situation)),
+  };
+}
+
+const STRIPS_MAX = 12;
+/** The focus has this many bins, unless the whole period would then have more than `STRIP_BINS_MAX`. */
+const FOCUS_BINS = 100;
+const STRIP_BINS_MAX = 2000;
+
+function stripOf(burst: RankedBurst, period: Period, focus: Period, quotes: Quotes): MessageStrip {
+  const { fromMs, untilMs, trend, count, maintenance, isAlarming } = burst;
+  const spanMs = period.untilMs - period.fromMs;
+  // Bins of less than a second would exaggerate the peak rate.
+  const bins = Math.ceil(Math.min(STRIP_BINS_MAX, spanMs / 1000, (FOCUS_BINS * spanMs) / (focus.untilMs - focus.fromMs)));
+  // The two outer bins collect the lines outside the period. The last moment of the period is inside.
+  const binMs = (spanMs + 1) / bins;
+  const padded = { fromMs: period.fromMs - binMs, untilMs: period.untilMs + 1 + binMs };
+  const counts = burst.histogram(padded, bins + 2).slice(1, -1);
+  const label = maintenance === undefined ? trend : 'maintenance';
+  const quoted = { place: quotes.placeOf(burst), text: quotes.messageOf(burst) };
+  return { fromMs, untilMs, label, isAlarming, count, counts, ...quoted };
+}
+
+type NodeLanes = Pick<DiagramIncident, 'nodes' | 'leadershipPeriods' | 'faults' | 'events' | 'omittedEvents' | 'evidence'>;
+
+function nodeLanes(first: Diagnosis, incident: Situation, { cite }: Quotes): NodeLanes {
   const { names } = incident.names;
   const evidence = first.evidence.map((event) => {
     const { source, line, excerpt } = cite(event);
-    return { node: event.node, atMs: event.timeMs, place: `${source}:${line}`, text: excerpt };
+    const atMs = positionOf(event.timeMs, event, incident);
+    return { node: event.node, atMs, place: `${source}:${line}`, text: excerpt };
   });
   const crashes = indexSpans(
     incident.faults.filter(({ kind }) => kind === 'crash'),
     ({ node }) => node,
     UNMETERED,
   );
-  const leaderships = incident.leaderships.map(({ leader: node, fromMs, untilMs, term, group }) => ({
-    node,
-    fromMs,
+  const systems = new Set(incident.leaderships.map(({ event }) => event.system));
+  const leaderships = incident.leaderships.map(({ leader: node, fromMs, untilMs, term, group, event, end }) => {
     // End a crashed leader's bar at the crash, not at the election of its successor.
-    untilMs: crashes.find(node, { fromMs: untilMs, untilMs }, (crash) => crash.fromMs > fromMs)?.fromMs ?? untilMs,
-    group,
-    label: term === undefined ? group : `term ${term}`,
-  }));
+    const crash = crashes.find(node, { fromMs: untilMs, untilMs }, (each) => each.fromMs > fromMs);
+    return {
+      node,
+      fromMs: positionOf(fromMs, event, incident),
+      untilMs: positionOf(crash?.fromMs ?? untilMs, end, incident),
+      group,
+      role: systems.size > 1 ? `${event.system} leader` : 'leader',
+      hasSteppedDown: crash === undefined && end?.type === 'leader_stepped_down' && end.node === node,
+      label: term === undefined ? group : `term ${term}`,
+    };
+  });
   const faultBars = incident.faults.map((fault) => {
-    const { node, kind, fromMs, untilMs } = fault;
-    return { node, kind: DIAGRAM_FAULT_KINDS[kind], fromMs, untilMs, text: describeFault(fault, incident) };
+    const { node, kind, fromMs, untilMs, evidence: lines } = fault;
+    return {
+      node,
+      kind: DIAGRAM_FAULT_KINDS[kind],
+      fromMs: positionOf(fromMs, lines[0], incident),
+      untilMs: positionOf(untilMs, Number.isFinite(untilMs) ? lines[0] : undefined, incident),
+      text: describeFault(fault, incident),
+    };
   });
   const visibleNodes = new Set([...incident.writers.keys(), ...[...leaderships, ...faultBars].map(({ node }) => node)]);
   const lanes = new Map([...visibleNodes].sort((a, b) => a - b).map((node, index) => [node, index]));
@@ -111,9 +183,6 @@ function incidentDiagram(first: Diagnosis, incident: Situation, cite: Cite): Dia
       return node === undefined ? [] : [{ ...each, node }];
     });
   return {
-    sentence: `${asSentence(first.cause, incident.names)}.`,
-    isFailure: first.mode !== 'healthy' && first.mode !== 'insufficient_evidence',
-    ...visiblePeriod(first, incident),
     nodes: [...lanes.keys()].map((node) => diagramNode(names[node] ?? '', incident.writers[node])),
     leadershipPeriods: assignLanes(leaderships),
     faults: assignLanes(faultBars),
@@ -134,7 +203,7 @@ function diagramEvents(
   const visible = others.slice(0, Math.max(0, PAGE_EVENTS_MAX - key.length));
   const events = [...key, ...visible].map((event, index) => ({
     node: event.node,
-    atMs: Math.round(event.timeMs),
+    atMs: positionOf(Math.round(event.timeMs), event, incident),
     text: describeEvent(event, names),
     isDecisive: index < key.length,
   }));
@@ -143,7 +212,8 @@ function diagramEvents(
 }
 
 function diagramNode(name: string, log: Incident['writers'][number] | undefined): DiagramLogNode {
-  if (log?.firstMs === undefined || log.lastMs === undefined) return { name };
+  if (log === undefined) return { name, hasNoLog: true };
+  if (log.firstMs === undefined || log.lastMs === undefined) return { name };
   const { offsetMs, uncertaintyMs, pairs } = log.offset;
   const clock = pairs > 0 ? { offsetMs, uncertaintyMs } : undefined;
   return { name, log: { fromMs: log.firstMs, untilMs: log.lastMs }, ...defined({ clock }) };
@@ -154,24 +224,4 @@ function describeEvent({ type, node, about, details }: IncidentEvent, names: rea
   const term = details.term === undefined ? '' : `, term ${details.term}`;
   const detail = detailOf(details);
   return `${type.replaceAll('_', ' ')}${other}${term}${detail === '' ? '' : `: ${detail}`}`;
-}
-
-/** The events outside the selected period were not analyzed, so a picture of that time would show a quiet cluster. */
-function visiblePeriod(
-  { fromMs, untilMs, evidence, mode }: Diagnosis,
-  { fromMs: firstMs = 0, untilMs: lastMs = 1, period }: Incident,
-): Pick<DiagramIncident, 'fromMs' | 'untilMs' | 'wholeFromMs' | 'wholeUntilMs'> {
-  const { fromMs: wholeFromMs, untilMs: wholeUntilMs } = limitToPeriod(period, { fromMs: firstMs, untilMs: lastMs });
-  const whole = { wholeFromMs, wholeUntilMs };
-  const times = [fromMs, untilMs, ...evidence.map(({ timeMs }) => timeMs)].filter(Number.isFinite);
-  const from = Math.min(...times);
-  const until = Math.max(...times);
-  const marginMs = Math.max(ZOOM_MARGIN_MS, (until - from) / 2);
-  const isLarge = mode === 'healthy' || until - from + 2 * marginMs >= ZOOM_SHARE_MIN * (wholeUntilMs - wholeFromMs);
-  if (isLarge) return { fromMs: wholeFromMs, untilMs: wholeUntilMs, ...whole };
-  return {
-    fromMs: Math.max(wholeFromMs, from - marginMs),
-    untilMs: Math.min(wholeUntilMs, until + marginMs),
-    ...whole,
-  };
 }

@@ -2,6 +2,7 @@
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
 import { isRequest } from '../../src/engines/logs/digest/requests.ts';
 import { isMessageRow } from '../../src/engines/logs/digest/rows.ts';
+import type { Period } from '../../src/engines/logs/period.ts';
 import type { ServiceLane } from '../../src/render/diagrams/incident-data.ts';
 import type { Quotes } from './excerpts.ts';
 
@@ -10,11 +11,11 @@ const LANES_MAX = 30;
 
 /** Services with marks come first. Returns no lanes if no service logs its requests. */
 export function serviceLanesOf(
-  { measurements, situation, digest }: Interpretation,
+  { measurements, digest }: Interpretation,
+  { fromMs, untilMs }: Period,
   quotes: Quotes,
 ): readonly ServiceLane[] {
   const { table, changes } = measurements;
-  const { fromMs = 0, untilMs = 0 } = situation;
   if (!table.hasRequests) return [];
   const sums = table.services.map(() =>
     Array.from({ length: BINS }, () => ({ requests: 0, failed: 0, timed: 0, ms: 0 })),
@@ -24,7 +25,7 @@ export function serviceLanesOf(
       sums[record.service]?.[
         Math.min(BINS - 1, Math.floor((BINS * (record.timeMs - fromMs)) / (untilMs - fromMs || 1)))
       ];
-    if (bin === undefined || !isRequest(record)) return;
+    if (bin === undefined || record.timeMs > untilMs || !isRequest(record)) return;
     bin.requests++;
     bin.failed += Number(record.status >= 500);
     bin.timed += Number(record.durationMs >= 0);

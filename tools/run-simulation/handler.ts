@@ -1,6 +1,6 @@
 /**
  * Handles `run_simulation`: executes the runs, evaluates every property over them, shrinks the first violation, and
- * renders the most informative run.
+ * renders one run.
  */
 
 import { replicationPremises, resolveProduct } from '../../src/catalog/products/catalog.ts';
@@ -49,8 +49,8 @@ export async function handleRunSimulation(
 ): Promise<SimulationReport> {
   const original = prepare(simulationRequestFrom(input));
   // The outages are the answer, so they are measured before the other runs can exhaust the time limit.
-  const measurement =
-    context.isUndecided || input.replay !== undefined ? undefined : measureOutages(original, context.budget);
+  const isSingleRun = input.replay !== undefined && original.request.stopAtViolation;
+  const measurement = context.isUndecided || isSingleRun ? undefined : measureOutages(original, context.budget);
   const { prepared, runs, retryNote } = await search(input, original, context);
   const { request } = prepared;
   const firstFailure = firstViolation(runs);
@@ -58,10 +58,10 @@ export async function handleRunSimulation(
     firstFailure === undefined
       ? undefined
       : shrinkRun(request, firstFailure.seed, firstFailure.property, context.budget);
-  const displayed = displayedRun(prepared, runs, example);
   const simulated = gatherFindings({ prepared, runs, example, measurement, retryNote }, input, context);
   const gaps = productGaps(simulated, input);
   const findings = productFindings(simulated, gaps, input);
+  const displayed = displayedRun(findings);
   const outages = reportedOutages(findings)?.map(({ source: _source, ...outage }) =>
     settingsGiven(findings).isMet ? outage : { ...outage, lost_writes: 'possible' as const },
   );
@@ -74,7 +74,7 @@ export async function handleRunSimulation(
     runs_broken: runs.filter(({ violations }) => violations.length > 0).length,
     invariants: reportedProperties(findings).map((each) => ({ ...defined({ ...each }) })),
     metrics: metricsFields(findings.metrics, displayed),
-    ...renderRun(displayed, prepared, verdict, input, outages),
+    ...renderRun(displayed, prepared, verdict, input),
     ...defined({
       counterexample: example === undefined ? undefined : counterexampleFields(example, prepared),
       outages,

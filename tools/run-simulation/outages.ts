@@ -2,10 +2,12 @@
 import { CALIBRATIONS, type Calibration } from '../../src/catalog/products/calibration.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import type { FaultClass } from '../../src/engines/simulator/outages/fault-class.ts';
-import type { SimulatedOutage } from '../../src/engines/simulator/outages/measure-outages.ts';
+import type { Gap } from '../../src/engines/simulator/outages/gaps.ts';
+import { gapsIn, type MeasuredRun, type SimulatedOutage } from '../../src/engines/simulator/outages/measure-outages.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { Fact } from '../../src/kernel/fact.ts';
 import { type Outage, type OutageTrigger, worstFirst } from '../../src/kernel/outage.ts';
+import type { DiagramOutage } from '../../src/render/diagrams/outage-bands.ts';
 import type { Findings } from './findings.ts';
 
 export interface ReportedOutage extends Outage {
@@ -54,11 +56,20 @@ export function hasTimes({ isAboutProduct, calibration }: Findings): boolean {
   return !isAboutProduct || calibration !== undefined;
 }
 
-/** Worst first. Undefined if nothing was measured, or if an empty list would be an uncalibrated claim. */
+/**
+ * Worst first. Lengths are statistics over all runs. Start times and nodes are those of one run, the median run of the
+ * worst outage. Undefined if nothing was measured, or if an empty list would be an uncalibrated claim.
+ */
 export function reportedOutages(findings: Findings): ReportedOutage[] | undefined {
   const { measurement } = findings;
   if (measurement === undefined) return undefined;
-  const outages = worstFirst(measurement.outages.map((outage) => recordOf(outage, measurement.runs, findings)));
+  const recordsIn = (run?: MeasuredRun): ReportedOutage[] =>
+    worstFirst(
+      measurement.outages.map((outage) =>
+        recordOf(outage, (run && gapsIn(run, outage)[0]) ?? outage.median, measurement.runs, findings),
+      ),
+    );
+  const outages = recordsIn(recordsIn()[0]?.source.run);
   if (hasTimes(findings)) return outages;
   if (outages.length === 0) return undefined;
   return outages.map(withoutTimes);
@@ -71,21 +82,20 @@ function withoutTimes(outage: ReportedOutage): ReportedOutage {
   return untimed;
 }
 
-function recordOf(source: SimulatedOutage, runs: number, findings: Findings): ReportedOutage {
+function recordOf(source: SimulatedOutage, shown: Gap, runs: number, findings: Findings): ReportedOutage {
   const { prepared, metrics } = findings;
-  const { names, definition, config } = prepared;
+  const { definition, config } = prepared;
   const { median, gaps, repeats } = source;
   const { nodes, leader } = median.injected;
-  const nameOf = (node: number | undefined): string | undefined => (node === undefined ? undefined : names[node]);
   const lengths = gaps.map(({ lengthMs }) => secondsOf(lengthMs));
   const hasFailover = gaps.some(({ leaderAfter, injected }) => (leaderAfter ?? injected.leader) !== injected.leader);
   const leaderLost = hasFailover || gaps.some(({ stepDownMs }) => stepDownMs !== undefined);
   const isAtRisk = (metrics.lostWrites?.count ?? 0) > 0 || definition.acknowledgesEarly?.(config) === true;
   const awaitsFailover = median.isOngoing && nodes.some((node) => node === leader);
   const mayLose = gaps.some(({ lostWrites }) => lostWrites > 0) || ((hasFailover || awaitsFailover) && isAtRisk);
-  const isPeerRejoining = median.isRejoin && source.faultClass === 'cut_link';
+  const { leader_after: leaderAfter, ...cause } = causeOf(shown, source.faultClass, prepared.names);
   return {
-    start_s: secondsOf(median.startMs),
+    start_s: secondsOf(shown.startMs),
     ...(median.isOngoing
       ? { ongoing: true }
       : {
@@ -95,13 +105,9 @@ function recordOf(source: SimulatedOutage, runs: number, findings: Findings): Re
         }),
     ...(repeats.count > 1 && { count: repeats.count, total_s: secondsOf(repeats.totalMs) }),
     ...(median.returnLossMs > LOSS_WINDOW_MS_MIN && { lost_after_return_s: secondsOf(median.returnLossMs) }),
-    ...defined({
-      trigger: triggerOf(source),
-      node: nodes.length === 1 && !isPeerRejoining ? nameOf(nodes[0]) : undefined,
-      leader_before: nameOf(leader),
-    }),
+    ...cause,
     ...((leaderLost || predictsStableLeader(findings)) && {
-      ...defined({ leader_after: nameOf(median.leaderAfter) }),
+      ...defined({ leader_after: leaderAfter }),
       leader_lost: leaderLost,
     }),
     // The count would only reflect the rate of the probe.
@@ -114,9 +120,44 @@ function recordOf(source: SimulatedOutage, runs: number, findings: Findings): Re
 const OWN_TRIGGERS = ['cut_link', 'restart_all', 'empty_restart', 'coordinator_lost'] as const satisfies FaultClass[];
 const KIND_TRIGGERS = ['crash', 'pause', 'partition'] as const;
 
-function triggerOf({ median, faultClass }: SimulatedOutage): OutageTrigger | undefined {
-  const kind = KIND_TRIGGERS.find((each) => each === median.injected.fault.kind);
-  return kind !== undefined && median.isRejoin ? 'rejoin' : (OWN_TRIGGERS.find((each) => each === faultClass) ?? kind);
+/** The fault of a gap, and the leaders before and after it. */
+function causeOf(
+  { injected, isRejoin, leaderAfter }: Gap,
+  faultClass: FaultClass | undefined,
+  names: readonly string[],
+): Pick<Outage, 'trigger' | 'node' | 'leader_before' | 'leader_after'> {
+  const { fault, nodes, leader } = injected;
+  const nameOf = (node: number | undefined): string | undefined => (node === undefined ? undefined : names[node]);
+  const kind = KIND_TRIGGERS.find((each) => each === fault.kind);
+  const trigger: OutageTrigger | undefined =
+    kind !== undefined && isRejoin ? 'rejoin' : (OWN_TRIGGERS.find((each) => each === faultClass) ?? kind);
+  const isPeerRejoining = isRejoin && faultClass === 'cut_link';
+  return defined({
+    trigger,
+    node: nodes.length === 1 && !isPeerRejoining ? nameOf(nodes[0]) : undefined,
+    leader_before: nameOf(leader),
+    leader_after: nameOf(leaderAfter),
+  });
+}
+
+/** Each interval without writes in one run, worst first. A record omits what the result does not claim. */
+export function outagesOfRun(run: MeasuredRun, outages: readonly ReportedOutage[], findings: Findings): DiagramOutage[] {
+  return outages.flatMap(({ source, leader_lost: leaderLost }) =>
+    gapsIn(run, source).map((gap) => {
+      const { leader_after: leaderAfter, ...cause } = causeOf(gap, source.faultClass, findings.prepared.names);
+      return {
+        fromMs: gap.startMs,
+        untilMs: gap.startMs + gap.lengthMs,
+        ...cause,
+        ...defined({
+          leader_after: leaderLost === undefined ? undefined : leaderAfter,
+          length_s: gap.isOngoing || !hasTimes(findings) ? undefined : secondsOf(gap.lengthMs),
+          ongoing: gap.isOngoing || undefined,
+          lost_writes: gap.lostWrites > 0 ? ('possible' as const) : undefined,
+        }),
+      };
+    }),
+  );
 }
 
 function secondsOf(ms: number): number {

@@ -10,7 +10,7 @@ import {
 import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
 import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
 import type { FaultClass } from '../../src/engines/simulator/outages/fault-class.ts';
-import type { OutageMeasurement } from '../../src/engines/simulator/outages/measure-outages.ts';
+import { type OutageMeasurement, totalOf } from '../../src/engines/simulator/outages/measure-outages.ts';
 import type { Additions } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { formatSeconds } from '../../src/kernel/outage.ts';
@@ -94,7 +94,7 @@ export function describeAvailability(findings: Findings): Availability | undefin
     notes: {
       facts: [detail, others.length === 1 ? describeSecond(others, findings) : undefined],
       conditions: [
-        others.length > 1 ? describeTotal(measurement, findings) : undefined,
+        others.length > 1 ? describeTotal(worst, others, findings) : undefined,
         describeReturnLoss(worst, findings),
         hasTimes(findings) ? undefined : describeUncalibrated(findings),
       ],
@@ -118,8 +118,9 @@ function describeSecond([second]: readonly ReportedOutage[], findings: Findings)
   );
 }
 
-function describeTotal({ total: { count, totalMs }, outages }: OutageMeasurement, findings: Findings): string {
-  if (!hasTimes(findings) || count < 2) return `The field outages lists ${plural(outages.length - 1, 'more outage')}.`;
+function describeTotal({ source }: ReportedOutage, others: readonly ReportedOutage[], findings: Findings): string {
+  const { count, totalMs } = totalOf(source.run.gaps);
+  if (!hasTimes(findings) || count < 2) return `The field outages lists ${plural(others.length, 'more outage')}.`;
   return `In all, the median run has ${count} outages, which last ${formatSeconds(totalMs / 1000)} together.`;
 }
 

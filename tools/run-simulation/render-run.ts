@@ -1,6 +1,5 @@
 /** Renders the displayed run as a timeline, diagrams and logs. */
 
-import { singleRunRequest } from '../../src/engines/simulator/counterexample.ts';
 import { explainViolation } from '../../src/engines/simulator/explanation.ts';
 import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
 import { findLostCommit } from '../../src/engines/simulator/lost-commit.ts';
@@ -9,9 +8,9 @@ import { replayToken } from '../../src/engines/simulator/replay-token.ts';
 import { timelineOf } from '../../src/engines/simulator/timeline.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatMilliseconds } from '../../src/kernel/format-time.ts';
-import type { Outage } from '../../src/kernel/outage.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
+import { conclusionOf } from '../../src/render/diagrams/conclusion.ts';
 import { renderRunSequence } from '../../src/render/diagrams/run-sequence.ts';
 import { renderShiviz } from '../../src/render/diagrams/shiviz.ts';
 import { renderSpaceTime } from '../../src/render/diagrams/space-time.ts';
@@ -30,18 +29,23 @@ const LIMITS = {
   detailed: { messages: 60, entries: 40, faults: Number.POSITIVE_INFINITY },
 };
 
+const CHOICES: Readonly<Record<DisplayedRun['choice'], string>> = {
+  counterexample: 'the shrunk run with the violation',
+  median: 'the run with the median outage',
+  first: 'the first run',
+};
+
 export function renderRun(
   displayed: DisplayedRun,
   prepared: PreparedSimulation,
   verdict: Verdict,
   { include, response_format: format }: Pick<SimulationToolRequest, 'include' | 'response_format'>,
-  outages: readonly Outage[] = [],
 ): RenderedRun {
   const limits = LIMITS[format];
-  const { seed } = displayed;
+  const { seed, choice, outages } = displayed;
   const trace = { ...displayed.trace, ...defined({ lostCommit: findLostCommit(displayed.trace) }) };
   const { definition, names, request } = prepared;
-  const title = `${definition.title}, ${request.nodes} nodes, seed ${seed}`;
+  const title = `${definition.title}, ${request.nodes} nodes: ${CHOICES[choice]} (seed ${seed})`;
   const ifIncluded = <Value>(name: SimulationToolRequest['include'][number], make: () => Value): Value | undefined =>
     include.includes(name) ? make() : undefined;
   return {
@@ -54,7 +58,7 @@ export function renderRun(
     ),
     diagram: renderRunSequence(trace, limits.messages),
     ...defined({
-      space_time_svg: ifIncluded('space_time_svg', () => renderSpaceTime(trace, { title })),
+      space_time_svg: ifIncluded('space_time_svg', () => renderSpaceTime(trace, { title, outages, conclusion: conclusionOf(verdict) })),
       page_html: ifIncluded('page_html', () => {
         const { entries, omitted } = timelineOf(trace);
         const explanation = explainViolation(trace);
@@ -68,7 +72,7 @@ export function renderRun(
           ...defined({
             explanation: explanation && { ...explanation, summary: `The steps that violate "${explanation.property}"` },
           }),
-          reproduce: replayCommand(prepared, seed),
+          reproduce: `quorate simulate --replay ${replayToken(displayed.replay)}`,
         });
       }),
       shiviz: ifIncluded('shiviz', () => renderShiviz(trace).log),
@@ -81,8 +85,4 @@ function truncateList(lines: readonly string[], linesMax: number): string[] {
   if (lines.length <= linesMax) return [...lines];
   const rest = `and ${lines.length - linesMax} more, which the detailed result lists`;
   return [...lines.slice(0, linesMax), rest];
-}
-
-function replayCommand({ request }: PreparedSimulation, seed: number): string {
-  return `quorate simulate --replay ${replayToken(singleRunRequest(request, seed))}`;
 }

@@ -256,7 +256,7 @@ const metricsSchema = z.object({
     .number()
     .optional()
     .describe('Messages between nodes per operation, heartbeats and retries included.'),
-  bytes_per_op: z.number().optional().describe('Bytes between nodes per operation, in the displayed run.'),
+  bytes_per_op: z.number().optional().describe('Bytes between nodes per operation, in the first run.'),
   messages_sent: count.describe('Messages between nodes over all runs.'),
   messages_lost: count.describe('Messages that were lost or dropped by a partition.'),
   events: count.describe('Simulated events over all runs.'),
@@ -314,7 +314,7 @@ export const simulationReportSchema = z.object({
     .describe('Every property that was checked.'),
   metrics: metricsSchema.describe('Metrics over all runs.'),
   faults: z.array(z.string()).describe('Faults of the displayed run.'),
-  timeline: z.array(z.string()).describe('Key events of the displayed run.'),
+  timeline: z.array(z.string()).describe('Key events of the displayed run: the counterexample, or else the median run of the worst outage, or else the first run.'),
   diagram: z.string().describe('Mermaid sequence diagram of the displayed run, around the violation.'),
   counterexample: z
     .object({

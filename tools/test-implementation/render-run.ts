@@ -6,6 +6,8 @@ import { preferredFaultName } from '../../src/engines/harness/faults/kinds.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { Outage } from '../../src/kernel/outage.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
+import { conclusionOf } from '../../src/render/diagrams/conclusion.ts';
+import type { DiagramOutage } from '../../src/render/diagrams/outage-bands.ts';
 import { faultName } from '../../src/render/diagrams/fault-colors.ts';
 import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import type { DiagramLatencies } from '../../src/render/diagrams/latency-chart.ts';
@@ -52,14 +54,18 @@ export function renderRun(
     isHistoryInSummary: (first?.loss ?? first?.answer) !== undefined,
     findings,
     latencies: latenciesOf(checkedRun, bands, findings.find(({ blame }) => blame === 'program')?.at_ms),
-    outages: outages as readonly Outage[] | undefined,
-    history,
+    history: { ...history, outages: ((outages ?? []) as readonly Outage[]).map(timedOutage) },
     fileOperations: steps,
   };
   return {
-    ...(include.includes('timeline_svg') && { timeline_svg: renderTestRunTimeline(testRun) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderTestRunTimeline(testRun, conclusionOf(report)) }),
     ...(include.includes('page_html') && { page_html: renderTestRunPage(testRun) }),
   };
+}
+
+function timedOutage(outage: Outage): DiagramOutage {
+  const seconds = outage.ongoing ? Infinity : (outage.length_s ?? outage.max_length_s ?? 0);
+  return { ...outage, fromMs: 1000 * outage.start_s, untilMs: 1000 * (outage.start_s + seconds) };
 }
 
 export function latenciesOf(

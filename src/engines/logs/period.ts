@@ -21,8 +21,15 @@ export function overlapsPeriod(period: Period | undefined, span: Pick<Period, 'f
   return span.fromMs <= nextMs && nextMs <= span.untilMs;
 }
 
-/** The part of a span that the period selects. A daily period, or one outside the span, leaves it whole. */
-export function limitToPeriod(period: Period | undefined, span: Period): Period {
-  if (period === undefined || period.isDaily || !overlapsPeriod(period, span)) return span;
-  return { fromMs: Math.max(span.fromMs, period.fromMs), untilMs: Math.min(span.untilMs, period.untilMs) };
+/**
+ * The part of a span that the period selects. Of a daily period, it takes the day of `atMs`, or else all days. A period
+ * outside the span leaves it whole.
+ */
+export function limitToPeriod(period: Period | undefined, span: Period, atMs?: number): Period {
+  if (period === undefined || !overlapsPeriod(period, span)) return span;
+  if (period.isDaily !== true)
+    return { fromMs: Math.max(span.fromMs, period.fromMs), untilMs: Math.min(span.untilMs, period.untilMs) };
+  if (atMs === undefined) return span;
+  const shiftMs = Math.ceil((Math.max(span.fromMs, atMs) - period.untilMs) / DAY_MS) * DAY_MS;
+  return limitToPeriod({ fromMs: period.fromMs + shiftMs, untilMs: period.untilMs + shiftMs }, span);
 }

@@ -2,12 +2,15 @@
  * The input of history diagrams: a history and its checker's findings. These types keep the renderers independent of
  * the checkers. Operations are referenced by `id`, and clients by their index in `processes`.
  */
+import type { DiagramOutage } from './outage-bands.ts';
 
 export interface DiagramHistory {
   readonly processes: readonly string[];
   /** In invocation order. */
   readonly operations: readonly DiagramOperation[];
   readonly finding: DiagramFinding;
+  /** Worst first, on the clock of the operations. */
+  readonly outages?: readonly DiagramOutage[];
 }
 
 /** Keys, inputs and outputs are plain JSON. */

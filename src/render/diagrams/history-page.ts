@@ -19,7 +19,7 @@ import { LATENCY_STYLE } from './latency-chart.ts';
 import { markupTable, renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
-import { PAGE_EVENTS_MAX } from './page/scene.ts';
+import { PAGE_EVENTS_MAX } from './page/page-limits.ts';
 import { VERDICT_STYLE, verdictBanner } from './page/verdict-banner.ts';
 
 export interface HistoryPage {
@@ -47,7 +47,7 @@ export function renderHistoryPage({ title, history, opening, sections = [], repr
     opening ?? verdictBanner({ verdict: finding.verdict, summary: fullSentence(finding.sentence) }),
     lanesFigure({
       scene: { kind: 'history', data: trimForDiagram(visible, visibleIds) },
-      staticDiagram: historyLanes(history, { title }),
+      staticDiagram: historyLanes(history),
       label: 'Operations by client',
       searchFor: 'key:x value:2 process:3 read',
       detail: detailOf(history, visible),

@@ -3,10 +3,11 @@
  * a violation, and shows the checker's findings: linearization points with the states between them, the operation that
  * cannot be linearized, or the transaction cycle.
  *
- * A static diagram shows at most 600 operations and an interactive page 100,000; omissions are reported. This module
- * does no checking of its own.
+ * An exported diagram shows the operations nearest to the proof that fit its width, and a page at most 100,000. Both
+ * report omissions. This module does no checking of its own.
  */
 import { formatThousands } from '../../kernel/format-time.ts';
+import { type Conclusion, headOf } from './conclusion.ts';
 import { oneLine } from './describe-event.ts';
 import type { DiagramHistory } from './history-data.ts';
 import {
@@ -17,12 +18,11 @@ import {
   operationDetails,
   searchFields,
 } from './history-timeline/describe-operation.ts';
-import { type Bar, type Effect, type Layout, layOutHistory } from './history-timeline/layout.ts';
+import { type Bar, type Effect, type Layout, layOutHistory, type Moment } from './history-timeline/layout.ts';
 import { keyOf, type VisibleHistory, visibleHistory } from './history-timeline/selection.ts';
 import type {
   Arrow,
   Focus,
-  HeadLine,
   Lane,
   LaneDiagram,
   LanePoint,
@@ -31,30 +31,39 @@ import type {
   Span,
   Tick,
 } from './lanes/lane-diagram.ts';
-import { type RenderedLanes, renderLanes } from './lanes/render-lanes.ts';
+import { exportLanes, rowLengthPx } from './lanes/export-lanes.ts';
+import { outageBands } from './outage-bands.ts';
 import { PALETTE } from './palette.ts';
 
 export interface HistoryTimelineOptions {
   readonly title?: string;
-  readonly operationsMax?: number;
+  /** The heading. Defaults to the sentence of the finding. */
+  readonly conclusion?: Conclusion;
 }
 
-export const TIMELINE_OPERATIONS_MAX = 600;
+/** An exported diagram has the first of these numbers of operations that fits in one row, and at least the proof. */
+const OPERATION_COUNTS = [120, 60, 40, 30, 20, 14, 10, 7];
+const PROOF_OPERATIONS_MAX = 600;
 const ROW_PX = 32;
 /** Arrows need room between the rows. */
 const CYCLE_ROW_PX = 76;
 const STATE_ROW_PX = 26;
 const BAR_PX = 22;
 const NAME_LENGTH_MAX = 18;
-const SENTENCE_LENGTH_MAX = 660;
 
-export function renderHistoryTimeline(history: DiagramHistory, options: HistoryTimelineOptions = {}): RenderedLanes {
-  return renderLanes(historyLanes(history, options));
+export function renderHistoryTimeline(history: DiagramHistory, options: HistoryTimelineOptions = {}): string {
+  return exportLanes(historyLanes(history, options));
 }
 
 export function historyLanes(history: DiagramHistory, options: HistoryTimelineOptions = {}): LaneDiagram {
-  const { title = 'History', operationsMax = TIMELINE_OPERATIONS_MAX } = options;
-  return visibleHistoryLanes(visibleHistory(history, operationsMax), title);
+  const proofLength = Math.min(PROOF_OPERATIONS_MAX, history.finding.proof.length);
+  const lanesOf = (count: number): LaneDiagram =>
+    visibleHistoryLanes(visibleHistory(history, Math.max(count, proofLength)), options);
+  const [most = 0, ...fewer] = OPERATION_COUNTS;
+  return fewer.reduce(
+    (diagram, count) => (diagram.lengthPx <= rowLengthPx(diagram) ? diagram : lanesOf(count)),
+    lanesOf(most),
+  );
 }
 
 interface Timeline extends Layout {
@@ -87,16 +96,18 @@ function timelineOf(history: VisibleHistory): Timeline {
   };
 }
 
-export function visibleHistoryLanes(history: VisibleHistory, titleText: string): LaneDiagram {
+export function visibleHistoryLanes(history: VisibleHistory, options: HistoryTimelineOptions = {}): LaneDiagram {
+  const { title = 'History', conclusion = { title: fullSentence(history.finding.sentence) } } = options;
   const timeline = timelineOf(history);
   const { lanes, rightPx, culprit, bars, orders } = timeline;
-  const title = oneLine(titleText);
   const proofIds = new Set(history.finding.proof.map(({ operation }) => operation));
   const proofBars = bars.filter(({ operation }) => proofIds.has(operation.id));
   const focusBar = culprit ?? proofBars[0];
+  const outages = outageBands(history.outages ?? [], (ms) => xAt(ms * 1e6, timeline));
+  const focus = focusBar === undefined ? outages[0] : focusOn(focusBar, proofBars, timeline);
   return {
-    title,
-    head: [...headOf(title, history), { text: subtitleOf(timeline), tone: 'muted' }],
+    title: oneLine(conclusion.title),
+    head: [...headOf(conclusion), { text: `${oneLine(title)}: ${subtitleOf(timeline)}`, tone: 'muted' }],
     lanes,
     lengthPx: rightPx,
     scaleMin: 1,
@@ -115,8 +126,19 @@ export function visibleHistoryLanes(history: VisibleHistory, titleText: string):
         ? []
         : [{ xPx: culprit.rightPx, isEnd: true, legend: 'no valid order from here on' }],
     foot: [],
-    ...(focusBar === undefined ? {} : { focus: focusOn(focusBar, proofBars, timeline) }),
+    outages,
+    ...(focus && { focus }),
   };
+}
+
+/** The position of a time: between the events before and after it. A time outside the events is outside the diagram. */
+function xAt(ns: number, { moments, rightPx }: Timeline): number {
+  const nsOf = ({ isEnd, bar: { operation } }: Moment): number => (isEnd ? operation.completedNs : operation.invokedNs) ?? 0;
+  const next = moments.findIndex((moment) => nsOf(moment) >= ns);
+  const [before, after] = [moments[next - 1], moments[next]];
+  if (after === undefined) return rightPx + 1;
+  if (before === undefined) return nsOf(after) === ns ? after.xPx : -1;
+  return before.xPx + ((after.xPx - before.xPx) * (ns - nsOf(before))) / (nsOf(after) - nsOf(before));
 }
 
 function focusOn(bar: Bar, proofBars: readonly Bar[], timeline: Timeline): Focus {
@@ -125,18 +147,10 @@ function focusOn(bar: Bar, proofBars: readonly Bar[], timeline: Timeline): Focus
   return { fromPx, toPx, lane: laneOf(bar, timeline) };
 }
 
-function headOf(title: string, { finding }: VisibleHistory): HeadLine[] {
-  const tone = finding.verdict === 'violated' ? 'alarm' : 'plain';
-  return [
-    { text: title, tone: 'title' },
-    { text: oneLine(fullSentence(finding.sentence), SENTENCE_LENGTH_MAX), tone },
-  ];
-}
-
-function subtitleOf({ rows, history: { operations, omittedLate, omittedDistant } }: Timeline): string {
+function subtitleOf({ rows, history: { operations, omittedLate, omittedDistant, outages = [] }, finding }: Timeline): string {
   const omissions = [
     ...(omittedLate > 0 ? [`${formatThousands(omittedLate)} from clients that started after the violation`] : []),
-    ...(omittedDistant > 0 ? [`${formatThousands(omittedDistant)} farther from the violation`] : []),
+    ...(omittedDistant > 0 ? [`${formatThousands(omittedDistant)} farther from the ${finding.proof.length > 0 ? 'violation' : outages.length > 0 ? 'outage' : 'start'}`] : []),
   ];
   return [
     `${formatThousands(operations.length)} operations from ${rows.length} clients.`,

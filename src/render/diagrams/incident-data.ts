@@ -1,17 +1,19 @@
 /**
  * The input of incident diagrams. Nodes are referenced by index. Times are Unix milliseconds, corrected for clock skew.
  */
-export interface DiagramIncident {
-  /** One sentence that describes the cause. */
-  readonly sentence: string;
-  readonly isFailure: boolean;
-  /** The displayed time range, and the full range that the logs cover. */
-  readonly fromMs: number;
-  readonly untilMs: number;
-  readonly wholeFromMs: number;
-  readonly wholeUntilMs: number;
-  /** The relevant range, if it is smaller than the displayed range. */
-  readonly focus?: { readonly fromMs: number; readonly untilMs: number };
+import type { DiagramOutage, TimeRange } from './outage-bands.ts';
+
+/** The range is the analyzed period. */
+export interface DiagramIncident extends TimeRange {
+  /** What the logs say about time. Without timestamps, every time in this data is a line number. */
+  readonly clock: 'date' | 'date_without_year' | 'none';
+  /** The range around the cause and the outages, with which the diagram opens. */
+  readonly focus: TimeRange;
+  /** Worst first. */
+  readonly outages: readonly DiagramOutage[];
+  readonly services: readonly ServiceLane[];
+  /** Most relevant first. */
+  readonly strips: readonly MessageStrip[];
   readonly nodes: readonly DiagramLogNode[];
   readonly leadershipPeriods: readonly DiagramLeadership[];
   readonly faults: readonly IncidentFault[];
@@ -25,7 +27,9 @@ export interface DiagramIncident {
 
 export interface DiagramLogNode {
   readonly name: string;
-  /** The time range of the node's log; undefined if the node appears only in other nodes' logs. */
+  /** The node appears only in the logs of other nodes. */
+  readonly hasNoLog?: true;
+  /** The time range of the node's log, if it has timestamps. */
   readonly log?: { readonly fromMs: number; readonly untilMs: number };
   /** The offset subtracted from the node's timestamps, and its uncertainty. */
   readonly clock?: { readonly offsetMs: number; readonly uncertaintyMs: number };
@@ -35,6 +39,10 @@ export interface DiagramLeadership {
   readonly node: number;
   readonly fromMs: number;
   readonly untilMs: number;
+  /** `leader`, or `etcd leader` if the logs have the leaders of several systems. */
+  readonly role: string;
+  /** The node itself logged that it gave up its role. */
+  readonly hasSteppedDown?: boolean;
   /** `term 3`, or the group. */
   readonly label: string;
   /** Leadership periods of different groups may overlap. */
@@ -67,20 +75,21 @@ export interface DiagramEvidence extends DiagramLogLine {
   readonly place: string;
 }
 
-/** The rate of one message over the whole logs. The times are those of its burst or pause. */
+/** The rate of one message over the analyzed period. The times are those of its burst or pause. */
 export interface MessageStrip {
   readonly fromMs: number;
   readonly untilMs: number;
   /** `new`, `surge` or `paused`, for example. */
   readonly label: string;
+  readonly isAlarming: boolean;
   readonly count: number;
-  /** The number of lines in equal parts of the time that the logs cover. */
+  /** The number of lines in equal parts of the analyzed period. */
   readonly counts: readonly number[];
   readonly place: string;
   readonly text: string;
 }
 
-/** The requests of one service in equal parts of the time that the logs cover. */
+/** The requests of one service in equal parts of the analyzed period. */
 export interface ServiceLane {
   readonly name: string;
   readonly bins: readonly {

@@ -1,28 +1,24 @@
 /**
- * A standalone HTML page for an incident: the cause, the timeline with pan and zoom, the supporting log lines, a short
- * narrative, and recovery steps. All content is also readable without JavaScript.
+ * A standalone HTML page for an incident: the summary, the timeline with pan and zoom, the steps to take, the supporting
+ * log lines, and a short narrative. All content is also readable without JavaScript.
  */
 
 import { escapeXml } from '../../kernel/escape-xml.ts';
-import type { Outage } from '../../kernel/outage.ts';
 import { oneLine } from './describe-event.ts';
-import type { DiagramIncident, MessageStrip, ServiceLane } from './incident-data.ts';
-import { incidentLanes, withFullRange, withKeyEventsOnly } from './incident-timeline.ts';
-import { stripsFigure } from './message-strips.ts';
-import { outageFigure } from './outage-timeline.ts';
+import type { DiagramIncident } from './incident-data.ts';
+import { incidentLanes, withKeyEventsOnly } from './incident-timeline.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
-import { serviceLanesFigure } from './service-lanes.ts';
 
 export interface IncidentPage {
   readonly title: string;
   readonly incident: DiagramIncident;
-  readonly outages?: readonly Outage[];
-  readonly services?: readonly ServiceLane[];
-  readonly strips?: readonly MessageStrip[];
+  readonly summary: string;
+  readonly isFailure: boolean;
   /** The narrative, one line per event. */
   readonly story: readonly string[];
+  /** The remedy of the summary, and then the steps of the recovery. */
   readonly recovery: readonly string[];
   readonly resolution: readonly string[];
   /** Other possible causes. */
@@ -32,36 +28,27 @@ export interface IncidentPage {
 const TEXT_LENGTH_MAX = 1000;
 
 export function renderIncidentPage(page: IncidentPage): string {
-  const { title, incident, story, recovery, resolution, others } = page;
+  const { title, summary, isFailure, incident, story, recovery, resolution, others } = page;
   const lines = incident.evidence.map(({ place, text }, index) => [
     `${index + 1}`,
     oneLine(place, TEXT_LENGTH_MAX),
     oneLine(text, TEXT_LENGTH_MAX),
   ]);
-  // The pods of a fleet have no leaders, so their lanes would be empty.
-  const hasNodeLanes =
-    (page.services ?? []).length === 0 || incident.leadershipPeriods.length + incident.faults.length > 0;
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
-    `<p class="cause${incident.isFailure ? ' failure' : ''}">${escapeXml(oneLine(incident.sentence, TEXT_LENGTH_MAX))}</p>`,
-    // The lanes of services show their failed requests, which need not be writes.
-    page.services?.length ? '' : outageFigure(page.outages ?? []),
-    serviceLanesFigure(page.services ?? [], incident),
-    stripsFigure(page.strips ?? [], page.outages ?? [], incident),
+    `<p class="cause${isFailure ? ' failure' : ''}">${escapeXml(oneLine(summary, 2 * TEXT_LENGTH_MAX))}</p>`,
+    lanesFigure({
+      scene: { kind: 'incident', data: incident },
+      staticDiagram: incidentLanes(withKeyEventsOnly(incident)),
+      label: 'Leaders, faults, outages and rates over time',
+    }),
     listSection('What to do now', recovery, 'ol'),
-    hasNodeLanes
-      ? lanesFigure({
-          scene: { kind: 'incident', data: withFullRange(incident) },
-          staticDiagram: incidentLanes(withKeyEventsOnly(incident), title),
-          label: 'Leadership and faults over time',
-        })
-      : '',
     lines.length === 0 ? '' : section('Evidence', table(['', 'Line', 'Text'], lines)),
     listSection('What happened', story, 'ul'),
     listSection('Other possible causes', others, 'ul'),
     listSection('How to prevent it', resolution, 'ul'),
   ];
-  return renderHtmlPage({ title, style: STYLE, body, scripts: hasNodeLanes ? [LANES_SCRIPT] : [] });
+  return renderHtmlPage({ title, style: STYLE, body, scripts: [LANES_SCRIPT] });
 }
 
 const STYLE = [
@@ -69,7 +56,7 @@ const STYLE = [
   '.cause{font-size:1rem;max-width:75em;border-left:4px solid #1a7f37;padding:2px 0 2px 12px}',
   '.cause.failure{border-color:var(--alarm)}',
   'ul{margin:0;padding-left:20px}',
-  'td{overflow-wrap:anywhere}',
+  'td,li,.cause{overflow-wrap:anywhere}',
 ].join('\n');
 
 function listSection(heading: string, items: readonly string[], tag: 'ol' | 'ul'): string {

@@ -1,16 +1,20 @@
 /**
- * Renders an incident as lanes: each node's leadership periods, with crashes, pauses and partitions below them, key
- * events as dots, and evidence lines as numbers. Time runs to the right, to scale, corrected for clock skew.
+ * Renders an incident as lanes on one time axis: each node's leadership periods, with crashes, pauses and partitions
+ * below them, key events as dots, and evidence lines as numbers. The rates of services and messages follow, and each
+ * outage is a band across all lanes. Time runs to the right, to scale, corrected for clock skew.
  *
  * All text comes from logs and is truncated.
  */
 import { formatTimestamp } from '../../kernel/calendar.ts';
 import { formatThousands } from '../../kernel/format-time.ts';
+import { type Conclusion, headOf } from './conclusion.ts';
 import { oneLine } from './describe-event.ts';
 import { FAULT_COLORS, type FaultName } from './fault-colors.ts';
 import type { DiagramIncident, DiagramLogNode, IncidentFaultKind } from './incident-data.ts';
+import { plotLanes } from './incident-plots.ts';
+import { exportLanes } from './lanes/export-lanes.ts';
 import type { LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
-import { type RenderedLanes, renderLanes } from './lanes/render-lanes.ts';
+import { outageBands } from './outage-bands.ts';
 import { LEADER_STYLE } from './role-colors.ts';
 
 const FAULT_NAMES: Readonly<Record<IncidentFaultKind, FaultName>> = {
@@ -21,11 +25,12 @@ const FAULT_NAMES: Readonly<Record<IncidentFaultKind, FaultName>> = {
   gone: 'unreachable',
 };
 
-const EVIDENCE_LENGTH_MAX = 150;
+const EVIDENCE_LENGTH_MAX = 240;
 const NAME_LENGTH_MAX = 24;
 const NODES_MAX = 40;
 const GROUPS_MAX = 4;
-const LENGTH_PX = 1040;
+const FOCUS_PX = 1040;
+const EXPORTED_STRIPS_MAX = 2;
 const BAR_PX = 16;
 const BAR_GAP_PX = 3;
 /** Height of the area below the leadership bars, for the log coverage line, faults and evidence numbers. */
@@ -37,48 +42,49 @@ interface IncidentLane {
   readonly coveragePx: number;
 }
 
-/** A static diagram with only the key events. */
-export function renderIncidentTimeline(incident: DiagramIncident, title: string): RenderedLanes {
-  return renderLanes(incidentLanes(withKeyEventsOnly(incident), title));
-}
-
-/** Expands the range to all of the logs at the same scale, for the interactive page. */
-export function withFullRange(incident: DiagramIncident): DiagramIncident {
-  const { fromMs, untilMs, wholeFromMs, wholeUntilMs } = incident;
-  return { ...incident, fromMs: wholeFromMs, untilMs: wholeUntilMs, focus: { fromMs, untilMs } };
+/**
+ * Exports the view with which the page opens, with only the key events. Unless a change of leader explains the outage,
+ * it adds the first alarming messages that begin in that view.
+ */
+export function renderIncidentTimeline(incident: DiagramIncident, conclusion: Conclusion): string {
+  const { focus, outages } = incident;
+  const { leader_before: before, leader_after: after = before } = outages[0] ?? {};
+  const strips = incident.strips
+    .filter(({ isAlarming, fromMs }) => isAlarming && fromMs >= focus.fromMs && fromMs <= focus.untilMs)
+    .slice(0, before === after ? EXPORTED_STRIPS_MAX : 0);
+  return exportLanes(incidentLanes({ ...withKeyEventsOnly(incident), strips }, conclusion));
 }
 
 export function withKeyEventsOnly(incident: DiagramIncident): DiagramIncident {
   return { ...incident, events: incident.events.filter(({ isDecisive }) => isDecisive), omittedEvents: 0 };
 }
 
-export function incidentLanes(fullIncident: DiagramIncident, title: string): LaneDiagram {
+export function incidentLanes(fullIncident: DiagramIncident, conclusion: Conclusion = { title: 'Incident' }): LaneDiagram {
   const incident = { ...fullIncident, nodes: fullIncident.nodes.slice(0, NODES_MAX) };
-  const { nodes, leadershipPeriods, evidence, fromMs, untilMs } = incident;
+  const { nodes, leadershipPeriods, evidence, fromMs, untilMs, focus, clock } = incident;
   const lanes = nodes.map((_, node): IncidentLane => {
     const groups = [...new Set(leadershipPeriods.filter((period) => period.node === node).map(({ group }) => group))];
     const bars = Math.max(1, Math.min(groups.length, GROUPS_MAX));
     return { groups: groups.slice(0, GROUPS_MAX), coveragePx: 20 + bars * (BAR_PX + BAR_GAP_PX) };
   });
-  const { focus = incident } = incident;
-  const scale = LENGTH_PX / Math.max(1, focus.untilMs - focus.fromMs);
+  const scale = FOCUS_PX / Math.max(1, focus.untilMs - focus.fromMs);
   const xOf = (ms: number): number => (Math.min(untilMs, Math.max(fromMs, ms)) - fromMs) * scale;
-  const sentence = {
-    text: oneLine(incident.sentence, EVIDENCE_LENGTH_MAX),
-    tone: fullIncident.isFailure ? 'alarm' : 'plain',
-  } as const;
+  const rates = plotLanes(incident, lanes.length, xOf);
   return {
-    title: oneLine(title),
-    head: [{ text: oneLine(title), tone: 'title' }, sentence, { text: subtitleOf(fullIncident), tone: 'muted' }],
-    lanes: nodes.map((node, index) => ({
-      name: oneLine(node.name, NAME_LENGTH_MAX),
-      ...noteOf(node),
-      heightPx: (lanes[index]?.coveragePx ?? 0) + COVERAGE_PX - 14,
-    })),
+    title: oneLine(conclusion.title),
+    head: [...headOf(conclusion), { text: subtitleOf(fullIncident), tone: 'muted' }],
+    lanes: [
+      ...nodes.map((node, index) => ({
+        name: oneLine(node.name, NAME_LENGTH_MAX),
+        ...noteOf(node),
+        heightPx: (lanes[index]?.coveragePx ?? 0) + COVERAGE_PX - 14,
+      })),
+      ...rates.lanes,
+    ],
     lengthPx: Math.max(1, untilMs - fromMs) * scale,
     focus: { ...between(focus, xOf), isWhole: true },
     ticksOf: ({ fromPx, toPx }, gapPx) =>
-      ticksOf(fromMs + fromPx / scale, fromMs + toPx / scale, gapPx / scale).map(({ ms, text }) => ({
+      ticksOf(fromMs + fromPx / scale, fromMs + toPx / scale, gapPx / scale, clock).map(({ ms, text }) => ({
         xPx: (ms - fromMs) * scale,
         text,
       })),
@@ -86,28 +92,32 @@ export function incidentLanes(fullIncident: DiagramIncident, title: string): Lan
       spansOf(incident, lanes, xOf),
     ),
     arrows: [],
-    marks: [...eventMarks(incident, lanes, xOf), ...evidenceMarks(incident, lanes, xOf)],
+    marks: [...eventMarks(incident, lanes, xOf), ...evidenceMarks(incident, lanes, xOf), ...rates.marks],
     moments: [],
-    foot: evidence.map(
-      ({ place, text }, index) => `${index + 1}  ${oneLine(`${place}  ${text}`, EVIDENCE_LENGTH_MAX)}`,
-    ),
+    outages: outageBands(incident.outages, xOf),
+    plots: rates.plots,
+    foot: evidence.map(({ place, text }, index) => `${index + 1} ${oneLine(`${place} ${text}`, EVIDENCE_LENGTH_MAX)}`),
   };
 }
 
-function subtitleOf(incident: DiagramIncident): string {
-  const { fromMs, untilMs, wholeFromMs, wholeUntilMs, nodes, omittedEvents } = incident;
-  const isWhole = fromMs <= wholeFromMs && untilMs >= wholeUntilMs;
-  const timeOf = (ms: number): string => formatTimestamp(ms).slice(0, 19).replace('T', ' ');
-  const logs = `The logs cover ${timeOf(wholeFromMs)} to ${timeOf(wholeUntilMs)} UTC.`;
-  const omitted = [
-    ...(nodes.length > NODES_MAX ? [` Nodes not shown: ${nodes.length - NODES_MAX}.`] : []),
-    ...(omittedEvents > 0 ? [` Events not shown: ${formatThousands(omittedEvents)}.`] : []),
-  ].join('');
-  return isWhole ? `${logs}${omitted}` : `${logs} The diagram shows the time around the cause.${omitted}`;
+function subtitleOf({ fromMs, untilMs, clock, nodes, omittedEvents }: DiagramIncident): string {
+  const timeOf = (ms: number): string => `${dayOf(ms, clock)} ${formatTimestamp(ms).slice(11, 19)}`;
+  return [
+    clock === 'none'
+      ? 'The logs have no timestamps, so the axis shows the line numbers in each log.'
+      : `The analysis covers ${timeOf(fromMs)} to ${timeOf(untilMs)} UTC.`,
+    ...(nodes.length > NODES_MAX ? [`Nodes not shown: ${nodes.length - NODES_MAX}.`] : []),
+    ...(omittedEvents > 0 ? [`Events not shown: ${formatThousands(omittedEvents)}.`] : []),
+  ].join(' ');
 }
 
-function noteOf({ log, clock }: DiagramLogNode): { readonly note?: string } {
-  if (log === undefined) return { note: 'no log' };
+/** `2026-11-22`, or `11-22`. */
+function dayOf(ms: number, clock: DiagramIncident['clock']): string {
+  return formatTimestamp(ms).slice(clock === 'date' ? 0 : 5, 10);
+}
+
+function noteOf({ hasNoLog, clock }: DiagramLogNode): { readonly note?: string } {
+  if (hasNoLog) return { note: 'no log' };
   if (clock === undefined || clock.offsetMs === 0) return {};
   const direction = clock.offsetMs > 0 ? 'ahead' : 'behind';
   return { note: `clock ${secondsText(Math.abs(clock.offsetMs))} ${direction} ± ${secondsText(clock.uncertaintyMs)}` };
@@ -119,9 +129,9 @@ function secondsText(ms: number): string {
 
 type XOf = (ms: number) => number;
 
-function coverageSpans({ nodes }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
+function coverageSpans({ nodes, fromMs, untilMs }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
   return nodes.flatMap(({ log }, lane) =>
-    log === undefined
+    log === undefined || log.fromMs > untilMs || log.untilMs < fromMs
       ? []
       : [
           {
@@ -148,26 +158,22 @@ function leadershipSpans(
   lanes: readonly IncidentLane[],
   xOf: XOf,
 ): Span[] {
-  return leadershipPeriods.flatMap((period) => {
-    const row = lanes[period.node]?.groups.indexOf(period.group) ?? -1;
-    const label = oneLine(`leader${period.label === '' ? '' : `, ${period.label}`}`, 60);
-    const topPx = 6 + row * (BAR_PX + BAR_GAP_PX);
-    const style = LEADER_STYLE;
-    return row < 0 || period.fromMs > untilMs || period.untilMs < fromMs
-      ? []
-      : [
-          {
-            lane: period.node,
-            ...between(period, xOf),
-            topPx,
-            heightPx: BAR_PX,
-            style,
-            labels: [label, 'leader'],
-            hover: () => label,
-          },
-        ];
+  return leadershipPeriods.flatMap((period): Span[] => {
+    const { node, group, role, hasSteppedDown } = period;
+    const row = lanes[node]?.groups.indexOf(group) ?? -1;
+    if (row < 0 || period.fromMs > untilMs || period.untilMs < fromMs) return [];
+    const label = oneLine(`${role}${period.label === '' ? '' : `, ${period.label}`}`, 60);
+    const box = { lane: node, topPx: 6 + row * (BAR_PX + BAR_GAP_PX), heightPx: BAR_PX };
+    const bar = { ...box, ...between(period, xOf), style: LEADER_STYLE, labels: [label, role, 'leader'], hover: () => label };
+    if (hasSteppedDown !== true || period.untilMs >= untilMs) return [bar];
+    // The caption may use the time until the node leads again.
+    const nextMs = leadershipPeriods.find((next) => next.node === node && next.group === group && next.fromMs > period.fromMs)?.fromMs;
+    const gap = between({ fromMs: period.untilMs, untilMs: nextMs ?? untilMs }, xOf);
+    return [bar, { ...box, ...gap, style: CAPTION, labels: ['stepped down', ''] }];
   });
 }
+
+const CAPTION = { tone: 'caption' } as const;
 
 function faultSpans({ faults, fromMs, untilMs }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
   return faults
@@ -179,7 +185,7 @@ function faultSpans({ faults, fromMs, untilMs }: DiagramIncident, lanes: readonl
         ...between(fault, xOf),
         topPx: coverageYOf(lanes, fault.node) - 9,
         heightPx: 18,
-        style: { tone: 'outage', color: FAULT_COLORS[legend], legend },
+        style: { tone: 'downtime', color: FAULT_COLORS[legend], legend },
         labels: [legend],
         hover: () => oneLine(fault.text),
       };
@@ -200,7 +206,7 @@ function uncertaintySpans({ evidence, nodes }: DiagramIncident, lanes: readonly 
 
 const UNCERTAINTY_MIN_PX = 6;
 
-function eventMarks({ events, fromMs, untilMs }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
+function eventMarks({ events, fromMs, untilMs, clock }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
   const dot = { tone: 'dot', legend: 'key event' } as const;
   const small = { tone: 'small', legend: 'other event' } as const;
   return events
@@ -210,24 +216,22 @@ function eventMarks({ events, fromMs, untilMs }: DiagramIncident, lanes: readonl
       xPx: xOf(atMs),
       yPx: coverageYOf(lanes, node) + (isDecisive ? 0 : 8),
       style: isDecisive ? dot : small,
-      hover: () => `${timeOf(atMs)}: ${oneLine(text)}`,
+      hover: () => `${clock === 'none' ? `line ${atMs}` : formatTimestamp(atMs).slice(11, 23)}: ${oneLine(text)}`,
     }));
 }
 
-function evidenceMarks({ evidence }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
-  return evidence.map(({ node, atMs, place, text }, index) => ({
-    lane: node,
-    xPx: xOf(atMs),
-    yPx: coverageYOf(lanes, node) + 20,
-    label: `${index + 1}`,
-    style: { tone: 'number', legend: 'evidence line' },
-    hover: () => `${place}\n${oneLine(text, 400)}`,
-  }));
-}
-
-/** `10:20:57.255` */
-function timeOf(ms: number): string {
-  return formatTimestamp(ms).slice(11, 23);
+/** A line outside the period, or in a log without timestamps, has no place on the axis. */
+function evidenceMarks(
+  { evidence, fromMs, untilMs }: DiagramIncident,
+  lanes: readonly IncidentLane[],
+  xOf: XOf,
+): Mark[] {
+  const style = { tone: 'number', legend: 'evidence line' } as const;
+  return evidence.flatMap(({ node, atMs, place, text }, index) => {
+    if (node >= lanes.length || atMs < fromMs || atMs > untilMs) return [];
+    const hover = (): string => `${place}\n${oneLine(text, 400)}`;
+    return [{ lane: node, xPx: xOf(atMs), yPx: coverageYOf(lanes, node) + 20, label: `${index + 1}`, style, hover }];
+  });
 }
 
 const SECOND_MS = 1000;
@@ -250,17 +254,18 @@ const STEPS_MS = [
 ];
 
 /** Time-of-day ticks at round intervals. */
-export function ticksOf(
+function ticksOf(
   fromMs: number,
   untilMs: number,
   minStepMs: number,
+  clock: DiagramIncident['clock'],
 ): { readonly ms: number; readonly text: string }[] {
   const stepMs = STEPS_MS.find((step) => step >= minStepMs) ?? Math.ceil(minStepMs / DAY_MS) * DAY_MS;
   const first = Math.ceil(fromMs / stepMs);
   return Array.from({ length: Math.max(0, Math.floor(untilMs / stepMs) - first + 1) }, (_, index) => {
     const ms = (first + index) * stepMs;
-    const text = formatTimestamp(ms);
-    const time = text.slice(11, stepMs < SECOND_MS ? 23 : stepMs < MINUTE_MS ? 19 : 16);
-    return { ms, text: stepMs >= DAY_MS ? text.slice(0, 10) : time };
+    if (clock === 'none') return { ms, text: `line ${ms}` };
+    const time = formatTimestamp(ms).slice(11, stepMs < SECOND_MS ? 23 : stepMs < MINUTE_MS ? 19 : 16);
+    return { ms, text: stepMs >= DAY_MS ? dayOf(ms, clock) : time };
   });
 }

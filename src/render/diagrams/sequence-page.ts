@@ -4,11 +4,11 @@ import { plural } from '../../kernel/format.ts';
 import { renderHtmlPage, section } from './page/html-page.ts';
 import { VERDICT_STYLE, type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
 import type { SequenceDiagram } from './sequence-diagram.ts';
-import { renderSequenceSvg } from './sequence-svg.ts';
+import { SEQUENCE_STYLE, sequenceFigure } from './sequence-svg.ts';
 
 const LOG_LINES_MAX = 2_000;
 const STYLE = [
-  'figure{max-height:none}',
+  SEQUENCE_STYLE,
   '.step{display:grid;grid-template-columns:3em 1fr;padding:3px 4px;border-top:1px solid var(--line)}',
   '.step pre+pre{color:var(--link)}',
   '.marked{background:var(--mark)}',
@@ -45,7 +45,7 @@ export function renderSequencePage({ title, verdict, diagram, listings, steps, l
       `<h1>${escapeXml(title)}</h1>`,
       verdictBanner(verdict),
       ...Object.entries(listings).map(([heading, lines]) => (lines.length === 0 ? '' : section(heading, pre(lines)))),
-      `<figure>${renderSequenceSvg(diagram)}</figure>`,
+      sequenceFigure(diagram),
       steps.length === 0 ? '' : section('Steps', renderSteps(steps)),
       log.length === 0 ? '' : section('Log', folded(logTitle, pre(lastLines))),
     ],

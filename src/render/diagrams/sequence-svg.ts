@@ -1,16 +1,20 @@
 /** Draws a sequence diagram as SVG. Time runs downward. */
+import { type Conclusion, type HeadLine, headOf, layOutHead } from './conclusion.ts';
 import { oneLine } from './describe-event.ts';
-import type { VerdictBanner } from './page/verdict-banner.ts';
 import type { SequenceDiagram, SequenceStep } from './sequence-diagram.ts';
+import { SVG_WIDTH_MAX_PX, withinSizeLimit } from './svg-limits.ts';
 import { wrapText } from './wrap-text.ts';
 import { type Attributes, element, hoverText, textElement, textWidthPx } from './xml.ts';
 
 const FONT_PX = 12;
 const LINE_PX = 15;
 const ROW_PX = 28;
-const STEPS_MAX = 400;
+/** A longer label is truncated. */
+const LINES_MAX = 7;
+const STEP_COUNTS = [400, 200, 100, 50, 10];
 /** Room for a step number. */
 const GUTTER_PX = 22;
+/** Elements carry the light colors as attributes, which the dark theme overrides. */
 const COLORS = {
   mark: '#ffebe9',
   paper: '#fff',
@@ -20,13 +24,26 @@ const COLORS = {
   note: '#fff8c5',
   source: '#0969da',
 };
+const DARK_COLORS: typeof COLORS = {
+  mark: '#3c1618',
+  paper: '#0d1117',
+  ink: '#e6edf3',
+  lifeline: '#30363d',
+  alarm: '#ff7b72',
+  note: '#3b2e07',
+  source: '#58a6ff',
+};
+const DARK_RULES = (Object.keys(COLORS) as (keyof typeof COLORS)[]).flatMap((name) =>
+  ['fill', 'stroke'].map((paint) => `.sq [${paint}="${COLORS[name]}"]{${paint}:${DARK_COLORS[name]}}`),
+);
+const STYLE = `@media (prefers-color-scheme:dark){.sq{fill:${DARK_COLORS.ink}}${DARK_RULES.join('')}}`;
+const PARTICIPANTS_MAX = 12;
 
 interface Layout {
   readonly width: number;
   readonly xOf: (name: string) => number;
+  readonly lanePx: number;
   readonly insetPx: number;
-  /** A longer label is truncated. */
-  readonly linesMax: number;
 }
 
 interface Row {
@@ -35,37 +52,60 @@ interface Row {
   readonly draw: (y: number) => string;
 }
 
-/** The diagram is as wide as its lanes and notes need, and each step has one line. */
-export function renderSequenceSvg({ participants, steps }: SequenceDiagram, verdict?: VerdictBanner): string {
-  const [marginPx, lanePx] = [70, 320];
-  const xOf = (name: string): number => marginPx + lanePx * Math.max(0, participants.indexOf(name));
-  const omitted: SequenceStep = {
-    kind: 'note',
-    over: [],
-    text: `${steps.length - STEPS_MAX} earlier steps are not shown`,
-  };
-  const shown = steps.length > STEPS_MAX ? [omitted, ...steps.slice(-STEPS_MAX)] : steps;
-  const rightEdges = shown.map((step) =>
-    step.kind === 'note' ? xOf(step.over[0] ?? '') + textWidthPx(step.text, FONT_PX) : 0,
-  );
-  const width = marginPx + Math.max(3 * lanePx, ...participants.map(xOf), ...rightEdges);
-  const heading =
-    verdict === undefined ? [] : wrapText(`${verdict.verdict}: ${verdict.summary}`, Math.floor(width / 8), 4);
-  return draw({ participants, steps: shown }, { width, xOf, insetPx: 22, linesMax: 1 }, heading);
+/** Exports the last steps that fit the size limit. Labels wrap if the lanes are narrow. */
+export function renderSequenceSvg(diagram: SequenceDiagram, conclusion?: Conclusion): string {
+  const width = diagram.participants.length <= 3 ? 960 : SVG_WIDTH_MAX_PX;
+  return fitLastSteps(diagram, width, conclusion === undefined ? [] : headOf(conclusion));
+}
+
+/** A page shows one of two drawings, by its own width. */
+export const SEQUENCE_STYLE = [
+  'figure.sequence{max-height:none}',
+  'figure.sequence>svg{display:block;max-width:100%;height:auto}',
+  'figure.sequence>svg+svg{display:none;max-width:none}',
+  '@media (max-width:760px){figure.sequence>svg{display:none}figure.sequence>svg+svg{display:block}}',
+].join('\n');
+
+const NARROW_PX = { width: 380, lane: 120 };
+
+export function sequenceFigure(diagram: SequenceDiagram): string {
+  const narrowPx = Math.max(NARROW_PX.width, NARROW_PX.lane * (diagram.participants.length - 1));
+  const narrow = fitLastSteps(diagram, Math.min(SVG_WIDTH_MAX_PX, narrowPx), []);
+  return `<figure class="sequence">${renderSequenceSvg(diagram)}${narrow}</figure>`;
+}
+
+function fitLastSteps(diagram: SequenceDiagram, width: number, head: readonly HeadLine[]): string {
+  return withinSizeLimit(STEP_COUNTS, (count) => {
+    const shown = lastSteps(diagram, count);
+    return draw(shown, fittedLayout(shown, width), head);
+  });
+}
+
+function lastSteps({ participants, steps }: SequenceDiagram, count: number): SequenceDiagram {
+  const omitted: SequenceStep = { kind: 'note', over: [], text: `${steps.length - count} earlier steps are not shown` };
+  const shown = steps.length > count ? [omitted, ...steps.slice(-count)] : steps;
+  if (participants.length <= PARTICIPANTS_MAX) return { participants, steps: shown };
+  const active = new Set(shown.flatMap((step) => (step.kind === 'note' ? step.over : [step.from, step.to])));
+  return { participants: participants.filter((name) => active.has(name)), steps: shown };
 }
 
 /** Fits a few steps into `width` by wrapping their labels. */
 export function renderFittedSequenceSvg(diagram: SequenceDiagram, width: number): string {
-  const { participants } = diagram;
-  const edgePx = Math.max(width / 24, ...participants.map((name) => textWidthPx(name, FONT_PX) / 2).slice(-1));
-  const lanePx = (width - GUTTER_PX - 2 * edgePx) / Math.max(1, participants.length - 1);
-  const xOf = (name: string): number => GUTTER_PX + edgePx + lanePx * Math.max(0, participants.indexOf(name));
-  return draw(diagram, { width, xOf, insetPx: lanePx / 32, linesMax: 7 }, []);
+  return draw(diagram, fittedLayout(diagram, width), []);
 }
 
-function draw({ participants, steps }: SequenceDiagram, layout: Layout, heading: readonly string[]): string {
-  const { width, xOf } = layout;
-  const topPx = ROW_PX * (heading.length + 1);
+function fittedLayout({ participants }: SequenceDiagram, width: number): Layout {
+  const edgePx = Math.max(width / 24, Math.min(width / 6, textWidthPx(participants.at(-1) ?? '', FONT_PX) / 2));
+  const lanePx = (width - GUTTER_PX - 2 * edgePx) / Math.max(1, participants.length - 1);
+  const xOf = (name: string): number => GUTTER_PX + edgePx + lanePx * Math.max(0, participants.indexOf(name));
+  return { width, xOf, lanePx, insetPx: lanePx / 32 };
+}
+
+function draw({ participants, steps }: SequenceDiagram, layout: Layout, head: readonly HeadLine[]): string {
+  const { width, xOf, lanePx } = layout;
+  const heading = layOutHead(head, width - 32);
+  const nameLines = participants.map((name) => wrap(name, lanePx - 8, 2));
+  const topPx = heading.bottomPx + ROW_PX + (nameLines.some(({ length }) => length > 1) ? LINE_PX : 0);
   const numberPx = Math.min(40, xOf(participants[0] ?? '') - GUTTER_PX + 4);
   const [bands, marks]: [string[], string[]] = [[], []];
   let y = topPx;
@@ -80,25 +120,28 @@ function draw({ participants, steps }: SequenceDiagram, layout: Layout, heading:
   }
   const height = y + ROW_PX;
   const parts = [
-    hoverText('Sequence diagram'),
+    hoverText(oneLine(head[0]?.text ?? 'Sequence diagram')),
+    `<style>${STYLE}</style>`,
     element('rect', { width, height, fill: COLORS.paper }),
-    ...heading.map((line, index) => textElement(line, { x: 16, y: 22 + 18 * index, 'font-weight': 600 })),
+    ...heading.lines.map(({ text, tone, y }) =>
+      textElement(text, { x: 16, y, ...(tone === 'title' ? { 'font-size': 16, 'font-weight': 600 } : { 'font-size': 13 }) }),
+    ),
     ...bands,
-    ...participants.flatMap((name) => [
-      textElement(name, { x: xOf(name), y: topPx - 4, 'text-anchor': 'middle', 'font-weight': 600 }),
+    ...participants.flatMap((name, index) => [
+      stack((nameLines[index] ?? []).map((line) => [line, { x: xOf(name), 'text-anchor': 'middle', 'font-weight': 600 }]), topPx - 4),
       element('path', { d: `M${Math.round(xOf(name))} ${topPx + 4}V${height - 8}`, stroke: COLORS.lifeline }),
     ]),
     ...marks,
   ];
   const font = { 'font-family': 'system-ui,sans-serif', 'font-size': FONT_PX, fill: COLORS.ink };
   const size = { width, height, viewBox: `0 0 ${Math.ceil(width)} ${height}` };
-  return element('svg', { xmlns: 'http://www.w3.org/2000/svg', role: 'img', ...size, ...font }, parts.join('\n'));
+  return element('svg', { xmlns: 'http://www.w3.org/2000/svg', role: 'img', class: 'sq', ...size, ...font }, parts.join('\n'));
 }
 
-function noteRow(step: Extract<SequenceStep, { kind: 'note' }>, { width, xOf, linesMax }: Layout): Row {
+function noteRow(step: Extract<SequenceStep, { kind: 'note' }>, { width, xOf }: Layout): Row {
   // A note of one lane must not reach the opposite one.
   const roomPx = (width - GUTTER_PX - 24) * (step.over.length > 1 ? 1 : 0.6);
-  const lines = linesMax === 1 ? [step.text] : wrap(step.text, roomPx, linesMax);
+  const lines = wrap(step.text, roomPx);
   const boxPx = Math.max(...lines.map((line) => textWidthPx(line, FONT_PX))) + 16;
   const [first = '', last = first] = step.over;
   const wanted = first === last ? xOf(first) - 16 : (xOf(first) + xOf(last) - boxPx) / 2;
@@ -116,7 +159,7 @@ function noteRow(step: Extract<SequenceStep, { kind: 'note' }>, { width, xOf, li
   };
 }
 
-function messageRow(step: Extract<SequenceStep, { kind: 'message' }>, { xOf, insetPx, linesMax }: Layout): Row {
+function messageRow(step: Extract<SequenceStep, { kind: 'message' }>, { xOf, insetPx }: Layout): Row {
   const [from, to] = [Math.round(xOf(step.from)), Math.round(xOf(step.to))];
   const back = 7 * Math.sign(from - to);
   const color = step.lost ? COLORS.alarm : COLORS.ink;
@@ -132,7 +175,7 @@ function messageRow(step: Extract<SequenceStep, { kind: 'message' }>, { xOf, ins
   const linesOf = (text: string | undefined, style: Attributes): Line[] =>
     text === undefined
       ? []
-      : wrap(text, Math.abs(from - to) - 2 * insetPx, linesMax).map((line) => [line, { ...label, ...style }]);
+      : wrap(text, Math.abs(from - to) - 2 * insetPx).map((line) => [line, { ...label, ...style }]);
   const lines = [
     ...linesOf(step.title, { fill: COLORS.alarm, 'font-weight': 600 }),
     ...linesOf(step.lost ? `lost: ${step.label}` : step.label, {}),
@@ -152,7 +195,7 @@ function stack(lines: readonly Line[], lastY: number): string {
     .join('');
 }
 
-function wrap(text: string, widthPx: number, linesMax: number): readonly string[] {
+function wrap(text: string, widthPx: number, linesMax = LINES_MAX): readonly string[] {
   const length = Math.floor(widthPx / textWidthPx('x', FONT_PX));
-  return linesMax === 1 ? [oneLine(text, length)] : wrapText(text, Math.max(8, length), linesMax);
+  return wrapText(text, Math.max(8, length), linesMax);
 }

@@ -6,28 +6,28 @@
 
 import { escapeXml } from '../../kernel/escape-xml.ts';
 import { formatThousands, formatTime } from '../../kernel/format-time.ts';
-import type { Outage } from '../../kernel/outage.ts';
 import { describeFault, nameOf } from './describe-event.ts';
 import { panelsHtml } from './lanes/panels.ts';
 import { LATENCY_STYLE } from './latency-chart.ts';
-import { outageFigure } from './outage-timeline.ts';
+import type { DiagramOutage } from './outage-bands.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
-import { PAGE_EVENTS_MAX } from './page/scene.ts';
+import { PAGE_EVENTS_MAX } from './page/page-limits.ts';
 import { VERDICT_STYLE, type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
 import type { SequenceDiagram } from './sequence-diagram.ts';
-import { renderFittedSequenceSvg } from './sequence-svg.ts';
+import { SEQUENCE_STYLE, sequenceFigure } from './sequence-svg.ts';
 import { logPanels } from './space-time/log-panels.ts';
 import { type TimeWindow, type VisibleTrace, visibleTrace } from './space-time/window.ts';
-import { spaceTimeLanes } from './space-time.ts';
+import { visibleTraceLanes } from './space-time.ts';
 import type { DiagramFault, DiagramState, DiagramTrace } from './trace-data.ts';
 
 export interface SpaceTimePage {
   readonly title: string;
   /** The verdict of the whole simulation. The page shows one of its runs. */
   readonly verdict?: VerdictBanner;
-  readonly outages?: readonly Outage[];
+  /** Those of this run, worst first. */
+  readonly outages?: readonly DiagramOutage[];
   readonly trace: DiagramTrace;
   /** The key events, in order. */
   readonly timeline: readonly PageRow[];
@@ -52,8 +52,6 @@ export interface PageRow {
 }
 
 const FAULTS_MAX = 200;
-const STATIC_EVENTS_MAX = 600;
-const SEQUENCE_WIDTH_PX = 1_200;
 
 export function renderSpaceTimePage(page: SpaceTimePage): string {
   const { title, trace, timeline, timelineOmitted = 0, explanation, reproduce, opening, sequence } = page;
@@ -64,11 +62,8 @@ export function renderSpaceTimePage(page: SpaceTimePage): string {
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
     ...(page.verdict === undefined ? [] : [verdictBanner(page.verdict)]),
-    ...(page.outages?.length ? [outageFigure(page.outages)] : []),
     opening === undefined ? '' : opening + steps,
-    sequence === undefined
-      ? ''
-      : `<figure class="chart">${renderFittedSequenceSvg(sequence, SEQUENCE_WIDTH_PX)}</figure>`,
+    sequence === undefined ? '' : sequenceFigure(sequence),
     hasLanes ? interactiveFigure(page) : '',
     panels.length === 0 ? '' : section('Logs', panelsHtml(panels)),
     opening === undefined ? steps : '',
@@ -86,20 +81,17 @@ export function renderSpaceTimePage(page: SpaceTimePage): string {
   ];
   return renderHtmlPage({
     title,
-    style: [FIGURE_STYLE, VERDICT_STYLE, LATENCY_STYLE].join('\n'),
+    style: [FIGURE_STYLE, VERDICT_STYLE, LATENCY_STYLE, SEQUENCE_STYLE].join('\n'),
     body,
     scripts: hasLanes ? [LANES_SCRIPT] : [],
   });
 }
 
-function interactiveFigure({ title, trace, window }: SpaceTimePage): string {
+function interactiveFigure({ title, trace, window, outages = [] }: SpaceTimePage): string {
+  const visible = visibleTrace(trace, window, PAGE_EVENTS_MAX);
   return lanesFigure({
-    scene: { kind: 'run', data: trimForDiagram(visibleTrace(trace, window, PAGE_EVENTS_MAX)) },
-    staticDiagram: spaceTimeLanes(trace, {
-      title,
-      eventsMax: STATIC_EVENTS_MAX,
-      ...(window === undefined ? {} : { window }),
-    }),
+    scene: { kind: 'run', data: trimForDiagram(visible), outages },
+    staticDiagram: visibleTraceLanes(visible, { title, outages }),
     label: 'Messages, roles and faults over time',
   });
 }

@@ -1,16 +1,19 @@
 /**
  * Renders a run as a space-time diagram (L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed
  * System", CACM 21(7), 1978, rotated so that time runs to the right): a lane per node with its roles and terms, arrows
- * that reflect actual delays, crosses for lost messages, faults over the affected lanes, and a red line at each
- * violation.
+ * that reflect actual delays, crosses for lost messages, faults over the affected lanes, a band across all lanes
+ * for each outage, and a red line at each violation.
  *
- * A static diagram shows at most 10,000 events and an interactive page 100,000; omissions are reported. This module
- * does no analysis: the timeline and the violation's explanation identify the relevant events.
+ * A diagram has at most 100,000 events, and reports omissions. This module does no analysis: the timeline and the
+ * violation's explanation identify the relevant events.
  */
 import { formatMilliseconds, formatThousands, formatTime } from '../../kernel/format-time.ts';
+import { type Conclusion, headOf } from './conclusion.ts';
 import { describeEvent, nameOf, oneLine, violationLabels } from './describe-event.ts';
-import type { Arrow, HeadLine, LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
-import { renderLanes } from './lanes/render-lanes.ts';
+import { exportLanes } from './lanes/export-lanes.ts';
+import type { Arrow, Focus, LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
+import { type DiagramOutage, outageBands, rangeOfOutages } from './outage-bands.ts';
+import { PAGE_EVENTS_MAX } from './page/page-limits.ts';
 import { roleColors } from './role-colors.ts';
 import { logPanels } from './space-time/log-panels.ts';
 import { periodsOf } from './space-time/node-spans.ts';
@@ -23,15 +26,20 @@ export interface SpaceTimeOptions {
   /** The time range to show. Defaults to the whole run. */
   readonly window?: TimeWindow;
   readonly eventsMax?: number;
+  /** The heading. Defaults to the title. */
+  readonly conclusion?: Conclusion;
+  /** Those of this run, worst first. */
+  readonly outages?: readonly DiagramOutage[];
 }
 
-export const SPACE_TIME_EVENTS_MAX = 10_000;
 const BANNERS_MAX = 3;
 const LENGTH_MIN_PX = 1100;
 const MESSAGE_PX = 6;
 
 export function renderSpaceTime(trace: DiagramTrace, options: SpaceTimeOptions = {}): string {
-  return renderLanes(spaceTimeLanes(trace, options), logPanels(trace)).svg;
+  const diagram = spaceTimeLanes(trace, options);
+  // The logs explain a violation. Otherwise, they would show moments outside the view.
+  return exportLanes(diagram, diagram.moments.length > 0 ? logPanels(trace) : []);
 }
 
 /** Maps times and nodes to coordinates. */
@@ -45,11 +53,12 @@ interface Scale {
 }
 
 export function spaceTimeLanes(fullTrace: DiagramTrace, options: SpaceTimeOptions = {}): LaneDiagram {
-  const { title = 'Space-time diagram', window, eventsMax = SPACE_TIME_EVENTS_MAX } = options;
-  return visibleTraceLanes(visibleTrace(fullTrace, window, eventsMax), title);
+  const { window, eventsMax = PAGE_EVENTS_MAX } = options;
+  return visibleTraceLanes(visibleTrace(fullTrace, window, eventsMax), options);
 }
 
-export function visibleTraceLanes(trace: VisibleTrace, titleText: string): LaneDiagram {
+export function visibleTraceLanes(trace: VisibleTrace, options: SpaceTimeOptions): LaneDiagram {
+  const { title = 'Space-time diagram', conclusion, outages = [] } = options;
   const { fromUs, toUs, names } = trace;
   const events = eventsWithin(trace.events, trace);
   const messages = events.filter((event) => event.kind === 'message');
@@ -63,13 +72,16 @@ export function visibleTraceLanes(trace: VisibleTrace, titleText: string): LaneD
     bandHeightPx: Math.min(20, laneHeightPx / 2),
     medianDelayUs: medianDelay(messages, toUs - fromUs),
   };
-  const title = oneLine(titleText);
   const colors = roleColors(trace.events.filter((event) => event.kind === 'state'));
   const periodEvents = { ...trace, events: trace.events.filter(({ kind }) => PERIOD_EVENT_KINDS.has(kind)) };
-  const [first] = violations.map(({ atUs }) => scale.xOf(atUs));
+  const focus = focusOf(outages, violations, scale);
   return {
-    title,
-    head: headOf(title, subtitleOf(trace, events.length), violations),
+    title: oneLine(conclusion?.title ?? title),
+    head: [
+      ...headOf(conclusion ?? { title }),
+      ...bannersOf(violations).map((text) => ({ text, tone: 'alarm' }) as const),
+      { text: `${conclusion === undefined ? '' : `${title}. `}${subtitleOf(trace, events.length)}`, tone: 'muted' },
+    ],
     lanes: names.map((_, node) => ({ name: oneLine(nameOf(node, names), 22), heightPx: laneHeightPx })),
     lengthPx,
     ticksOf: ({ fromPx, toPx }, gapPx) => {
@@ -87,8 +99,29 @@ export function visibleTraceLanes(trace: VisibleTrace, titleText: string): LaneD
       hover: () => `${formatTime(event.atUs)}: ${describeEvent(event, names)}`,
     })),
     foot: [],
-    ...(first === undefined ? {} : { focus: { fromPx: first, toPx: first, lane: violations[0]?.node ?? 0 } }),
+    outages: outageBands(outages, (ms) => scale.xOf(1000 * ms)),
+    ...(focus && { focus }),
   };
+}
+
+/** The margins of the focus, as fractions of the worst outage. */
+const FOCUS_MARGIN = 0.6;
+
+/** The outages with the time around them, or else the first violation. */
+function focusOf(
+  outages: readonly DiagramOutage[],
+  [violation]: readonly DiagramViolation[],
+  { trace, xOf }: Scale,
+): Focus | undefined {
+  const range = rangeOfOutages(outages);
+  const [worst] = outages;
+  if (range === undefined || worst === undefined)
+    return violation && { fromPx: xOf(violation.atUs), toPx: xOf(violation.atUs), lane: violation.node ?? 0 };
+  const marginMs = Math.max(FOCUS_MARGIN * (worst.untilMs - worst.fromMs), (range.untilMs - range.fromMs) / 10, 1);
+  // The cause of a violation may be anywhere in its run.
+  const fromUs = violation === undefined ? Math.max(trace.fromUs, 1000 * (range.fromMs - marginMs)) : trace.fromUs;
+  const toUs = violation === undefined ? Math.min(trace.toUs, 1000 * (range.untilMs + marginMs)) : trace.toUs;
+  return fromUs < toUs ? { fromPx: xOf(fromUs), toPx: xOf(toUs), isWhole: true } : undefined;
 }
 
 function laneHeight(nodes: number): number {
@@ -104,11 +137,6 @@ function medianDelay(messages: readonly DiagramMessage[], spanUs: number): numbe
   return delays[Math.floor(delays.length / 2)] ?? spanUs / 50;
 }
 
-function headOf(title: string, subtitle: string, violations: readonly DiagramViolation[]): HeadLine[] {
-  const banners = bannersOf(violations).map((text) => ({ text, tone: 'alarm' }) as const);
-  return [{ text: title, tone: 'title' }, { text: subtitle, tone: 'muted' }, ...banners];
-}
-
 function bannersOf(violations: readonly DiagramViolation[]): string[] {
   const banners = violations
     .slice(0, BANNERS_MAX)
@@ -121,8 +149,9 @@ function subtitleOf(
   { fromUs, toUs, endUs, hiddenEvents, omittedNodes, omitted }: VisibleTrace,
   events: number,
 ): string {
+  const isWhole = fromUs <= 0 && toUs >= endUs;
   return [
-    `${formatMilliseconds(fromUs)} to ${formatTime(toUs)} of ${formatTime(endUs)}`,
+    isWhole ? `The run lasts ${formatTime(endUs)}` : `${formatMilliseconds(fromUs)} to ${formatTime(toUs)} of ${formatTime(endUs)}`,
     `${formatThousands(events)} events`,
     ...(hiddenEvents > 0 ? [`${formatThousands(hiddenEvents)} more events are not shown`] : []),
     ...(omittedNodes > 0 ? [`${formatThousands(omittedNodes)} more nodes are not shown`] : []),
@@ -206,7 +235,7 @@ function markOf(event: DiagramEvent, scale: Scale): Mark | undefined {
   const bottomPx = (laneHeightPx + bandHeightPx) / 2;
   switch (event.kind) {
     case 'state':
-      return event.before === undefined && event.atUs === 0
+      return event.before === undefined && event.atUs <= 0
         ? undefined
         : markAt(event, event.node, SMALL, bottomPx, scale);
     case 'timer':

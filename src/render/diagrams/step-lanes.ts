@@ -3,11 +3,12 @@
  * values, an arrow from the origin of each step, and a red line at the violation. Steps are as wide and lanes as tall as
  * their labels need.
  */
+import { type Conclusion, headOf } from './conclusion.ts';
 import { oneLine, violationLabels } from './describe-event.ts';
 import { FAULT_COLORS } from './fault-colors.ts';
+import { exportLanes } from './lanes/export-lanes.ts';
 import type { Arrow, LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
 import { CELL_HEIGHT_PX, CELL_PX, cellsOf, type LogCell } from './lanes/log-cells.ts';
-import { renderLanes } from './lanes/render-lanes.ts';
 import { TEXT_LINE_PX, textSpanWidthPx, wrapLines } from './lanes/shapes.ts';
 import { type Role, roleColors, roleStyle } from './role-colors.ts';
 import type { DiagramLog, DiagramLostCommit } from './trace-data.ts';
@@ -71,11 +72,12 @@ interface Draft extends Pick<Span, 'style' | 'hover'> {
   readonly cells: readonly LogCell[];
 }
 
-export function renderStepLanes(counterexample: DiagramSteps): string {
-  return renderLanes(stepLanes(counterexample)).svg;
+export function renderStepLanes(counterexample: DiagramSteps, conclusion?: Conclusion): string {
+  return exportLanes(stepLanes(counterexample, conclusion));
 }
 
-export function stepLanes(counterexample: DiagramSteps): LaneDiagram {
+/** The heading defaults to the violation. */
+export function stepLanes(counterexample: DiagramSteps, conclusion?: Conclusion): LaneDiagram {
   const { title, violation, property, outcome, steps, backTo } = counterexample;
   const visible = steps.slice(0, STEPS_MAX);
   const omitted = steps.length - visible.length;
@@ -93,10 +95,10 @@ export function stepLanes(counterexample: DiagramSteps): LaneDiagram {
   ];
   const labels = violationLabels(property, outcome ?? '');
   return {
-    title: oneLine(title),
+    title: oneLine(conclusion?.title ?? violation),
     head: [
-      { text: oneLine(title), tone: 'title' },
-      { text: oneLine(violation, 600), tone: 'alarm' },
+      ...headOf(conclusion ?? { title: violation }),
+      { text: oneLine(title), tone: 'plain' },
       ...notes.map((text) => ({ text, tone: 'muted' }) as const),
     ],
     lanes: [
@@ -131,7 +133,7 @@ function captionOf({ text }: DiagramStep, step: number): Draft {
 
 const INITIAL = { tone: 'plain', legend: 'initial value' } as const;
 const CHANGED = { tone: 'strong', legend: 'changed value' } as const;
-const DOWN = { tone: 'outage', color: FAULT_COLORS.down, legend: 'down' } as const;
+const DOWN = { tone: 'downtime', color: FAULT_COLORS.down, legend: 'down' } as const;
 
 /** One span per run of unchanged values. */
 function draftsOf(

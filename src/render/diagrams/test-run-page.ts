@@ -4,8 +4,8 @@
  */
 
 import { escapeXml } from '../../kernel/escape-xml.ts';
-import type { Outage } from '../../kernel/outage.ts';
 import type { VerdictStatus } from '../../kernel/verdict.ts';
+import type { Conclusion } from './conclusion.ts';
 import { crashSection } from './crash-page.ts';
 import { oneLine } from './describe-event.ts';
 import type { DiagramHistory } from './history-data.ts';
@@ -13,7 +13,6 @@ import { renderHistoryPage } from './history-page.ts';
 import { fullSentence } from './history-timeline/describe-operation.ts';
 import { renderHistoryTimeline } from './history-timeline.ts';
 import { type DiagramLatencies, latencySection } from './latency-chart.ts';
-import { outageFigure } from './outage-timeline.ts';
 import { causeSection, type DiagramCause } from './page/cause-section.ts';
 import { section, table } from './page/html-page.ts';
 import { type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
@@ -26,7 +25,6 @@ export interface DiagramTestRun extends VerdictBanner {
     readonly text: string;
     readonly at_ms: number;
   })[];
-  readonly outages?: readonly Outage[] | undefined;
   readonly latencies: DiagramLatencies;
   readonly fileOperations?: readonly string[] | undefined;
   /** Carries the verdict of the history alone. */
@@ -48,30 +46,25 @@ export function renderTestRunPage(testRun: DiagramTestRun): string {
   const reason = testRun.isHistoryInSummary === true ? '' : fullSentence(oneLine(sentence, TEXT_LENGTH_MAX));
   const historyNote = `<p><b>${HISTORY_LABELS[verdict]}</b> ${escapeXml(reason)}</p>`;
   const sections = [findingSection(testRun) + crashSection(testRun.fileOperations), latencySection(testRun.latencies)];
-  const page = { title: testRun.title, history: historyOfTest(testRun) };
-  const banner = verdictBanner(testRun) + causeSection(testRun.findings[0]) + outageFigure(testRun.outages ?? []);
+  const page = { title: testRun.title, history: testRun.history };
+  const banner = verdictBanner(testRun) + causeSection(testRun.findings[0]);
   // The page leads with the cause of the verdict: the history if it has the failing operation, and otherwise the findings.
   if (verdict === 'violated' || culprit !== undefined)
     return renderHistoryPage({ ...page, opening: banner + historyNote, sections });
   return renderHistoryPage({ ...page, opening: [banner, ...sections, historyNote].join('\n') });
 }
 
-const PROOF_OPERATIONS_MAX = 16;
-
 /** A small static diagram of the operations around the proof, for a page whose main diagram shows messages. */
 export function proofSection(history: DiagramHistory): string {
-  const operationsMax = Math.max(PROOF_OPERATIONS_MAX, history.finding.proof.length);
-  const { svg } = renderHistoryTimeline(history, { title: 'History', operationsMax });
+  const svg = renderHistoryTimeline(history);
   return section('The operations that prove the violation', `<figure>${svg}</figure>`);
 }
 
-export function renderTestRunTimeline(testRun: DiagramTestRun): string {
-  return renderHistoryTimeline(historyOfTest(testRun), { title: testRun.title }).svg;
-}
-
-/** Substitutes the run's verdict and summary, because a timeline uses its history's finding as the heading. */
-function historyOfTest({ history, verdict, summary }: DiagramTestRun): DiagramHistory {
-  return { ...history, finding: { ...history.finding, verdict, sentence: `Verdict: ${verdict}. ${summary}` } };
+export function renderTestRunTimeline({ history, title, verdict }: DiagramTestRun, conclusion: Conclusion): string {
+  return renderHistoryTimeline(history, {
+    title,
+    conclusion: { ...conclusion, title: `Verdict: ${verdict}. ${conclusion.title}` },
+  });
 }
 
 function findingSection({ findings }: DiagramTestRun): string {

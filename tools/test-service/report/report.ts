@@ -7,6 +7,7 @@ import { plural } from '../../../src/kernel/format.ts';
 import { summaryOf } from '../../../src/kernel/render-answer.ts';
 import { shellQuote } from '../../../src/kernel/shell-words.ts';
 import { arg, text } from '../../../src/kernel/text.ts';
+import { conclusionOf } from '../../../src/render/diagrams/conclusion.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../src/render/diagrams/sequence-diagram.ts';
 import { renderSequencePage } from '../../../src/render/diagrams/sequence-page.ts';
@@ -77,7 +78,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
           .join('\n'),
       }),
     ...(include.includes('log') && { log: log.join('\n') }),
-    ...(include.includes('timeline_svg') && { timeline_svg: renderSequenceSvg(diagram, banner) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderSequenceSvg(diagram, conclusionOf(verdict)) }),
     ...(include.includes('page_html') && {
       page_html: renderSequencePage({
         title: 'Service test',

@@ -8,6 +8,7 @@ import { addToAnswer } from '../../../src/kernel/answer.ts';
 import { itemAt } from '../../../src/kernel/invariant.ts';
 import { summaryOf } from '../../../src/kernel/render-answer.ts';
 import type { Verdict } from '../../../src/kernel/verdict.ts';
+import { conclusionOf } from '../../../src/render/diagrams/conclusion.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../src/render/diagrams/sequence-diagram.ts';
 import { renderSequencePage } from '../../../src/render/diagrams/sequence-page.ts';
@@ -169,7 +170,7 @@ function evidenceOf(
       sequence_diagram: renderSequenceDiagram(diagram),
     }),
     ...(include.includes('log') && { log: log.join('\n') }),
-    ...(include.includes('timeline_svg') && { timeline_svg: renderSequenceSvg(diagram, banner) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderSequenceSvg(diagram, conclusionOf(verdict)) }),
     ...(include.includes('page_html') && {
       page_html: renderSequencePage({
         title: 'Upgrade test',

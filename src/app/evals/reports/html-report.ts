@@ -42,12 +42,15 @@ ${section(
 }
 
 const STYLE = `
-body { font: 15px/1.5 system-ui, sans-serif; max-width: 75rem; margin: 2rem auto; padding: 0 1rem; color-scheme: light dark; }
+:root { color-scheme: light dark; --background: #fff; --passed: #18794e; --failed: #cd2b31; }
+@media (prefers-color-scheme: dark) { :root { --background: #0d1117; --passed: #3fb950; --failed: #ff7b72; } }
+body { font: 15px/1.5 system-ui, sans-serif; max-width: 75rem; margin: 2rem auto; padding: 0 1rem; background: var(--background); }
+.wide { overflow-x: auto; } p, summary { overflow-wrap: anywhere; }
 table { border-collapse: collapse; margin: .5rem 0; } td, th { padding: .25rem .8rem; border-bottom: 1px solid #8884; text-align: left; vertical-align: top; }
-td { overflow-wrap: anywhere; } pre { white-space: pre-wrap; overflow-wrap: anywhere; background: #8881; padding: .6rem; max-height: 24rem; overflow: auto; }
-svg { max-width: 100%; height: auto; }
+details td { overflow-wrap: anywhere; min-width: 5em; } pre { white-space: pre-wrap; overflow-wrap: anywhere; background: #8881; padding: .6rem; max-height: 24rem; overflow: auto; }
+svg { max-width: 100%; min-width: 520px; height: auto; }
 details details { margin-left: 1rem; } summary { cursor: pointer; padding: .2rem 0; }
-.passed { color: #18794e; } .failed { color: #cd2b31; } .not_covered, .error { color: #8d8d8d; }
+.passed { color: var(--passed); } .failed { color: var(--failed); } .not_covered, .error { color: #8d8d8d; }
 `;
 
 /** Cells are text, or text with a class. */
@@ -57,7 +60,8 @@ function table(head: readonly string[], rows: readonly (readonly Cell[])[]): str
   const renderCell = (cell: Cell): string =>
     typeof cell === 'string' ? `<td>${escapeXml(cell)}</td>` : `<td class="${cell.style}">${escapeXml(cell.text)}</td>`;
   const first = `<tr>${head.map((cell) => `<th>${escapeXml(cell)}</th>`).join('')}</tr>`;
-  return `<table>${first}${rows.map((row) => `<tr>${row.map(renderCell).join('')}</tr>`).join('\n')}</table>`;
+  const body = rows.map((row) => `<tr>${row.map(renderCell).join('')}</tr>`).join('\n');
+  return `<div class="wide"><table>${first}${body}</table></div>`;
 }
 
 function renderArms(results: readonly EvalResult[]): string {
@@ -89,7 +93,7 @@ function renderArms(results: readonly EvalResult[]): string {
       .filter(({ asked }) => asked > 0)
       .map(({ arm, correct, asked }) => ({ name: arm, value: correct / asked })),
   });
-  return `${chart}${table(['arm', ...head], shares)}
+  return `<div class="wide">${chart}</div>${table(['arm', ...head], shares)}
 <h2>Cost per correct answer</h2>
 ${table(['arm', 'tokens', 'calls', 'seconds', 'dollars'], rates)}
 ${pairs.length === 0 ? '' : `<h2>Pairwise comparison</h2>\n${table(['', 'questions', 'better on', 'worse on', 'by chance'], pairs.map(comparisonRow(results)))}`}`;

@@ -11,13 +11,20 @@ import { findGaps, type Gap } from './gaps.ts';
 import { type ProbedRun, probeRun } from './probe.ts';
 
 export interface SimulatedOutage {
-  /** The gap of median length, among the runs that had this outage. */
+  /** The run in which this outage had its median total length, among the runs that had it. */
+  readonly run: MeasuredRun;
+  /** The longest gap of this outage in that run. */
   readonly median: Gap;
+  /** All gaps of this outage in that run. */
+  readonly repeats: GapTotal;
   /** The longest gap of each run that had this outage, shortest first. */
   readonly gaps: readonly Gap[];
-  /** All gaps of this outage, in the run with their median sum. */
-  readonly repeats: GapTotal;
   readonly faultClass: FaultClass | undefined;
+}
+
+export interface MeasuredRun extends Pick<ProbedRun, 'probe' | 'events' | 'endMs'> {
+  /** The gaps of all outages, in order of time. */
+  readonly gaps: readonly Gap[];
 }
 
 export interface GapTotal {
@@ -30,8 +37,6 @@ export interface OutageMeasurement {
   /** The probe does not detect shorter outages. */
   readonly resolutionMs: Milliseconds;
   readonly outages: readonly SimulatedOutage[];
-  /** The gaps of all outages, in the run with their median sum. */
-  readonly total: GapTotal;
   /** The distinct classes of the faults. Includes undefined if a fault has no class, or overlaps another. */
   readonly faultClasses: readonly (FaultClass | undefined)[];
 }
@@ -75,11 +80,12 @@ export function measureOutages(prepared: PreparedSimulation, wholeBudget: Budget
       ),
     );
   const size = { replicas: request.nodes, nodes: names.length };
-  const gapsByRun = runs.map((run) => findGaps(run, resolutionMs));
-  const outages = groupByFault(gapsByRun).map((group) => {
-    const gaps = longestGaps(group);
-    const median = gaps[Math.floor(gaps.length / 2)] as Gap;
-    return { median, gaps, repeats: medianTotal(group), faultClass: classifyFault(median.injected, size) };
+  const outages = groupByFault(runs, resolutionMs).map((group) => {
+    const byTotal = group.toSorted((a, b) => totalOf(a.gaps).totalMs - totalOf(b.gaps).totalMs);
+    const { run, gaps } = byTotal[Math.floor(group.length / 2)] as Occurrence;
+    const median = gaps.at(-1) as Gap;
+    const faultClass = classifyFault(median.injected, size);
+    return { run, median, repeats: totalOf(gaps), gaps: longestGaps(group), faultClass };
   });
   const classes = runs.flatMap(({ faults }) =>
     faults.map((injected, index) => {
@@ -91,7 +97,6 @@ export function measureOutages(prepared: PreparedSimulation, wholeBudget: Budget
     runs: runs.length,
     resolutionMs,
     outages,
-    total: medianTotal(gapsByRun),
     faultClasses: [...new Set(classes)],
   };
 }
@@ -153,7 +158,7 @@ function probeRuns(
 
 /** Repeated elections spread the lengths so far that the median of a few runs is unreliable. */
 function variesWidely(runs: readonly ProbedRun[], resolutionMs: Milliseconds): boolean {
-  return groupByFault(runs.map((run) => findGaps(run, resolutionMs))).some((group) => {
+  return groupByFault(runs, resolutionMs).some((group) => {
     const gaps = longestGaps(group);
     // The quartiles of a small sample miss its tail.
     const outliers = gaps.length < QUARTILE_RUNS_MIN ? 0 : Math.floor(gaps.length / 4);
@@ -162,24 +167,42 @@ function variesWidely(runs: readonly ProbedRun[], resolutionMs: Milliseconds): b
   });
 }
 
-/** The start and the end of a fault each form a group. A group has the gaps of each run that had any. */
-function groupByFault(runs: readonly (readonly Gap[])[]): Gap[][][] {
-  const keyOf = ({ index, isRejoin }: Gap): string => `${index}/${isRejoin}`;
-  const perRun = runs.flatMap((gaps) => [...groupBy(gaps.toSorted(byLength), keyOf)]);
-  return [...groupBy(perRun, ([key]) => key).values()].map((group) => group.map(([, gaps]) => gaps));
+/** One outage in one run. Its gaps are sorted, shortest first. */
+interface Occurrence {
+  readonly run: MeasuredRun;
+  readonly gaps: readonly Gap[];
+}
+
+/** A group has the occurrences of one outage, in the runs that had it. */
+function groupByFault(runs: readonly ProbedRun[], resolutionMs: Milliseconds): Occurrence[][] {
+  const occurrences = runs.flatMap((probed) => {
+    const { probe, events, endMs } = probed;
+    const run = { probe, events, endMs, gaps: findGaps(probed, resolutionMs) };
+    return [...groupBy(run.gaps.toSorted(byLength), outageKeyOf)].map(([key, gaps]) => ({ key, run, gaps }));
+  });
+  return [...groupBy(occurrences, ({ key }) => key).values()];
+}
+
+/** The start and the end of a fault each cause an outage of their own. */
+function outageKeyOf({ index, isRejoin }: Gap): string {
+  return `${index}/${isRejoin}`;
+}
+
+/** The gaps that the outage had in a run, longest first. */
+export function gapsIn({ gaps }: MeasuredRun, { median }: SimulatedOutage): Gap[] {
+  return gaps
+    .filter((gap) => outageKeyOf(gap) === outageKeyOf(median))
+    .sort(byLength)
+    .reverse();
 }
 
 /** The longest gap of each run, shortest first. */
-function longestGaps(runs: readonly (readonly Gap[])[]): Gap[] {
-  return runs.flatMap((gaps) => gaps.slice(-1)).sort(byLength);
+function longestGaps(occurrences: readonly Occurrence[]): Gap[] {
+  return occurrences.flatMap(({ gaps }) => gaps.slice(-1)).sort(byLength);
 }
 
-function medianTotal(runs: readonly (readonly Gap[])[]): GapTotal {
-  const totals = runs.map((gaps) => ({
-    count: gaps.length,
-    totalMs: gaps.reduce((sum, { lengthMs }) => sum + lengthMs, 0),
-  }));
-  return totals.sort((a, b) => a.totalMs - b.totalMs)[Math.floor(runs.length / 2)] as GapTotal;
+export function totalOf(gaps: readonly Gap[]): GapTotal {
+  return { count: gaps.length, totalMs: gaps.reduce((sum, { lengthMs }) => sum + lengthMs, 0) };
 }
 
 function byLength(a: Gap, b: Gap): number {

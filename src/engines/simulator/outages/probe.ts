@@ -3,13 +3,17 @@
  * without backoff, so that client timeouts do not lengthen an outage.
  */
 import type { Budget } from '../../../kernel/budget.ts';
+import { invariant } from '../../../kernel/invariant.ts';
 import type { Milliseconds, NodeIndex, Seed } from '../../../kernel/units.ts';
 import type { Fault } from '../../protocols/kit/fault.ts';
+import { delayFault } from '../faults/delay-fault.ts';
 import { faultsOfRun, type PreparedSimulation, prepare } from '../prepare.ts';
 import { DEFAULT_RETRY, DEFAULT_WORKLOAD, type SimulationRequest } from '../request.ts';
+import type { RunOptions } from '../run/options.ts';
 import { run } from '../run/run.ts';
 import type { RunResult } from '../run/run-result.ts';
 import { US_PER_MS } from '../run/schedule.ts';
+import type { Trace, TraceEvent } from '../trace.ts';
 import type { InjectedFault } from './fault-class.ts';
 
 export interface Probe {
@@ -25,6 +29,9 @@ export interface NodeEvent {
 }
 
 export interface ProbedRun {
+  readonly probe: Probe;
+  /** The number of simulated events. */
+  readonly events: number;
   /** In order of their start. */
   readonly faults: readonly InjectedFault[];
   /** Acknowledged writes in order of time: those that survive to the end, and those that do not. */
@@ -40,15 +47,13 @@ export interface ProbedRun {
 /** Undefined if the budget ran out. */
 export function probeRun(prepared: PreparedSimulation, probe: Probe, budget: Budget): ProbedRun | undefined {
   const { definition, request } = prepared;
-  const options = prepare(probeRequest(prepared, probe)).optionsOf(probe.seed, budget);
   const faults: InjectedFault[] = [];
   const elections: NodeEvent[] = [];
   const stepDowns: NodeEvent[] = [];
   const leaders = new Set<NodeIndex>();
   const result = run({
-    ...options,
-    clients: { ...options.clients, isPinned: true },
-    onFault: (fault, nodes, leader) => faults.push({ fault: delayed(fault, -Number(probe.delayMs)), nodes, leader }),
+    ...probeOptions(prepared, probe, budget),
+    onFault: (fault, nodes, leader) => faults.push({ fault: delayFault(fault, -Number(probe.delayMs)), nodes, leader }),
     watch: (atUs, node, state) => {
       const leads = definition.protocol.describe.leads?.(state) === true;
       if (leads === leaders.has(node)) return;
@@ -58,7 +63,46 @@ export function probeRun(prepared: PreparedSimulation, probe: Probe, budget: Bud
   });
   if (result.exhausted !== undefined) return undefined;
   const { durationMs: healMs, settleMs } = request;
-  return { faults, elections, stepDowns, ...acknowledgments(result, probe), healMs, endMs: healMs + settleMs / 2 };
+  const endMs = healMs + settleMs / 2;
+  return { probe, events: result.events, faults, elections, stepDowns, ...acknowledgments(result, probe), healMs, endMs };
+}
+
+/** In a long run, the minor events of the trace begin about this many simulated events before the outage. */
+const EVENTS_BEFORE_OUTAGE = 15_000;
+
+/**
+ * Repeats a probed run to record it. As in the result of the probe, times exclude the delay, so that each fault begins
+ * when the request says. The delay is a warm-up at negative times.
+ */
+export function traceProbe(
+  prepared: PreparedSimulation,
+  { probe, events, endMs }: Pick<ProbedRun, 'probe' | 'events' | 'endMs'>,
+  outageMs: Milliseconds,
+  { budget, eventsMax }: { readonly budget: Budget; readonly eventsMax: number },
+): Trace {
+  const { delayMs } = probe;
+  const { trace } = run({
+    ...probeOptions(prepared, probe, budget),
+    traceEventsMax: eventsMax,
+    traceDetailFromUs: US_PER_MS * (outageMs + delayMs - ((endMs + delayMs) * EVENTS_BEFORE_OUTAGE) / events),
+    traceWarmUpMs: delayMs,
+  });
+  invariant(trace !== undefined, 'a run with a trace limit has a trace');
+  const byUs = US_PER_MS * delayMs;
+  return { ...trace, events: trace.events.map((event) => earlier(event, byUs)), endUs: trace.endUs - byUs };
+}
+
+function earlier(event: TraceEvent, byUs: number): TraceEvent {
+  const atUs = event.atUs - byUs;
+  if (event.kind === 'message' && event.deliveredUs !== undefined)
+    return { ...event, atUs, deliveredUs: event.deliveredUs - byUs };
+  if (event.kind === 'fault' && event.untilUs !== undefined) return { ...event, atUs, untilUs: event.untilUs - byUs };
+  return { ...event, atUs };
+}
+
+function probeOptions(prepared: PreparedSimulation, probe: Probe, budget: Budget): RunOptions {
+  const options = prepare(probeRequest(prepared, probe)).optionsOf(probe.seed, budget);
+  return { ...options, clients: { ...options.clients, isPinned: true } };
 }
 
 function probeRequest(prepared: PreparedSimulation, { seed, intervalMs, delayMs }: Probe): SimulationRequest {
@@ -66,7 +110,7 @@ function probeRequest(prepared: PreparedSimulation, { seed, intervalMs, delayMs 
   return {
     ...request,
     scenario: 'none',
-    faults: faultsOfRun(prepared, seed).map((fault) => delayed(fault, delayMs)),
+    faults: faultsOfRun(prepared, seed).map((fault) => delayFault(fault, delayMs)),
     durationMs: request.durationMs + delayMs,
     workload: {
       ...DEFAULT_WORKLOAD,
@@ -76,10 +120,6 @@ function probeRequest(prepared: PreparedSimulation, { seed, intervalMs, delayMs 
       retry: { ...DEFAULT_RETRY, timeoutMs: intervalMs, attempts: Infinity, initialDelayMs: 0, multiplier: 1 },
     },
   };
-}
-
-function delayed(fault: Fault, byMs: Milliseconds): Fault {
-  return { ...fault, atMs: fault.atMs + byMs, ...(fault.untilMs !== undefined && { untilMs: fault.untilMs + byMs }) };
 }
 
 function acknowledgments(

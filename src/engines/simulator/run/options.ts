@@ -76,6 +76,10 @@ export interface RunOptions {
    * first. 0 disables tracing.
    */
   readonly traceEventsMax: number;
+  /** Traces minor events only from this time on. Key events are then traced throughout, whatever the limit. */
+  readonly traceDetailFromUs?: number;
+  /** The descriptions of faults in the trace count their times from the end of this warm-up. */
+  readonly traceWarmUpMs?: Milliseconds;
   readonly budget: Budget;
   /** Called on every node state change, for custom measurements. */
   readonly watch?: Watch;

@@ -19,12 +19,19 @@ export interface TraceLimit {
   /** Maximum number of events kept, excluding violations. */
   readonly events: number;
   readonly keeps: 'first' | 'last';
+  /**
+   * With `first`: the kept events begin at this time. Key events are then kept throughout: changes of role, faults,
+   * crashes, starts and successful requests.
+   */
+  readonly detailFromUs?: number | undefined;
 }
 
 export class Recorder {
-  /** Events by their index in the run. Violations are stored separately, because they do not count toward the limit. */
+  /** Events by their index in the run. Those that do not count toward the limit are stored separately. */
   private readonly kept = new Map<number, TraceEvent>();
-  private readonly violations = new Map<number, TraceEvent>();
+  private readonly exempt = new Map<number, TraceEvent>();
+  /** The role and the term of each node, if key events are exempt. */
+  private readonly roles = new Map<NodeIndex, string>();
   private added = 0;
   private oldest = 0;
   private lastMessage = 0;
@@ -43,11 +50,12 @@ export class Recorder {
   }
 
   changed(node: NodeIndex, before: State | undefined, after: State, input: Input<unknown> | undefined): void {
-    if (this.skipIfFull()) return;
+    const isKey = this.limit.detailFromUs !== undefined && (this.changesRole(node, after) || before === undefined);
+    if (!isKey && this.skipIfFull()) return;
     const { describe } = this.protocol;
     const state = describe.state(after);
     const term = describe.term?.(after);
-    this.add({
+    const event: TraceEvent = {
       kind: 'state',
       atUs: this.schedule.nowUs,
       node,
@@ -58,7 +66,8 @@ export class Recorder {
       ...(before === undefined ? {} : { before: describe.state(before) }),
       cause: this.causeOf(node, input),
       ...(describe.log === undefined ? {} : { log: describe.log(after) }),
-    });
+    };
+    this.add(event, isKey);
   }
 
   sent(
@@ -101,16 +110,16 @@ export class Recorder {
   }
 
   completed(node: NodeIndex, client: number, number: number, response: Response): void {
-    this.add({ kind: 'complete', atUs: this.schedule.nowUs, client, number, node, response });
+    this.add({ kind: 'complete', atUs: this.schedule.nowUs, client, number, node, response }, response.status === 'ok');
   }
 
   record(event: TraceEvent): void {
-    this.add(event);
+    this.add(event, event.kind !== 'timer');
   }
 
   trace(): Trace {
     for (const waiting of this.inFlight.values()) for (const each of waiting) this.lose(each, 'unfinished');
-    const indexed = [...this.violations, ...this.kept].sort(([a], [b]) => a - b);
+    const indexed = [...this.exempt, ...this.kept].sort(([a], [b]) => a - b);
     const events = indexed.map(([, event]) => event);
     return { names: this.names, events, endUs: this.schedule.nowUs, omitted: this.added - events.length };
   }
@@ -137,18 +146,31 @@ export class Recorder {
     }
   }
 
-  /** Counts the event as omitted and returns true if the trace is full, so that the caller can skip formatting it. */
+  private changesRole(node: NodeIndex, state: State): boolean {
+    const { describe } = this.protocol;
+    const role = `${describe.role(state)} ${describe.term?.(state)} ${describe.leads?.(state)}`;
+    const isNew = role !== this.roles.get(node);
+    this.roles.set(node, role);
+    return isNew;
+  }
+
+  /** Counts the event as omitted and returns true if the trace has no room, so that the caller can skip formatting it. */
   private skipIfFull(): boolean {
-    const isFull = this.limit.keeps === 'first' && this.kept.size >= this.limit.events;
+    const isFull = !this.hasRoom();
     if (isFull) this.added += 1;
     return isFull;
   }
 
-  private add(event: TraceEvent): number {
+  private hasRoom(): boolean {
+    const { events, keeps, detailFromUs = 0 } = this.limit;
+    return keeps === 'last' || (this.kept.size < events && this.schedule.nowUs >= detailFromUs);
+  }
+
+  private add(event: TraceEvent, isKey = false): number {
     const index = this.added++;
-    const { events, keeps } = this.limit;
-    if (event.kind === 'violation') this.violations.set(index, event);
-    else if (keeps === 'last' || this.kept.size < events) this.kept.set(index, event);
+    const { events, detailFromUs } = this.limit;
+    if (event.kind === 'violation' || (isKey && detailFromUs !== undefined)) this.exempt.set(index, event);
+    else if (this.hasRoom()) this.kept.set(index, event);
     while (this.kept.size > events) this.kept.delete(this.oldest++);
     return index;
   }

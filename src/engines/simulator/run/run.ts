@@ -11,6 +11,7 @@ import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Fault } from '../../protocols/kit/fault.ts';
 import type { CompletedRequest } from '../../protocols/property.ts';
 import type { Input, NodeState, Request, Response } from '../../protocols/protocol.ts';
+import { delayFault } from '../faults/delay-fault.ts';
 import { describeFault } from '../faults/describe-fault.ts';
 import { Clients } from './clients.ts';
 import { Cluster } from './cluster.ts';
@@ -82,6 +83,7 @@ class Run {
         ? new Recorder(schedule, protocol, names, {
             events: options.traceEventsMax,
             keeps: options.stopAtViolation ? 'last' : 'first',
+            detailFromUs: options.traceDetailFromUs,
           })
         : undefined;
     this.measureMessages();
@@ -271,7 +273,7 @@ class Run {
 
   /** Records the fault as it happened: with its resolved nodes, and ending no later than the fault phase. */
   private recordFault(fault: Fault, nodes: readonly NodeIndex[]): void {
-    const { definition, config, durationMs } = this.options;
+    const { definition, config, durationMs, traceWarmUpMs = 0 } = this.options;
     const isPermanent = fault.untilMs === undefined && (fault.kind === 'crash' || fault.kind === 'command');
     const span = isPermanent ? {} : { untilMs: Math.min(fault.untilMs ?? durationMs, durationMs) };
     const resolved: Fault = fault.kind === 'link' ? { ...fault, ...span } : { ...fault, ...span, nodes };
@@ -281,7 +283,7 @@ class Run {
       ...(resolved.untilMs === undefined ? {} : { untilUs: Math.round(resolved.untilMs * US_PER_MS) }),
       fault: fault.kind,
       nodes,
-      text: describeFault(resolved, definition.nodeNames(config)),
+      text: describeFault(delayFault(resolved, -Number(traceWarmUpMs)), definition.nodeNames(config)),
     });
   }
 

@@ -33,8 +33,8 @@ export class DiagramView {
     figure.classList.add('zooms');
     this.frame = this.draw();
     const { focus, scaleMin = 0.7 } = diagram;
-    // Zoom to the focus only if the whole diagram would be too small for its labels.
-    if (focus !== undefined && this.bounds.screenPx < scaleMin * diagram.lengthPx)
+    // Zoom to a focus of natural size only if the whole diagram would be too small for its labels.
+    if (focus !== undefined && (focus.isWhole === true || this.bounds.screenPx < scaleMin * diagram.lengthPx))
       this.reveal(focus, focus.lane ?? 0, true);
     new ResizeObserver(() => this.scheduleRender()).observe(figure);
   }

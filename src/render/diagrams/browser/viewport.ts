@@ -28,7 +28,8 @@ export function panRange({ fromPx, toPx }: PxRange, fraction: number, bounds: Bo
 /** Centers `focus` at natural size. If it is too long to stay readable, shows its end and the part just before it. */
 export function rangeAround(focus: Focus, bounds: Bounds): PxRange {
   const focusPx = focus.toPx - focus.fromPx;
-  const isWhole = focus.isWhole === true || focusPx < 1.4 * bounds.screenPx;
+  if (focus.isWhole === true) return clamp(focus, bounds);
+  const isWhole = focusPx < 1.4 * bounds.screenPx;
   const length = Math.min(bounds.lengthPx, isWhole ? Math.max(bounds.screenPx, focusPx * 1.05) : bounds.screenPx);
   const fromPx = isWhole ? (focus.fromPx + focus.toPx - length) / 2 : focus.toPx - length * 0.7;
   return clamp({ fromPx, toPx: fromPx + length }, bounds);

@@ -1,9 +1,9 @@
 /**
- * Selects the operations to render: all of them if there are few, otherwise the proof and the operations nearest to it,
- * preferring the same key. Clients that started after the culprit completed are always omitted, since they cannot
+ * Selects the operations to render: all of them if there are few, otherwise the proof and the operations nearest to it
+ * or to the worst outage, preferring the same key. Clients that started after the culprit completed are always omitted, since they cannot
  * affect the violation.
  */
-import type { DiagramFinding, DiagramHistory, DiagramOperation } from '../history-data.ts';
+import type { DiagramHistory, DiagramOperation } from '../history-data.ts';
 
 export interface VisibleHistory extends DiagramHistory {
   /** The number of operations omitted because their client started after the culprit completed. */
@@ -22,8 +22,8 @@ const NEARBY_OPERATIONS = 40;
 export function visibleHistory(history: DiagramHistory, operationsMax: number): VisibleHistory {
   const { operations, finding } = history;
   const early = withoutLateClients(history);
-  const active = finding.isOtherCheck ? withoutEmptyLanes(early, finding) : early;
-  const visible = active.length <= operationsMax ? active : nearestToProof(active, finding, operationsMax);
+  const active = finding.isOtherCheck ? withoutEmptyLanes(early, history) : early;
+  const visible = active.length <= operationsMax ? active : nearestToProof(active, history, operationsMax);
   const omitted = { omittedLate: operations.length - early.length, omittedDistant: early.length - visible.length };
   return { ...history, ...omitted, operations: visible, startNs: operations[0]?.invokedNs ?? 0 };
 }
@@ -39,21 +39,25 @@ function withoutLateClients({ operations, finding }: DiagramHistory): readonly D
 /** A client gets a new name after each timeout, so most lanes of a long test are empty around its violation. */
 function withoutEmptyLanes(
   operations: readonly DiagramOperation[],
-  finding: DiagramFinding,
+  history: DiagramHistory,
 ): readonly DiagramOperation[] {
   if (operations.length <= NEARBY_OPERATIONS) return operations;
-  const clients = new Set(nearestToProof(operations, finding, NEARBY_OPERATIONS).map(({ process }) => process));
+  const clients = new Set(nearestToProof(operations, history, NEARBY_OPERATIONS).map(({ process }) => process));
   return operations.filter(({ process }) => clients.has(process));
 }
 
 function nearestToProof(
   operations: readonly DiagramOperation[],
-  finding: DiagramFinding,
+  { finding, outages = [] }: DiagramHistory,
   operationsMax: number,
 ): readonly DiagramOperation[] {
   const proof = new Set(finding.proof.map(({ operation }) => operation));
   const proofOperations = operations.filter(({ id }) => proof.has(id));
-  const moments = proofOperations.map(({ invoked }) => invoked).sort((a, b) => a - b);
+  const [worst] = outages;
+  const outageEdges = (worst === undefined ? [] : [worst.fromMs, worst.untilMs]).flatMap(
+    (ms) => operations.findLast(({ invokedNs = 0 }) => invokedNs <= ms * 1e6) ?? [],
+  );
+  const moments = [...proofOperations, ...outageEdges].map(({ invoked }) => invoked).sort((a, b) => a - b);
   const keys = new Set(proofOperations.map(({ key }) => keyOf(key)));
   const ranks = Float64Array.from(operations, ({ id, key, invoked }) => {
     if (proof.has(id)) return -1;

@@ -13,8 +13,8 @@ export interface LaneView {
   /** If the lanes are taller than this, they scroll up by `scrollPx`. */
   readonly heightMaxPx?: number;
   readonly scrollPx?: number;
-  /** For readers without JavaScript: embeds the style sheet and never aggregates shapes. */
-  readonly isStatic?: true;
+  /** Small shapes are aggregated if there are more than this. Defaults to 700. */
+  readonly unaggregatedMax?: number;
   readonly matches?: ReadonlySet<Annotated>;
   readonly selected?: Annotated | undefined;
   /** A range that is highlighted across all lanes. */
@@ -118,7 +118,7 @@ export function viewsOf({ lanes, spans, arrows, marks }: LaneDiagram): ViewOf {
     const wide = spansInView(indexes.spans.within(range, visible), context);
     const lines = indexes.arrows.within(range, visible);
     const points = indexes.marks.within(range, visible);
-    const isCrowded = lines.length + points.length > UNAGGREGATED_MAX && view.isStatic === undefined;
+    const isCrowded = lines.length + points.length > (view.unaggregatedMax ?? UNAGGREGATED_MAX);
     const small = smallInView(
       lines,
       isCrowded ? indexes.ownMarks.within(range, visible) : points,
@@ -151,7 +151,7 @@ function spansInView(
     // Clamp the span to the viewport so that its label stays visible.
     const fromPx = Math.max(-EDGE_PX, xOf(span.fromPx));
     const toPx = Math.min(lengthPx + EDGE_PX, xOf(span.toPx));
-    const isNarrow = toPx - fromPx < COLUMN_PX && visible.length > UNAGGREGATED_MAX && view.isStatic === undefined;
+    const isNarrow = toPx - fromPx < COLUMN_PX && visible.length > (view.unaggregatedMax ?? UNAGGREGATED_MAX);
     const isImportant = span.style.tone === 'alarm' || span.style.tone === 'strong' || span === view.selected;
     if (isNarrow && !isImportant) columns.add(span, fromPx, span);
     else spans.push({ ...span, fromPx, toPx, highlight: highlightOf(view, span) ?? span.highlight });
@@ -244,7 +244,7 @@ class Columns {
         highlight,
         topPx: topPx + heightPx - columnHeightPx,
         heightPx: columnHeightPx,
-        style: { tone: 'aggregate' },
+        style: { tone: 'aggregate', legend: 'number of messages and events' },
         hover: () => (count === 1 ? (first.hover?.() ?? '') : `${formatThousands(count)} items: zoom in to see them`),
       };
     });

@@ -1,10 +1,11 @@
 /**
- * The model of a lane diagram: spans with a duration, marks at an instant, arrows between lanes, and moments that cross
- * all lanes. Runs, histories and incidents are converted to this model and rendered by `render-lanes.ts`.
+ * The model of a lane diagram: spans with a duration, marks at an instant, arrows between lanes, and moments and
+ * outages that cross all lanes. Runs, histories and incidents are converted to this model and rendered by `render-lanes.ts`.
  *
  * x is measured from the left end of the lanes and y from the top of the lane, both in pixels at natural size. A
  * diagram may have hundreds of thousands of shapes, so their text is computed lazily.
  */
+import type { HeadLine } from '../conclusion.ts';
 import type { LogCell } from './log-cells.ts';
 
 export interface LaneDiagram {
@@ -20,11 +21,14 @@ export interface LaneDiagram {
   readonly arrows: readonly Arrow[];
   readonly marks: readonly Mark[];
   readonly moments: readonly Moment[];
+  /** Worst first. */
+  readonly outages?: readonly OutageBand[];
+  readonly plots?: readonly Plot[];
   /** Lines under the legend. */
   readonly foot: readonly string[];
   /** The range to show first if the whole diagram does not fit. */
   readonly focus?: Focus;
-  /** The smallest scale at which the labels are readable. Defaults to 0.7. */
+  /** The smallest scale at which the labels are readable. Defaults to 0.7. At 1, an exported diagram wraps into rows. */
   readonly scaleMin?: number;
   /** For a counterexample, the range of each step. */
   readonly stepRanges?: readonly PxRange[];
@@ -37,18 +41,13 @@ export interface PxRange {
 
 export interface Focus extends PxRange {
   readonly lane?: number;
-  /** Show the whole range, however small that makes it. Otherwise a long range shows only its end, at natural size. */
+  /** Show exactly this range, at any scale. Otherwise a long range shows only its end, at natural size. */
   readonly isWhole?: true;
 }
 
 export interface Tick {
   readonly xPx: number;
   readonly text: string;
-}
-
-export interface HeadLine {
-  readonly text: string;
-  readonly tone: 'title' | 'plain' | 'alarm' | 'muted';
 }
 
 export interface Lane {
@@ -82,12 +81,12 @@ export interface Span extends Annotated, PxRange {
   readonly lane: number;
   readonly topPx: number;
   readonly heightPx: number;
-  /** Bands, faults and outages have their own color. An outage is opaque. */
+  /** Bands, faults and downtimes have their own color. A downtime is opaque. */
   readonly style: ShapeStyle<
     | 'band'
     | 'leader'
     | 'fault'
-    | 'outage'
+    | 'downtime'
     | 'plain'
     | 'strong'
     | 'alarm'
@@ -134,6 +133,21 @@ export interface Mark extends LanePoint, Annotated {
   readonly label?: string;
   /** The original x coordinate, if the mark was shifted to avoid an overlap. */
   readonly originalXPx?: number;
+}
+
+export interface OutageBand extends Annotated, PxRange {
+  /** Alternative labels, longest first. */
+  readonly labels: readonly string[];
+  readonly legend: string;
+}
+
+/** A measure over time, in equal bins that cover the whole diagram. Values are fractions of the plot's height. */
+export interface Plot {
+  readonly lane: number;
+  /** Lines of text above the plot. */
+  readonly captions: readonly string[];
+  readonly bars: { readonly values: readonly number[]; readonly style: ShapeStyle<'rate' | 'trouble'> };
+  readonly line?: { readonly values: readonly (number | undefined)[]; readonly legend: string } | undefined;
 }
 
 export interface Moment extends Annotated {

@@ -8,11 +8,14 @@ import { drawArrow, drawMark, drawSpan } from './shapes.ts';
 /** Triangles are anchored at their base; other marks are centered. */
 const TRIANGLES: ReadonlySet<Mark['style']['tone']> = new Set(['request', 'response', 'redirect', 'rejection']);
 
-export function legendItems(diagram: LaneDiagram): readonly LegendItem[] {
+export type LegendShapes = Pick<LaneDiagram, 'spans' | 'arrows' | 'marks' | 'moments' | 'outages' | 'plots'>;
+
+export function legendItems(diagram: LegendShapes): readonly LegendItem[] {
   const symbols = new Map<string, LegendItem['symbol']>();
   const add = ({ legend }: { readonly legend?: string }, symbol: LegendItem['symbol']): void => {
     if (legend !== undefined && !symbols.has(legend)) symbols.set(legend, symbol);
   };
+  for (const outage of diagram.outages ?? []) add(outage, swatch('ln-outage', 'ln-outage-edge'));
   const stripes = new Map<string, LegendItem['symbol']>();
   const origin = { leftPx: 0, tops: [0] };
   const box = { lane: 0, heightPx: 12 };
@@ -42,9 +45,18 @@ export function legendItems(diagram: LaneDiagram): readonly LegendItem[] {
     add(moment, (x, y) =>
       line(`M${px(x + SYMBOL_PX / 2)} ${y - 7}v14`, moment.isEnd === true ? 'ln-end' : 'ln-moment'),
     );
+  for (const plot of diagram.plots ?? []) {
+    add(plot.bars.style, swatch(`ln-${plot.bars.style.tone}`));
+    add(plot.line ?? {}, (x, y) => line(`M${px(x)} ${y}h${SYMBOL_PX}`, 'ln-curve'));
+  }
   const cells = diagram.spans.flatMap((span) => span.cells ?? []);
   const all = [...symbols, ...[...stripes].sort(([a], [b]) => (a < b ? -1 : 1))];
   return [...all.map(([label, symbol]) => ({ label, symbol })), ...cellLegend(cells)];
+}
+
+function swatch(...classNames: readonly string[]): LegendItem['symbol'] {
+  return (x, y) =>
+    classNames.map((name) => element('rect', { x, y: y - 6, width: SYMBOL_PX, height: 12, class: name })).join('');
 }
 
 function line(d: string, className: string): string {

@@ -1,16 +1,16 @@
 /**
- * Renders a lane diagram as self-contained, deterministic SVG with all text escaped. The static version shows the whole
- * diagram. The interactive page re-renders only the visible range whenever it changes, at a constant font size.
+ * Renders one view of a lane diagram as deterministic SVG, with all text escaped and at a constant font size. The
+ * interactive page renders the visible range whenever it changes. `export-lanes.ts` builds a file from the same views.
  */
 import { oneLine } from '../describe-event.ts';
 import { renderLegend } from '../legend.ts';
-import { wrapText } from '../wrap-text.ts';
 import { element, hoverText, px, textElement, textWidthPx } from '../xml.ts';
 import { drawLabels } from './arrow-labels.ts';
 import { type InView, type LaneView, type ViewOf, viewsOf } from './in-view.ts';
-import type { HeadLine, Lane, LaneDiagram, Tick } from './lane-diagram.ts';
-import { legendItems } from './lanes-legend.ts';
-import { layOutPanels, type Panel } from './panels.ts';
+import type { Lane, LaneDiagram, Moment, Tick } from './lane-diagram.ts';
+import { type LegendShapes, legendItems } from './lanes-legend.ts';
+import { drawOutageBands, drawOutageLabels, OUTAGE_LABELS_PX, outagesInView } from './outage-shapes.ts';
+import { drawPlot } from './plot-shapes.ts';
 import {
   drawArrow,
   drawColumns,
@@ -21,94 +21,71 @@ import {
   drawSpan,
   type Frame,
 } from './shapes.ts';
-import { styleOf } from './style-sheet.ts';
 
 export interface RenderedLanes {
   readonly svg: string;
-  readonly widthPx: number;
   readonly heightPx: number;
   /** The origin of the lanes and their rendered length. */
   readonly leftPx: number;
   readonly lengthPx: number;
-  readonly topPx: number;
   /** The maximum vertical scroll offset. */
   readonly scrollMaxPx: number;
   readonly aggregated: number;
+  readonly shapes: LegendShapes;
 }
 
 export const MARGIN_PX = 16;
-const RIGHT_PX = MARGIN_PX + 8;
-const WIDTH_MIN_PX = 760;
-/** Maximum width of a static diagram. */
-const STATIC_WIDTH_MAX_PX = 8000;
+export const RIGHT_PX = MARGIN_PX + 8;
 /** Names are bold. */
 const NAME_FONT_PX = 14.5;
 const NAMES_FRACTION_MAX = 0.35;
-const LINE_PX = 18;
 const LEGEND_RIGHT_MAX_PX = 1200;
-/** Bold text counts as larger. */
-const HEAD_FONT_PX = { title: 17.5, plain: 13, alarm: 14, muted: 11 } as const;
-const HEAD_LINES_MAX = 7;
-
-/** Renders the whole diagram without aggregation, for readers without JavaScript. */
-export function renderLanes(diagram: LaneDiagram, panels: readonly Panel[] = []): RenderedLanes {
-  const edgesPx = leftEdge(diagram) + RIGHT_PX;
-  const widthPx = Math.min(STATIC_WIDTH_MAX_PX, Math.max(WIDTH_MIN_PX, edgesPx + diagram.lengthPx));
-  const range = { fromPx: 0, toPx: Math.max(diagram.lengthPx, widthPx - edgesPx) };
-  const head = diagram.head.flatMap(({ text, tone }) => {
-    const length = (Math.min(widthPx, LEGEND_RIGHT_MAX_PX) - 2 * MARGIN_PX) / textWidthPx('0', HEAD_FONT_PX[tone]);
-    return wrapText(text, Math.floor(length), HEAD_LINES_MAX).map((line) => ({ text: line, tone }));
-  });
-  return lanesRenderer({ ...diagram, head }, panels)({ range, widthPx, isStatic: true });
-}
-
-/** Returns a function that renders one view of the diagram. */
-export function lanesRenderer(diagram: LaneDiagram, panels: readonly Panel[] = []): (view: LaneView) => RenderedLanes {
-  const { lanes, head, foot } = diagram;
-  const namesPx = leftEdge(diagram);
-  const hasMomentLabels = diagram.moments.some(({ labels }) => labels !== undefined);
-  const topPx = head.length * LINE_PX + (head.length === 0 ? 8 : 20) + (hasMomentLabels ? 14 : 0);
-  const tops = [topPx];
-  for (const { heightPx } of lanes) tops.push((tops.at(-1) ?? 0) + heightPx);
-  const lanesPx = (tops.at(-1) ?? topPx) - topPx;
-  const symbols = legendItems(diagram);
-  const inView = viewsOf(diagram);
-  const pinnedBottomPx = tops[lanes.findLastIndex(({ isPinned }) => isPinned === true) + 1] ?? topPx;
-  return (view) => {
-    const { widthPx, heightMaxPx = Number.POSITIVE_INFINITY } = view;
-    const leftPx = Math.min(namesPx, Math.max(80, widthPx * NAMES_FRACTION_MAX));
-    const lengthPx = Math.max(1, widthPx - leftPx - RIGHT_PX);
-    const legend = renderLegend(symbols, {
-      leftPx: MARGIN_PX,
-      rightPx: Math.min(widthPx, LEGEND_RIGHT_MAX_PX),
-      topPx: 0,
-      textClass: 'ln-muted',
-    });
-    const belowPx = 24 + legend.bottomPx + foot.length * LINE_PX + (foot.length > 0 ? 22 : 14);
-    const visibleHeightPx = Math.min(lanesPx, Math.max(LANES_MIN_PX, heightMaxPx - topPx - belowPx));
-    const scrollMaxPx = lanesPx - visibleHeightPx;
-    const scrollPx = Math.min(scrollMaxPx, Math.max(0, view.scrollPx ?? 0));
-    const area = { topPx, pinnedBottomPx, bottomPx: topPx + visibleHeightPx, scrollPx, lengthPx, widthPx };
-    const below = layOutPanels(panels, MARGIN_PX, Math.min(widthPx, LEGEND_RIGHT_MAX_PX));
-    const heightPx = area.bottomPx + belowPx + below.bottomPx;
-    const { svg, aggregated } = drawView(diagram, view, { leftPx, tops }, area, inView);
-    const body = [
-      element('rect', { width: widthPx, height: heightPx, class: 'ln-background' }),
-      svg,
-      element('g', { transform: `translate(0 ${area.bottomPx + 24})` }, legend.svg + drawFoot(foot, legend.bottomPx)),
-      below.svg && element('g', { transform: `translate(0 ${area.bottomPx + belowPx - 8})` }, below.svg),
-      drawHead(head),
-    ];
-    const svgDocument = documentOf(diagram.title, widthPx, heightPx, body, view.isStatic);
-    return { svg: svgDocument, widthPx, heightPx, leftPx, topPx, lengthPx, scrollMaxPx, aggregated };
-  };
-}
-
+const AXIS_PX = 24;
 /** Keeps a lane or two visible even in a very short window. */
 const LANES_MIN_PX = 120;
 
-function leftEdge({ lanes }: LaneDiagram): number {
-  return MARGIN_PX + Math.max(44, ...lanes.map(({ name, note = '' }) => nameWidth(name, note))) + 16;
+/** Returns a function that renders one view of the diagram with its legend, for a page that has the lane styles. */
+export function lanesRenderer(diagram: LaneDiagram): (view: LaneView) => RenderedLanes {
+  const symbols = legendItems(diagram);
+  const renderView = viewRenderer(diagram);
+  const namesPx = namesWidthPx(diagram);
+  return (view) => {
+    const { widthPx, heightMaxPx = Number.POSITIVE_INFINITY } = view;
+    const rightPx = Math.min(widthPx, LEGEND_RIGHT_MAX_PX);
+    const legend = renderLegend(symbols, { leftPx: MARGIN_PX, rightPx, topPx: 0, textClass: 'ln-muted' });
+    const belowPx = legend.bottomPx + 14;
+    const leftPx = Math.min(namesPx, Math.max(80, widthPx * NAMES_FRACTION_MAX));
+    const lanes = renderView({ ...view, heightMaxPx: heightMaxPx - belowPx }, leftPx);
+    const heightPx = lanes.heightPx + belowPx;
+    const body = [lanes.svg, element('g', { transform: `translate(0 ${px(lanes.heightPx)})` }, legend.svg)];
+    return { ...lanes, heightPx, svg: documentOf(diagram.title, { widthPx, heightPx }, body) };
+  };
+}
+
+/** Returns a function that renders the lanes of one view and their time axis, as SVG elements. */
+export function viewRenderer(diagram: LaneDiagram): (view: LaneView, leftPx: number) => RenderedLanes {
+  const { lanes, moments, outages = [] } = diagram;
+  const hasMomentLabels = moments.some(({ labels }) => labels !== undefined);
+  const topPx = 8 + (hasMomentLabels ? 14 : 0) + (outages.length > 0 ? OUTAGE_LABELS_PX : 0);
+  const tops = [topPx];
+  for (const { heightPx } of lanes) tops.push((tops.at(-1) ?? 0) + heightPx);
+  const lanesPx = (tops.at(-1) ?? topPx) - topPx;
+  const inView = viewsOf(diagram);
+  const pinnedBottomPx = tops[lanes.findLastIndex(({ isPinned }) => isPinned === true) + 1] ?? topPx;
+  return (view, leftPx) => {
+    const { widthPx, heightMaxPx = Number.POSITIVE_INFINITY } = view;
+    const lengthPx = Math.max(1, widthPx - leftPx - RIGHT_PX);
+    const visibleHeightPx = Math.min(lanesPx, Math.max(LANES_MIN_PX, heightMaxPx - topPx - AXIS_PX));
+    const scrollMaxPx = lanesPx - visibleHeightPx;
+    const scrollPx = Math.min(scrollMaxPx, Math.max(0, view.scrollPx ?? 0));
+    const area = { topPx, pinnedBottomPx, bottomPx: topPx + visibleHeightPx, scrollPx, lengthPx, widthPx };
+    const drawn = drawView(diagram, view, { leftPx, tops }, area, inView);
+    return { ...drawn, heightPx: area.bottomPx + AXIS_PX, leftPx, lengthPx, scrollMaxPx };
+  };
+}
+
+export function namesWidthPx({ lanes }: LaneDiagram): number {
+  return MARGIN_PX + lanes.reduce((max, { name, note = '' }) => Math.max(max, nameWidth(name, note)), 44) + 16;
 }
 
 /** The viewport on the lanes, in screen pixels. */
@@ -128,7 +105,7 @@ function drawView(
   frame: Frame,
   area: Area,
   inView: ViewOf,
-): { svg: string; aggregated: number } {
+): Pick<RenderedLanes, 'svg' | 'aggregated' | 'shapes'> {
   const { lanes } = diagram;
   const { leftPx, tops } = frame;
   const { topPx, pinnedBottomPx, bottomPx, scrollPx, lengthPx, widthPx } = area;
@@ -141,22 +118,19 @@ function drawView(
   const scale = lengthPx / (toPx - fromPx);
   const xOf = (px: number): number => (px - fromPx) * scale;
   const ticks = diagram.ticksOf(view.range, TICK_GAP_PX / scale).map(({ xPx, text }) => ({ xPx: xOf(xPx), text }));
-  const moments = diagram.moments
-    .map((moment) => ({ ...moment, xPx: xOf(moment.xPx) }))
-    .filter(({ xPx, isEnd }) => xPx <= lengthPx + 1 && (xPx >= 0 || isEnd === true));
-  const spansOf = (pinned: boolean): string =>
-    drawSpans(
-      visible.spans.filter(({ lane }) => isPinnedLane(lane) === pinned),
-      frame,
-      lengthPx,
-    );
+  const moments = momentsInView(diagram.moments, xOf, lengthPx);
+  const outages = outagesInView(diagram.outages ?? [], xOf, lengthPx);
+  const plots = (diagram.plots ?? []).filter(({ lane }) => isVisible(lane));
+  const spansOf = (pinned: boolean): InView['spans'] => visible.spans.filter(({ lane }) => isPinnedLane(lane) === pinned);
   const names = lanes.map((lane, index) => (isVisible(index) ? drawName(lane, tops[index] ?? 0, leftPx) : ''));
   const cursor = view.cursor === undefined ? '' : drawCursor(xOf(view.cursor.fromPx), xOf(view.cursor.toPx), frame);
   const background = { width: leftPx - 10, class: 'ln-background' };
   const scrolling = [
     drawGrid(ticks, frame, widthPx, isVisible),
     cursor,
-    spansOf(false),
+    drawOutageBands(outages, frame),
+    ...plots.map((plot) => drawPlot(plot, { fromPx: xOf(0), toPx: xOf(diagram.lengthPx) }, frame, lengthPx)),
+    drawSpans(spansOf(false), frame, lengthPx),
     ...visible.arrows.map((arrow) => drawArrow(arrow, frame)),
     ...visible.marks.map((mark) => drawMark(mark, frame)),
     drawFaultLabels(visible.spans, frame),
@@ -165,25 +139,32 @@ function drawView(
     element('rect', { ...background, y: topPx, height: (tops.at(-1) ?? 0) - topPx }),
     ...names.filter((_, lane) => !isPinnedLane(lane)),
   ];
+  const pinnedMoments = moments.filter(({ isEnd }) => isEnd !== true);
   const pinnedParts = [
     element('rect', { y: topPx, width: widthPx, height: pinnedBottomPx - topPx, class: 'ln-background' }),
     cursor,
-    spansOf(true),
-    drawMoments(
-      moments.filter(({ isEnd }) => isEnd !== true),
-      frame,
-      lengthPx,
-    ),
+    drawSpans(spansOf(true), frame, lengthPx),
+    drawMoments(pinnedMoments, frame, lengthPx),
     element('rect', { ...background, y: topPx, height: pinnedBottomPx - topPx }),
     ...names.filter((_, lane) => isPinnedLane(lane)),
   ];
   const svg = [
     clip(scrolling.join(''), { topPx, bottomPx, widthPx, scrollPx }),
-    pinnedBottomPx > topPx ? clip(pinnedParts.join(''), { topPx, bottomPx: pinnedBottomPx, widthPx, scrollPx: 0 }) : '',
-    drawMomentLabels(moments, frame, widthPx),
+    clip(pinnedParts.join(''), { topPx, bottomPx: pinnedBottomPx, widthPx, scrollPx: 0 }),
+    drawOutageLabels(outages, frame, area),
+    drawMomentLabels(moments, leftPx, MOMENT_LABELS_Y, widthPx),
     ...ticks.map((tick) => drawTickLabel(tick, leftPx, area)),
-  ];
-  return { svg: svg.join('\n'), aggregated: visible.aggregated };
+  ].filter((part) => part !== '');
+  return { svg: svg.join('\n'), aggregated: visible.aggregated, shapes: { ...visible, moments, outages, plots } };
+}
+
+const MOMENT_LABELS_Y = 16;
+
+function momentsInView(moments: readonly Moment[], xOf: (px: number) => number, lengthPx: number): Moment[] {
+  return moments
+    .map((moment) => ({ ...moment, xPx: xOf(moment.xPx) }))
+    .filter(({ xPx, isEnd }) => xPx <= lengthPx + 1 && (xPx >= 0 || isEnd === true))
+    .filter(({ xPx }, index, all) => Math.round(xPx) !== Math.round(all[index - 1]?.xPx ?? Number.NaN));
 }
 
 const TICK_GAP_PX = 110;
@@ -233,21 +214,8 @@ function drawCursor(fromPx: number, toPx: number, { leftPx, tops }: Frame): stri
   return element('rect', { x: leftPx + fromPx, y: tops[0], width: toPx - fromPx, height, class: 'ln-cursor' });
 }
 
-function drawFoot(foot: readonly string[], fromPx: number): string {
-  return foot
-    .map((text, line) => textElement(text, { x: MARGIN_PX, y: fromPx + 22 + line * LINE_PX, class: 'ln-foot' }))
-    .join('');
-}
-
 function nameWidth(name: string, note: string): number {
   return Math.max(textWidthPx(name, NAME_FONT_PX), textWidthPx(note, 11));
-}
-
-function drawHead(head: readonly HeadLine[]): string {
-  const classes = { title: 'ln-title', plain: 'ln-plain-line', alarm: 'ln-alarm-line', muted: 'ln-muted' };
-  return head
-    .map(({ text, tone }, line) => textElement(text, { x: MARGIN_PX, y: 24 + line * LINE_PX, class: classes[tone] }))
-    .join('');
 }
 
 /** Truncates the name if the panel is too narrow. */
@@ -261,26 +229,26 @@ function drawName({ name, note, heightPx }: Lane, topPx: number, leftPx: number)
   return write(name, middle - 7, NAME_FONT_PX, 'ln-name') + write(note, middle + 9, 11, 'ln-muted');
 }
 
-function documentOf(
+/** `styleOf` returns the style sheet for the markup, if the document needs its own. */
+export function documentOf(
   title: string,
-  widthPx: number,
-  heightPx: number,
+  { widthPx, heightPx }: { readonly widthPx: number; readonly heightPx: number },
   body: readonly string[],
-  isStatic = false,
+  styleOf?: (markup: string) => string,
 ): string {
   const size = { width: widthPx, height: heightPx, viewBox: `0 0 ${px(widthPx)} ${px(heightPx)}` };
   const head = { id: 'ln-head', viewBox: '0 0 8 8', refX: 7, refY: 4, markerWidth: 7, markerHeight: 7, orient: 'auto' };
-  const defs = element(
+  const marker = element(
     'marker',
     { ...head, markerUnits: 'userSpaceOnUse' },
     element('path', { d: 'M0 0.5L8 4L0 7.5Z', class: 'ln-arrowhead' }),
   );
-  const parts = [
-    hoverText(title),
-    isStatic ? `<style>\n${styleOf(defs + body.join(''))}\n</style>` : '',
-    element('defs', {}, defs),
+  const content = [
+    element('defs', {}, marker),
+    element('rect', { width: widthPx, height: heightPx, class: 'ln-background' }),
     ...body,
-  ];
+  ].join('\n');
+  const style = styleOf === undefined ? '' : `<style>\n${styleOf(content)}\n</style>\n`;
   const attributes = { xmlns: 'http://www.w3.org/2000/svg', ...size, class: 'ln-root', role: 'group' };
-  return `${element('svg', attributes, `\n${parts.filter((part) => part !== '').join('\n')}\n`)}\n`;
+  return `${element('svg', attributes, `\n${hoverText(title)}\n${style}${content}\n`)}\n`;
 }

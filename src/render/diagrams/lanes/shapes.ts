@@ -32,7 +32,7 @@ export function drawSpan(span: Span & Highlighted, frame: Frame, lengthPx: numbe
     'g',
     { id, class: classesOf('ln-span', `ln-${style.tone}`, isOpen && 'ln-open', highlight) },
     titleOf(span) +
-      (style.tone === 'outage'
+      (style.tone === 'downtime'
         ? element('rect', { x, y, width, height: heightPx, rx: 3, class: 'ln-background' })
         : '') +
       element('rect', { x, y, width, height: heightPx, rx: 3, fill: style.color, stroke: faultLine(style) }) +
@@ -116,7 +116,7 @@ export function drawColumns(columns: readonly (Span & Highlighted)[], { leftPx, 
 }
 
 function faultLine({ tone, color }: Span['style']): string | undefined {
-  return tone === 'fault' || tone === 'outage' ? color : undefined;
+  return tone === 'fault' || tone === 'downtime' ? color : undefined;
 }
 
 /** The first label that fits, or else the last label truncated. A span whose color identifies it is not truncated. */
@@ -217,7 +217,7 @@ export function drawMoments(moments: readonly Moment[], { leftPx, tops }: Frame,
 }
 
 /** Labels go above the lanes. A label that would overlap an earlier label appears only in the tooltip. */
-export function drawMomentLabels(moments: readonly Moment[], { leftPx, tops }: Frame, widthPx: number): string {
+export function drawMomentLabels(moments: readonly Moment[], leftPx: number, y: number, widthPx: number): string {
   let freeFromPx = 0;
   const roomPx = widthPx - 16;
   return moments
@@ -234,7 +234,7 @@ export function drawMomentLabels(moments: readonly Moment[], { leftPx, tops }: F
       freeFromPx = middle + width / 2 + 8;
       const isAtEnd = middle < leftPx + xPx;
       const position = { x: isAtEnd ? widthPx - 8 : middle, 'text-anchor': isAtEnd ? 'end' : 'middle' };
-      return textElement(label, { ...position, y: (tops[0] ?? 0) - 6, class: 'ln-moment-label' });
+      return textElement(label, { ...position, y, class: 'ln-moment-label' });
     })
     .join('');
 }

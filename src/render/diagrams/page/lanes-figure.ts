@@ -4,8 +4,8 @@
  */
 
 import { escapeXml } from '../../../kernel/escape-xml.ts';
+import { exportLanes } from '../lanes/export-lanes.ts';
 import type { LaneDiagram } from '../lanes/lane-diagram.ts';
-import { renderLanes } from '../lanes/render-lanes.ts';
 import { LANES_STYLE } from '../lanes/style-sheet.ts';
 import { packScene, type Scene, withoutCaptions } from './scene.ts';
 
@@ -34,7 +34,7 @@ export function lanesFigure({ scene, staticDiagram, label, searchFor = '', detai
   const isSteps = scene.kind === 'steps';
   return [
     `<div class="tools" hidden="">${isSteps ? STEP_BUTTONS : ''}${ZOOM_BUTTONS}${isSteps ? '' : find}</div>`,
-    `<figure id="diagram" tabindex="0" aria-label="${escapeXml(label)}">${renderLanes(diagram).svg.trimEnd()}</figure>`,
+    `<figure id="diagram" tabindex="0" aria-label="${escapeXml(label)}">${exportLanes(diagram).trimEnd()}</figure>`,
     `<p class="extent"><span id="extent">${escapeXml(extent)}</span> <output id="hints"></output></p>`,
     isSteps
       ? ''

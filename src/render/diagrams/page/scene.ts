@@ -6,19 +6,17 @@ import { visibleHistoryLanes } from '../history-timeline.ts';
 import type { DiagramIncident } from '../incident-data.ts';
 import { incidentLanes } from '../incident-timeline.ts';
 import type { LaneDiagram } from '../lanes/lane-diagram.ts';
+import type { DiagramOutage } from '../outage-bands.ts';
 import type { VisibleTrace } from '../space-time/window.ts';
 import { visibleTraceLanes } from '../space-time.ts';
 import { type DiagramSteps, stepLanes } from '../step-lanes.ts';
 import { packColumn, unpackColumn } from './columns.ts';
 
 export type Scene =
-  | { readonly kind: 'run'; readonly data: VisibleTrace }
+  | { readonly kind: 'run'; readonly data: VisibleTrace; readonly outages: readonly DiagramOutage[] }
   | { readonly kind: 'history'; readonly data: VisibleHistory }
   | { readonly kind: 'incident'; readonly data: DiagramIncident }
   | { readonly kind: 'steps'; readonly data: DiagramSteps };
-
-/** Maximum number of events, operations or log lines on a page. */
-export const PAGE_EVENTS_MAX = 100_000;
 
 /**
  * Removes the header and footer, which the page shows as HTML, and returns the sentence that describes the diagram's
@@ -32,11 +30,11 @@ export function withoutCaptions(diagram: LaneDiagram): { readonly diagram: LaneD
 export function diagramOf(scene: Scene): LaneDiagram {
   switch (scene.kind) {
     case 'run':
-      return visibleTraceLanes(scene.data, 'Run');
+      return visibleTraceLanes(scene.data, { title: 'Run', outages: scene.outages });
     case 'history':
-      return visibleHistoryLanes(scene.data, 'History');
+      return visibleHistoryLanes(scene.data);
     case 'incident':
-      return incidentLanes(scene.data, 'Incident');
+      return incidentLanes(scene.data);
     case 'steps':
       return stepLanes(scene.data);
   }

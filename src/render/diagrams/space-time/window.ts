@@ -42,7 +42,9 @@ export function visibleTrace(fullTrace: DiagramTrace, window: TimeWindow | undef
 
 /** The whole run, or the recorded part if the recorder dropped events. */
 function recordedWindow({ events, endUs, omitted }: DiagramTrace): TimeWindow {
-  const fromUs = omitted > 0 ? (events[0]?.atUs ?? 0) : 0;
+  const firstUs = events[0]?.atUs ?? 0;
+  // A run may begin with a warm-up at negative times.
+  const fromUs = omitted > 0 ? firstUs : Math.min(0, firstUs);
   return { fromUs, toUs: Math.max(fromUs + 1, omitted > 0 ? (events.at(-1)?.atUs ?? endUs) : endUs) };
 }
 

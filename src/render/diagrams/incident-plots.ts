@@ -1,0 +1,72 @@
+/** The lanes of an incident that plot a rate: one per service with requests, and one per message of the digest. */
+import { formatTimeOfDay } from '../../kernel/calendar.ts';
+import { formatThousands, formatTime } from '../../kernel/format-time.ts';
+import { oneLine } from './describe-event.ts';
+import type { DiagramIncident, MessageStrip, ServiceLane } from './incident-data.ts';
+import type { Lane, Mark, Plot } from './lanes/lane-diagram.ts';
+
+const SERVICE_PX = 62;
+const STRIP_PX = 66;
+const NAME_LENGTH_MAX = 24;
+
+const FAILED = { tone: 'trouble', legend: 'failed share of requests, up to 100%' } as const;
+const ALARMING = { tone: 'trouble', legend: 'rate of an alarming message' } as const;
+const ORDINARY = { tone: 'rate', legend: 'rate of another message' } as const;
+const MARKS = {
+  start: { tone: 'response', legend: 'start' },
+  error: { tone: 'rejection', legend: 'new error' },
+} as const;
+
+/** The lanes follow `firstLane` other lanes. */
+export function plotLanes(
+  incident: DiagramIncident,
+  firstLane: number,
+  xOf: (ms: number) => number,
+): { readonly lanes: Lane[]; readonly plots: Plot[]; readonly marks: Mark[] } {
+  const { services, fromMs, untilMs } = incident;
+  const strips = incident.strips.toSorted((a, b) => a.fromMs - b.fromMs);
+  return {
+    lanes: [
+      ...services.map(({ name }) => ({ name: oneLine(name, NAME_LENGTH_MAX), heightPx: SERVICE_PX })),
+      ...strips.map(({ label }) => ({ name: 'message', note: label, heightPx: STRIP_PX })),
+    ],
+    plots: [...services.map(servicePlot), ...strips.map((strip) => stripPlot(strip, untilMs - fromMs))].map(
+      (plot, index) => ({ ...plot, lane: firstLane + index }),
+    ),
+    marks: services.flatMap(({ marks }, index) =>
+      marks
+        .filter(({ atMs }) => atMs >= fromMs && atMs <= untilMs)
+        .map(({ kind, atMs, text }) => ({
+          lane: firstLane + index,
+          xPx: xOf(atMs),
+          yPx: SERVICE_PX - 2,
+          style: MARKS[kind],
+          hover: () => oneLine(text),
+        })),
+    ),
+  };
+}
+
+function servicePlot({ bins }: ServiceLane): Omit<Plot, 'lane'> {
+  const sum = (field: 'requests' | 'failed'): number => bins.reduce((all, bin) => all + bin[field], 0);
+  const peakMs = Math.max(0, ...bins.map(({ meanMs = 0 }) => meanMs));
+  const latency = peakMs === 0 ? '' : ` · latency up to ${formatTime(1000 * peakMs)}`;
+  const counts = `${formatThousands(sum('failed'))} of ${formatThousands(sum('requests'))} requests failed`;
+  const latencies = bins.map(({ meanMs }) => (meanMs === undefined ? undefined : meanMs / peakMs));
+  return {
+    captions: [sum('requests') === 0 ? 'no requests are logged' : `${counts}${latency}`],
+    bars: { values: bins.map(({ requests, failed }) => failed / (requests || 1)), style: FAILED },
+    line: peakMs === 0 ? undefined : { values: latencies, legend: 'mean latency' },
+  };
+}
+
+function stripPlot(strip: MessageStrip, spanMs: number): Omit<Plot, 'lane'> {
+  const { isAlarming, count, counts, fromMs, untilMs, place, text } = strip;
+  const peak = Math.max(1, ...counts);
+  const rate = Number(((1000 * counts.length * peak) / spanMs).toPrecision(2));
+  const times = `${formatTimeOfDay(fromMs).slice(0, 8)} to ${formatTimeOfDay(untilMs).slice(0, 8)}`;
+  return {
+    captions: [text, `${times} · ${formatThousands(count)} × · up to ${rate} per second · ${place}`],
+    bars: { values: counts.map((each) => each / peak), style: isAlarming ? ALARMING : ORDINARY },
+  };
+}
