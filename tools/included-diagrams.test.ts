@@ -1,5 +1,6 @@
 /** Every tool that can draw returns its HTML page and its SVG through `include`, in every response format. */
 import { expect, test } from 'vitest';
+import { exceededLimits, textOf } from '../src/render/diagrams/testdata/read-picture.ts';
 import { toolCaller } from './testdata/tool-caller.ts';
 
 const specification = "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\n====";
@@ -17,8 +18,17 @@ test.each([
   const result = await resultOf({ ...input, include: ['page_html', svg], response_format: 'brief' });
   expect(result.page_html).toMatch(/^<!DOCTYPE html>/);
   expect(result[svg]).toMatch(/^<svg [^>]*height="\d/);
+  expect(String(result.summary).startsWith(textOf(String(result[svg]), '-title').slice(0, 30))).toBe(true);
   expect(result.summary).not.toContain('had no effect');
   expect(result.charts).toBeUndefined();
+});
+
+test('the ring with the most arcs fits a document', async () => {
+  const nodes = Array.from({ length: 50 }, (_, index) => `a-node-with-a-rather-long-name-${index}`);
+  const input = { nodes, virtual_nodes: 40, include: ['charts_svg'] };
+  const { charts_svg: svg } = await toolCaller('plan_partitions', { form: 'whole' }).resultOf(input);
+  expect(String(svg).match(/<svg/g)).toHaveLength(3);
+  expect(exceededLimits(String(svg))).toEqual([]);
 });
 
 test('a call without a chart says so', async () => {

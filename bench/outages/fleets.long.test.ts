@@ -50,7 +50,7 @@ test('the suggested query returns the trace of the first error', async () => {
 
 test('the page has a lane for each service', async () => {
   const { page_html = '' } = await interpret(BAD_DEPLOYMENT, { include: ['page_html'] });
-  expect(page_html).toContain('checkout · 11 of 116 requests failed');
+  expect(page_html).toContain('>11 of 116 requests failed');
   expect(page_html).toMatch(/<title>[^<]*2\.15\.0/);
   expect(page_html).toMatch(/<title>[^<]*Exception on \/quote/);
 });

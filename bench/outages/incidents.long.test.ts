@@ -1,5 +1,6 @@
 /** Checks the brief answer about each recorded incident against the write probe and the known cause. */
 import { afterAll, expect, test } from 'vitest';
+import { pageMarkup } from '../../src/render/diagrams/testdata/xml-checker.ts';
 import { createLogFolders } from '../../tools/interpret-logs/testdata/log-folders.ts';
 import { asExport } from './as-export.ts';
 import { loadIncidents, loadLogs } from './recordings.ts';
@@ -81,6 +82,6 @@ test('a rollback gives the number of discarded writes', async () => {
 test('the page has a strip for each row of the digest', async () => {
   const paths = [write(loadLogs('incidents', 'mongodb-connections'))];
   const { page_html = '', digest = [] } = await call({ paths, include: ['page_html'] });
-  expect(page_html.match(/ per second · /g)).toHaveLength(digest.length);
-  expect(page_html).toContain('new · 09:26:10 to 09:26:48 · 2,482 ×');
+  expect(pageMarkup(page_html).match(/ per second · /g)).toHaveLength(digest.length);
+  expect(page_html).toContain('09:26:10 to 09:26:48 · 2,482 ×');
 });

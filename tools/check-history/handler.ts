@@ -291,7 +291,9 @@ function renderDiagrams(
   const title = path ?? 'History';
   const history = toDiagram();
   return {
-    ...(include.includes('timeline_svg') && { timeline_svg: renderHistoryTimeline(history, { title, conclusion: conclusionOf(report) }) }),
+    ...(include.includes('timeline_svg') && {
+      timeline_svg: renderHistoryTimeline(history, { title, conclusion: conclusionOf(report) }),
+    }),
     ...(include.includes('page_html') && { page_html: renderHistoryPage({ title, history }) }),
   };
 }

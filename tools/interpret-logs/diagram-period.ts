@@ -1,12 +1,14 @@
 /** Selects the times of an incident diagram: the analyzed period, and the part of it with which the diagram opens. */
 import type { Interpretation } from '../../src/engines/logs/diagnose.ts';
 import { startOf } from '../../src/engines/logs/outages/outage.ts';
-import { limitToPeriod, type Period } from '../../src/engines/logs/period.ts';
+import { limitToPeriod, overlapsPeriod, type Period } from '../../src/engines/logs/period.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import { ZOOM_MARGIN_MS, ZOOM_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 import { UNDATED_MS } from '../../src/engines/logs/timeline/log-times.ts';
 import { rangeOfOutages } from '../../src/render/diagrams/outage-bands.ts';
 import { onsetOf } from './findings-report.ts';
+
+const EMPTY_MS = 60_000;
 
 /** The events outside the selected period were not analyzed, so a picture of that time would show a quiet cluster. */
 export function analyzedPeriod(first: Diagnosis, { situation, outages: [worst] }: Interpretation): Period {
@@ -14,6 +16,11 @@ export function analyzedPeriod(first: Diagnosis, { situation, outages: [worst] }
   // Without timestamps, the axis counts lines.
   if (fromMs === undefined || untilMs === undefined)
     return { fromMs: 0.5, untilMs: logs.reduce((max, { lines }) => Math.max(max, lines), 1) + 0.5 };
+  if (period !== undefined && !overlapsPeriod(period, { fromMs, untilMs })) {
+    // Nothing was logged in the period, so the diagram is empty.
+    const startMs = Number.isFinite(period.fromMs) ? period.fromMs : period.untilMs - EMPTY_MS;
+    return { fromMs: startMs, untilMs: Math.min(period.untilMs, startMs + EMPTY_MS) };
+  }
   const limited = limitToPeriod(period, { fromMs, untilMs }, worst === undefined ? onsetOf(first) : startOf(worst));
   return limited.fromMs < limited.untilMs ? limited : { fromMs: limited.fromMs - 500, untilMs: limited.fromMs + 500 };
 }
@@ -34,6 +41,7 @@ export function focusOf(first: Diagnosis, outages: readonly Period[], whole: Per
   const fromMs = Math.max(whole.fromMs, range.fromMs - marginMs);
   const untilMs = Math.min(whole.untilMs, range.untilMs + marginMs);
   const isLarge =
-    worst === undefined && (first.mode === 'healthy' || untilMs - fromMs >= ZOOM_SHARE_MIN * (whole.untilMs - whole.fromMs));
+    worst === undefined &&
+    (first.mode === 'healthy' || untilMs - fromMs >= ZOOM_SHARE_MIN * (whole.untilMs - whole.fromMs));
   return isLarge || !(fromMs < untilMs) ? whole : { fromMs, untilMs };
 }

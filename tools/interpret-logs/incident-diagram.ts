@@ -59,7 +59,9 @@ export function renderDiagrams(
     isFailure: incident.outages.length > 0 || (first.mode !== 'healthy' && first.mode !== 'insufficient_evidence'),
     incident,
     story,
-    recovery: [...new Set([...present([answer.remedy]).map((remedy) => spellText(remedy)), ...(cause?.recovery ?? [])])],
+    recovery: [
+      ...new Set([...present([answer.remedy]).map((remedy) => spellText(remedy)), ...(cause?.recovery ?? [])]),
+    ],
     resolution: cause?.resolution ?? [],
     others: others.map(({ root_cause: text, mode }) => `${text} (${mode})`),
   };
@@ -127,7 +129,9 @@ function stripOf(burst: RankedBurst, period: Period, focus: Period, quotes: Quot
   const { fromMs, untilMs, trend, count, maintenance, isAlarming } = burst;
   const spanMs = period.untilMs - period.fromMs;
   // Bins of less than a second would exaggerate the peak rate.
-  const bins = Math.ceil(Math.min(STRIP_BINS_MAX, spanMs / 1000, (FOCUS_BINS * spanMs) / (focus.untilMs - focus.fromMs)));
+  const bins = Math.ceil(
+    Math.min(STRIP_BINS_MAX, spanMs / 1000, (FOCUS_BINS * spanMs) / (focus.untilMs - focus.fromMs)),
+  );
   // The two outer bins collect the lines outside the period. The last moment of the period is inside.
   const binMs = (spanMs + 1) / bins;
   const padded = { fromMs: period.fromMs - binMs, untilMs: period.untilMs + 1 + binMs };
@@ -137,7 +141,10 @@ function stripOf(burst: RankedBurst, period: Period, focus: Period, quotes: Quot
   return { fromMs, untilMs, label, isAlarming, count, counts, ...quoted };
 }
 
-type NodeLanes = Pick<DiagramIncident, 'nodes' | 'leadershipPeriods' | 'faults' | 'events' | 'omittedEvents' | 'evidence'>;
+type NodeLanes = Pick<
+  DiagramIncident,
+  'nodes' | 'leadershipPeriods' | 'faults' | 'events' | 'omittedEvents' | 'evidence'
+>;
 
 function nodeLanes(first: Diagnosis, incident: Situation, { cite }: Quotes): NodeLanes {
   const { names } = incident.names;

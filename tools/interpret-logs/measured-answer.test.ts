@@ -1,6 +1,7 @@
 /** Generates two services that log each step of 600 traced requests, with one change from 10:01:00 to 10:01:30. */
 import { afterAll, expect, test } from 'vitest';
 import { createPrng } from '../../src/kernel/prng.ts';
+import { readPage } from '../../src/render/diagrams/testdata/read-picture.ts';
 import { createLogFolders } from './testdata/log-folders.ts';
 
 const { write, call, remove } = createLogFolders();
@@ -139,12 +140,12 @@ test('the page has a lane for each service with requests, and one with a new err
     ],
     { include: ['page_html'] },
   );
-  const lanes = /Bars: the failed share.*?<\/figure>/s.exec(page)?.[0];
-  expect(lanes?.match(/(?<=class="ch-label">)\w+ · [^<]*/g)).toEqual([
-    'prices · 120 of 600 requests failed · latency up to 20 ms',
-    'ads · 0 of 600 requests failed · latency up to 7 ms',
+  expect(readPage(page).lanes.filter((name) => name !== 'message')).toEqual(['prices', 'ads']);
+  expect(page.match(/(?<=class="ln-plot-caption">)\d+ of [^<]*/g)).toEqual([
+    '120 of 600 requests failed · latency up to 20 ms',
+    '0 of 600 requests failed · latency up to 7 ms',
   ]);
-  expect(lanes).toContain('the rates are missing');
+  expect(page).toMatch(/class="ln-rejection"><title>[^<]*the rates are missing/);
 });
 
 test('a warning that first appears shortly before a change is quoted with its lead', async () => {

@@ -17,8 +17,8 @@ import type { Findings } from './findings.ts';
 import { hasTimes, outagesOfRun, reportedOutages } from './outages.ts';
 
 export interface DisplayedRun {
-  readonly choice: 'counterexample' | 'median' | 'first';
-  readonly seed: number;
+  /** Which run this is, for a title. */
+  readonly description: string;
   readonly trace: Trace;
   readonly faults: readonly Fault[];
   /** The outages of this run, worst first. */
@@ -41,15 +41,20 @@ export function displayedRun(findings: Findings): DisplayedRun {
     const { request, trace } = example;
     const failovers = worst === undefined ? [] : failoversOf(trace, hasTimes(findings));
     const { seed, faults } = request;
-    return { choice: 'counterexample', seed, trace, faults, outages: failovers, replay: singleRunRequest(request, seed) };
+    return {
+      description: `the shrunk run with the violation (seed ${seed})`,
+      trace,
+      faults,
+      outages: failovers,
+      replay: singleRunRequest(request, seed),
+    };
   }
   if (worst === undefined) return firstRun(prepared, TRACE_EVENTS_MAX);
   const { run: median, median: gap } = worst.source;
   const { seed } = median.probe;
   const limits = { budget: stepBudget(UNTRACED_SPEEDUP * DISPLAYED_EVENTS_MAX), eventsMax: TRACE_EVENTS_MAX / 2 };
   return {
-    choice: 'median',
-    seed,
+    description: 'the run with the median outage',
     trace: traceProbe(prepared, median, gap.startMs, limits),
     faults: faultsOfRun(prepared, seed),
     outages: outagesOfRun(median, outages, findings),
@@ -78,8 +83,7 @@ function firstRun(prepared: PreparedSimulation, traceEventsMax: number): Display
   const succeeded = operations.filter(({ outcome }) => outcome === 'ok').length;
   const replay = singleRunRequest(prepared.request, seed);
   return {
-    choice: 'first',
-    seed,
+    description: `the first run (seed ${seed})`,
     trace: trace ?? { names: prepared.names, events: [], endUs: 0, omitted: 0 },
     faults: replay.faults,
     outages: [],

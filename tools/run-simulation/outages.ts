@@ -141,7 +141,11 @@ function causeOf(
 }
 
 /** Each interval without writes in one run, worst first. A record omits what the result does not claim. */
-export function outagesOfRun(run: MeasuredRun, outages: readonly ReportedOutage[], findings: Findings): DiagramOutage[] {
+export function outagesOfRun(
+  run: MeasuredRun,
+  outages: readonly ReportedOutage[],
+  findings: Findings,
+): DiagramOutage[] {
   return outages.flatMap(({ source, leader_lost: leaderLost }) =>
     gapsIn(run, source).map((gap) => {
       const { leader_after: leaderAfter, ...cause } = causeOf(gap, source.faultClass, findings.prepared.names);

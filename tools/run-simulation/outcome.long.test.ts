@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Outage } from '../../src/kernel/outage.ts';
 import type { Rendered } from '../../src/kernel/render-answer.ts';
-import { outageFigure } from '../../src/render/diagrams/outage-timeline.ts';
+import { readPage } from '../../src/render/diagrams/testdata/read-picture.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SimulationReport } from './schema.ts';
 
@@ -102,7 +101,10 @@ test('each fault has its own outage, the worst comes first, and the page draws t
       { trigger: 'pause', length_s: expect.closeTo(0.5, 1), leader_after: 'n1', leader_lost: false, share_of_runs: 1 },
     ],
   });
-  expect(report.page_html).toContain(outageFigure(report.outages as Outage[]));
+  expect(readPage(report.page_html ?? '').outages.map(({ label }) => label)).toEqual([
+    expect.stringContaining('n1 crashes'),
+    expect.stringContaining('n1 pauses'),
+  ]);
 });
 
 test('after a cut link, the failover time starts when the leader steps down', async () => {

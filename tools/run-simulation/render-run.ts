@@ -29,12 +29,6 @@ const LIMITS = {
   detailed: { messages: 60, entries: 40, faults: Number.POSITIVE_INFINITY },
 };
 
-const CHOICES: Readonly<Record<DisplayedRun['choice'], string>> = {
-  counterexample: 'the shrunk run with the violation',
-  median: 'the run with the median outage',
-  first: 'the first run',
-};
-
 export function renderRun(
   displayed: DisplayedRun,
   prepared: PreparedSimulation,
@@ -42,10 +36,10 @@ export function renderRun(
   { include, response_format: format }: Pick<SimulationToolRequest, 'include' | 'response_format'>,
 ): RenderedRun {
   const limits = LIMITS[format];
-  const { seed, choice, outages } = displayed;
+  const { description, outages } = displayed;
   const trace = { ...displayed.trace, ...defined({ lostCommit: findLostCommit(displayed.trace) }) };
   const { definition, names, request } = prepared;
-  const title = `${definition.title}, ${request.nodes} nodes: ${CHOICES[choice]} (seed ${seed})`;
+  const title = `${definition.title}, ${request.nodes} nodes: ${description}`;
   const ifIncluded = <Value>(name: SimulationToolRequest['include'][number], make: () => Value): Value | undefined =>
     include.includes(name) ? make() : undefined;
   return {
@@ -58,7 +52,9 @@ export function renderRun(
     ),
     diagram: renderRunSequence(trace, limits.messages),
     ...defined({
-      space_time_svg: ifIncluded('space_time_svg', () => renderSpaceTime(trace, { title, outages, conclusion: conclusionOf(verdict) })),
+      space_time_svg: ifIncluded('space_time_svg', () =>
+        renderSpaceTime(trace, { title, outages, conclusion: conclusionOf(verdict) }),
+      ),
       page_html: ifIncluded('page_html', () => {
         const { entries, omitted } = timelineOf(trace);
         const explanation = explainViolation(trace);

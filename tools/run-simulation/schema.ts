@@ -314,7 +314,11 @@ export const simulationReportSchema = z.object({
     .describe('Every property that was checked.'),
   metrics: metricsSchema.describe('Metrics over all runs.'),
   faults: z.array(z.string()).describe('Faults of the displayed run.'),
-  timeline: z.array(z.string()).describe('Key events of the displayed run: the counterexample, or else the median run of the worst outage, or else the first run.'),
+  timeline: z
+    .array(z.string())
+    .describe(
+      'Key events of the displayed run: the counterexample, or else the median run of the worst outage, or else the first run.',
+    ),
   diagram: z.string().describe('Mermaid sequence diagram of the displayed run, around the violation.'),
   counterexample: z
     .object({

@@ -7,10 +7,10 @@ import type { ClientOperation } from '../../src/engines/harness/operation-log.ts
 import type { Outage } from '../../src/kernel/outage.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
 import { conclusionOf } from '../../src/render/diagrams/conclusion.ts';
-import type { DiagramOutage } from '../../src/render/diagrams/outage-bands.ts';
 import { faultName } from '../../src/render/diagrams/fault-colors.ts';
 import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import type { DiagramLatencies } from '../../src/render/diagrams/latency-chart.ts';
+import type { DiagramOutage } from '../../src/render/diagrams/outage-bands.ts';
 import {
   type DiagramTestRun,
   renderTestRunPage,

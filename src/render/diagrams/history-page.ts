@@ -5,6 +5,7 @@
  */
 
 import { escapeXml } from '../../kernel/escape-xml.ts';
+import { CHART_FIGURE_STYLE } from './chart/chart-style.ts';
 import { oneLine } from './describe-event.ts';
 import type { DiagramHistory } from './history-data.ts';
 import {
@@ -15,11 +16,10 @@ import {
 } from './history-timeline/describe-operation.ts';
 import { type VisibleHistory, visibleHistory } from './history-timeline/selection.ts';
 import { historyLanes } from './history-timeline.ts';
-import { LATENCY_STYLE } from './latency-chart.ts';
 import { markupTable, renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
-import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { PAGE_EVENTS_MAX } from './page/page-limits.ts';
+import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { VERDICT_STYLE, verdictBanner } from './page/verdict-banner.ts';
 
 export interface HistoryPage {
@@ -81,7 +81,7 @@ function truncateLists(value: unknown): unknown {
   return [...value.slice(0, ITEMS_MAX).map(truncateLists), ...(value.length > ITEMS_MAX ? ['…'] : [])];
 }
 
-const STYLE = [FIGURE_STYLE, VERDICT_STYLE, LATENCY_STYLE].join('\n');
+const STYLE = [FIGURE_STYLE, VERDICT_STYLE, CHART_FIGURE_STYLE].join('\n');
 
 /** The initial content of the detail pane, which describes the culprit. */
 function detailOf({ operations, finding }: DiagramHistory, visible: VisibleHistory): string {

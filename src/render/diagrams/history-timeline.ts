@@ -20,18 +20,8 @@ import {
 } from './history-timeline/describe-operation.ts';
 import { type Bar, type Effect, type Layout, layOutHistory, type Moment } from './history-timeline/layout.ts';
 import { keyOf, type VisibleHistory, visibleHistory } from './history-timeline/selection.ts';
-import type {
-  Arrow,
-  Focus,
-  Lane,
-  LaneDiagram,
-  LanePoint,
-  Mark,
-  PxRange,
-  Span,
-  Tick,
-} from './lanes/lane-diagram.ts';
 import { exportLanes, rowLengthPx } from './lanes/export-lanes.ts';
+import type { Arrow, Focus, Lane, LaneDiagram, LanePoint, Mark, PxRange, Span, Tick } from './lanes/lane-diagram.ts';
 import { outageBands } from './outage-bands.ts';
 import { PALETTE } from './palette.ts';
 
@@ -133,7 +123,8 @@ export function visibleHistoryLanes(history: VisibleHistory, options: HistoryTim
 
 /** The position of a time: between the events before and after it. A time outside the events is outside the diagram. */
 function xAt(ns: number, { moments, rightPx }: Timeline): number {
-  const nsOf = ({ isEnd, bar: { operation } }: Moment): number => (isEnd ? operation.completedNs : operation.invokedNs) ?? 0;
+  const nsOf = ({ isEnd, bar: { operation } }: Moment): number =>
+    (isEnd ? operation.completedNs : operation.invokedNs) ?? 0;
   const next = moments.findIndex((moment) => nsOf(moment) >= ns);
   const [before, after] = [moments[next - 1], moments[next]];
   if (after === undefined) return rightPx + 1;
@@ -147,10 +138,18 @@ function focusOn(bar: Bar, proofBars: readonly Bar[], timeline: Timeline): Focus
   return { fromPx, toPx, lane: laneOf(bar, timeline) };
 }
 
-function subtitleOf({ rows, history: { operations, omittedLate, omittedDistant, outages = [] }, finding }: Timeline): string {
+function subtitleOf({
+  rows,
+  history: { operations, omittedLate, omittedDistant, outages = [] },
+  finding,
+}: Timeline): string {
   const omissions = [
     ...(omittedLate > 0 ? [`${formatThousands(omittedLate)} from clients that started after the violation`] : []),
-    ...(omittedDistant > 0 ? [`${formatThousands(omittedDistant)} farther from the ${finding.proof.length > 0 ? 'violation' : outages.length > 0 ? 'outage' : 'start'}`] : []),
+    ...(omittedDistant > 0
+      ? [
+          `${formatThousands(omittedDistant)} farther from the ${finding.proof.length > 0 ? 'violation' : outages.length > 0 ? 'outage' : 'start'}`,
+        ]
+      : []),
   ];
   return [
     `${formatThousands(operations.length)} operations from ${rows.length} clients.`,

@@ -9,17 +9,20 @@ const HOSTILE = '</title><script>alert(1)</script>" onload="x\u0000';
 
 /** Ten seconds map to 1040 px, so the 5 s mark is in the middle. */
 const incident: DiagramIncident = {
-  sentence: `${HOSTILE} died`,
-  isFailure: true,
+  clock: 'date',
   fromMs: 0,
   untilMs: 10_000,
-  wholeFromMs: 0,
-  wholeUntilMs: 10_000,
+  focus: { fromMs: 0, untilMs: 10_000 },
+  outages: [{ fromMs: 5000, untilMs: 7500, trigger: 'crash', node: HOSTILE }],
+  services: [{ name: HOSTILE, bins: [{ requests: 2, failed: 1 }], marks: [{ kind: 'error', atMs: 1, text: HOSTILE }] }],
+  strips: [
+    { fromMs: 1, untilMs: 2, label: 'new', isAlarming: true, count: 1, counts: [1], place: HOSTILE, text: HOSTILE },
+  ],
   nodes: [
     { name: HOSTILE, log: { fromMs: 0, untilMs: 10_000 }, clock: { offsetMs: 2000, uncertaintyMs: 500 } },
     { name: 'n2' },
   ],
-  leadershipPeriods: [{ node: 0, fromMs: 0, untilMs: 5000, label: 'term 1', group: '' }],
+  leadershipPeriods: [{ node: 0, fromMs: 0, untilMs: 5000, role: 'leader', label: 'term 1', group: '' }],
   faults: [{ node: 0, kind: 'crash', fromMs: 5000, untilMs: Number.POSITIVE_INFINITY, text: HOSTILE }],
   events: [{ node: 1, atMs: 5000, text: HOSTILE, isDecisive: true }],
   omittedEvents: 0,
@@ -30,14 +33,14 @@ const incident: DiagramIncident = {
 };
 
 test('time is to scale: leadership ends where the crash begins, and the crash extends to the edge', () => {
-  const { spans, lengthPx } = incidentLanes(incident, 'Incident');
+  const { spans, lengthPx } = incidentLanes(incident);
   const leadership = spans.find(({ style }) => style.legend === 'leader');
   const crash = spans.find(({ style }) => style.legend === 'down');
   expect([leadership?.toPx, crash?.fromPx, crash?.toPx]).toEqual([lengthPx / 2, lengthPx / 2, lengthPx]);
 });
 
 test('evidence markers with the same time do not overlap', () => {
-  const diagram = incidentLanes(incident, 'Incident');
+  const diagram = incidentLanes(incident);
   const { lanes, lengthPx } = diagram;
   const { marks } = viewsOf(diagram)({ range: { fromPx: 0, toPx: lengthPx }, widthPx: lengthPx }, lengthPx, () => true);
   const [first, second] = marks.filter(({ style }) => style.tone === 'number');
@@ -47,9 +50,11 @@ test('evidence markers with the same time do not overlap', () => {
 });
 
 test('log text is escaped and truncated in the diagram and on the page', () => {
-  const { svg } = renderIncidentTimeline(incident, HOSTILE);
+  const svg = renderIncidentTimeline(incident, { title: HOSTILE, details: HOSTILE });
   const page = renderIncidentPage({
     title: HOSTILE,
+    summary: HOSTILE,
+    isFailure: true,
     incident,
     story: [HOSTILE],
     recovery: [HOSTILE],

@@ -59,7 +59,10 @@ export function withKeyEventsOnly(incident: DiagramIncident): DiagramIncident {
   return { ...incident, events: incident.events.filter(({ isDecisive }) => isDecisive), omittedEvents: 0 };
 }
 
-export function incidentLanes(fullIncident: DiagramIncident, conclusion: Conclusion = { title: 'Incident' }): LaneDiagram {
+export function incidentLanes(
+  fullIncident: DiagramIncident,
+  conclusion: Conclusion = { title: 'Incident' },
+): LaneDiagram {
   const incident = { ...fullIncident, nodes: fullIncident.nodes.slice(0, NODES_MAX) };
   const { nodes, leadershipPeriods, evidence, fromMs, untilMs, focus, clock } = incident;
   const lanes = nodes.map((_, node): IncidentLane => {
@@ -164,10 +167,18 @@ function leadershipSpans(
     if (row < 0 || period.fromMs > untilMs || period.untilMs < fromMs) return [];
     const label = oneLine(`${role}${period.label === '' ? '' : `, ${period.label}`}`, 60);
     const box = { lane: node, topPx: 6 + row * (BAR_PX + BAR_GAP_PX), heightPx: BAR_PX };
-    const bar = { ...box, ...between(period, xOf), style: LEADER_STYLE, labels: [label, role, 'leader'], hover: () => label };
+    const bar = {
+      ...box,
+      ...between(period, xOf),
+      style: LEADER_STYLE,
+      labels: [label, role, 'leader'],
+      hover: () => label,
+    };
     if (hasSteppedDown !== true || period.untilMs >= untilMs) return [bar];
     // The caption may use the time until the node leads again.
-    const nextMs = leadershipPeriods.find((next) => next.node === node && next.group === group && next.fromMs > period.fromMs)?.fromMs;
+    const nextMs = leadershipPeriods.find(
+      (next) => next.node === node && next.group === group && next.fromMs > period.fromMs,
+    )?.fromMs;
     const gap = between({ fromMs: period.untilMs, untilMs: nextMs ?? untilMs }, xOf);
     return [bar, { ...box, ...gap, style: CAPTION, labels: ['stepped down', ''] }];
   });
@@ -206,7 +217,11 @@ function uncertaintySpans({ evidence, nodes }: DiagramIncident, lanes: readonly 
 
 const UNCERTAINTY_MIN_PX = 6;
 
-function eventMarks({ events, fromMs, untilMs, clock }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
+function eventMarks(
+  { events, fromMs, untilMs, clock }: DiagramIncident,
+  lanes: readonly IncidentLane[],
+  xOf: XOf,
+): Mark[] {
   const dot = { tone: 'dot', legend: 'key event' } as const;
   const small = { tone: 'small', legend: 'other event' } as const;
   return events

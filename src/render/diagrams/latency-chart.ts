@@ -33,9 +33,6 @@ const FAULTS_MAX = 200;
 /** Fewer points show no pattern. */
 const POINTS_MIN = 20;
 
-export const LATENCY_STYLE =
-  'figure.chart{max-height:none}\nfigure.chart>svg{display:block;max-width:100%;min-width:520px;height:auto}';
-
 /** The chart, and the table that explains the numbers of its bands. */
 export function latencySection(run: DiagramLatencies): string {
   const { operations, faults } = run;

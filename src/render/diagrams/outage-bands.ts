@@ -53,7 +53,8 @@ function labelsOf(outage: DiagramOutage): string[] {
   const effect = `${KINDS[kind].effect}${duration}${ongoing ? ' until the end' : ''}`;
   const subject = trigger === 'restart_all' ? 'all nodes' : node;
   const hasTakeover = after !== undefined && after !== before;
-  const takeover = hasTakeover && `${after} takes over${before === undefined || before === node ? '' : ` from ${before}`}`;
+  const takeover =
+    hasTakeover && `${after} takes over${before === undefined || before === node ? '' : ` from ${before}`}`;
   const loss = lost && (lost === 'possible' ? 'writes may be lost' : `${plural(lost, 'write')} lost`);
   const clauses = [
     [trigger && subject && `${subject} ${TRIGGERS[trigger]}`, takeover, loss],

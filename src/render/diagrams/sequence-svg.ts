@@ -124,18 +124,29 @@ function draw({ participants, steps }: SequenceDiagram, layout: Layout, head: re
     `<style>${STYLE}</style>`,
     element('rect', { width, height, fill: COLORS.paper }),
     ...heading.lines.map(({ text, tone, y }) =>
-      textElement(text, { x: 16, y, ...(tone === 'title' ? { 'font-size': 16, 'font-weight': 600 } : { 'font-size': 13 }) }),
+      textElement(text, {
+        x: 16,
+        y,
+        ...(tone === 'title' ? { 'font-size': 16, 'font-weight': 600 } : { 'font-size': 13 }),
+      }),
     ),
     ...bands,
     ...participants.flatMap((name, index) => [
-      stack((nameLines[index] ?? []).map((line) => [line, { x: xOf(name), 'text-anchor': 'middle', 'font-weight': 600 }]), topPx - 4),
+      stack(
+        (nameLines[index] ?? []).map((line) => [line, { x: xOf(name), 'text-anchor': 'middle', 'font-weight': 600 }]),
+        topPx - 4,
+      ),
       element('path', { d: `M${Math.round(xOf(name))} ${topPx + 4}V${height - 8}`, stroke: COLORS.lifeline }),
     ]),
     ...marks,
   ];
   const font = { 'font-family': 'system-ui,sans-serif', 'font-size': FONT_PX, fill: COLORS.ink };
   const size = { width, height, viewBox: `0 0 ${Math.ceil(width)} ${height}` };
-  return element('svg', { xmlns: 'http://www.w3.org/2000/svg', role: 'img', class: 'sq', ...size, ...font }, parts.join('\n'));
+  return element(
+    'svg',
+    { xmlns: 'http://www.w3.org/2000/svg', role: 'img', class: 'sq', ...size, ...font },
+    parts.join('\n'),
+  );
 }
 
 function noteRow(step: Extract<SequenceStep, { kind: 'note' }>, { width, xOf }: Layout): Row {

@@ -6,14 +6,14 @@
 
 import { escapeXml } from '../../kernel/escape-xml.ts';
 import { formatThousands, formatTime } from '../../kernel/format-time.ts';
+import { CHART_FIGURE_STYLE } from './chart/chart-style.ts';
 import { describeFault, nameOf } from './describe-event.ts';
 import { panelsHtml } from './lanes/panels.ts';
-import { LATENCY_STYLE } from './latency-chart.ts';
 import type { DiagramOutage } from './outage-bands.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
-import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { PAGE_EVENTS_MAX } from './page/page-limits.ts';
+import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { VERDICT_STYLE, type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
 import type { SequenceDiagram } from './sequence-diagram.ts';
 import { SEQUENCE_STYLE, sequenceFigure } from './sequence-svg.ts';
@@ -81,7 +81,7 @@ export function renderSpaceTimePage(page: SpaceTimePage): string {
   ];
   return renderHtmlPage({
     title,
-    style: [FIGURE_STYLE, VERDICT_STYLE, LATENCY_STYLE, SEQUENCE_STYLE].join('\n'),
+    style: [FIGURE_STYLE, VERDICT_STYLE, CHART_FIGURE_STYLE, SEQUENCE_STYLE].join('\n'),
     body,
     scripts: hasLanes ? [LANES_SCRIPT] : [],
   });

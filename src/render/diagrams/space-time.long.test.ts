@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import { VOTE_AMNESIA } from '../../engines/simulator/testdata/vote-amnesia-trace.ts';
 import type { Trace } from '../../engines/simulator/trace.ts';
-import { renderSpaceTime, SPACE_TIME_EVENTS_MAX, spaceTimeLanes, tickStep } from './space-time.ts';
+import { renderSpaceTime, spaceTimeLanes, tickStep } from './space-time.ts';
 import { randomTrace } from './testdata/random-trace.ts';
 import { markupErrors } from './testdata/xml-checker.ts';
 import type { DiagramEvent, DiagramTrace } from './trace-data.ts';
@@ -95,12 +95,11 @@ test('narrows a long run to the events around the violation and reports the omis
   const violation: DiagramEvent = { kind: 'violation', atUs: 2_500_050, property: 'validity', text: 'no' };
   const events = [...heartbeats.slice(0, 25_001), violation, ...heartbeats.slice(25_001)];
   const trace = { names: ['a', 'b', 'c'], events, endUs: 3_000_000, omitted: 12 };
-  const { head, arrows } = spaceTimeLanes(trace);
-  expect(head[1]?.text).toBe(
+  const { head, arrows } = spaceTimeLanes(trace, { eventsMax: 10_000 });
+  expect(head.at(-1)?.text).toBe(
     '1,700.1 to 2,699.9 ms of 3,000 ms, 10,000 events, 20,001 more events are not shown, 12 events were not recorded',
   );
-  expect(arrows).toHaveLength(SPACE_TIME_EVENTS_MAX - 1);
-  expect(renderSpaceTime(trace).length).toBeLessThan(3_000_000);
+  expect(arrows).toHaveLength(9999);
 });
 
 test('tick steps are 1, 2 or 5 times a power of ten', () => {

@@ -151,7 +151,9 @@ function subtitleOf(
 ): string {
   const isWhole = fromUs <= 0 && toUs >= endUs;
   return [
-    isWhole ? `The run lasts ${formatTime(endUs)}` : `${formatMilliseconds(fromUs)} to ${formatTime(toUs)} of ${formatTime(endUs)}`,
+    isWhole
+      ? `The run lasts ${formatTime(endUs)}`
+      : `${formatMilliseconds(fromUs)} to ${formatTime(toUs)} of ${formatTime(endUs)}`,
     `${formatThousands(events)} events`,
     ...(hiddenEvents > 0 ? [`${formatThousands(hiddenEvents)} more events are not shown`] : []),
     ...(omittedNodes > 0 ? [`${formatThousands(omittedNodes)} more nodes are not shown`] : []),

@@ -150,9 +150,9 @@ export interface DiagramField {
   /** Returns the input modified to request the diagram. */
   readonly requestDiagram: (input: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
   /** Renders the diagram as an HTML page (see `src/render/diagrams`). */
-  readonly renderPage: (diagram: unknown) => string;
+  readonly renderPage: (diagram: unknown, report: { readonly answer: Answer }) => string;
   /** For charts: renders them as one SVG. The tool's `include` then accepts `page_html` and `charts_svg`. */
-  readonly renderSvg?: (diagram: unknown) => string;
+  readonly renderSvg?: (diagram: unknown, report: { readonly answer: Answer }) => string;
 }
 
 /** The argument of {@link defineTool}. */

@@ -31,12 +31,12 @@ export async function runWithPage(tool: AnyTool, input: Fields, context: ToolCon
   const { [diagram.field]: content, ...rest } = result;
   if (content === undefined)
     return addToAnswer(result, { conditions: included.length > 0 ? ['There is no chart for this input.'] : [] });
-  context.showPage?.(diagram.renderPage(content));
+  context.showPage?.(diagram.renderPage(content, result));
   return {
     ...(JSON.stringify(request) === JSON.stringify(input) ? result : rest),
     answer: result.answer,
-    ...(included.includes('charts_svg') && { charts_svg: diagram.renderSvg?.(content) }),
-    ...(included.includes('page_html') && { page_html: diagram.renderPage(content) }),
+    ...(included.includes('charts_svg') && { charts_svg: diagram.renderSvg?.(content, result) }),
+    ...(included.includes('page_html') && { page_html: diagram.renderPage(content, result) }),
   };
 }
 

@@ -64,7 +64,16 @@ export function probeRun(prepared: PreparedSimulation, probe: Probe, budget: Bud
   if (result.exhausted !== undefined) return undefined;
   const { durationMs: healMs, settleMs } = request;
   const endMs = healMs + settleMs / 2;
-  return { probe, events: result.events, faults, elections, stepDowns, ...acknowledgments(result, probe), healMs, endMs };
+  return {
+    probe,
+    events: result.events,
+    faults,
+    elections,
+    stepDowns,
+    ...acknowledgments(result, probe),
+    healMs,
+    endMs,
+  };
 }
 
 /** In a long run, the minor events of the trace begin about this many simulated events before the outage. */

@@ -32,6 +32,10 @@ export const CHART_STYLE = [
   ),
 ].join('\n');
 
+/** For a page. In a narrow window, a chart scrolls before its text becomes too small. */
+export const CHART_FIGURE_STYLE =
+  'figure.chart{max-height:none}\nfigure.chart>svg{display:block;max-width:100%;min-width:560px;height:auto}';
+
 function colors(list: readonly string[]): string {
   return list.map((color, index) => `--ch-c${index}:${color}`).join(';');
 }

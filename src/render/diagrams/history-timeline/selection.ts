@@ -63,8 +63,11 @@ function nearestToProof(
     if (proof.has(id)) return -1;
     return distanceTo(moments, invoked) + (keys.size > 0 && !keys.has(keyOf(key)) ? OTHER_KEY_PENALTY : 0);
   });
-  const last = ranks.toSorted()[operationsMax - 1] ?? 0;
-  return operations.filter((_, index) => (ranks[index] ?? 0) <= last).slice(0, operationsMax);
+  const sorted = ranks.toSorted();
+  const last = sorted[operationsMax - 1] ?? 0;
+  // Ties get only the room that the better ranks leave, so that they cannot displace the end of the proof.
+  let ties = operationsMax - sorted.indexOf(last);
+  return operations.filter((_, index) => (ranks[index] === last ? ties-- > 0 : (ranks[index] ?? 0) < last));
 }
 
 export function keyOf(key: unknown): unknown {

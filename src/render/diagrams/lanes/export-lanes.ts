@@ -95,7 +95,10 @@ function layOutRows(diagram: LaneDiagram, rowsMax: number): { readonly rows: Row
   // The rows lead up to the focus.
   const end = Math.max(rowsMax, all.findIndex(({ toPx }) => toPx >= (focus?.toPx ?? 0)) + 1);
   const rows = all.slice(end - rowsMax, end).map((range) => ({ range, widthPx: edgesPx + range.toPx - range.fromPx }));
-  return { rows, widthPx: Math.ceil(Math.min(SVG_WIDTH_MAX_PX, Math.max(WIDTH_MIN_PX, ...rows.map((row) => row.widthPx)))) };
+  return {
+    rows,
+    widthPx: Math.ceil(Math.min(SVG_WIDTH_MAX_PX, Math.max(WIDTH_MIN_PX, ...rows.map((row) => row.widthPx)))),
+  };
 }
 
 /** A row ends between two steps, if the diagram has steps. */

@@ -87,6 +87,9 @@ interface Position extends PxRange {
 const DEPENDENT_TONES: ReadonlySet<string> = new Set(['effect', 'link']);
 
 const UNAGGREGATED_MAX = 700;
+/** Arrows that are closer than this on average would hide the lanes, unless they are few. */
+const ARROW_PX = 4;
+const ARROWS_MIN = 80;
 const COLUMN_PX = 6;
 const EDGE_PX = 4;
 
@@ -118,7 +121,9 @@ export function viewsOf({ lanes, spans, arrows, marks }: LaneDiagram): ViewOf {
     const wide = spansInView(indexes.spans.within(range, visible), context);
     const lines = indexes.arrows.within(range, visible);
     const points = indexes.marks.within(range, visible);
-    const isCrowded = lines.length + points.length > (view.unaggregatedMax ?? UNAGGREGATED_MAX);
+    const isCrowded =
+      lines.length + points.length > (view.unaggregatedMax ?? UNAGGREGATED_MAX) ||
+      lines.length > Math.max(ARROWS_MIN, lengthPx / ARROW_PX);
     const small = smallInView(
       lines,
       isCrowded ? indexes.ownMarks.within(range, visible) : points,

@@ -15,7 +15,7 @@ export function legendItems(diagram: LegendShapes): readonly LegendItem[] {
   const add = ({ legend }: { readonly legend?: string }, symbol: LegendItem['symbol']): void => {
     if (legend !== undefined && !symbols.has(legend)) symbols.set(legend, symbol);
   };
-  for (const outage of diagram.outages ?? []) add(outage, swatch('ln-outage', 'ln-outage-edge'));
+  for (const outage of diagram.outages ?? []) add(outage, swatch('ln-outage'));
   const stripes = new Map<string, LegendItem['symbol']>();
   const origin = { leftPx: 0, tops: [0] };
   const box = { lane: 0, heightPx: 12 };
@@ -54,9 +54,8 @@ export function legendItems(diagram: LegendShapes): readonly LegendItem[] {
   return [...all.map(([label, symbol]) => ({ label, symbol })), ...cellLegend(cells)];
 }
 
-function swatch(...classNames: readonly string[]): LegendItem['symbol'] {
-  return (x, y) =>
-    classNames.map((name) => element('rect', { x, y: y - 6, width: SYMBOL_PX, height: 12, class: name })).join('');
+function swatch(className: string): LegendItem['symbol'] {
+  return (x, y) => element('rect', { x, y: y - 6, width: SYMBOL_PX, height: 12, class: className });
 }
 
 function line(d: string, className: string): string {

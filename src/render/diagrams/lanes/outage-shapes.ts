@@ -22,7 +22,11 @@ export function outagesInView(
     const [from, to] = [xOf(outage.fromPx), xOf(outage.toPx)];
     const fromPx = Math.max(0, from);
     if (to < 0 || from > lengthPx || byStart.has(Math.round(fromPx))) continue;
-    byStart.set(Math.round(fromPx), { ...outage, fromPx, toPx: Math.max(fromPx + BAND_MIN_PX, Math.min(lengthPx, to)) });
+    byStart.set(Math.round(fromPx), {
+      ...outage,
+      fromPx,
+      toPx: Math.max(fromPx + BAND_MIN_PX, Math.min(lengthPx, to)),
+    });
   }
   return [...byStart.values()];
 }
@@ -30,22 +34,21 @@ export function outagesInView(
 export function drawOutageBands(outages: readonly OutageBand[], { leftPx, tops }: Frame): string {
   const [y = 0] = tops;
   const height = (tops.at(-1) ?? 0) - y;
-  return outages
-    .map(({ fromPx, toPx, hover }) =>
-      element(
-        'rect',
-        { x: leftPx + fromPx, y, width: toPx - fromPx, height, class: 'ln-outage' },
-        hover === undefined ? '' : hoverText(hover()),
-      ),
-    )
-    .join('');
+  const bands = outages.map(({ fromPx, toPx, hover }) =>
+    element(
+      'rect',
+      { x: leftPx + fromPx, y: y - 1, width: toPx - fromPx, height: height + 2, class: 'ln-outage' },
+      hover === undefined ? '' : hoverText(hover()),
+    ),
+  );
+  return bands.join('');
 }
 
-/** Each band gets a bracket that reaches down to `bottomPx`, and the longest label that leaves room for the others. */
+/** Each band gets a bracket above the lanes, and the longest label that leaves room for the others. */
 export function drawOutageLabels(
   outages: readonly OutageBand[],
   { leftPx, tops: [topPx = 0] }: Frame,
-  { bottomPx, widthPx }: { readonly bottomPx: number; readonly widthPx: number },
+  widthPx: number,
 ): string {
   const placed = new Map<OutageBand, { readonly text: string; readonly left: number; readonly right: number }>();
   const place = (outage: OutageBand, text: string): boolean => {
@@ -53,18 +56,20 @@ export function drawOutageLabels(
     const middle = leftPx + (outage.fromPx + outage.toPx) / 2;
     const left = Math.max(EDGE_PX, Math.min(middle - width / 2, widthPx - EDGE_PX - width));
     const right = left + width;
-    const overlaps = [...placed].some(([other, box]) => other !== outage && box.left < right + 8 && left < box.right + 8);
+    const overlaps = [...placed].some(
+      ([other, box]) => other !== outage && box.left < right + 8 && left < box.right + 8,
+    );
     if (overlaps || right > widthPx) return false;
     placed.set(outage, { text, left, right });
     return true;
   };
   for (const outage of outages) place(outage, outage.labels.at(-1) ?? '');
   for (const outage of outages) outage.labels.some((text) => place(outage, text));
-  const brackets = outages.map(
-    ({ fromPx, toPx }) => `M${px(leftPx + fromPx)} ${px(bottomPx)}V${topPx - 4}H${px(leftPx + toPx)}V${px(bottomPx)}`,
-  );
+  const brackets = outages.map(({ fromPx, toPx }) => `M${px(leftPx + fromPx)} ${topPx}v-4H${px(leftPx + toPx)}v4`);
   const labels = [...placed.values()].map(({ text, left, right }) =>
     textElement(text, { x: (left + right) / 2, y: topPx - 10, 'text-anchor': 'middle', class: 'ln-outage-label' }),
   );
-  return outages.length === 0 ? '' : element('path', { d: brackets.join(''), class: 'ln-outage-edge' }) + labels.join('');
+  return outages.length === 0
+    ? ''
+    : element('path', { d: brackets.join(''), class: 'ln-outage-edge' }) + labels.join('');
 }

@@ -1,6 +1,6 @@
 /** Draws the visible part of a plot: its captions, its bars and its line. */
 import { oneLine } from '../describe-event.ts';
-import { element, px, textElement, textWidthPx } from '../xml.ts';
+import { element, hoverText, px, textElement, textWidthPx } from '../xml.ts';
 import type { Plot, PxRange } from './lane-diagram.ts';
 import { type Frame, TEXT_LINE_PX } from './shapes.ts';
 
@@ -27,7 +27,8 @@ export function drawPlot({ lane, captions, bars, line }: Plot, whole: PxRange, f
   const texts = captions.map((caption, index) => {
     const [fontPx, className] = index === 0 ? [12, 'ln-plot-caption'] : [11, 'ln-muted'];
     const text = oneLine(caption, Math.floor(lengthPx / textWidthPx('0', fontPx)));
-    return textElement(text, { x: leftPx + 4, y: topPx + (index + 1) * TEXT_LINE_PX, class: className });
+    const label = textElement(text, { x: leftPx + 4, y: topPx + (index + 1) * TEXT_LINE_PX, class: className });
+    return text === caption ? label : element('g', {}, hoverText(oneLine(caption, 400)) + label);
   });
   return [
     element('path', { d: `M${px(leftPx)} ${px(baseline)}h${px(lengthPx)}`, class: 'ln-tick' }),

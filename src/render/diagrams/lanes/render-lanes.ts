@@ -121,7 +121,8 @@ function drawView(
   const moments = momentsInView(diagram.moments, xOf, lengthPx);
   const outages = outagesInView(diagram.outages ?? [], xOf, lengthPx);
   const plots = (diagram.plots ?? []).filter(({ lane }) => isVisible(lane));
-  const spansOf = (pinned: boolean): InView['spans'] => visible.spans.filter(({ lane }) => isPinnedLane(lane) === pinned);
+  const spansOf = (pinned: boolean): InView['spans'] =>
+    visible.spans.filter(({ lane }) => isPinnedLane(lane) === pinned);
   const names = lanes.map((lane, index) => (isVisible(index) ? drawName(lane, tops[index] ?? 0, leftPx) : ''));
   const cursor = view.cursor === undefined ? '' : drawCursor(xOf(view.cursor.fromPx), xOf(view.cursor.toPx), frame);
   const background = { width: leftPx - 10, class: 'ln-background' };
@@ -151,7 +152,7 @@ function drawView(
   const svg = [
     clip(scrolling.join(''), { topPx, bottomPx, widthPx, scrollPx }),
     clip(pinnedParts.join(''), { topPx, bottomPx: pinnedBottomPx, widthPx, scrollPx: 0 }),
-    drawOutageLabels(outages, frame, area),
+    drawOutageLabels(outages, frame, widthPx),
     drawMomentLabels(moments, leftPx, MOMENT_LABELS_Y, widthPx),
     ...ticks.map((tick) => drawTickLabel(tick, leftPx, area)),
   ].filter((part) => part !== '');

@@ -19,6 +19,7 @@ export interface VisibleTrace extends DiagramTrace, TimeWindow {
 }
 
 const NODES_MAX = 64;
+const MARGIN = 0.1;
 
 /** Keeps the events in the window, plus the starts, stops and earlier roles that determine node state within it. */
 export function visibleTrace(fullTrace: DiagramTrace, window: TimeWindow | undefined, eventsMax: number): VisibleTrace {
@@ -45,7 +46,10 @@ function recordedWindow({ events, endUs, omitted }: DiagramTrace): TimeWindow {
   const firstUs = events[0]?.atUs ?? 0;
   // A run may begin with a warm-up at negative times.
   const fromUs = omitted > 0 ? firstUs : Math.min(0, firstUs);
-  return { fromUs, toUs: Math.max(fromUs + 1, omitted > 0 ? (events.at(-1)?.atUs ?? endUs) : endUs) };
+  const lastUs = omitted > 0 ? (events.at(-1)?.atUs ?? endUs) : endUs;
+  // A run that ends at its violation gets a margin, which shows the roles of that moment.
+  const violationUs = events.find(({ kind }) => kind === 'violation')?.atUs ?? fromUs;
+  return { fromUs, toUs: Math.max(fromUs + 1, lastUs, Math.round(violationUs + MARGIN * (violationUs - fromUs))) };
 }
 
 function firstNodes(trace: DiagramTrace): DiagramTrace {

@@ -15,7 +15,7 @@ export function markupErrors(markup: string): string[] {
   const open: string[] = [];
   let roots = 0;
   for (const match of markup.matchAll(/[<&]/g)) {
-    const rest = markup.slice(match.index, match.index + 5000);
+    const rest = markup.slice(match.index, match.index + 20_000);
     if (match[0] === '&') {
       if (!ENTITY.test(rest)) errors.push(`a bare & at ${match.index}`);
       continue;

@@ -1,7 +1,6 @@
 /** Outages on a model of a store, whose election time is known. */
 import { expect, test } from 'vitest';
-import type { Outage } from '../../../../src/kernel/outage.ts';
-import { outageFigure } from '../../../../src/render/diagrams/outage-timeline.ts';
+import { readPage, readSvg } from '../../../../src/render/diagrams/testdata/read-picture.ts';
 import { type Model, runModel } from './testdata/model-cluster.ts';
 
 const FILE = { ready: 'ready {index}', leader: 'leader {index}', workload: 'set' };
@@ -104,10 +103,11 @@ test('a fault schedule reports its outages without the probe, and draws them', a
   const report = await runModel(
     { ...FILE, faults: ['pause'], seconds: 1 },
     { electionMs: 3_000 },
-    { include: ['page_html'] },
+    { include: ['page_html', 'timeline_svg'] },
   );
   expect(report.outages).toMatchObject([{ trigger: 'pause', length_s: seconds(3) }]);
-  expect(report.page_html).toContain(outageFigure((report.outages ?? []) as Outage[]));
+  for (const { outages } of [readPage(report.page_html ?? ''), readSvg(report.timeline_svg ?? '')])
+    expect(outages).toMatchObject([{ label: expect.stringMatching(/^Writes stop for 3(\.\d)? s: n\d pauses/) }]);
 });
 
 test('each process keeps its log, without the output of other commands', async () => {
