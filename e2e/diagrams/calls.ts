@@ -7,7 +7,7 @@ export const DIAGRAM_CALLS: Readonly<Record<string, object>> = {
     bounds: { max_term: 1 },
     faults: { crashes: 1 },
   },
-  run_simulation: { protocol: 'primary-backup', settings: { mode: 'asynchronous' }, runs: 3, duration_ms: 2000 },
+  run_simulation: { protocol: 'raft', nodes: 3, scenario: 'leader-lost', runs: 3 },
   check_history: {
     history: [
       { process: 0, f: 'write', input: 1, start_ns: 0, end_ns: 9e6 },

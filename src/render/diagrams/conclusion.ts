@@ -13,9 +13,10 @@ export interface Conclusion {
 }
 
 export function conclusionOf({ answer }: { readonly answer: Answer }): Conclusion {
-  const overflow = new Set(renderAnswer(answer).assumptions);
-  const facts = present(answer.facts).filter((fact) => !overflow.has(spellText(fact)));
-  return { title: spellText(answer.outcome), details: renderAnswer({ ...answer, outcome: '', facts }).summary };
+  const title = spellText(answer.outcome);
+  const omitted = new Set([title, ...renderAnswer(answer).assumptions]);
+  const facts = present(answer.facts).filter((fact) => !omitted.has(spellText(fact)));
+  return { title, details: renderAnswer({ ...answer, outcome: '', facts }).summary };
 }
 
 export interface HeadLine {

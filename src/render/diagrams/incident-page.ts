@@ -56,7 +56,7 @@ const STYLE = [
   '.cause{font-size:1rem;max-width:75em;border-left:4px solid #1a7f37;padding:2px 0 2px 12px}',
   '.cause.failure{border-color:var(--alarm)}',
   'ul{margin:0;padding-left:20px}',
-  'td,li,.cause{overflow-wrap:anywhere}',
+  'td{overflow-wrap:anywhere}',
 ].join('\n');
 
 function listSection(heading: string, items: readonly string[], tag: 'ol' | 'ul'): string {

@@ -63,7 +63,7 @@ function servicePlot({ bins }: ServiceLane): Omit<Plot, 'lane'> {
 function stripPlot(strip: MessageStrip, spanMs: number): Omit<Plot, 'lane'> {
   const { isAlarming, count, counts, fromMs, untilMs, place, text } = strip;
   const peak = Math.max(1, ...counts);
-  const rate = Number(((1000 * counts.length * peak) / spanMs).toPrecision(2));
+  const rate = Number((peak / Math.max(1, spanMs / counts.length / 1000)).toPrecision(2));
   const times = `${formatTimeOfDay(fromMs).slice(0, 8)} to ${formatTimeOfDay(untilMs).slice(0, 8)}`;
   return {
     captions: [text, `${times} · ${formatThousands(count)} × · up to ${rate} per second · ${place}`],

@@ -19,7 +19,7 @@ interface SequencePage {
   readonly title: string;
   readonly verdict: VerdictBanner;
   readonly diagram: SequenceDiagram;
-  /** Lines of text by heading. Empty listings are omitted. */
+  /** Lines of text by heading. Empty listings are omitted. The first precedes the diagram. */
   readonly listings: Readonly<Record<string, readonly string[]>>;
   readonly steps: readonly PageStep[];
   readonly log: readonly string[];
@@ -38,14 +38,18 @@ export interface PageStep {
 export function renderSequencePage({ title, verdict, diagram, listings, steps, log }: SequencePage): string {
   const lastLines = log.slice(-LOG_LINES_MAX);
   const logTitle = `${lastLines.length < log.length ? 'The last ' : ''}${plural(lastLines.length, 'line')}`;
+  const [firstListing = '', ...otherListings] = Object.entries(listings)
+    .filter(([, lines]) => lines.length > 0)
+    .map(([heading, lines]) => section(heading, pre(lines)));
   return renderHtmlPage({
     title,
     style: `${VERDICT_STYLE}\n${STYLE}`,
     body: [
       `<h1>${escapeXml(title)}</h1>`,
       verdictBanner(verdict),
-      ...Object.entries(listings).map(([heading, lines]) => (lines.length === 0 ? '' : section(heading, pre(lines)))),
+      firstListing,
       sequenceFigure(diagram),
+      ...otherListings,
       steps.length === 0 ? '' : section('Steps', renderSteps(steps)),
       log.length === 0 ? '' : section('Log', folded(logTitle, pre(lastLines))),
     ],

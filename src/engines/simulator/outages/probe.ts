@@ -5,7 +5,6 @@
 import type { Budget } from '../../../kernel/budget.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Milliseconds, NodeIndex, Seed } from '../../../kernel/units.ts';
-import type { Fault } from '../../protocols/kit/fault.ts';
 import { delayFault } from '../faults/delay-fault.ts';
 import { faultsOfRun, type PreparedSimulation, prepare } from '../prepare.ts';
 import { DEFAULT_RETRY, DEFAULT_WORKLOAD, type SimulationRequest } from '../request.ts';

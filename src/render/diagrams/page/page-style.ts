@@ -5,6 +5,7 @@ export const PAGE_STYLE = [
   'body{margin:0 auto;max-width:1600px;padding:16px 24px;background:var(--background);color:var(--foreground);font:.875rem/1.5 system-ui,sans-serif}',
   '@media (max-width:600px){body{padding:8px}}',
   'h1{font-size:1.25rem}',
+  'h1,h2,p,li{overflow-wrap:anywhere}',
   'h2{font-size:.95rem;margin:0 0 8px}',
   'section{background:var(--card);border:1px solid var(--line);border-radius:6px;padding:12px 16px;margin:16px 0}',
   '.violation h2{color:var(--alarm)}',
