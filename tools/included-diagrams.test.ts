@@ -18,7 +18,7 @@ test.each([
   const result = await resultOf({ ...input, include: ['page_html', svg], response_format: 'brief' });
   expect(result.page_html).toMatch(/^<!DOCTYPE html>/);
   expect(result[svg]).toMatch(/^<svg [^>]*height="\d/);
-  expect(String(result.summary).startsWith(textOf(String(result[svg]), '-title').slice(0, 30))).toBe(true);
+  expect(textOf(String(result[svg])).slice(0, String(result.summary).length)).toBe(result.summary);
   expect(result.summary).not.toContain('had no effect');
   expect(result.charts).toBeUndefined();
 });

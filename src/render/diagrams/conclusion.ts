@@ -15,8 +15,11 @@ export interface Conclusion {
 export function conclusionOf({ answer }: { readonly answer: Answer }): Conclusion {
   const title = spellText(answer.outcome);
   const omitted = new Set([title, ...renderAnswer(answer).assumptions]);
-  const facts = present(answer.facts).filter((fact) => !omitted.has(spellText(fact)));
-  return { title, details: renderAnswer({ ...answer, outcome: '', facts }).summary };
+  // An answer may repeat its outcome among its facts or conditions.
+  const [facts, conditions] = [answer.facts, answer.conditions].map((sentences) =>
+    present(sentences).filter((sentence) => !omitted.has(spellText(sentence))),
+  );
+  return { title, details: renderAnswer({ ...answer, outcome: '', facts, conditions }).summary };
 }
 
 export interface HeadLine {
