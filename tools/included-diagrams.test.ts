@@ -14,7 +14,7 @@ test.each([
   ['tune_timeouts', 'charts_svg', { system: 'etcd', rtt_ms: 10 }],
   ['generate_retry_config', 'charts_svg', { clients: 2, utilization: 0.05 }],
 ])('%s returns page_html and %s', async (name, svg, input) => {
-  const { resultOf } = toolCaller(name);
+  const { resultOf } = toolCaller(name, { form: 'whole' });
   const result = await resultOf({ ...input, include: ['page_html', svg], response_format: 'brief' });
   expect(result.page_html).toMatch(/^<!DOCTYPE html>/);
   expect(result[svg]).toMatch(/^<svg [^>]*height="\d/);

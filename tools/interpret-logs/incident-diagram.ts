@@ -14,6 +14,7 @@ import { type LoggedOutage, startOf } from '../../src/engines/logs/outages/outag
 import { outageRecord } from '../../src/engines/logs/outages/outage-record.ts';
 import type { Period } from '../../src/engines/logs/period.ts';
 import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
+import { TIMELINE_DURATION_MIN_MS } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { UNDATED_MS } from '../../src/engines/logs/timeline/log-times.ts';
 import { present } from '../../src/kernel/answer.ts';
@@ -172,7 +173,12 @@ function nodeLanes(first: Diagnosis, incident: Situation, { cite }: Quotes): Nod
       label: term === undefined ? group : `term ${term}`,
     };
   });
-  const faultBars = incident.faults.map((fault) => {
+  // The logs may show a partition only at one moment. A bar would make it look that short.
+  const faults = incident.faults.filter(
+    ({ kind, fromMs, untilMs }) =>
+      kind !== 'partition' || fromMs === UNDATED_MS || untilMs - fromMs >= TIMELINE_DURATION_MIN_MS,
+  );
+  const faultBars = faults.map((fault) => {
     const { node, kind, fromMs, untilMs, evidence: lines } = fault;
     return {
       node,

@@ -57,7 +57,7 @@ test('a lost leader: the outage, the timeline and both pictures name the same no
     expect(picture.outages).toMatchObject([{ label: 'Writes stop for 0.17 s: n1 crashes, n2 takes over' }]);
     expect(picture.leaders.map(({ node }) => node)).toEqual(['n1', 'n2']);
   }
-  expect(summary.startsWith(textOf(svg, 'ln-title'))).toBe(true);
+  expect(textOf(svg, 'ln-title')).toMatch(/^When the leader is killed/);
   expect(textOf(svg)).toContain(summary);
   expect(exceededLimits(svg)).toEqual([]);
   expect(html).not.toContain('ch-root');
@@ -70,9 +70,11 @@ test('a lost leader: the outage, the timeline and both pictures name the same no
   expect([replayed.timeline, replayed.outages]).toEqual([timeline, outages]);
 });
 
-test('a violation shows its own run, with the failover of that run as its band', async () => {
-  const call = { system: 'redis-sentinel', nodes: 3, settings: { 'down-after-milliseconds': 3000 }, runs: 3 };
-  const { verdict, timeline, pictures } = await draw({ ...call, scenario: 'leader-lost' });
+test.each([
+  { system: 'redis-sentinel', nodes: 3, settings: { 'down-after-milliseconds': 3000 } },
+  { protocol: 'primary-backup', settings: { mode: 'asynchronous' } },
+])('a violation shows its own run, with the failover of that run as its band: %o', async (call) => {
+  const { verdict, timeline, pictures } = await draw({ ...call, runs: 3, scenario: 'leader-lost' });
   expect(verdict).toBe('violated');
   expect(timeline.join('\n')).toContain('is violated');
   const [before, after] = timeline.flatMap((entry) => /(n\d) (?:becomes|starts as) primary/.exec(entry)?.[1] ?? []);

@@ -226,6 +226,13 @@ test('reports contain every answer, with its markup escaped', async () => {
   expect(junit.match(/<testcase /g)).toHaveLength(3);
 });
 
+test('the page of a report has the dark background of its chart, and its wide parts scroll by themselves', async () => {
+  const page = renderHtmlReport((await run({ arms: [armOf('a', CORRECT)] })).results, CASES);
+  const darkOf = (name: string) => new RegExp(`color-scheme: ?dark\\)[^}]*${name}: ?(#\\w+)`).exec(page)?.[1];
+  expect([darkOf('--background'), darkOf('--ch-background')]).toEqual(['#0d1117', '#0d1117']);
+  expect(page).not.toMatch(/(?<!<div class="wide">)<(?:table|svg)/);
+});
+
 test('an answer that cannot be checked counts as an error and is not requested again', async () => {
   const requirement = { wish: 'It answers.', when: { call: 'GET', calls: 1, answer_ms: 0 }, sees: { succeeds: true } };
   const cases = ['one', 'two', 'three', 'four', 'five'].map(

@@ -1,4 +1,4 @@
-/** Finds the failovers in a trace: from a crash, pause or partition of the leader until another node leads. */
+/** Finds the failovers in a trace: from a crash, pause or partition of the leader until another node has its role. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Trace } from '../trace.ts';
 
@@ -13,6 +13,8 @@ const DISABLING_FAULTS: ReadonlySet<string> = new Set(['crash', 'pause', 'partit
 
 export function findFailovers({ events }: Trace): Failover[] {
   const failovers: Failover[] = [];
+  // A run may end after a promotion, but before the new leader has its lease.
+  const leaderRoles = new Set(events.flatMap((event) => (event.kind === 'state' && event.leads ? [event.role] : [])));
   const leading = new Set<NodeIndex>();
   let leader: NodeIndex | undefined;
   let fault: { readonly atUs: number; readonly untilUs?: number } | undefined;
@@ -22,7 +24,9 @@ export function findFailovers({ events }: Trace): Failover[] {
       if (fault === undefined || (leading.has(leader ?? -1) && (fault.untilUs ?? Infinity) < event.atUs)) fault = event;
     }
     if (event.kind === 'down') leading.delete(event.node);
-    if (event.kind !== 'state' || event.leads === leading.has(event.node) || leading.delete(event.node)) continue;
+    if (event.kind !== 'state') continue;
+    const leads = leaderRoles.has(event.role);
+    if (leads === leading.has(event.node) || leading.delete(event.node)) continue;
     if (leader !== undefined && fault !== undefined && event.node !== leader)
       failovers.push({ fromUs: fault.atUs, untilUs: event.atUs, before: leader, after: event.node });
     leading.add(event.node);
