@@ -32,5 +32,5 @@ test('a real run marks the failing operation, and quotes its response as text', 
 test('a shrunk run has labelled messages, and no lane for an idle node', async () => {
   const { diagram } = await pageOf('simulated', "'wrong'");
   expect(diagram).toMatch(/echo_ok [^<]*wrong/);
-  expect(diagram.match(/>n\d</g)).toHaveLength(1);
+  expect(new Set(diagram.match(/>n\d</g)).size).toBe(1);
 });
