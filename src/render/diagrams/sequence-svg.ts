@@ -53,9 +53,9 @@ interface Row {
 }
 
 /** Exports the last steps that fit the size limit. Labels wrap if the lanes are narrow. */
-export function renderSequenceSvg(diagram: SequenceDiagram, conclusion?: Conclusion): string {
+export function renderSequenceSvg(diagram: SequenceDiagram, conclusion: Conclusion): string {
   const width = diagram.participants.length <= 3 ? 960 : SVG_WIDTH_MAX_PX;
-  return fitLastSteps(diagram, width, conclusion === undefined ? [] : headOf(conclusion));
+  return fitLastSteps(diagram, width, headOf(conclusion));
 }
 
 /** A page shows one of two drawings, by its own width. */
@@ -63,15 +63,21 @@ export const SEQUENCE_STYLE = [
   'figure.sequence{max-height:none}',
   'figure.sequence>svg{display:block;max-width:100%;height:auto}',
   'figure.sequence>svg+svg{display:none;max-width:none}',
-  '@media (max-width:760px){figure.sequence>svg{display:none}figure.sequence>svg+svg{display:block}}',
+  '@media (max-width:600px){figure.sequence>svg{display:none}figure.sequence>svg+svg{display:block}}',
 ].join('\n');
 
-const NARROW_PX = { width: 380, lane: 120 };
+/** The least width of each drawing, and its width per lane. The wide one also fits the frame of a conversation. */
+const FIGURE_WIDTHS_PX = [
+  { least: 720, lane: 240 },
+  { least: 380, lane: 120 },
+];
 
 export function sequenceFigure(diagram: SequenceDiagram): string {
-  const narrowPx = Math.max(NARROW_PX.width, NARROW_PX.lane * (diagram.participants.length - 1));
-  const narrow = fitLastSteps(diagram, Math.min(SVG_WIDTH_MAX_PX, narrowPx), []);
-  return `<figure class="sequence">${renderSequenceSvg(diagram)}${narrow}</figure>`;
+  const drawings = FIGURE_WIDTHS_PX.map(({ least, lane }) => {
+    const width = Math.max(least, lane * (diagram.participants.length - 1));
+    return fitLastSteps(diagram, Math.min(SVG_WIDTH_MAX_PX, width), []);
+  });
+  return `<figure class="sequence">${drawings.join('')}</figure>`;
 }
 
 function fitLastSteps(diagram: SequenceDiagram, width: number, head: readonly HeadLine[]): string {

@@ -80,7 +80,8 @@ function faultPeriod(
   const until = toUs >= endUs ? 'the end' : `${formatMilliseconds(toUs)} ms`;
   const style = { tone: 'fault', color: FAULT_COLORS[name], legend: name } as const;
   const hover = (): string => `${description}, from ${formatMilliseconds(fromUs)} ms to ${until}`;
-  return { fromUs, toUs: Math.min(toUs, endUs), span: { style, labels: isLabeled ? [name] : [], hover } };
+  // A fault that lasts until the end also covers the margin of the window.
+  return { fromUs, toUs: toUs >= endUs ? Number.POSITIVE_INFINITY : toUs, span: { style, labels: isLabeled ? [name] : [], hover } };
 }
 
 /** Each period runs from a `down` event to the next start. */
