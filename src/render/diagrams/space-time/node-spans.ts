@@ -81,7 +81,11 @@ function faultPeriod(
   const style = { tone: 'fault', color: FAULT_COLORS[name], legend: name } as const;
   const hover = (): string => `${description}, from ${formatMilliseconds(fromUs)} ms to ${until}`;
   // A fault that lasts until the end also covers the margin of the window.
-  return { fromUs, toUs: toUs >= endUs ? Number.POSITIVE_INFINITY : toUs, span: { style, labels: isLabeled ? [name] : [], hover } };
+  return {
+    fromUs,
+    toUs: toUs >= endUs ? Number.POSITIVE_INFINITY : toUs,
+    span: { style, labels: isLabeled ? [name] : [], hover },
+  };
 }
 
 /** Each period runs from a `down` event to the next start. */
