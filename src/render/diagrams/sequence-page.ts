@@ -4,11 +4,11 @@ import { plural } from '../../kernel/format.ts';
 import { renderHtmlPage, section } from './page/html-page.ts';
 import { VERDICT_STYLE, type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
 import type { SequenceDiagram } from './sequence-diagram.ts';
-import { renderSequenceSvg } from './sequence-svg.ts';
+import { SEQUENCE_STYLE, sequenceFigure } from './sequence-svg.ts';
 
 const LOG_LINES_MAX = 2_000;
 const STYLE = [
-  'figure{max-height:none}',
+  SEQUENCE_STYLE,
   '.step{display:grid;grid-template-columns:3em 1fr;padding:3px 4px;border-top:1px solid var(--line)}',
   '.step pre+pre{color:var(--link)}',
   '.marked{background:var(--mark)}',
@@ -19,7 +19,7 @@ interface SequencePage {
   readonly title: string;
   readonly verdict: VerdictBanner;
   readonly diagram: SequenceDiagram;
-  /** Lines of text by heading. Empty listings are omitted. */
+  /** Lines of text by heading. Empty listings are omitted. The first precedes the diagram. */
   readonly listings: Readonly<Record<string, readonly string[]>>;
   readonly steps: readonly PageStep[];
   readonly log: readonly string[];
@@ -38,14 +38,18 @@ export interface PageStep {
 export function renderSequencePage({ title, verdict, diagram, listings, steps, log }: SequencePage): string {
   const lastLines = log.slice(-LOG_LINES_MAX);
   const logTitle = `${lastLines.length < log.length ? 'The last ' : ''}${plural(lastLines.length, 'line')}`;
+  const [firstListing = '', ...otherListings] = Object.entries(listings)
+    .filter(([, lines]) => lines.length > 0)
+    .map(([heading, lines]) => section(heading, pre(lines)));
   return renderHtmlPage({
     title,
     style: `${VERDICT_STYLE}\n${STYLE}`,
     body: [
       `<h1>${escapeXml(title)}</h1>`,
       verdictBanner(verdict),
-      ...Object.entries(listings).map(([heading, lines]) => (lines.length === 0 ? '' : section(heading, pre(lines)))),
-      `<figure>${renderSequenceSvg(diagram)}</figure>`,
+      firstListing,
+      sequenceFigure(diagram),
+      ...otherListings,
       steps.length === 0 ? '' : section('Steps', renderSteps(steps)),
       log.length === 0 ? '' : section('Log', folded(logTitle, pre(lastLines))),
     ],
