@@ -73,19 +73,11 @@ const QUORUMS_LISTED = 1;
 
 /** Returns undefined if the problem specifies no sites, failed nodes or product. */
 export function analyzeDeployment(
-  { nodes, sites, down, system, settings, network_assumptions: network }: DistributedProblem,
+  problem: DistributedProblem,
   budget: Budget = stepBudget(STEPS),
 ): DeploymentAnalysis | undefined {
-  if (sites === undefined && down === undefined && system === undefined) return undefined;
-  const request: QuorumRequest = {
-    ...DEFAULT_REQUEST,
-    ...(system === undefined && network?.byzantine_tolerance === true ? { fault_model: 'byzantine' } : {}),
-    node_count: nodes,
-    sites,
-    down,
-    system,
-    settings,
-  };
+  if ((problem.sites ?? problem.down ?? problem.system) === undefined) return undefined;
+  const request = deploymentRequest(problem);
   const model = modelOf(request);
   const structure = describeStructure(model, QUORUMS_LISTED, budget);
   const now = currentState(model, request, budget);
@@ -123,6 +115,19 @@ export function analyzeDeployment(
     assumptions: present([remark, ...remarks, scope, describeAssumedSize(model), ...assumptions]).map((each) =>
       spellText(each),
     ),
+  };
+}
+
+export function deploymentRequest(problem: DistributedProblem): QuorumRequest {
+  const { nodes, sites, down, system, settings, network_assumptions: network } = problem;
+  return {
+    ...DEFAULT_REQUEST,
+    ...(system === undefined && network?.byzantine_tolerance === true ? { fault_model: 'byzantine' } : {}),
+    node_count: nodes,
+    sites,
+    down,
+    system,
+    settings,
   };
 }
 

@@ -15,7 +15,7 @@ export function requestedFigures(request: QuorumRequest, findings: QuorumFinding
 }
 
 /** E.g. "5 nodes: quorums of 3". */
-export function describeSizes({ model, structure }: QuorumFindings): string {
+export function describeSizes({ model, structure }: Pick<QuorumFindings, 'model' | 'structure'>): string {
   const { read_quorums: reads, write_quorums: writes } = structure;
   const n = model.system.nodes.length;
   const layout = model.product?.rules.layout;

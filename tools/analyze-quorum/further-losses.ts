@@ -86,7 +86,11 @@ export function survivesFailures(
 }
 
 /** A replica that is behind can keep a group available after its last up-to-date copy fails. */
-export function keepsCopy({ rulesWith }: ProductModel, states: readonly NodeState[], failures: number): boolean {
+export function keepsCopy(
+  { rulesWith }: Pick<ProductModel, 'rulesWith'>,
+  states: readonly NodeState[],
+  failures: number,
+): boolean {
   const lost = lostNodes(states);
   return rulesWith(states)
     .groups.flatMap(({ conditions }) => conditions)

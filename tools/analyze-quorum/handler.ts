@@ -8,6 +8,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { applyInputRules, type InputRule } from '../../src/kernel/input-rules.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
+import type { Draw } from '../../src/runtime/registry/define-tool.ts';
 import { listSettings } from '../audit-cluster/wording.ts';
 import { decidingDefaults } from './alternatives.ts';
 import { modelOf } from './build-model.ts';
@@ -18,6 +19,8 @@ import { describeStructure } from './describe-structure.ts';
 import type { QuorumFindings } from './findings.ts';
 import { describeIgnoredInput } from './ignored.ts';
 import { withRolesApplied } from './node-roles.ts';
+import { quorumDiagram } from './picture/cluster-diagram.ts';
+import { drawCluster } from './picture/draw-cluster.ts';
 import { checksOf } from './properties.ts';
 import { gatherQuorumEvidence } from './quorum-evidence.ts';
 import { findRemedies } from './remedy.ts';
@@ -36,7 +39,7 @@ interface AnalysisOptions {
   readonly rules?: readonly InputRule<QuorumRequest>[];
 }
 
-type QuorumResult = WithVerdict<Omit<QuorumReport, 'reproduce'>>;
+type QuorumResult = WithVerdict<Omit<QuorumReport, 'reproduce'>> & { readonly draw?: Draw };
 
 const AVAILABILITY_STEPS = 25_000_000;
 const OPTIONAL_STRATEGY_STEPS = 1_000_000;
@@ -133,5 +136,6 @@ function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumResul
     ...defined({ premises: premisesOf(request, findings) }),
     evidence: gatherQuorumEvidence(findings),
     references: [...new Set(model.references)].map((id) => reference(id)),
+    draw: drawCluster(() => quorumDiagram(request, findings)),
   };
 }

@@ -5,15 +5,17 @@ import type { DecisiveSetting } from '../../src/catalog/products/decisive-settin
 import { attempt } from '../../src/kernel/failure.ts';
 import { arg, type Text, text } from '../../src/kernel/text.ts';
 import { unknown, type Verdict, violated, type WithVerdict } from '../../src/kernel/verdict.ts';
+import type { Draw } from '../../src/runtime/registry/define-tool.ts';
 import { modelOf } from './build-model.ts';
 import { nodesOfRequest } from './nodes.ts';
+import { drawCluster } from './picture/draw-cluster.ts';
 import { DEFAULT_NODE_COUNT } from './product-model.ts';
 import { baseOfVariant, isOutsideModel } from './product-rules.ts';
 import { topicsOf } from './requirements.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 import { describeDecisive, suggestSpelling, unmodeledSettings } from './unmodeled-settings.ts';
 
-type Report = WithVerdict<Omit<QuorumReport, 'reproduce'>>;
+type Report = WithVerdict<Omit<QuorumReport, 'reproduce'>> & { readonly draw: Draw };
 
 const NOT_COMPUTED = { basis: 'proof', exercised: { nodes: 0 } } as const;
 
@@ -98,5 +100,6 @@ function emptyReport(verdict: Verdict, nodes: number, formula: string): Report {
     resilience: { fatal: [] },
     evidence: [],
     references: [],
+    draw: drawCluster(() => 'requests fail even with every node up'),
   };
 }

@@ -5,6 +5,7 @@ import { DOMAIN_KINDS } from '../../src/engines/audit/impact.ts';
 import { CONSTRUCTIONS } from '../../src/engines/quorum/constructions/constructions.ts';
 import { LISTED_QUORUMS_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { SYSTEM_NODES_MAX as NODES_MAX } from '../../src/kernel/limits.ts';
+import { CLUSTER_PICTURES, clusterPictureFields } from '../../src/runtime/schemas/cluster-picture-fields.ts';
 import {
   adviceFields,
   basisFields,
@@ -184,6 +185,9 @@ export const quorumRequestSchema = z.strictObject({
       .optional()
       .meta({ default: LISTED_QUORUMS_DEFAULT })
       .describe('Maximum number of minimal quorums to list, default 20.'),
+  ),
+  include: unlisted(
+    z.array(z.enum(CLUSTER_PICTURES)).max(2).optional().describe('Adds a diagram of the cluster and of each loss.'),
   ),
   time_limit_ms: timeLimitField,
   response_format: responseFormatField,
@@ -378,6 +382,7 @@ export const quorumReportSchema = z.object({
     .describe('Search statistics.'),
   availability: availabilitySchema.optional().describe('Availability, when probabilities are given.'),
   durability: durabilitySchema.optional().describe('Durability, if requested.'),
+  ...clusterPictureFields,
   ...adviceFields,
   ...trailingFields,
 });

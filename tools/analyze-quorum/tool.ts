@@ -16,6 +16,7 @@ export const analyzeQuorum = defineTool({
   notFor: 'choosing a protocol (solve_problem)',
   input: quorumRequestSchema,
   output: quorumReportSchema,
+  showsPage: true,
   briefKeeps: [
     'failure_tolerance',
     'now?',

@@ -36,7 +36,7 @@ export function ignoredProblemNotes(problem: DistributedProblem, nodes: number):
   return mergeAdditions({ ignored }, describeIgnoredSettings(problem, outcomeOf, 'the design'));
 }
 
-const NOT_REVIEWED = ['diagram', 'next_steps', 'reproduce', 'handoff', 'specification'].map(
+const NOT_REVIEWED = ['diagram', 'cluster_svg', 'page_html', 'next_steps', 'reproduce', 'handoff', 'specification'].map(
   (name) => `solution.${name}`,
 );
 

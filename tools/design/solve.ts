@@ -48,6 +48,7 @@ export interface SolveResult {
   readonly design: Pick<DistributedSolution, 'protocol' | 'configuration'> | undefined;
   /** All runs and explorations. */
   readonly findings: SolutionFindings;
+  readonly plan: Plan;
 }
 
 type Planner = (requirements: Requirements, context: SolveContext) => Plan;
@@ -117,6 +118,7 @@ export function solve(problem: DistributedProblem, context: SolveContext): Solve
     answer,
     design: isGeneric || matchesDesign(problem, plan, situation) ? solution : undefined,
     findings: findingsOf([...allObservations, ...(plan.compared ?? [])], explorations),
+    plan,
   };
 }
 

@@ -5,12 +5,15 @@ import { arg, text } from '../../src/kernel/text.ts';
 import { reproduceCommand } from '../../src/runtime/registry/call-command.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { trySaveRun } from '../../src/runtime/registry/save-run.ts';
+import { CLUSTER_PICTURES } from '../../src/runtime/schemas/cluster-picture-fields.ts';
 import { responseFormatField } from '../../src/runtime/schemas/common-fields.ts';
 import { problemFields } from '../../src/runtime/schemas/problem.ts';
 import { solutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
+import { drawCluster } from '../analyze-quorum/picture/draw-cluster.ts';
 import { normalizeProduct } from '../analyze-quorum/product-rules.ts';
 import { briefSolution } from '../design/solution/brief-solution.ts';
+import { designDiagram } from '../design/solution/design-diagram.ts';
 import { handoffOf } from '../design/solution/follow-up.ts';
 import { solve } from '../design/solve.ts';
 import { startingSpecification } from '../design/starting-specification/starting-design.ts';
@@ -20,10 +23,10 @@ const input = z.strictObject({
   ...problemFields,
   include: unlisted(
     z
-      .array(z.enum(['specification']))
-      .max(1)
+      .array(z.enum(['specification', ...CLUSTER_PICTURES]))
+      .max(3)
       .optional()
-      .describe('Adds the core of the design in TLA+.'),
+      .describe('Adds the core of the design in TLA+, or a diagram of the cluster and of each loss.'),
   ),
   response_format: responseFormatField,
 });
@@ -38,6 +41,7 @@ export const solveProblem = defineTool({
   notFor: 'quorum sizes (analyze_quorum) or checking a design (review_solution)',
   input,
   output: solutionSchema,
+  showsPage: true,
   briefKeeps: [
     'protocol',
     'configuration.nodes',
@@ -79,7 +83,7 @@ export const solveProblem = defineTool({
   inputRules: [omitProtocolName, partitionRedisAsCluster, normalizeProduct, completeRedisCluster],
   run: async (request, { budget, progress, runs }) => {
     const { response_format: format, include, ...problem } = request;
-    const { solution, answer, design, findings } = solve(problem, { budget, progress });
+    const { solution, answer, design, findings, plan } = solve(problem, { budget, progress });
     const reproduce = reproduceCommand('solve_problem', { ...problem, ...defined({ include }) });
     const content = { tool: 'solve_problem', reproduce, parts: { ...findings } };
     const stored = await trySaveRun(runs, content, 'the explorations and simulations behind the evidence');
@@ -93,8 +97,9 @@ export const solveProblem = defineTool({
       stored.run === undefined ? minor(stored.notice) : undefined,
       format === 'detailed' ? undefined : OMITTED_IF_BRIEF,
     ];
+    const draw = drawCluster(() => designDiagram(problem, plan));
     return addToAnswer(
-      { ...fields, answer, ...defined({ handoff, specification }) },
+      { ...fields, answer, draw, ...defined({ handoff, specification }) },
       { conditions: [omission], nextSteps },
     );
   },

@@ -1,10 +1,14 @@
-/** The MCP resources: the persona, the glossary, the bibliography, the full tool schemas and stored runs. */
+/** The MCP resources: the persona, the glossary, the bibliography, the full tool schemas, stored runs and their pictures. */
 import type { Resource, ResourceTemplateType } from '@modelcontextprotocol/server';
 import type { BibliographyEntry, GlossaryEntry } from '../../catalog/knowledge/entries.ts';
+import { defined } from '../../kernel/defined.ts';
+import { FailureError } from '../../kernel/failure.ts';
 import type { RunDescription } from '../../runtime/registry/define-tool.ts';
 import { inputSchemaOf, resultSchemasOf } from '../../runtime/registry/json-schema.ts';
+import { pictureType } from '../../runtime/registry/link-pictures.ts';
 import type { ListedTool } from '../../runtime/registry/tool-registry.ts';
 import { RUNNING_RESULT_SCHEMA } from '../../runtime/threads/running-result.ts';
+import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import type { ServerDependencies } from './server-dependencies.ts';
 
 const MARKDOWN = 'text/markdown';
@@ -27,7 +31,7 @@ export interface ResourceCatalog {
 }
 
 export function createResourceCatalog(dependencies: ServerDependencies): ResourceCatalog {
-  const { registry, runs, agentCard, knowledge } = dependencies;
+  const { registry, executor, runs, agentCard, knowledge } = dependencies;
   const { bibliography, glossary } = knowledge;
   const fixed = new Map<string, Resource & { readonly render: () => string }>(
     [
@@ -71,6 +75,7 @@ export function createResourceCatalog(dependencies: ServerDependencies): Resourc
     ['quorate://references/{id}', bibliography.map((entry) => entry.id)],
     ['quorate://schemas/{tool}', registry.tools.map((tool: ListedTool) => tool.name)],
     ['quorate://runs/{id}', []],
+    ['quorate://runs/{id}/{picture}', []],
   ]);
 
   return {
@@ -80,6 +85,8 @@ export function createResourceCatalog(dependencies: ServerDependencies): Resourc
     read: async (uri) => {
       const resource = fixed.get(uri);
       if (resource !== undefined) return { mimeType: resource.mimeType ?? MARKDOWN, text: resource.render() };
+      const [, runId, part] = /^quorate:\/\/runs\/([0-9a-f]{32})\/([\w.]{1,200})$/.exec(uri) ?? [];
+      if (runId !== undefined && part !== undefined) return readPicture(executor, runId, part);
       const [, kind, id] = /^quorate:\/\/(references|runs)\/([\w.-]{1,100})$/.exec(uri) ?? [];
       if (kind === undefined || id === undefined) return undefined;
       if (kind === 'runs') return { mimeType: JSON_TYPE, text: renderRun(await runs.describe(id)) };
@@ -111,7 +118,29 @@ const TEMPLATES: ResourceTemplateType[] = [
     description: 'The contents of a stored run, by the run.id of a result, and how to page through it.',
     mimeType: JSON_TYPE,
   },
+  {
+    uriTemplate: 'quorate://runs/{id}/{picture}',
+    name: 'picture',
+    title: 'A stored picture',
+    description: 'A whole SVG or HTML page that was too large for a result, by the URI in its field.',
+  },
 ];
+
+/** Reads through `read_run`, which also finds the runs of a test that was forwarded to Linux. */
+async function readPicture(executor: ToolExecutor, runId: string, part: string): Promise<ResourceText | undefined> {
+  const mimeType = pictureType(part);
+  if (mimeType === undefined) return undefined;
+  const chunks: unknown[] = [];
+  let cursor: unknown;
+  do {
+    const page = await executor.call('read_run', defined({ run_id: runId, part, cursor }), {});
+    if (!page.ok && page.failure.code === 'run/unknown_part') return undefined;
+    if (!page.ok) throw new FailureError(page.failure);
+    chunks.push(...(page.value.items as string[]).map((item) => JSON.parse(item)));
+    cursor = page.value.next_cursor;
+  } while (cursor !== undefined);
+  return { mimeType, text: chunks.join('') };
+}
 
 function renderGlossary(entries: readonly GlossaryEntry[]): string {
   const lines = entries.map(({ term, definition, references = [] }) => {

@@ -17,11 +17,11 @@ import { type Exercised, isAnythingExercised } from '../../kernel/verdict.ts';
 import { nextCallsField } from '../schemas/common-fields.ts';
 import { isBrief, toBriefResult } from './brief-result.ts';
 import { reproduceCommand } from './call-command.ts';
-import type { ToolContext, ToolResult } from './define-tool.ts';
+import type { Draw, ToolContext, ToolResult } from './define-tool.ts';
 import { limitResultSize } from './limit-result-size.ts';
 import { toolForArguments } from './list-choices.ts';
 import { type ReadArguments, readArguments } from './read-arguments.ts';
-import { runWithPage } from './result-page.ts';
+import { runWithPage, withDrawing } from './result-page.ts';
 import { reportingFailures } from './save-run.ts';
 import type { AnyTool } from './tool-registry.ts';
 import { type ToolReport, withoutAnswer } from './tool-report.ts';
@@ -79,8 +79,12 @@ export async function callTool(
     // Use the raw arguments: without defaults, the command is shorter and equivalent.
     const reproduce = reproduceCommand(tool.name, args, tool.hasCredentials?.(input));
     const finish = async (run: () => ToolReport | Promise<ToolReport>): Promise<CallOutcome> => {
-      const full = completeReport(tool, read, await run(), context, reproduce);
-      const isShortened = isBrief(args, context.showPage !== undefined) || tool.isAlwaysBrief?.(input) === true;
+      const { draw, ...body }: ToolReport & { readonly draw?: Draw } = await run();
+      const complete = completeReport(tool, read, body, context, reproduce);
+      const full = draw === undefined ? complete : withDrawing(complete, draw, input, context);
+      // A drawing of the answer has none of the details that a brief result omits.
+      const hasDetailsPage = context.showPage !== undefined && draw === undefined;
+      const isShortened = isBrief(args, hasDetailsPage) || tool.isAlwaysBrief?.(input) === true;
       const report = isShortened ? toBriefResult(tool, input, full) : full;
       const result = withoutAnswer(report);
       const value = form === 'limited' ? await limitResultSize({ tool, input, reproduce }, result, runs) : result;

@@ -23,7 +23,7 @@ import type { InputRule } from '../../kernel/input-rules.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { SimulatorContext } from '../../kernel/simulator-pool.ts';
 import type { Seed } from '../../kernel/units.ts';
-import type { Answered, WithOptionalVerdict } from '../../kernel/verdict.ts';
+import type { Answered, VerdictStatus, WithOptionalVerdict } from '../../kernel/verdict.ts';
 
 /** Stores data that is too large for a tool result. */
 export interface RunWriter {
@@ -155,6 +155,15 @@ export interface DiagramField {
   readonly renderSvg?: (diagram: unknown) => string;
 }
 
+/** The pictures of a result by field, including `page_html`, or a clause that says why it has none. */
+export type Drawing = { readonly pictures: Readonly<Record<string, string>> } | { readonly omittedBecause: string };
+
+/**
+ * A result may have this function as `draw`, for pictures that quote its answer. The registry calls it only if a picture
+ * is wanted, and after the input rules have had their effect on the answer and the verdict.
+ */
+export type Draw = (final: { readonly answer: Answer; readonly verdict?: VerdictStatus | undefined }) => Drawing;
+
 /** The argument of {@link defineTool}. */
 interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
   /** `verb_noun`; the tool is defined in `tools/verb-noun/tool.ts`. */
@@ -178,7 +187,7 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
   readonly readsGrowingFiles?: true;
   /** A typical call takes seconds, so the server schedules it in the long lane. */
   readonly isLongRunning?: true;
-  /** The tool can display an HTML page: either its diagram field or a page that `run` passes to `showPage`. */
+  /** The tool can display an HTML page: its diagram field, a page that `run` passes to `showPage`, or one from {@link Draw}. */
   readonly showsPage?: true;
   readonly diagram?: DiagramField;
   /** Executed by the contract test and printed in the reference; the first is quoted in messages about bad input. */

@@ -1,6 +1,6 @@
 /**
- * Keeps every result below the size that hosts display in full. Long strings are truncated first, then the longest
- * lists. The originals are stored as a run that the result links to, so the model gets the first page immediately.
+ * Keeps every result below the size that hosts display in full. Pictures are replaced by links first. Then long strings
+ * are truncated, and then the longest lists. The originals are stored as a run that the result links to, so the model gets the first page immediately.
  * Nothing is lost unless the store fails, which the result then reports.
  *
  * By convention, a boolean `complete` next to a list says whether the list is complete; truncation sets it to false.
@@ -8,6 +8,8 @@
 import { fail } from '../../kernel/failure.ts';
 import { arg, call, spellText, text } from '../../kernel/text.ts';
 import type { RunWriter, ToolResult } from './define-tool.ts';
+import { linkPictures } from './link-pictures.ts';
+import { byteLength, splitIntoChunks } from './result-bytes.ts';
 import { type SaveRunResult, trySaveRun } from './save-run.ts';
 import type { AnyTool } from './tool-registry.ts';
 
@@ -23,7 +25,6 @@ const NOTICE_PATHS_MAX = 5;
  * Longer strings are echoes of the input. They are truncated to this length and stored in chunks that fit in a result.
  */
 const TEXT_LENGTH_MAX = 2_000;
-const CHUNK_LENGTH = 4_000;
 /** Half a shell command may do harm, so commands stay whole and their list is paged instead. */
 const COMMAND_PATH = /(?:^|\.)(?:command|skip_if)$/;
 const COMMAND_LENGTH_MAX = RESULT_BYTES_MAX / 2;
@@ -44,12 +45,15 @@ export interface CompletedCall {
   readonly reproduce: string;
 }
 
-export async function limitResultSize(call: CompletedCall, result: ToolResult, runs: RunWriter): Promise<ToolResult> {
+export async function limitResultSize(call: CompletedCall, whole: ToolResult, runs: RunWriter): Promise<ToolResult> {
+  if (byteLength(whole) <= RESULT_BYTES_MAX) return whole;
+  const origin = { tool: call.tool.name, reproduce: call.reproduce };
+  const result = await linkPictures(origin, whole, RESULT_BYTES_MAX - NOTICE_BYTES, runs);
   if (byteLength(result) <= RESULT_BYTES_MAX) return result;
   const overflow: Parts = {};
   const copy = truncateStrings(result, '', overflow) as Record<string, unknown>;
   truncateLongestLists(call, copy, overflow);
-  const content = { tool: call.tool.name, reproduce: call.reproduce, parts: overflow };
+  const content = { ...origin, parts: overflow };
   return withNotice(copy, await trySaveRun(runs, content, 'the truncated content'), Object.keys(overflow));
 }
 
@@ -57,7 +61,7 @@ export async function limitResultSize(call: CompletedCall, result: ToolResult, r
 function truncateStrings(value: unknown, path: string, overflow: Parts): unknown {
   if (typeof value === 'string') {
     if (value.length <= (COMMAND_PATH.test(path) ? COMMAND_LENGTH_MAX : TEXT_LENGTH_MAX)) return value;
-    overflow[path] = splitIntoChunks(value, CHUNK_LENGTH);
+    overflow[path] = splitIntoChunks(value);
     return `${splitIntoChunks(value, TEXT_LENGTH_MAX)[0]}… (${value.length} characters)`;
   }
   if (Array.isArray(value)) return value.map((item, index) => truncateStrings(item, `${path}[${index}]`, overflow));
@@ -65,11 +69,6 @@ function truncateStrings(value: unknown, path: string, overflow: Parts): unknown
   return Object.fromEntries(
     Object.entries(value).map(([key, child]) => [key, truncateStrings(child, join(path, key), overflow)]),
   );
-}
-
-/** Splits by code point, so that no surrogate pair is separated. */
-function splitIntoChunks(text: string, length: number): string[] {
-  return text.match(new RegExp(`[^]{1,${length}}`, 'gu')) ?? [];
 }
 
 /** Halves the largest list until the result fits, and adds the original lists to `overflow`. */
@@ -135,8 +134,4 @@ function longest<Item>(items: readonly Item[], select: (item: Item) => unknown):
 
 function join(parent: string, key: string): string {
   return parent === '' ? key : `${parent}.${key}`;
-}
-
-function byteLength(value: unknown): number {
-  return new TextEncoder().encode(JSON.stringify(value) ?? '').length;
 }

@@ -4,9 +4,9 @@
  * also requested it.
  */
 import { addToAnswer } from '../../kernel/answer.ts';
-import type { DiagramField, ToolContext } from './define-tool.ts';
+import type { DiagramField, Draw, ToolContext } from './define-tool.ts';
 import type { AnyTool } from './tool-registry.ts';
-import type { ToolReport } from './tool-report.ts';
+import { addToReport, type ToolReport } from './tool-report.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -38,6 +38,20 @@ export async function runWithPage(tool: AnyTool, input: Fields, context: ToolCon
     ...(included.includes('charts_svg') && { charts_svg: diagram.renderSvg?.(content) }),
     ...(included.includes('page_html') && { page_html: diagram.renderPage(content) }),
   };
+}
+
+/** Displays the page of a complete report, and adds the pictures that `include` requests. */
+export function withDrawing(report: ToolReport, draw: Draw, input: Fields, { showPage }: ToolContext): ToolReport {
+  const included = includedDiagrams(input);
+  if (showPage === undefined && included.length === 0) return report;
+  const drawing = draw(report);
+  if ('omittedBecause' in drawing) {
+    const reason = `There is no picture, because ${drawing.omittedBecause}.`;
+    return included.length === 0 ? report : addToReport(report, { conditions: [reason] });
+  }
+  const { pictures } = drawing;
+  if (pictures.page_html !== undefined) showPage?.(pictures.page_html);
+  return { ...report, ...Object.fromEntries(included.map((name) => [name, pictures[name]])) };
 }
 
 /** The result fields with a page or an SVG that the input requests. */

@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { claimSchema, proposedClaimSchema } from './claim.ts';
+import { clusterPictureFields } from './cluster-picture-fields.ts';
 import { adviceFields, evidenceSchema, referenceSchema, summaryField, trailingFields } from './common-fields.ts';
 import { handoffSchema } from './handoff.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
@@ -97,6 +98,7 @@ export const solutionSchema = z.object({
   handoff: handoffSchema.optional().describe('A follow-up question for another agent, with its context.'),
   specification: startingSpecificationSchema.optional(),
   generic_fields: genericFields,
+  ...clusterPictureFields,
   ...adviceFields,
   ...trailingFields,
 });
@@ -183,6 +185,8 @@ export const proposedSolutionSchema = z.strictObject({
   next_calls: unlisted(adviceFields.next_calls),
   reproduce: passthroughField(z.string().max(100_000), 'Command; not reviewed.'),
   handoff: passthroughField(handoffSchema, 'Handoff; not reviewed.'),
+  cluster_svg: unlisted(clusterPictureFields.cluster_svg),
+  page_html: unlisted(clusterPictureFields.page_html),
   specification: unlisted(startingSpecificationSchema.optional()),
 });
 

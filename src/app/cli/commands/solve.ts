@@ -5,6 +5,8 @@ import type { CommandContext } from '../context.ts';
 import { addCommand, DETAILED } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
+import { writeOutputFiles } from './output-files.ts';
+import { pictureFiles, requestFiles } from './picture-files.ts';
 import { runCall } from './run-call.ts';
 
 /** Only the flags that the user sets are passed; the tool has defaults for the rest. */
@@ -19,6 +21,8 @@ const FIELDS = {
 
 interface SolveFlags extends FieldFlags<typeof FIELDS> {
   readonly json?: true;
+  readonly html?: string;
+  readonly svg?: string;
 }
 
 export function addSolveCommand(program: Command, cli: CommandContext): void {
@@ -31,6 +35,7 @@ export function addSolveCommand(program: Command, cli: CommandContext): void {
     examples: [
       ['quorate solve consensus --nodes 5 --failures 2', 'crash-tolerant consensus'],
       ['quorate solve consensus --nodes 7 --failures 2 --byzantine --latency-ms 20', 'Byzantine fault tolerance'],
+      ['quorate solve consensus sites.paris=3 sites.rome=2 --html design.html', 'draw the effect of each loss'],
       ['quorate solve consensus --nodes 5 --failures 2 --json | jq .configuration', 'extract one field of the result'],
     ],
   })
@@ -42,12 +47,19 @@ export function addSolveCommand(program: Command, cli: CommandContext): void {
     .option('--latency-ms <ms>', 'one-way latency between nodes')
     .option('--partition-probability <p>', 'probability that a node is partitioned, 0 to 1')
     .option('--byzantine', 'tolerate Byzantine faults as well as crashes')
+    .option('--html <file>', 'write an HTML page with the effect of each loss')
+    .option('--svg <file>', 'write only the diagram')
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON, as an agent receives it')
     .action(async (type: string, others: string[], flags: SolveFlags) => {
       const tool = cli.registry.find('solve_problem');
       const assignments = [`problem_type=${type}`, ...fieldAssignments(FIELDS, flags), ...others];
       const problem = applyAssignments({}, assignments, inputSchemaOf(tool));
-      cli.setExitCode(await runCall(cli, tool, problem, { json: flags.json === true }));
+      const files = pictureFiles(tool, flags);
+      const exitCode = await runCall(cli, tool, requestFiles(problem, files), {
+        json: flags.json === true,
+        postProcess: (result) => writeOutputFiles(result, files, cli.terminal),
+      });
+      cli.setExitCode(exitCode);
     });
 }

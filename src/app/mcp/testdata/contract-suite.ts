@@ -175,7 +175,7 @@ function checkResources(client: GetClient, { registry, referenceIds }: ContractS
 
   test('templates cover references, schemas and runs', async () => {
     const templates = (await client().listResourceTemplates()).map((template) => template.uriTemplate);
-    expect(templates).toEqual(['quorate://references/{id}', 'quorate://schemas/{tool}', 'quorate://runs/{id}']);
+    expect(templates).toEqual(['quorate://references/{id}', 'quorate://schemas/{tool}', 'quorate://runs/{id}', 'quorate://runs/{id}/{picture}']);
     for (const id of referenceIds) {
       const { contents } = await client().readResource(`quorate://references/${id}`);
       expect(JSON.parse(textOf(contents[0]))).toMatchObject({ id });

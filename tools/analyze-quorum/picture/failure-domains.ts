@@ -1,0 +1,41 @@
+/** The failure domains of a cluster, by level: hosts, zones or sites, and the zones that enclose them. */
+import type { QuorumSystem } from '../../../src/engines/quorum/quorum-system.ts';
+import { groupBy } from '../../../src/kernel/group-by.ts';
+import { domainKind } from '../requirements.ts';
+import type { QuorumRequest } from '../schema.ts';
+
+export interface NamedDomain {
+  readonly name: string;
+  readonly nodes: readonly number[];
+}
+
+export interface DomainLevel {
+  /** A countable noun, e.g. "site". */
+  readonly kind: string;
+  readonly domains: readonly NamedDomain[];
+}
+
+/** Omits a level without domains. A zone includes the nodes of the zones within it. */
+export function domainLevels({ nodes, zones }: QuorumSystem, request: QuorumRequest): DomainLevel[] {
+  const members = zones.map((): number[] => []);
+  for (const [index, node] of nodes.entries())
+    for (let zone = node.zone; zone !== undefined; zone = zones[zone]?.within) members[zone]?.push(index);
+  const kind = domainKind(request);
+  const direct = new Set(nodes.map(({ zone }) => zone));
+  const named = zones.flatMap(({ id, within }, zone) => {
+    const level = direct.has(zone) ? kind : within === undefined ? 'region' : 'enclosing zone';
+    return members[zone]?.length ? [{ level, name: id, nodes: members[zone] }] : [];
+  });
+  const levels = [kind, 'enclosing zone', 'region'].map((level) => ({
+    kind: level,
+    domains: named.filter((each) => each.level === level),
+  }));
+  const hosts = { kind: 'host', domains: kind === 'host' ? [] : hostsOf(nodes, request) };
+  return [hosts, ...levels].filter(({ domains }) => domains.length > 0);
+}
+
+function hostsOf(nodes: QuorumSystem['nodes'], request: QuorumRequest): NamedDomain[] {
+  const hosts = new Map(request.nodes?.map(({ id, host }) => [id, host]));
+  const byHost = groupBy([...nodes.keys()], (index) => hosts.get(nodes[index]?.id ?? ''));
+  return [...byHost].flatMap(([name, members]) => (name === undefined ? [] : [{ name, nodes: members }]));
+}

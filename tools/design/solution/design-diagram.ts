@@ -1,0 +1,58 @@
+/** The cluster diagram of a solution. Like the answer, it describes the named product, or else the design. */
+import { isUnmodeledProduct } from '../../../src/catalog/products/catalog.ts';
+import { acknowledgedCopies, placedGroup } from '../../../src/catalog/products/placement.ts';
+import type { ProductRules } from '../../../src/catalog/products/replication.ts';
+import { plainMembers } from '../../../src/catalog/products/voting.ts';
+import type { NodeState } from '../../../src/engines/audit/cluster.ts';
+import { stepBudget } from '../../../src/kernel/budget.ts';
+import { plural } from '../../../src/kernel/format.ts';
+import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
+import { modelOf } from '../../analyze-quorum/build-model.ts';
+import { deploymentRequest } from '../../analyze-quorum/deployment.ts';
+import { describeStructure } from '../../analyze-quorum/describe-structure.ts';
+import { clusterDiagram, type DiagramOrReason, quorumDiagram } from '../../analyze-quorum/picture/cluster-diagram.ts';
+import type { Plan } from './plan.ts';
+import type { ReplicaGroup } from './replica-group.ts';
+
+const STRUCTURE_STEPS = 2_000_000;
+
+export function designDiagram(problem: DistributedProblem, { protocol, group }: Plan): DiagramOrReason {
+  const { system } = problem;
+  if (system !== undefined && isUnmodeledProduct(system, 'replication')) return `${system} is not modeled`;
+  const { nodes, replicas } = group;
+  const request = deploymentRequest({ ...problem, nodes });
+  const model = modelOf(request);
+  if (system !== undefined) {
+    const structure = describeStructure(model, 1, stepBudget(STRUCTURE_STEPS));
+    return quorumDiagram(request, { model, structure });
+  }
+  const product = { members: plainMembers(nodes), rulesWith: (states: readonly NodeState[]) => rulesOf(group, states) };
+  const design = { system: model.system, product, isPlaced: replicas < nodes, coversWriteLoss: false };
+  return clusterDiagram(`${protocol}, ${plural(nodes, 'node')}: ${describeQuorums(group)}`, design, request);
+}
+
+/** The design does not place replicas by site, so a group may be on any of the nodes. */
+function rulesOf(group: ReplicaGroup, states: readonly NodeState[]): ProductRules {
+  const { nodes, replicas, readQuorum, writeQuorum } = group;
+  const spread = { name: 'any', kind: 'key', members: plainMembers(nodes), replicas, isZoneAware: false };
+  const needs = [
+    { effects: ['stops_reads'], needed: readQuorum },
+    { effects: ['stops_writes'], needed: writeQuorum },
+    acknowledgedCopies(writeQuorum, replicas),
+  ] as const;
+  const up = nodes - states.filter((state) => state === 'down').length;
+  const isPartial = replicas < nodes && up >= readQuorum;
+  return {
+    groups: [placedGroup(spread, needs)],
+    formula: describeQuorums(group),
+    isWorstCase: isPartial,
+    // With too few nodes for any quorum, the outage affects all keys.
+    extent: up < readQuorum ? '' : undefined,
+  };
+}
+
+function describeQuorums({ nodes, replicas, readQuorum, writeQuorum }: ReplicaGroup): string {
+  const quorums =
+    readQuorum === writeQuorum ? `quorums of ${writeQuorum}` : `a read needs ${readQuorum}, a write ${writeQuorum}`;
+  return replicas === nodes ? quorums : `${plural(replicas, 'replica')} per key, ${quorums}`;
+}
