@@ -7,13 +7,15 @@ const specification = "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x'
 test.each([
   ['check_model', 'timeline_svg', { model: 'die_hard' }],
   ['check_specification', 'timeline_svg', { specification, invariants: ['x = 0'] }],
+  ['analyze_quorum', 'cluster_svg', { node_count: 3 }],
+  ['solve_problem', 'cluster_svg', { problem_type: 'consensus', nodes: 1 }],
   ['check_history', 'timeline_svg', { history: 'w(x,1)|r(x,1)' }],
   ['analyze_consistency', 'charts_svg', { replicas: 3, read_quorum: 1, write_quorum: 1, latency: { trials: 1000 } }],
   ['plan_partitions', 'charts_svg', { nodes: ['a', 'b'], virtual_nodes: 4 }],
   ['tune_timeouts', 'charts_svg', { system: 'etcd', rtt_ms: 10 }],
   ['generate_retry_config', 'charts_svg', { clients: 2, utilization: 0.05 }],
 ])('%s returns page_html and %s', async (name, svg, input) => {
-  const { resultOf } = toolCaller(name);
+  const { resultOf } = toolCaller(name, { form: 'whole' });
   const result = await resultOf({ ...input, include: ['page_html', svg], response_format: 'brief' });
   expect(result.page_html).toMatch(/^<!DOCTYPE html>/);
   expect(result[svg]).toMatch(/^<svg [^>]*height="\d/);

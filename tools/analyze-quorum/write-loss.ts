@@ -50,7 +50,7 @@ function failuresOf(request: QuorumRequest): number {
   return impliesFailure(request) ? 1 : requiredFailures(request);
 }
 
-function lossConditions({ groups, guaranteedCopies }: ProductRules): Condition[] {
+export function lossConditions({ groups, guaranteedCopies }: ProductRules): Condition[] {
   return [
     ...groups
       .flatMap(({ conditions }) => conditions)

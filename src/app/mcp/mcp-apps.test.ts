@@ -50,6 +50,19 @@ test('a host that supports MCP Apps gets the page, and its model gets the brief 
   expect((await client.callTool(request)).structuredContent).toHaveProperty('reproduce');
 });
 
+test('the picture of a cluster goes to the viewer, and leaves the result unchanged', async () => {
+  const [withViewer, plain] = [await connect(APPS), await connect({})];
+  for (const [call, hasPage] of [
+    [{ name: 'analyze_quorum', arguments: { node_count: 3 } }, true],
+    [{ name: 'solve_problem', arguments: { problem_type: 'consensus', nodes: 1 } }, true],
+    [{ name: 'analyze_quorum', arguments: { system: 'snowflake' } }, false],
+  ] as const) {
+    const { _meta: meta, structuredContent } = await withViewer.callTool(call);
+    expect(String(meta?.[PAGE]).includes('After the loss of')).toBe(hasPage);
+    expect(structuredContent).toEqual((await plain.callTool(call)).structuredContent);
+  }
+});
+
 test('other hosts get no page and the concise result', async () => {
   const client = await connect({});
   expect(JSON.stringify(await client.listTools())).not.toContain('ui://');

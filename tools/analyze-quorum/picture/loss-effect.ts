@@ -11,6 +11,7 @@ import type { LossEffect, Operation } from '../../../src/render/diagrams/cluster
 import { availabilityOfGroups, beforeOutage, lostNodes } from '../current-state.ts';
 import { keepsCopy } from '../further-losses.ts';
 import type { ProductModel, QuorumModel } from '../quorum-model.ts';
+import { lossConditions } from '../write-loss.ts';
 
 export interface LossModel extends Pick<QuorumModel, 'system' | 'isPlaced'> {
   readonly product?: Pick<ProductModel, 'members' | 'rulesWith'> | undefined;
@@ -79,27 +80,22 @@ function coversWriteQuorum({ system }: LossModel, { before, after, anyCount }: L
   return smallest === undefined || smallest.weight <= anyCount;
 }
 
-/** Checks the writes from before the current outage and those from during it. */
+/** As in the verdict, the cluster recovers from the current outage before a further loss happens. */
 function mayLoseWrites(
   { rulesWith }: Pick<ProductModel, 'rulesWith'>,
   { before, after, anyCount }: Loss,
-  countsGuaranteedCopies: boolean,
+  isStrict: boolean,
 ): boolean {
-  const lost = lostNodes(anyCount === undefined ? after : before);
-  const periods = before.includes('down') ? [beforeOutage(before), before] : [before];
-  return periods
-    .map(rulesWith)
-    .some(({ groups, guaranteedCopies }) =>
-      [
-        ...groups
-          .flatMap(({ conditions }) => conditions)
-          .filter(
-            ({ effects }) =>
-              effects.includes('may_lose_writes') || (countsGuaranteedCopies && effects.includes('loses_data')),
-          ),
-        ...present([countsGuaranteedCopies ? guaranteedCopies : undefined]),
-      ].some((condition) => marginOf(condition, lost) < (anyCount ?? 0)),
-    );
+  const loses = (acknowledging: readonly NodeState[], states: readonly NodeState[], failures = 0): boolean => {
+    const rules = rulesWith(acknowledging);
+    const conditions = isStrict
+      ? lossConditions(rules)
+      : rules.groups.flatMap((group) => group.conditions.filter(({ effects }) => effects.includes('may_lose_writes')));
+    const lost = lostNodes(states);
+    return conditions.some((condition) => marginOf(condition, lost) < failures);
+  };
+  const isLostNow = before.includes('down') && loses(beforeOutage(before), before);
+  return isLostNow || loses(before, anyCount === undefined ? after : before, anyCount);
 }
 
 export interface Tolerance {
