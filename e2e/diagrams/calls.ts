@@ -1,5 +1,7 @@
 /** One call for each tool that renders a diagram. Their screenshots appear in `docs/reference/diagrams.md`. */
 export const DIAGRAM_CALLS: Readonly<Record<string, object>> = {
+  analyze_quorum: { system: 'etcd', sites: { paris: 3, rome: 2 }, survive: ['zone'], response_format: 'brief' },
+  solve_problem: { problem_type: 'consensus', nodes: 3, response_format: 'brief' },
   check_model: {
     protocol: 'raft',
     nodes: 3,

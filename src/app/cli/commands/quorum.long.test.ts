@@ -1,3 +1,6 @@
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
 import { examplesOf } from '../help.ts';
@@ -49,4 +52,21 @@ test.each(examples.filter((line) => !/--(?:html|svg)/.test(line)))('%s answers i
   const { exitCode, out } = await quorate(line.replace('quorate ', ''), 60);
   expect(exitCode).toBeLessThan(2);
   expect(out.split('\n').filter((row) => row.length > 60 && !/https:|quorate /.test(row))).toEqual([]);
+});
+
+test.each([
+  ['quorum etcd --sites paris=3,rome=2 --survive site', 1],
+  ['solve consensus sites.paris=2 sites.rome=1', 0],
+])('quorate %s writes the diagram with --svg and --html', async (line, exitCode) => {
+  const base = join(mkdtempSync(join(tmpdir(), 'quorate-cluster-')), 'cluster');
+  const result = await runQuorate([...splitShellWords(line), '--svg', `${base}.svg`, '--html', `${base}.html`]);
+  expect(result).toMatchObject({ exitCode, out: (await runQuorate(splitShellWords(line))).out });
+  for (const format of ['svg', 'html']) expect(readFileSync(`${base}.${format}`, 'utf8')).toContain('Site paris');
+});
+
+test('--svg says why a cluster has no diagram', async () => {
+  const path = join(mkdtempSync(join(tmpdir(), 'quorate-cluster-')), 'cluster.svg');
+  const { out } = await runQuorate(['quorum', 'etcd', '5', '--survive', 'site', '--svg', path], '', 1000);
+  expect(out.replaceAll('\n', ' ')).toContain('There is no picture, because there is no verdict.');
+  expect(existsSync(path)).toBe(false);
 });

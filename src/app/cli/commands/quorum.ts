@@ -7,6 +7,8 @@ import { applyAssignments } from '../input/assignments.ts';
 import { type ClusterFlags, clusterAssignments } from '../input/cluster-arguments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { repeatable } from '../input/repeatable.ts';
+import { writeOutputFiles } from './output-files.ts';
+import { pictureFiles, requestFiles } from './picture-files.ts';
 import { runCall } from './run-call.ts';
 
 const FIELDS = {
@@ -22,6 +24,8 @@ const FIELDS = {
 
 interface QuorumFlags extends FieldFlags<typeof FIELDS>, ClusterFlags {
   readonly json?: true;
+  readonly html?: string;
+  readonly svg?: string;
 }
 
 const EXAMPLES: Examples = [
@@ -68,12 +72,19 @@ export function addQuorumCommand(program: Command, cli: CommandContext): void {
     .option('--availability <p>', 'probability that a node is up, e.g. 0.99')
     .option('--reads <quorums>', "read quorums: their size, or an expression such as 'a*b + c'")
     .option('--writes <quorums>', 'write quorums, in the same form')
+    .option('--html <file>', 'write an HTML page with the effect of each loss')
+    .option('--svg <file>', 'write only the diagram')
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON, as an agent receives it')
     .action(async (_system: unknown, _others: unknown, flags: QuorumFlags, { args }: Command) => {
       const tool = cli.registry.find('analyze_quorum');
       const assignments = [...fieldAssignments(FIELDS, flags), ...clusterAssignments(args, flags)];
       const input = applyAssignments({}, assignments, inputSchemaOf(tool));
-      cli.setExitCode(await runCall(cli, tool, input, { json: flags.json === true }));
+      const files = pictureFiles(tool, flags);
+      const exitCode = await runCall(cli, tool, requestFiles(input, files), {
+        json: flags.json === true,
+        postProcess: (result) => writeOutputFiles(result, files, cli.terminal),
+      });
+      cli.setExitCode(exitCode);
     });
 }
