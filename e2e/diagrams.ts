@@ -18,6 +18,8 @@ import { type HostedResult, writeHostPage } from './diagrams/host.ts';
 import { largePageChecks } from './diagrams/large-pages.ts';
 
 const TOKENS_MAX = 600;
+/** A design includes its proof and its failure scenarios. */
+const DESIGN_TOKENS_MAX = 810;
 const SCREENSHOTS = 'docs/diagrams';
 const WIDTH_PX = 720;
 const HEIGHT_PX = 560;
@@ -103,7 +105,8 @@ async function callTool(client: Client, name: string): Promise<ToolView> {
   const text = result.content.map((each) => (each.type === 'text' ? each.text : '')).join('');
   const tokens = countTokens(text);
   // The answer about logs quotes them, and is limited in bytes.
-  const fits = name === 'interpret_logs' ? Buffer.byteLength(text) < 4096 : tokens <= TOKENS_MAX;
+  const tokensMax = name === 'solve_problem' ? DESIGN_TOKENS_MAX : TOKENS_MAX;
+  const fits = name === 'interpret_logs' ? Buffer.byteLength(text) < 4096 : tokens <= tokensMax;
   expectThat(fits, `the result of ${name} has ${tokens} tokens:\n${text}`);
   expectThat(result._meta?.[PAGE_KEY] !== undefined, `${name} returned no diagram: ${text}`);
   const [content] = (await client.readResource({ uri: 'ui://quorate/viewer' })).contents;

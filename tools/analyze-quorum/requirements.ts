@@ -48,7 +48,10 @@ export function impliesFailure(request: QuorumRequest): boolean {
   return request.no_write_loss && survive.length + down.length + requiredFailures(request) === 0;
 }
 
-/** A region is an outermost zone. A host is a zone, unless the nodes name their hosts. */
+/**
+ * A region is an outermost zone. A host is a zone, unless the nodes name their hosts. A zone has its own nodes first, and
+ * then those of the zones within it.
+ */
 export function domainsOf(kind: DomainKind, { nodes, zones }: QuorumSystem, request: QuorumRequest): Domain[] {
   const outermost = (zone: number): number => {
     const within = zones[zone]?.within;
@@ -61,7 +64,12 @@ export function domainsOf(kind: DomainKind, { nodes, zones }: QuorumSystem, requ
     return kind === 'region' && zone !== undefined ? outermost(zone) : zone;
   });
   const placed = [...nodes.keys()].filter((node) => keys[node] !== undefined);
-  return [...groupBy(placed, (node) => keys[node]).values()];
+  const domains = groupBy(placed, (node) => keys[node]);
+  if (kind === 'region' || usesHosts) return [...domains.values()];
+  for (const [node, { zone = -1 }] of nodes.entries())
+    for (let outer = zones[zone]?.within; outer !== undefined; outer = zones[outer]?.within)
+      domains.get(outer)?.push(node);
+  return [...domains.values()];
 }
 
 export function requiredDomains(system: QuorumSystem, request: QuorumRequest): Domain[] {
@@ -71,7 +79,7 @@ export function requiredDomains(system: QuorumSystem, request: QuorumRequest): D
 /** A node without a domain may share one with any other node. */
 export function requirePlacement(system: QuorumSystem, request: QuorumRequest): Requirement[] {
   return requiredKinds(request).map((kind) => ({
-    isMet: domainsOf(kind, system, request).flat().length === system.nodes.length,
+    isMet: new Set(domainsOf(kind, system, request).flat()).size === system.nodes.length,
     missing: `Surviving a ${kind} cannot be confirmed while a node has no ${kind}`,
     remedy: text`set ${arg('sites')}, or a ${kind} on each node`,
   }));

@@ -186,7 +186,7 @@ export const quorumRequestSchema = z.strictObject({
       .meta({ default: LISTED_QUORUMS_DEFAULT })
       .describe('Maximum number of minimal quorums to list, default 20.'),
   ),
-  include: unlisted(
+  include: terse(
     z.array(z.enum(CLUSTER_PICTURES)).max(2).optional().describe('Adds a diagram of the cluster and of each loss.'),
   ),
   time_limit_ms: timeLimitField,

@@ -125,7 +125,10 @@ describe.each(TRANSPORTS)('%s', (transport) => {
 describe.each(GENERATIONS)('a picture that is too large for a result, with protocol %s', (generation) => {
   const client = useClient('stdio', generation, 'brief');
   const whole = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0, form: 'whole' });
-  const logs = ['n1', 'n2', 'n3'].map((node) => ({ node, text: `2026-11-22 10:20:56 [INFO] raft_election: Node ${node[1]} became leader for term 4` }));
+  const logs = ['n1', 'n2', 'n3'].map((node) => ({
+    node,
+    text: `2026-11-22 10:20:56 [INFO] raft_election: Node ${node[1]} became leader for term 4`,
+  }));
 
   test.each([
     ['run_simulation', 'space_time_svg', { protocol: 'raft', scenario: 'leader-lost', runs: 1 }],
@@ -138,10 +141,14 @@ describe.each(GENERATIONS)('a picture that is too large for a result, with proto
     const expected = await whole.call(tool, { ...input, response_format: 'brief' });
     for (const [field, mimeType] of Object.entries({ page_html: 'text/html', [svg]: 'image/svg+xml' })) {
       const value = String(result[field]);
-      const [content] = value.startsWith('quorate:') ? (await client().readResource(value)).contents : [{ text: value, mimeType }];
+      const [content] = value.startsWith('quorate:')
+        ? (await client().readResource(value)).contents
+        : [{ text: value, mimeType }];
       expect(content).toMatchObject({ mimeType, text: expected.ok && expected.value[field] });
     }
-    await expect(client().readResource(String(result.page_html).replace('page_', 'other_'))).rejects.toThrow('there is no resource');
+    await expect(client().readResource(String(result.page_html).replace('page_', 'other_'))).rejects.toThrow(
+      'there is no resource',
+    );
   });
 });
 

@@ -17,11 +17,11 @@ export function renderClusterSvg(diagram: ClusterDiagram, { outcome, notes }: Cl
   const omitted = `The summary has ${notes.length - NOTES_MAX + 1} more conditions.`;
   const shown = notes.length > NOTES_MAX ? [...notes.slice(0, NOTES_MAX - 1), omitted] : notes;
   return frame(outcome, [
+    paragraph(diagram.subject, { className: 'cl-muted', linesMax: 6 }),
+    gap(4),
     paragraph(outcome, { className: 'cl-title', fontPx: 15 }),
     ...shown.flatMap((note) => [gap(4), paragraph(note)]),
     gap(14),
-    paragraph(diagram.subject, { className: 'cl-muted', linesMax: 6 }),
-    gap(6),
     ...body(diagram),
   ]);
 }
@@ -40,7 +40,7 @@ export function renderClusterPage(diagram: ClusterDiagram, conclusion: ClusterCo
         : verdictBanner({ verdict, summary }),
       '<div class="cluster">',
       frame(outcome, body(diagram)).trimEnd(),
-      items.length === 0 ? '' : section('Assumptions', `<ul>${items.join('')}</ul>`),
+      items.length === 0 ? '' : section('Details and assumptions', `<ul>${items.join('')}</ul>`),
       '</div>',
     ],
     scripts: [],

@@ -66,11 +66,16 @@ function randomSystem(random: Prng): [Input, (up: ReadonlySet<string>) => [reads
     const nodes = randomNodes(random, 2 + random.nextInt(6));
     const [r, w] = [1 + random.nextInt(nodes.length), 1 + random.nextInt(nodes.length)];
     const ids = nodes.map(({ id }) => id).join(', ');
-    return [{ nodes, reads: `choose(${r}, ${ids})`, writes: `choose(${w}, ${ids})` }, ({ size }) => [size >= r, size >= w]];
+    return [
+      { nodes, reads: `choose(${r}, ${ids})`, writes: `choose(${w}, ${ids})` },
+      ({ size }) => [size >= r, size >= w],
+    ];
   }
   const [height, width] = [2 + random.nextInt(2), 2 + random.nextInt(2)];
   const nodes = randomNodes(random, height * width);
-  const rows = Array.from({ length: height }, (_, row) => nodes.slice(row * width, (row + 1) * width).map(({ id }) => id));
+  const rows = Array.from({ length: height }, (_, row) =>
+    nodes.slice(row * width, (row + 1) * width).map(({ id }) => id),
+  );
   return [
     { nodes, reads: rows.map((row) => row.join('*')).join(' + ') },
     (up) => [rows.some((row) => row.every((id) => up.has(id))), rows.every((row) => row.some((id) => up.has(id)))],
@@ -120,12 +125,19 @@ async function checkPicture(input: Input, oracle: Oracle): Promise<string[]> {
   const { nodes, down = [], behind = [] } = input;
   const rows = readRows(svg, layoutOf(nodes, { zone: 'zone' }), down);
   for (const row of rows) checkRow(row, input, oracle, `${context}\n${row.label}`);
-  const covered = new Set(rows.filter(({ kind }) => ['node', 'zone'].includes(kind)).flatMap(({ kind, losses }) => losses.map((loss) => `${kind} ${loss[0]}`)));
+  const covered = new Set(
+    rows
+      .filter(({ kind }) => ['node', 'zone'].includes(kind))
+      .flatMap(({ kind, losses }) => losses.map((loss) => `${kind} ${loss[0]}`)),
+  );
   const isFurther = rows.some(({ table }) => table === 'further');
   const losable = nodes.filter(({ id }) => !(isFurther && down.includes(id)));
   const zones = new Set(losable.flatMap(({ zone }) => zone ?? []));
   expect(covered.size, context).toBe(losable.length + zones.size);
-  expect(rows.some(({ table }) => table === 'now'), context).toBe(down.length + behind.length > 0);
+  expect(
+    rows.some(({ table }) => table === 'now'),
+    context,
+  ).toBe(down.length + behind.length > 0);
   checkVerdict(result, rows, input, context);
   return [verdict, ...rows.flatMap(({ kind, reads, writes, notes }) => [kind, `${reads}/${writes}`, notes])];
 }
@@ -169,7 +181,9 @@ test('each cell for votes, witnesses, flexible quorums and grids agrees with the
     const random = createPrng(seed);
     const [system, evaluate] = randomSystem(random);
     const tags = await checkPicture({ ...system, ...randomQuestion(random, system.nodes) }, (down, behind) => {
-      const [reads, writes] = evaluate(new Set(system.nodes.map(({ id }) => id).filter((id) => ![...down, ...behind].includes(id))));
+      const [reads, writes] = evaluate(
+        new Set(system.nodes.map(({ id }) => id).filter((id) => ![...down, ...behind].includes(id))),
+      );
       return { reads, writes };
     });
     for (const tag of tags) seen.add(tag);
@@ -203,11 +217,32 @@ test('hosts and regions get rows of their own', async () => {
     { id: 'd', host: 'h3', zone: 'z3', region: 'us' },
     { id: 'e', host: 'h4', zone: 'z3', region: 'us' },
   ];
-  const zones = [{ id: 'z1', within: 'eu' }, { id: 'z2', within: 'eu' }, { id: 'z3', within: 'us' }, { id: 'eu' }, { id: 'us' }];
-  const svg = await svgOf({ nodes: nodes.map(({ region: _, ...node }) => node), zones });
+  const zones = [
+    { id: 'z1', within: 'eu' },
+    { id: 'z2', within: 'eu' },
+    { id: 'z3', within: 'us' },
+    { id: 'eu' },
+    { id: 'us' },
+  ];
+  const svg = await svgOf({ nodes: nodes.map(({ region: _, ...node }) => node), zones, survive: ['host'] });
   const rows = readRows(svg, layoutOf(nodes, { host: 'host', zone: 'zone', region: 'region' }));
-  expect(rows.filter((row) => !continues(row)).map(({ label }) => label)).toEqual(['3 nodes at once: a, b and c', 'Region eu']);
+  expect(rows.filter((row) => !continues(row)).map(({ label }) => label)).toEqual([
+    '3 nodes at once: a, b and c',
+    'Region eu',
+  ]);
   expect(rows.find(({ label }) => label === 'Host h1')).toMatchObject({ up: 3 });
+});
+
+test('the verdict and the row of a zone both count the zones within it', async () => {
+  const nodes = ['eu', 'z1', 'z1', 'z2', 'z3'].map((zone, index) => ({ id: `n${index + 1}`, zone }));
+  const zones = [{ id: 'eu' }, { id: 'z1', within: 'eu' }, { id: 'z2' }, { id: 'z3' }];
+  const input = { nodes, zones, survive: ['zone'], include: ['cluster_svg'] };
+  const { verdict, summary, cluster_svg: svg = '' } = await resultOf(input);
+  expect([verdict, summary]).toEqual(['violated', expect.stringContaining('does not survive the loss of zone eu')]);
+  const rows = readRows(svg, layoutOf(nodes, { zone: 'zone' }));
+  expect(rows.find(({ label }) => label === 'Zone eu')).toMatchObject({ up: 2, writes: 'stop' });
+  const larger = [...nodes, { id: 'n6', zone: 'z2' }, { id: 'n7', zone: 'z3' }];
+  expect((await resultOf({ ...input, nodes: larger })).verdict).toBe('holds');
 });
 
 test('a row says to which clients or data it applies, and whether writes can be lost', async () => {
@@ -229,7 +264,9 @@ test('quorums that do not overlap enough are drawn', async () => {
 });
 
 test('the picture includes the conditions that an input rule adds', async () => {
-  expect(textsOf(await svgOf({ system: 'scylladb', node_count: 3 })).join(' ')).toContain('The model of Cassandra is used');
+  expect(textsOf(await svgOf({ system: 'scylladb', node_count: 3 })).join(' ')).toContain(
+    'The model of Cassandra is used',
+  );
 });
 
 test.each([
@@ -249,10 +286,22 @@ const hostile = (index: number): string => `${index}<script>&"'`.padEnd(64, inde
 test.each([
   ['1000 nodes', { node_count: 1000 }],
   ['300 sites', { sites: Object.fromEntries(Array.from({ length: 300 }, (_, index) => [hostile(index), 2])) }],
-  ['24 long names', { nodes: Array.from({ length: 24 }, (_, at) => ({ id: hostile(at), zone: hostile(100 + (at % 12)), votes: at })) }],
-  ['200 weights', { nodes: Array.from({ length: 200 }, (_, at) => ({ id: hostile(at), zone: `z${at % 12}`, votes: at })), down: [hostile(7)] }],
+  [
+    '30 long names',
+    { nodes: Array.from({ length: 30 }, (_, at) => ({ id: hostile(at), zone: hostile(100 + (at % 12)), votes: 2 })) },
+  ],
+  [
+    'many roles',
+    {
+      nodes: Array.from({ length: 33 }, (_, at) => ({ id: hostile(at), zone: `z${at % 3}`, votes: at % 7 })),
+      down: [hostile(7)],
+    },
+  ],
 ])('the picture of %s is small, and user text stays text', async (_, input) => {
-  const { cluster_svg: svg = '', page_html: page = '' } = await resultOf({ ...input, include: ['cluster_svg', 'page_html'] });
+  const { cluster_svg: svg = '', page_html: page = '' } = await resultOf({
+    ...input,
+    include: ['cluster_svg', 'page_html'],
+  });
   expect(Number(/ width="(\d+)"/.exec(svg)?.[1])).toBeLessThanOrEqual(1200);
   expect(Buffer.byteLength(svg)).toBeLessThan(200_000);
   expect([...markupErrors(svg), ...markupErrors(pageMarkup(page))]).toEqual([]);

@@ -8,7 +8,7 @@ import { describeSizes } from '../describe-figures.ts';
 import type { QuorumFindings } from '../findings.ts';
 import { domainKind } from '../requirements.ts';
 import type { QuorumRequest } from '../schema.ts';
-import { domainLevels } from './failure-domains.ts';
+import { domainLevels, showsHosts } from './failure-domains.ts';
 import type { LossModel } from './loss-effect.ts';
 import { listNames, lossTables } from './loss-tables.ts';
 
@@ -99,7 +99,7 @@ function roleOf({ system, product }: LossModel, request: QuorumRequest, index: n
     role === undefined && !holdsData ? 'no data' : undefined,
     role === undefined && canLead === false ? 'never promoted' : undefined,
     votes !== 1 && (role === undefined || listedVotes !== undefined) ? plural(votes, 'vote') : undefined,
-    host !== undefined && domainKind(request) !== 'host' ? `on ${host}` : undefined,
+    host !== undefined && showsHosts(request) ? `on ${host}` : undefined,
   ];
   return present(traits).join(', ') || undefined;
 }

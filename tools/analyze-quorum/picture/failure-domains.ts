@@ -1,7 +1,7 @@
 /** The failure domains of a cluster, by level: hosts, zones or sites, and the zones that enclose them. */
 import type { QuorumSystem } from '../../../src/engines/quorum/quorum-system.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
-import { domainKind } from '../requirements.ts';
+import { domainKind, requiredKinds } from '../requirements.ts';
 import type { QuorumRequest } from '../schema.ts';
 
 export interface NamedDomain {
@@ -30,8 +30,13 @@ export function domainLevels({ nodes, zones }: QuorumSystem, request: QuorumRequ
     kind: level,
     domains: named.filter((each) => each.level === level),
   }));
-  const hosts = { kind: 'host', domains: kind === 'host' ? [] : hostsOf(nodes, request) };
+  const hosts = { kind: 'host', domains: showsHosts(request) ? hostsOf(nodes, request) : [] };
   return [hosts, ...levels].filter(({ domains }) => domains.length > 0);
+}
+
+/** The analysis ignores the hosts within zones, unless the request requires surviving one. */
+export function showsHosts(request: QuorumRequest): boolean {
+  return domainKind(request) !== 'host' && requiredKinds(request).includes('host');
 }
 
 function hostsOf(nodes: QuorumSystem['nodes'], request: QuorumRequest): NamedDomain[] {

@@ -9,7 +9,13 @@ const { resultOf } = toolCaller<SolutionResult>('solve_problem', { form: 'whole'
 const PROBLEMS = [
   ...['consensus', 'replication', 'partitioning', 'transaction', 'conflict'].flatMap((type) => [
     { problem_type: type, sites: { a: 3, b: 2 } },
-    { problem_type: type, sites: { a: 3, b: 3, c: 1 }, failure_tolerance: 1, consistency_requirement: 'eventual', down: ['n7'] },
+    {
+      problem_type: type,
+      sites: { a: 3, b: 3, c: 1 },
+      failure_tolerance: 1,
+      consistency_requirement: 'eventual',
+      down: ['n7'],
+    },
   ]),
   { problem_type: 'replication', sites: { a: 2, b: 2 }, consistency_requirement: 'causal' },
   { problem_type: 'consensus', sites: { a: 2, b: 2, c: 3 }, network_assumptions: { byzantine_tolerance: true } },
@@ -31,7 +37,10 @@ test.each(PROBLEMS)('each cell agrees with the configuration of %j', async (prob
     for (const loss of row.losses) {
       const lost = [...(row.table === 'healthy' ? [] : (down ?? [])), ...loss];
       const survivors = placements.map((placement) => placement.filter(({ id }) => !lost.includes(id)).length);
-      for (const [cell, quorum] of [[row.reads, readQuorum], [row.writes, writeQuorum]] as const) {
+      for (const [cell, quorum] of [
+        [row.reads, readQuorum],
+        [row.writes, writeQuorum],
+      ] as const) {
         expect(cell === 'continue', row.label).toBe(Math.min(...survivors) >= quorum);
         if (cell === 'stop') expect(Math.max(...survivors), row.label).toBeLessThan(quorum);
       }
@@ -42,9 +51,15 @@ test.each(PROBLEMS)('each cell agrees with the configuration of %j', async (prob
 
 test('the design of a product has the rows of analyze_quorum', async () => {
   const cluster = { system: 'cockroachdb', sites: { a: 2, b: 2, c: 1 }, down: ['n1'], include: ['cluster_svg'] };
-  const rowsOf = (svg: unknown): string[] => String(svg).split('cl-row').slice(1).map((row) => textsOf(row).join(' '));
+  const rowsOf = (svg: unknown): string[] =>
+    String(svg)
+      .split('cl-row')
+      .slice(1)
+      .map((row) => textsOf(row).join(' '));
   const design = await resultOf({ problem_type: 'replication', ...cluster });
-  expect(rowsOf(design.cluster_svg)).toEqual(rowsOf((await toolCaller('analyze_quorum').resultOf(cluster)).cluster_svg));
+  expect(rowsOf(design.cluster_svg)).toEqual(
+    rowsOf((await toolCaller('analyze_quorum').resultOf(cluster)).cluster_svg),
+  );
   expect(design.cluster_svg).toContain('can stop for some ranges');
 });
 

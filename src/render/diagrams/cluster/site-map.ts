@@ -5,7 +5,7 @@ import type { DiagramClusterNode } from '../cluster-data.ts';
 import { element, textElement } from '../xml.ts';
 import { BOLD_FACTOR, CONTENT_PX, FONT_PX, fitLines, MARGIN_PX, type Part, widthOf } from './cluster-frame.ts';
 
-const UNGROUPED_NODES_MAX = 24;
+const UNGROUPED_NODES_MAX = 30;
 const SITES_MAX = 12;
 const GROUPS_PER_SITE_MAX = 5;
 const GAP_PX = 6;
