@@ -101,7 +101,7 @@ function randomProductInput(random: Prng, product: ReturnType<typeof productsWit
 function toolOracle({ system, nodes, settings }: Input): Oracle {
   return (down, behind) => {
     const { input } = readArguments(registry.find('analyze_quorum'), { system, nodes, settings, down, behind });
-    const { now } = handleAnalyzeQuorum(input as QuorumRequest, stepBudget(1e6), () => {});
+    const { now } = handleAnalyzeQuorum(input as unknown as QuorumRequest, stepBudget(1e6), () => {});
     if (now === undefined) throw new Error('the oracle has no result');
     return now;
   };
@@ -148,7 +148,7 @@ function checkRow(row: ReadRow, { nodes, down = [], behind = [] }: Input, oracle
   for (const outage of outages) {
     const lagging = row.table === 'healthy' ? [] : behind.filter((id) => !outage.includes(id));
     const drawn = { reads: row.reads === 'continue', writes: row.writes === 'continue' };
-    expect(oracle(outage, lagging), `${context}: ${outage}`).toMatchObject(drawn);
+    expect(oracle(outage, lagging), `${context}: ${outage.join(', ')}`).toMatchObject(drawn);
   }
   expect([row.crosses, nodes.length - row.up], context).toEqual([outages[0]?.length, outages[0]?.length]);
 }
@@ -224,7 +224,7 @@ test('hosts and regions get rows of their own', async () => {
     { id: 'eu' },
     { id: 'us' },
   ];
-  const svg = await svgOf({ nodes: nodes.map(({ region: _, ...node }) => node), zones, survive: ['host'] });
+  const svg = await svgOf({ nodes: nodes.map(({ id, host, zone }) => ({ id, host, zone })), zones, survive: ['host'] });
   const rows = readRows(svg, layoutOf(nodes, { host: 'host', zone: 'zone', region: 'region' }));
   expect(rows.filter((row) => !continues(row)).map(({ label }) => label)).toEqual([
     '3 nodes at once: a, b and c',
@@ -243,6 +243,13 @@ test('the verdict and the row of a zone both count the zones within it', async (
   expect(rows.find(({ label }) => label === 'Zone eu')).toMatchObject({ up: 2, writes: 'stop' });
   const larger = [...nodes, { id: 'n6', zone: 'z2' }, { id: 'n7', zone: 'z3' }];
   expect((await resultOf({ ...input, nodes: larger })).verdict).toBe('holds');
+});
+
+test('a further loss follows the recovery from the current outage, as in the verdict', async () => {
+  const settings = { 'synchronous.number': 1, dataDurability: 'required' };
+  const nodes = ['n1', 'n2', 'n3', 'n4'].map((id) => ({ id }));
+  const input = { system: 'cloudnative-pg', nodes, settings, down: ['n1'], survive: ['node'], no_write_loss: true };
+  expect(await checkPicture(input, toolOracle(input))).toContain('holds');
 });
 
 test('a row says to which clients or data it applies, and whether writes can be lost', async () => {

@@ -74,11 +74,12 @@ export function continues({ reads, writes }: ReadRow): boolean {
   return reads === 'continue' && writes === 'continue';
 }
 
+/** `fields` maps each kind of domain to the field of a node that names it. */
 export function layoutOf(nodes: readonly Readonly<Record<string, unknown>>[], fields: Record<string, string>): Layout {
   const domains = (field: string): Record<string, string[]> => {
     const found: Record<string, string[]> = {};
-    for (const node of nodes)
-      if (node[field] !== undefined) found[String(node[field])] = [...(found[String(node[field])] ?? []), String(node.id)];
+    for (const { id, [field]: name } of nodes)
+      if (typeof name === 'string') found[name] = [...(found[name] ?? []), String(id)];
     return found;
   };
   return Object.fromEntries(Object.entries({ node: 'id', ...fields }).map(([kind, field]) => [kind, domains(field)]));
