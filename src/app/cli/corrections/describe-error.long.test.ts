@@ -60,6 +60,9 @@ test.each([
   ['simulate --protocol raft --partition --runs 1', 'simulate raft --scenario partition --runs 1'],
   ['simulate raft --loss 0.1 --runs 1', 'simulate raft network.loss_probability=0.1 --runs 1'],
   ['logs --file examples/etcd/n1.log --from 15:20 --to 15:21', 'logs examples/etcd/n1.log --since 15:20 --until 15:21'],
+  ['quorum --type etcd --members 3', 'quorum etcd --nodes 3'],
+  ['logs --dir examples/etcd', 'logs examples/etcd'],
+  ['logs examples/etcd --baseline-dir examples/etcd', 'logs examples/etcd --baseline examples/etcd'],
   // Operands and values.
   ['quorum analyze etcd', 'quorum etcd'],
   ['quorum etdc', 'quorum etcd'],
@@ -73,12 +76,14 @@ test.each([
 });
 
 test.each([
+  ['simulate raft --runs 1 --election-timeout 1s', 'Without --election-timeout: quorate simulate raft --runs 1'],
   ['quorum --color blue --nodes 3', 'Without --color: quorate quorum --nodes 3'],
   ['quorum etcd --zones 3 --nodes 5', 'Without --zones: quorate quorum etcd --nodes 5'],
   ['quorum', 'For example: quorate quorum --nodes 5'],
   ['quorum 5 --down 2', 'For example: quorate quorum etcd --nodes 5 --down n1,n2'],
   // The corrected command would fail, so it is not suggested.
   ['quorums --nodes five', 'For example: quorate quorum etcd --nodes 5'],
+  ['retry list', "For example: quorate retry --target '?'"],
   ['backoff', 'For example: quorate retry "POST /payouts" --target istio'],
   ['history', 'For example: quorate check examples/histories/jepsen.edn'],
   ['logs', 'For example: quorate logs examples/etcd'],
@@ -97,6 +102,12 @@ test.each(QUICK_TOOLS.map(({ name }) => name))('the name of the tool %s leads to
 test('a word that resembles nothing gets only the help', async () => {
   const { err } = await quorate('xyzzy');
   expect(err).toBe("error: unknown command 'xyzzy'\nNext: quorate --help lists the commands.\n");
+});
+
+test('a call whose input the tool rejects keeps the advice of the tool', async () => {
+  const { err } = await quorate('call generate_retry_config initial_delay_ms=1000 max_delay_ms=100');
+  expect(err).toMatch(/^input\/conflict/);
+  expect(err).not.toMatch(/For example|Did you mean/);
 });
 
 test('the dry run of a correction writes nothing', async () => {

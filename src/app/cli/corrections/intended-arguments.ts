@@ -117,6 +117,8 @@ function valueReadings(
     const words = parameter.spell(value);
     if (words === undefined) return [];
     if (isSwitch) return names.includes(value) ? [{ score: SCORE.part, words }] : [];
+    if (isOperand && operands.length === 0 && names.includes('file') && existsSync(value))
+      return [{ score: SCORE.same, words, isOperand }];
     const isKnown = findName(value, values) !== undefined || names.includes(extname(value).slice(1));
     return [{ score: scoreOf(name, parameter) + (isKnown ? SCORE.part : 0), words, isOperand }];
   });
@@ -152,10 +154,14 @@ function switchReadings(name: string, parameters: readonly Parameter[]): Reading
   });
 }
 
-/** A flag is preferred to a `key=value` that matches as well. */
+/**
+ * A flag is preferred to a `key=value` that matches as well. A tool has so many fields that one shared word identifies
+ * none: `--election-timeout` is not `workload.timeout_ms`.
+ */
 function scoreOf(name: string, { names, description }: Parameter): number {
   const score = Math.max(...names.map((each) => resemblance(name, each, description)));
-  return score > 0 && names.length > 1 ? score + 1 : score;
+  if (names.length === 1) return score > SCORE.related ? score : 0;
+  return score > 0 ? score + 1 : 0;
 }
 
 function readOperand(
