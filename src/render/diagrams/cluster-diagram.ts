@@ -17,9 +17,9 @@ export function renderClusterSvg(diagram: ClusterDiagram, { outcome, notes }: Cl
   const omitted = `The summary has ${notes.length - NOTES_MAX + 1} more conditions.`;
   const shown = notes.length > NOTES_MAX ? [...notes.slice(0, NOTES_MAX - 1), omitted] : notes;
   return frame(outcome, [
-    paragraph(diagram.subject, { className: 'cl-muted', linesMax: 6 }),
-    gap(4),
     paragraph(outcome, { className: 'cl-title', fontPx: 15 }),
+    gap(4),
+    paragraph(diagram.subject, { className: 'cl-muted', linesMax: 6 }),
     ...shown.flatMap((note) => [gap(4), paragraph(note)]),
     gap(14),
     ...body(diagram),
