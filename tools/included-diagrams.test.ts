@@ -8,6 +8,8 @@ const specification = "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x'
 test.each([
   ['check_model', 'timeline_svg', { model: 'die_hard' }],
   ['check_specification', 'timeline_svg', { specification, invariants: ['x = 0'] }],
+  ['analyze_quorum', 'cluster_svg', { node_count: 3 }],
+  ['solve_problem', 'cluster_svg', { problem_type: 'consensus', nodes: 1 }],
   ['check_history', 'timeline_svg', { history: 'w(x,1)|r(x,1)' }],
   ['analyze_consistency', 'charts_svg', { replicas: 3, read_quorum: 1, write_quorum: 1, latency: { trials: 1000 } }],
   ['plan_partitions', 'charts_svg', { nodes: ['a', 'b'], virtual_nodes: 4 }],
